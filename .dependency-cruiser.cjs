@@ -23,6 +23,7 @@ const floors = [
   "adopt|apply",
   "use-cases",
   "render",
+  "monitor",
   "cli",
 ];
 

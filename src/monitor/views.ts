@@ -1,0 +1,79 @@
+/** Plans, runs and history as plain JSON. Types only, with the conventions of state.ts. */
+
+export type Action = "apply" | "backup" | "defragment" | "drill";
+
+export interface ProblemView {
+  readonly code: string;
+  readonly severity: "refuse" | "degraded" | "warn";
+  readonly member?: string | undefined;
+  readonly message: string;
+  readonly next: string;
+}
+
+export interface PlanView {
+  /** One sentence: the number of steps, that there is nothing to do, or that the plan is refused. */
+  readonly summary: string;
+  readonly refused: boolean;
+  /** The quorum before the first stage. */
+  readonly quorum: string;
+  readonly stages: readonly { readonly title: string; readonly quorum: string; readonly steps: readonly StepView[] }[];
+  readonly problems: readonly ProblemView[];
+}
+
+export interface StepView {
+  readonly member: string;
+  readonly title: string;
+  readonly sign: "+" | "~" | "-" | "!";
+  readonly risk: "none" | "pause" | "restart" | "membership" | "data" | "access" | "leadership";
+  /** What cannot be restored afterwards. */
+  readonly final?: string | undefined;
+  readonly removes: readonly string[];
+  /** Unified diffs: lines that begin with "@@", " ", "-" or "+". */
+  readonly diffs: readonly { readonly path: string; readonly lines: readonly string[] }[];
+}
+
+/** What an action would do. It can be performed when the plan has stages and is not refused. */
+export interface Prepared {
+  readonly action: Action;
+  readonly plan: PlanView;
+  readonly digest: string;
+}
+
+export interface RunRow {
+  readonly run: string;
+  readonly at: number;
+  /** user@machine. */
+  readonly operator: string;
+  readonly command: string;
+  /** unfinished: its journal has no end, and it holds no lock. */
+  readonly outcome: "running" | "done" | "degraded" | "failed" | "interrupted" | "unfinished";
+  /** Steps that are done. */
+  readonly steps: number;
+  readonly milliseconds?: number | undefined;
+}
+
+export interface RunView extends RunRow {
+  /** Without diffs. */
+  readonly plan?: PlanView | undefined;
+  readonly stagesDone: number;
+  /** Steps that have started and not ended. */
+  readonly current: readonly { readonly member: string; readonly title: string }[];
+  /** As `quorate log RUN` prints them. */
+  readonly lines: readonly { readonly at: number; readonly text: string }[];
+  readonly failure?: { readonly code: string; readonly message: string; readonly next: string } | undefined;
+}
+
+/** Columns of equal length, oldest first; older points are further apart and hold the highest value. null: unknown. */
+export interface History {
+  readonly at: readonly number[];
+  /** The counter `ClusterState.leaderChanges`. */
+  readonly leaderChanges: readonly (number | null)[];
+  readonly members: Readonly<Record<string, Readonly<Record<Measure, readonly (number | null)[]>>>>;
+}
+
+export type Measure = "latencyMs" | "dbBytes" | "lag";
+
+/** state: `get` and `history` have news. run: so has `run`. removed: the cluster is no longer observed. */
+export type Change =
+  | { readonly type: "state" | "removed"; readonly id: string }
+  | { readonly type: "run"; readonly id: string; readonly run: string };
