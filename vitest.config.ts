@@ -4,6 +4,8 @@ import { LongestFirst } from "./test/support/longest-first.js";
 
 // Nobody waits so long unless something hangs, even on a machine that has other work to do.
 const shared = { testTimeout: 300_000, hookTimeout: 300_000 };
+// Files that need a program which this machine lacks; scripts/tiers.mjs reports them.
+const lacking = (process.env["QUORATE_LACKING"] ?? "").split(" ").filter((file) => file !== "");
 
 export default defineConfig({
   test: {
@@ -14,7 +16,7 @@ export default defineConfig({
           ...shared,
           name: "unit",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/**/*.e2e.test.ts", "test/lab/**"],
+          exclude: ["test/**/*.e2e.test.ts", "test/lab/**", ...lacking],
           // Files share what a process has loaded, which saves a third of their time; none may leave a module replaced.
           isolate: false,
           // The end-to-end tests, which run beside it, mostly wait.
@@ -25,7 +27,7 @@ export default defineConfig({
         test: {
           name: "e2e",
           include: ["test/**/*.e2e.test.ts"],
-          exclude: ["test/lab/**", ...leftOut("e2e")],
+          exclude: ["test/lab/**", ...leftOut("e2e"), ...lacking],
           testTimeout: 180_000,
           hookTimeout: 180_000,
           maxWorkers: 3,
@@ -35,7 +37,7 @@ export default defineConfig({
         test: {
           name: "lab",
           include: ["test/lab/**/*.lab.test.ts"],
-          exclude: [...leftOut("lab"), ...leftOut("layouts")],
+          exclude: [...leftOut("lab"), ...leftOut("layouts"), ...lacking],
           globalSetup: "test/lab/before-all.ts",
           testTimeout: 600_000,
           hookTimeout: 600_000,

@@ -5,9 +5,11 @@
 import { labLacks } from "./lab-needs.mjs";
 import { ready } from "./ready.mjs";
 import { testEtcdLacks } from "./test-etcd.mjs";
+import { installPrograms } from "./test-programs.mjs";
 import { limits, notRun, runVitest, summarize } from "./tiers.mjs";
 
 ready();
+installPrograms();
 const lacks = (await testEtcdLacks()) ?? labLacks();
 const outcome =
   lacks === undefined

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { labLacks } from "./lab-needs.mjs";
 import { project, ready } from "./ready.mjs";
 import { testEtcdLacks } from "./test-etcd.mjs";
+import { installPrograms } from "./test-programs.mjs";
 import { limits, notRun, runCommands, runVitest, summarize } from "./tiers.mjs";
 
 process.env.QUORATE_SAMPLE = process.argv.includes("--full") ? "all" : (process.env.QUORATE_SAMPLE ?? seedOfCommit());
@@ -43,6 +44,7 @@ else console.log(`sample: ${sample} (QUORATE_SAMPLE=${sample} repeats it, \`npm 
 const tsc = [process.execPath, join(project, "node_modules", "typescript-7", "bin", "tsc")];
 
 ready();
+installPrograms();
 const etcd = testEtcdLacks();
 const check = await runCommands("check", [[...tsc, "--noEmit", "-p", "tsconfig.json"]]);
 const lint = await runCommands("lint", lintCommands);

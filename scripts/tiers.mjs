@@ -4,6 +4,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, write
 import { join } from "node:path";
 import { countTests, slowestFiles } from "./count-tests.mjs";
 import { project } from "./ready.mjs";
+import { filesLacking } from "./test-programs.mjs";
 
 const folder = join(project, ".cache", "tests");
 /** Seconds until a tier is stopped and counts as failed. Unit tests and end-to-end tests run in parallel. */
@@ -13,7 +14,7 @@ const mostNamed = 25;
 
 /**
  * @typedef {{ tier: string, state: "passed" | "failed" | "lacking" | "left out", passed: number, failed: number,
- *   seconds: number, why: string, names: string[] }} Outcome
+ *   seconds: number, why: string, names: string[], leftOut?: { file: string, packages: string[] }[] }} Outcome
  */
 
 /** Writes an outcome to disk. @param {Outcome} outcome */
@@ -100,8 +101,9 @@ export async function runVitest(tier, { limit = 900, parallel = false, args = []
   const begin = Date.now();
   const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
   const reporters = ["--reporter=default", `--reporter=${join(project, "scripts", "tier-reporter.mjs")}`];
+  const leftOut = filesLacking(tier);
   const how = await runToEnd([process.execPath, vitest, "run", "--project", tier, ...reporters, ...args], {
-    env: { QUORATE_TIER_RECORD: results },
+    env: { QUORATE_TIER_RECORD: results, QUORATE_LACKING: leftOut.map(({ file }) => file).join(" ") },
     limit,
     logFile: parallel ? log : undefined,
   });
@@ -114,7 +116,7 @@ export async function runVitest(tier, { limit = 900, parallel = false, args = []
     : [];
   const { passed, names } = countTests(lines, how, limit);
   console.log(`slowest of ${tier}: ${slowestFiles(lines, 8).join(", ")}`);
-  return record(outcomeOf(tier, passed, names, begin));
+  return record({ ...outcomeOf(tier, passed, names, begin), leftOut });
 }
 
 function outcomeOf(tier, passed, names, begin) {
@@ -137,7 +139,9 @@ export function summarize(outcomes) {
     const result = ran ? `${outcome.passed} passed, ${outcome.failed} failed, ${outcome.seconds} s` : `did not run`;
     console.log(`${outcome.tier.padEnd(7)} ${result}${outcome.why === "" ? "" : `: ${outcome.why}`}`);
   }
-  for (const { tier, names } of outcomes) {
+  for (const { tier, names, leftOut = [] } of outcomes) {
+    for (const { file, packages } of leftOut)
+      console.log(`LEFT OUT ${tier}: ${file} needs \`apt-get install ${packages.join(" ")}\``);
     for (const name of names.slice(0, mostNamed)) console.log(`FAILED ${tier}: ${name}`);
     if (names.length > mostNamed) console.log(`FAILED ${tier}: and ${names.length - mostNamed} more`);
   }

@@ -5,6 +5,7 @@
 import { invariant } from "../errors/errors.js";
 import type { ReleaseSpec } from "../release/release.js";
 import type { AuthSpec } from "./auth-spec.js";
+import type { DrillSpec } from "./drill.js";
 
 export interface Spec {
   /** Cluster name: letters, digits, dots and dashes. */
@@ -40,6 +41,8 @@ export interface Spec {
   readonly release: ReleaseSpec;
   /** For `export env`: values of the tutorial's environment.sh that etcd itself does not need. */
   readonly consumers: ConsumersSpec;
+  /** Absent: drills run only on request. */
+  readonly drill?: DrillSpec | undefined;
 }
 
 /** An entry of etcd's member list. */

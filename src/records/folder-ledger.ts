@@ -33,6 +33,8 @@ export function openLedger(stateDir: string): Ledger {
       await makeRecordsFolder(stateDir);
       await saveIn(file("snapshots"), label, stream);
     },
+    drills: () => readList(file("drills.json")),
+    recordDrills: (reports) => writeJson(stateDir, "drills.json", reports),
     async append(run, lines) {
       await makeRecordsFolder(stateDir);
       await mkdir(runsDir, { recursive: true, mode: 0o700 });
@@ -59,6 +61,7 @@ export function openLedger(stateDir: string): Ledger {
         "roster.json",
         "places.json",
         "unexpected.json",
+        "drills.json",
         "users.json",
         "pki",
       ])

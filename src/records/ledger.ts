@@ -1,4 +1,5 @@
 import type { MemberSpec, ListedMember } from "../cluster-file/spec.js";
+import type { DrillReport } from "./drill-report.js";
 
 /** The operator's durable records of one cluster: its ID, version and members, and the journal of every run. */
 export interface Ledger {
@@ -25,6 +26,9 @@ export interface Ledger {
    * incomplete
    */
   saveSnapshot(label: string, stream: AsyncIterable<Uint8Array>): Promise<void>;
+  /** Reports of drills, newest first. */
+  drills(): Promise<readonly DrillReport[]>;
+  recordDrills(reports: readonly DrillReport[]): Promise<void>;
   /** Append lines to a run's journal and sync them. The first line of a run creates it. */
   append(run: string, lines: readonly string[]): Promise<void>;
   runs(): Promise<readonly string[]>;

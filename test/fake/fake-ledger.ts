@@ -1,3 +1,4 @@
+import type { DrillReport } from "../../src/records/drill-report.js";
 import type { Formed, Ledger, SavedSnapshot } from "../../src/records/ledger.js";
 import type { MemberSpec, ListedMember } from "../../src/cluster-file/spec.js";
 import type { Clock } from "../../src/time/clock.js";
@@ -72,6 +73,16 @@ export class FakeLedger implements Ledger {
     this.#snapshots.push({ label, at: this.clock.now() });
   }
 
+  #drills: readonly DrillReport[] = [];
+
+  async drills(): Promise<readonly DrillReport[]> {
+    return this.#drills;
+  }
+
+  async recordDrills(reports: readonly DrillReport[]): Promise<void> {
+    this.#drills = reports;
+  }
+
   async append(run: string, lines: readonly string[]): Promise<void> {
     if (this.fault !== undefined) throw this.fault;
     this.#runs.set(run, [...(this.#runs.get(run) ?? []), ...lines]);
@@ -90,5 +101,6 @@ export class FakeLedger implements Ledger {
     this.#version = undefined;
     this.#knownMembers = [];
     this.used = [];
+    this.#drills = [];
   }
 }
