@@ -4,6 +4,7 @@
  */
 import type { Grant } from "../cluster-file/grant.js";
 import type { ListedMember } from "../cluster-file/spec.js";
+import type { KeyClient } from "./keys/api.js";
 
 export interface Cluster {
   /** The client API of the member that serves this URL. Connects on first use. */
@@ -59,6 +60,8 @@ export interface Member {
   isCompacted(revision: bigint, deadline: number): Promise<boolean>;
   disarm(alarm: Alarm, deadline: number): Promise<void>;
   readonly auth: MemberAuth;
+  /** Keys, leases and watches, over the same connection. Their code is loaded at the first call. */
+  keys(): Promise<KeyClient>;
   /** Streams the database, followed by its SHA-256, which is checked. The signal aborts the stream. */
   snapshot(signal?: AbortSignal): AsyncIterable<Uint8Array>;
   /**

@@ -37,4 +37,5 @@ const memberOf = (connection: Connection): Member => ({
   ...memberState(connection),
   ...memberChanges(connection),
   auth: memberAuth(connection),
+  keys: async () => (await import("./keys/client.js")).keyClient(connection),
 });

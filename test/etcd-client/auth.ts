@@ -28,8 +28,8 @@ import {
 } from "../../src/etcd/proto/rpc.js";
 import type { CallOptions } from "../../src/etcd/transport/call.js";
 import { methodOf, type Method } from "../../src/etcd/transport/method.js";
-import { bytesOf, type Bytes } from "./bytes.js";
-import type { Caller } from "./caller.js";
+import { bytesOf, type Bytes } from "../../src/etcd/keys/bytes.js";
+import type { Caller } from "../../src/etcd/transport/caller.js";
 
 export type PermissionKind = "read" | "write" | "readwrite";
 

@@ -4,7 +4,7 @@ import { Connection } from "../../src/etcd/transport/connection.js";
 import { textMethod } from "../etcd/transport/text-method.js";
 import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../support/fake-grpc-server.js";
 import { until } from "../support/until.js";
-import { BidiCall } from "./bidi-call.js";
+import { BidiCall } from "../../src/etcd/transport/bidi-call.js";
 
 let server: FakeGrpcServer;
 let connection: Connection;

@@ -1,19 +1,17 @@
 /** A typed client for etcd's complete API at one endpoint. 64-bit numbers are bigint. Calls are not retried. */
 import { authOf, type Auth } from "./auth.js";
-import type { Bytes } from "./bytes.js";
-import { Caller, type UserCredentials } from "./caller.js";
-import { kvOf, type Kv } from "./kv.js";
-import { leaseOf, type Lease } from "./lease.js";
+import { Caller, type UserCredentials } from "../../src/etcd/transport/caller.js";
 import { maintenanceOf, type Maintenance } from "./maintenance.js";
 import { membershipOf, type Membership } from "./membership.js";
-import { watch, type WatchBatch, type WatchOptions } from "./watch.js";
+import type { KeyClient, Kv, Lease } from "../../src/etcd/keys/api.js";
+import { keyClient } from "../../src/etcd/keys/client.js";
 import { Connection, type ConnectionOptions } from "../../src/etcd/transport/connection.js";
 
-export { prefixEnd, type Bytes } from "./bytes.js";
-export { compare, op, type Comparison } from "./txn.js";
-export { CompactedError, type WatchBatch, type WatchOptions } from "./watch.js";
-export { etcdErrorName, type EtcdErrorName } from "./error-names.js";
-export { mayBeApplied } from "./may-be-applied.js";
+export { prefixEnd, type Bytes } from "../../src/etcd/keys/bytes.js";
+export { compare, op, type Comparison } from "../../src/etcd/keys/txn.js";
+export { CompactedError, type WatchBatch, type WatchOptions } from "../../src/etcd/keys/api.js";
+export { etcdErrorName, type EtcdErrorName } from "../../src/etcd/keys/error-names.js";
+export { mayBeApplied } from "../../src/etcd/keys/may-be-applied.js";
 export { AlarmType } from "../../src/etcd/proto/rpc.js";
 export type { Auth, Kv, Lease, Maintenance, Membership, UserCredentials };
 export type { CallOptions } from "../../src/etcd/transport/call.js";
@@ -26,15 +24,11 @@ export interface ClientOptions extends ConnectionOptions {
   readonly deadline?: number;
 }
 
-export interface EtcdClient {
+export interface EtcdClient extends KeyClient {
   readonly url: string;
-  readonly kv: Kv;
   readonly cluster: Membership;
   readonly maintenance: Maintenance;
   readonly auth: Auth;
-  readonly lease: Lease;
-  /** Ends with `options.signal`, with the loop, or with an error; see watch.ts. */
-  watch(key: Bytes, options?: WatchOptions): AsyncGenerator<WatchBatch, void, undefined>;
   /** Open calls fail. */
   close(): Promise<void>;
 }
@@ -46,12 +40,10 @@ export function openClient(url: string, options: ClientOptions): EtcdClient {
   const caller = new Caller(connection, options.user, deadline);
   return {
     url,
-    kv: kvOf(caller),
+    ...keyClient(connection, deadline, caller),
     cluster: membershipOf(caller),
     maintenance: maintenanceOf(caller),
     auth: authOf(caller),
-    lease: leaseOf(caller, deadline),
-    watch: (key, watchOptions) => watch(caller, key, watchOptions),
     close: () => connection.close(),
   };
 }

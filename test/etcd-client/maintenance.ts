@@ -21,7 +21,7 @@ import {
 import type { CallOptions } from "../../src/etcd/transport/call.js";
 import { checkedSnapshot } from "../../src/etcd/member-changes.js";
 import { methodOf } from "../../src/etcd/transport/method.js";
-import type { Caller } from "./caller.js";
+import type { Caller } from "../../src/etcd/transport/caller.js";
 
 export type DowngradeAction = "validate" | "enable" | "cancel";
 

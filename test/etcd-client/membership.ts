@@ -14,7 +14,7 @@ import {
 } from "../../src/etcd/proto/rpc.js";
 import type { CallOptions } from "../../src/etcd/transport/call.js";
 import { methodOf } from "../../src/etcd/transport/method.js";
-import type { Caller } from "./caller.js";
+import type { Caller } from "../../src/etcd/transport/caller.js";
 
 /** Every call rejects with EtcdError; etcdErrorName returns the reason why etcd refused a change. */
 export interface Membership {

@@ -178,6 +178,7 @@ function fakeMember(clientUrl: string, { etcd, authority, now, alive }: Caller):
       await reach();
       yield new Uint8Array(512);
     },
+    keys: () => Promise.reject(new EtcdError("status", "the fake cluster stores no keys", 12)),
     async storedMembers() {
       const process = await reach();
       const machine = etcd.machineOf(process);

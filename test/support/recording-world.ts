@@ -24,6 +24,7 @@ const reads = new Set([
   "grants",
   "alarms",
   "snapshot",
+  "keys",
   "storedMembers",
   "peerLinks",
   "isCompacted",

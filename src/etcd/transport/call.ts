@@ -2,21 +2,13 @@
 import type { ClientHttp2Stream, IncomingHttpHeaders } from "node:http2";
 import { milliseconds as now } from "../../time/monotonic.js";
 import { EtcdError } from "../cluster.js";
+import type { CallOptions } from "./call-options.js";
 import type { Connection } from "./connection.js";
 import { deadlineError } from "./failure.js";
 import type { Session } from "./session.js";
 import { grpcStatus, statusIn, statusOfHttp, statusOfReset, timeoutHeader, type Status } from "./status.js";
 
-export interface CallOptions {
-  /** Milliseconds from now for the whole call; unary calls should have one. Sent to the server and enforced here. */
-  readonly deadline?: number | undefined;
-  /** Instead of a deadline: milliseconds without any part of the response after which the call fails. */
-  readonly idleMs?: number | undefined;
-  /** Cancels the call: it rejects with status CANCELLED and the signal's reason as cause. */
-  readonly signal?: AbortSignal | undefined;
-  /** Further request headers, such as etcd's `token`. */
-  readonly metadata?: Readonly<Record<string, string>> | undefined;
-}
+export type { CallOptions };
 
 /** Error codes and a frame flag of HTTP/2 (RFC 9113). */
 const http2Refused = 7;

@@ -1,7 +1,7 @@
 /** A request of an ordinary client with retries: short attempts, each at another endpoint, until a timeout. */
 import type { CallOptions, EtcdClient } from "../../etcd-client/client.js";
 import { EtcdError } from "../../../src/etcd/cluster.js";
-import { etcdErrorName } from "../../etcd-client/error-names.js";
+import { etcdErrorName } from "../../../src/etcd/keys/error-names.js";
 import type { Retry } from "../history.js";
 import type { Endpoint, Endpoints } from "./endpoints.js";
 

@@ -1,5 +1,5 @@
 /** Leases: etcd deletes their keys when they expire. */
-import { EtcdError } from "../../src/etcd/cluster.js";
+import { EtcdError } from "../cluster.js";
 import {
   LeaseDefinition,
   LeaseGrantRequest,
@@ -7,29 +7,12 @@ import {
   LeaseLeasesRequest,
   LeaseRevokeRequest,
   LeaseTimeToLiveRequest,
-  type LeaseGrantResponse,
   type LeaseKeepAliveResponse,
-  type LeaseLeasesResponse,
-  type LeaseRevokeResponse,
-  type LeaseTimeToLiveResponse,
-} from "../../src/etcd/proto/rpc.js";
-import type { CallOptions } from "../../src/etcd/transport/call.js";
-import { methodOf } from "../../src/etcd/transport/method.js";
-import { grpcStatus } from "../../src/etcd/transport/status.js";
-import type { Caller } from "./caller.js";
-
-/** TTLs are in seconds, as in etcd. Every call rejects with EtcdError. */
-export interface Lease {
-  /** etcd may grant a longer TTL than requested. @param id 0 or undefined: etcd chooses the ID. */
-  grant(ttl: bigint, id?: bigint, call?: CallOptions): Promise<LeaseGrantResponse>;
-  /** Deletes the lease and its keys. */
-  revoke(id: bigint, call?: CallOptions): Promise<LeaseRevokeResponse>;
-  /** The TTL is -1 when the lease does not exist. */
-  timeToLive(id: bigint, options?: { readonly keys?: boolean }, call?: CallOptions): Promise<LeaseTimeToLiveResponse>;
-  leases(call?: CallOptions): Promise<LeaseLeasesResponse>;
-  /** @throws EtcdError with status NOT_FOUND when the lease does not exist. */
-  keepAliveOnce(id: bigint, call?: CallOptions): Promise<LeaseKeepAliveResponse>;
-}
+} from "../proto/rpc.js";
+import type { Lease } from "./api.js";
+import { methodOf } from "../transport/method.js";
+import { grpcStatus } from "../transport/status.js";
+import type { Caller } from "../transport/caller.js";
 
 const { methods } = LeaseDefinition;
 const grant = methodOf(LeaseDefinition, methods.leaseGrant);

@@ -1,7 +1,7 @@
 /** Whether a failed write may have been applied. */
-import type { EtcdError } from "../../src/etcd/cluster.js";
+import type { EtcdError } from "../cluster.js";
 import { etcdErrorName } from "./error-names.js";
-import { grpcStatus } from "../../src/etcd/transport/status.js";
+import { grpcStatus } from "../transport/status.js";
 
 /** With these statuses, etcd refuses a request before it writes anything. */
 const refusals: ReadonlySet<number> = new Set([

@@ -1,11 +1,11 @@
 /** A bidirectional streaming call. */
 import type { ClientHttp2Stream } from "node:http2";
-import { EtcdError } from "../../src/etcd/cluster.js";
-import { Call, type CallOptions } from "../../src/etcd/transport/call.js";
-import type { Connection } from "../../src/etcd/transport/connection.js";
-import type { Method } from "../../src/etcd/transport/method.js";
-import { responsesOf, frame } from "../../src/etcd/transport/request.js";
-import { grpcStatus } from "../../src/etcd/transport/status.js";
+import { EtcdError } from "../cluster.js";
+import { Call, type CallOptions } from "./call.js";
+import type { Connection } from "./connection.js";
+import type { Method } from "./method.js";
+import { responsesOf, frame } from "./request.js";
+import { grpcStatus } from "./status.js";
 
 export class BidiCall<Request, Response> {
   readonly #call: Call;

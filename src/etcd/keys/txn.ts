@@ -1,16 +1,8 @@
 /** The parts of a transaction. */
-import { Compare, Compare_CompareResult, Compare_CompareTarget, type RequestOp } from "../../src/etcd/proto/rpc.js";
+import { Compare, Compare_CompareResult, Compare_CompareTarget, type RequestOp } from "../proto/rpc.js";
 import { bytesOf, type Bytes } from "./bytes.js";
-import {
-  deleteRangeRequest,
-  putRequest,
-  rangeRequest,
-  txnRequest,
-  type DeleteRangeOptions,
-  type PutOptions,
-  type RangeOptions,
-  type Txn,
-} from "./kv.js";
+import type { DeleteRangeOptions, PutOptions, RangeOptions, Txn } from "./api.js";
+import { deleteRangeRequest, putRequest, rangeRequest, txnRequest } from "./requests.js";
 
 export type Comparison = "=" | "!=" | ">" | "<";
 

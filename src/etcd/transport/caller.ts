@@ -1,11 +1,11 @@
 /** The calls of one client, with its connection, the token of its user and its default deadline. */
-import { EtcdError } from "../../src/etcd/cluster.js";
-import { AuthDefinition, AuthenticateRequest } from "../../src/etcd/proto/rpc.js";
-import type { CallOptions } from "../../src/etcd/transport/call.js";
-import type { Connection } from "../../src/etcd/transport/connection.js";
-import { methodOf, type Method } from "../../src/etcd/transport/method.js";
-import { grpcStatus } from "../../src/etcd/transport/status.js";
-import { serverStream, unary } from "../../src/etcd/transport/request.js";
+import { EtcdError } from "../cluster.js";
+import { AuthDefinition, AuthenticateRequest } from "../proto/rpc.js";
+import type { CallOptions } from "./call.js";
+import type { Connection } from "./connection.js";
+import { methodOf, type Method } from "./method.js";
+import { grpcStatus } from "./status.js";
+import { serverStream, unary } from "./request.js";
 import { BidiCall } from "./bidi-call.js";
 
 export interface UserCredentials {

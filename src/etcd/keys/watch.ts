@@ -1,51 +1,11 @@
 /** Watches keys: returns every change once and in order, also when the member restarts. */
-import { EtcdError } from "../../src/etcd/cluster.js";
-import type { Event } from "../../src/etcd/proto/kv.js";
-import {
-  WatchCreateRequest,
-  WatchDefinition,
-  type WatchCreateRequest_FilterType,
-  type WatchRequest,
-  type WatchResponse,
-} from "../../src/etcd/proto/rpc.js";
-import { methodOf } from "../../src/etcd/transport/method.js";
-import { grpcStatus } from "../../src/etcd/transport/status.js";
+import { EtcdError } from "../cluster.js";
+import { WatchCreateRequest, WatchDefinition, type WatchRequest, type WatchResponse } from "../proto/rpc.js";
+import { methodOf } from "../transport/method.js";
+import { grpcStatus } from "../transport/status.js";
+import { CompactedError, type WatchBatch, type WatchOptions } from "./api.js";
 import { bytesOf, type Bytes } from "./bytes.js";
-import type { Caller } from "./caller.js";
-
-export interface WatchOptions {
-  readonly rangeEnd?: Bytes;
-  /** First revision to return; 0n or undefined: only new changes. */
-  readonly startRevision?: bigint;
-  readonly prevKv?: boolean;
-  readonly filters?: readonly WatchCreateRequest_FilterType[];
-  /** Also return batches without events, which report the current revision (every ten minutes by etcd's default). */
-  readonly progressNotify?: boolean;
-  /** The member ends the watch while it has no leader, and the watch resumes when there is one. True by default. */
-  readonly requireLeader?: boolean;
-  /** Ends the watch; the loop over it ends without an error. */
-  readonly signal?: AbortSignal;
-  /** Called when the connection was lost, before it is opened again. */
-  readonly onInterruption?: (reason: EtcdError) => void;
-}
-
-/** All changes of one or more complete revisions, or none when the batch only reports the progress. */
-export interface WatchBatch {
-  /** All changes up to and including this revision have been returned. */
-  readonly revision: bigint;
-  readonly events: readonly Event[];
-}
-
-/** The revision to resume from was compacted. Read the keys again, then watch from the revision after that read. */
-export class CompactedError extends EtcdError {
-  readonly compactRevision: bigint;
-
-  constructor(compactRevision: bigint) {
-    super("status", "etcdserver: mvcc: required revision has been compacted", grpcStatus.OUT_OF_RANGE);
-    this.name = "CompactedError";
-    this.compactRevision = compactRevision;
-  }
-}
+import type { Caller } from "../transport/caller.js";
 
 const watchMethod = methodOf(WatchDefinition, WatchDefinition.methods.watch);
 /** Milliseconds between attempts to reconnect, doubled after each attempt up to the maximum. */
