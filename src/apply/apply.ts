@@ -114,7 +114,7 @@ export async function apply(options: ApplyOptions): Promise<Report> {
         watcher,
         journal,
         emit,
-        keepsQuorum: keepsQuorum(plan),
+        keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
       },
       signal,
     );

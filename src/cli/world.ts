@@ -24,7 +24,7 @@ export async function specOf(session: Session, { warn = false } = {}): Promise<S
 export async function inWorld<T>(
   session: Session,
   options: SecretOptions &
-    Pick<OpenOptions, "renew"> & {
+    Pick<OpenOptions, "renew" | "behindFence"> & {
       readonly judge?: boolean;
       readonly newPassword?: readonly string[];
       readonly spec?: Spec;
@@ -36,6 +36,7 @@ export async function inWorld<T>(
   if (options.judge === true) await demandFitTrust(spec, secrets);
   const world = await openWorld(spec, {
     ...secrets,
+    behindFence: options.behindFence ?? false,
     ...(options.renew !== undefined && { renew: options.renew }),
     ...(options.newPassword !== undefined && { newPasswords: options.newPassword }),
     warn: (line) => session.warn(`! ${line}`),

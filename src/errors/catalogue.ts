@@ -192,6 +192,8 @@ export const catalogue = define({
   E_NOT_CAUGHT_UP: { title: "a member lags behind the others", next: "wait until `quorate status` shows no lag, and run the same command again" },
   E_CHANGE_REFUSED: { title: "etcd rejects a change of the cluster", next: "see in `quorate status` that every member serves, and run the same command again" },
   E_SNAPSHOT: { title: "a snapshot could not be taken", next: "see `quorate status`, and run the same command again" },
+  E_UNFINISHED: { title: "a restore or a recovery is unfinished", next: "finish it: run the same command again; `quorate log` shows it" },
+  E_FENCE: { title: "a fenced member could not be reached", next: "set `AllowTcpForwarding local` for this user in the host's sshd, and run the same command again" },
   E_DEFRAGMENT: { title: "a member was not defragmented", next: "see `quorate status`, and run the same command again" },
   E_DEFRAGMENT_UNSAFE: { title: "defragmenting now can damage data with this version of etcd", next: "upgrade to a newer patch first, or wait until the member has caught up" },
   E_COMPACT: { title: "compaction failed", next: "read etcd's message, and run the same command again" },

@@ -176,5 +176,5 @@ export function asEtcdError(error: unknown): EtcdError {
   throw error;
 }
 
-/** Finds the local socket that forwards to an address; undefined: connect over the network. */
+/** Finds the local socket that forwards to an address, or another IP address to dial; undefined: dial it as it is. */
 export type Through = (address: { readonly host: string; readonly port: number }) => Promise<string | undefined>;

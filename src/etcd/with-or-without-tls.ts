@@ -42,7 +42,7 @@ const observationDeadline = 3_000;
  * Before each call, sends a status request with and without TLS, and uses whichever is answered first. `snapshot` and
  * `auth` always use TLS.
  */
-function either(secure: Member, plain: Member): Member {
+export function either(secure: Member, plain: Member): Member {
   const awake = async (deadline: number): Promise<Member> => {
     const looks = [secure, plain].map(async (member) => {
       await member.status(deadline);

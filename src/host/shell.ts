@@ -5,6 +5,7 @@
  */
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { QuorateError } from "../errors/errors.js";
+import { chunksOf, type Payload } from "./payload.js";
 import { ErrorReader, OutputReader, type RawAnswer } from "./frame-reader.js";
 import { passwordPrompt } from "./shell-loop.js";
 
@@ -12,7 +13,7 @@ export interface Request {
   /** POSIX sh. Its input is the payload, or empty. */
   readonly script: string;
   /** Called just before the payload is sent. */
-  readonly payload?: (() => Promise<Uint8Array>) | undefined;
+  readonly payload?: (() => Promise<Payload>) | undefined;
   /**
    * Milliseconds without any byte transferred before the shell is closed; 60,000 by default. The total time is limited
    * too: to twice that, and one more second for every 16 kB of payload.
@@ -74,7 +75,6 @@ interface Pending {
 }
 
 const usualPatience = 60_000;
-const chunkSize = 262_144;
 /** The slowest upload that is accepted. */
 const bytesPerMillisecond = 16;
 
@@ -158,11 +158,11 @@ export class Shell {
     await this.end({ reason: "closed", status: undefined });
   }
 
-  private async write(id: number, chain: number, request: Request, payload: Uint8Array | undefined): Promise<void> {
+  private async write(id: number, chain: number, request: Request, payload: Payload | undefined): Promise<void> {
     const script = Buffer.from(`${request.script}\n#${this.options.nonce}`, "utf8");
     await this.send(Buffer.concat([Buffer.from(`${id} ${chain} ${script.length} ${payload?.length ?? 0}\n`), script]));
-    for (let sent = 0; payload !== undefined && sent < payload.length; sent += chunkSize) {
-      const chunk = payload.subarray(sent, sent + chunkSize);
+    for await (const chunk of payload === undefined ? [] : chunksOf(payload)) {
+      if (this.ended !== undefined) return;
       await this.send(chunk);
       request.progress?.(chunk.length);
     }

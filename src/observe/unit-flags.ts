@@ -1,4 +1,5 @@
 /** The etcd flags and the version in a unit or a run script. */
+import { fenceAddress } from "../cluster-file/fence.js";
 
 /** @returns the value of a flag; undefined when the text does not set it */
 export const flagIn = (text: string, flag: string): string | undefined =>
@@ -6,3 +7,6 @@ export const flagIn = (text: string, flag: string): string | undefined =>
 
 /** @returns the version of etcd that the text starts; undefined when quorate did not install that etcd */
 export const versionIn = (text: string): string | undefined => /\/etcd-v(\d+\.\d+\.\d+)\/etcd\b/.exec(text)?.[1];
+
+/** Whether the text starts a member that clients cannot reach. */
+export const isFencedUnit = (text: string): boolean => text.includes(`//${fenceAddress}:`);

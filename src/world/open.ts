@@ -4,6 +4,8 @@ import { openLedger } from "../records/folder-ledger.js";
 import { withOrWithoutTls } from "../etcd/with-or-without-tls.js";
 import { openCluster } from "../etcd/grpc-cluster.js";
 import { readWalIdentity } from "../etcd/wal-identity.js";
+import { fencedOrOpen } from "../etcd/fenced-or-open.js";
+import { checkFence, openFenceTunnels } from "../host/fence-tunnels.js";
 import { openTunnels } from "../host/tunnel.js";
 import type { Host } from "../host/host.js";
 import { x509 } from "../pki/library.js";
@@ -11,7 +13,7 @@ import { openAuthority } from "../pki/open-authority.js";
 import type { AskPassphrase, Secret } from "../pki/secret.js";
 import { withFormer, withPlaces } from "../cluster-file/former-members.js";
 import { plainListeners } from "../cluster-file/plaintext.js";
-import { everyone, everyPlace, type MemberSpec, type Spec } from "../cluster-file/spec.js";
+import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
 import type { Clock } from "../time/clock.js";
 import type { World } from "./world.js";
 import { invariant } from "../errors/errors.js";
@@ -20,6 +22,8 @@ import { milliseconds } from "../time/monotonic.js";
 export interface OpenOptions {
   /** Called at most once per connection to a host, when `ssh.become` is "sudo-password" and sudo asks. */
   readonly sudoPassword?: (member: string) => Promise<Secret>;
+  /** Reach fenced members too, as a restore and a recovery must. */
+  readonly behindFence?: boolean;
   /** Called only when the CA key is encrypted or is to be encrypted. */
   readonly passphrase?: AskPassphrase;
   /** Called when the cluster file says that a user's password is to be prompted for. */
@@ -78,6 +82,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   };
   return {
     ...api,
+    ...(options.behindFence === true && { checkFence: (name: string) => checkFence(memberNamed(spec, name)) }),
     host(name) {
       const member = members.find((candidate) => candidate.name === name);
       invariant(member !== undefined, `not a member: ${name}`);
@@ -105,7 +110,7 @@ async function clusterApi(
   const tunnels = openTunnels(everyone(withFormer(spec, knownMembers)));
   const through = tunnels && { through: tunnels.through };
   const authority = openAuthority(spec, { ...options, ...through });
-  const cluster = openCluster({
+  const open = openCluster({
     ...through,
     tls: () => authority[identity](),
     probe: async () => {
@@ -113,6 +118,9 @@ async function clusterApi(
       return client === undefined ? undefined : { ca: client.ca, ...(client.probe ?? client) };
     },
   });
+  const fence = options.behindFence === true ? openFenceTunnels(spec.members) : undefined;
+  const behind = fence && openCluster({ through: fence.through, tls: () => authority[identity]() });
+  const cluster = behind === undefined ? open : fencedOrOpen(open, behind);
   await tunnels?.begin(tunnelTimeoutMs);
   return {
     ...through,
@@ -122,6 +130,7 @@ async function clusterApi(
     async close() {
       await cluster.close().catch(() => undefined);
       tunnels?.close();
+      fence?.close();
     },
   };
 }

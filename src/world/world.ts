@@ -20,6 +20,8 @@ export interface World {
   passwords: Passwords;
   /** Path of the local socket for this port; undefined when it is reached directly. @throws QuorateError E_SSH_* */
   through?: Through;
+  /** Check that this member could be reached if it were fenced. @throws QuorateError E_FENCE */
+  checkFence?(member: string): Promise<void>;
   clock: Clock;
   close(): Promise<void>;
 }

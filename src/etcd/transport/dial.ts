@@ -13,7 +13,7 @@ export interface TlsMaterial {
 
 /**
  * A socket that is still connecting; it emits `secureConnect` (https) or `connect` (http) when it is ready.
- * @param path local socket that forwards to the address, used instead of the network
+ * @param path local socket that forwards to the address, or an IP address to dial in its place
  * @throws what node:tls throws for material that cannot be parsed.
  */
 export function dial(
@@ -23,14 +23,14 @@ export function dial(
   path?: string,
 ): Socket {
   const { host, port } = address;
-  // `host` is set in both cases, because the server's certificate is checked against it.
-  const target = path === undefined ? { host, port } : { host, path };
+  const target = path === undefined ? { host, port } : isIP(path) === 0 ? { host, path } : { host: path, port };
   const socket = address.secure
     ? // servername stays unset: Node derives it from a host name and checks IP SANs for an IP, and newer Node
       // refuses an IP there.
       connectTls({
         ...{ ...target, secureContext: contextOf(material) },
-        ...{ ALPNProtocols: [protocol], checkServerIdentity: checkIdentity },
+        ALPNProtocols: [protocol],
+        checkServerIdentity: (_dialled, certificate) => checkIdentity(host, certificate),
       })
     : connectTcp(target);
   return socket.setNoDelay(true);

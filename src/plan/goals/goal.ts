@@ -31,6 +31,8 @@ export interface GoalKind<N extends string = string> {
   readonly fulfilsFile?: true;
   /** All members stop, also those whose hosts are unknown and that no member lists any more. */
   readonly stopsMembers?: true;
+  /** Members are stopped and fenced on the way, so the quorum is not watched, and fenced members are no hazard. */
+  readonly fences?: true;
   /** Nothing of quorate is left on the hosts, so the journal is not copied there at the end. */
   readonly clearsHosts?: true;
 }

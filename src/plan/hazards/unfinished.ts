@@ -1,0 +1,13 @@
+import { reachableHost } from "../../observe/observation.js";
+import { isFencedUnit } from "../../observe/unit-flags.js";
+import type { HazardCheck } from "../hazards.js";
+import { refuse } from "../plan.js";
+
+/** Any other change would open fenced members to clients before their data was checked. */
+export const unfinishedHazards: HazardCheck = ({ spec, observation }) => {
+  const names = spec.members
+    .filter(({ name, paths }) => isFencedUnit(reachableHost(observation, name)?.texts[paths.unit] ?? ""))
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [refuse("E_UNFINISHED", undefined, `a restore or a recovery is unfinished on ${names.join(", ")}`)];
+};
