@@ -1,6 +1,5 @@
 /** Calls that change a cluster or do work on one member. */
 import { EtcdError, type Alarm, type Member } from "./cluster.js";
-import { storedMembersIn } from "./database/stored-members.js";
 import {
   AlarmRequest_AlarmAction,
   AlarmType,
@@ -80,7 +79,7 @@ export function memberChanges(connection: Connection): Pick<Member, Changes> {
       await maintenance(alarm, { action, memberID: idOf(memberId), alarm: AlarmType[kind] }, deadline);
     },
     snapshot: snapshotOf,
-    storedMembers: (signal) => storedMembersIn(snapshotOf(signal)),
+    storedMembers: async (signal) => (await import("./database/stored-members.js")).storedMembersIn(snapshotOf(signal)),
   };
 }
 

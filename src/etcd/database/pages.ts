@@ -6,19 +6,20 @@
 /** Numbers in the pages have the byte order of the member's machine. */
 export interface Pages {
   readonly littleEndian: boolean;
+  readonly pageBytes: number;
   /** Number of the page that lists all buckets. */
   readonly root: bigint;
   /** Kept pages by number, each joined with its overflow pages. */
   readonly kept: ReadonlyMap<bigint, Buffer>;
 }
 
-export const pageKind = { branch: 0x01, leaf: 0x02 } as const;
+export const pageKind = { branch: 0x01, leaf: 0x02, meta: 0x04, freelist: 0x10 } as const;
 export const headerBytes = 16;
 export const elementBytes = 16;
 export const bucketFlag = 0x01;
 
-const magic = 0xed0cdaed;
-const metaBytes = 80;
+export const magic = 0xed0cdaed;
+export const metaBytes = 80;
 /** Bytes. A database file that etcd has written does not have this many pages to keep. */
 const keptLimit = 64 * 2 ** 20;
 /** Matches the names of buckets and users and the IDs of members, but not key revisions or lease IDs. */
@@ -55,7 +56,7 @@ class Sieve {
 
   end(): Pages {
     if (this.#root === undefined) throw new RangeError("this is not an etcd database file");
-    return { littleEndian: this.littleEndian, root: this.#root.page, kept: this.#kept };
+    return { littleEndian: this.littleEndian, pageBytes: this.#size, root: this.#root.page, kept: this.#kept };
   }
 
   #begin(): void {

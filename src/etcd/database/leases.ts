@@ -1,0 +1,23 @@
+/** The bucket `lease`. Its values have the ID in field 1 and the granted TTL in field 2 (server/lease/leasepb). */
+import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
+import type { BoltFile } from "./bolt-file.js";
+import type { Entry } from "./bolt-tree.js";
+
+/** The granted TTL in seconds by lease ID. @throws RangeError for a damaged file */
+export function leasesIn(file: BoltFile): Map<bigint, bigint> {
+  const leases = new Map<bigint, bigint>();
+  for (const { key, value } of file.entries("lease"))
+    for (const reader = new BinaryReader(value); reader.pos < reader.len;) {
+      const [field, type] = reader.tag();
+      if (field === 2) leases.set(key.readBigInt64BE(), BigInt(reader.int64()));
+      else reader.skip(type);
+    }
+  return leases;
+}
+
+/** The entry of a lease. @param ttl seconds */
+export function leaseEntry(id: bigint, ttl: bigint): Pick<Entry, "key" | "value"> {
+  const key = Buffer.alloc(8);
+  key.writeBigInt64BE(id);
+  return { key, value: Buffer.from(new BinaryWriter().uint32(8).int64(id).uint32(16).int64(ttl).finish()) };
+}
