@@ -1,0 +1,45 @@
+/** The lab and the cluster that the disasters of one test file share. */
+import { expect } from "vitest";
+import type { Ended } from "../lab/execute.js";
+import type { Lab } from "../lab/lab.js";
+import { Operator, said, type OperatorOptions } from "../lab/operator.js";
+import { KnownClients } from "./clients.js";
+
+export class Scene {
+  /** New for each disaster. */
+  clients = new KnownClients(() => this.operator);
+
+  constructor(
+    readonly lab: Lab,
+    /** A disaster may put another operator here, such as one on a clean machine. */
+    public operator: Operator,
+    public options: OperatorOptions,
+  ) {}
+
+  /** Run `quorate ARGS`, which must succeed. */
+  async must(...args: readonly string[]): Promise<Ended> {
+    const ended = await this.operator.quorate(args);
+    expect(ended.code, `quorate ${args.join(" ")}: ${said(ended)}`).toBe(0);
+    return ended;
+  }
+
+  /** Run `quorate ARGS`, which must fail with this error code. */
+  async fails(code: string, ...args: readonly string[]): Promise<Ended> {
+    const ended = await this.operator.quorate(args);
+    expect(said(ended)).toContain(code);
+    expect(ended.code, said(ended)).not.toBe(0);
+    return ended;
+  }
+
+  /** Write the cluster file again, with these changes. */
+  async rewrite(changes: OperatorOptions): Promise<void> {
+    this.options = { ...this.options, ...changes };
+    this.operator = await Operator.of(this.lab, { ...this.options, folder: this.operator.folder });
+  }
+
+  /** Kill etcd on these hosts, and delete its data. */
+  async wipe(hosts = this.lab.hosts.filter(({ isUp }) => isUp)): Promise<void> {
+    const script = "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd/*";
+    await Promise.all(hosts.map((host) => host.must(script)));
+  }
+}
