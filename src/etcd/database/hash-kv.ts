@@ -1,7 +1,7 @@
 /** etcd's HashKV, computed from a file: CRC-32C of the bucket's name and its entries (server/storage/mvcc/hash.go). */
 import type { BoltFile } from "./bolt-file.js";
 import { indexOf } from "./key-index.js";
-import { storeState } from "./mvcc.js";
+import { revisionBytes, storeState } from "./mvcc.js";
 
 const table = Int32Array.from({ length: 256 }, (_, byte) => {
   let value = byte;
@@ -22,13 +22,15 @@ function crc(before: number, bytes: Uint8Array): number {
  */
 export function hashKvOf(file: BoltFile, revision?: bigint): number {
   const { compactRevision } = storeState(file);
-  const kept = new Set(Array.from(indexOf(file, compactRevision).values(), ({ position }) => position));
+  const kept = new Set(Array.from(indexOf(file, revision).values(), ({ position }) => position));
   let hash = crc(-1, Buffer.from("key"));
   for (const { key, value, position } of file.entries("key")) {
     const written = key.readBigInt64BE();
     if (revision !== undefined && written > revision) break;
-    // The empty change of a revision bump is not in the index, but etcd keeps it.
-    if (written > compactRevision || kept.has(position) || value.length === 0) hash = crc(crc(hash, key), value);
+    // Of compacted revisions, etcd hashes the current ones, which include the empty change of a revision bump.
+    const isCurrent = kept.has(position) || value.length === 0;
+    if (written > compactRevision || isCurrent || (kept.size === 0 && key.length === revisionBytes))
+      hash = crc(crc(hash, key), value);
   }
   return ~hash >>> 0;
 }

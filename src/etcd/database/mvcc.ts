@@ -22,7 +22,7 @@ export interface StoredChange {
   readonly entry: Entry;
 }
 
-const revisionBytes = 17;
+export const revisionBytes = 17;
 
 /** The key of a change: the revision, "_", the position in the transaction, and "t" for a deletion. */
 export function revisionKey(revision: bigint, order = 0, deleted = false): Buffer {
