@@ -24,6 +24,20 @@ export type HostAction =
   | { readonly do: "move-aside"; readonly path: string; readonly to: string }
   /** Remove a file or a folder tree that quorate made. With `data`, a linked folder is emptied and its link stays. */
   | { readonly do: "remove"; readonly path: string; readonly data?: boolean }
+  /** Sizes of the files in a folder, in bytes by name. */
+  | { readonly do: "list-files"; readonly path: string; readonly answer: (files: ReadonlyMap<string, number>) => void }
+  /** Read `length` bytes, less than 8 MiB, or up to the end of the file. */
+  | {
+      readonly do: "read-part";
+      readonly path: string;
+      readonly offset: number;
+      readonly length: number;
+      readonly answer: (bytes: Uint8Array) => void;
+    }
+  /** The copy gets its name when it is complete and synced. Does nothing when a folder has that name. */
+  | { readonly do: "copy-folder"; readonly path: string; readonly to: string }
+  /** Replace a file, atomically, by its first `offset` bytes followed by `bytes`. */
+  | { readonly do: "replace-end"; readonly path: string; readonly offset: number; readonly bytes: Uint8Array }
   | { readonly do: "reload-units" }
   | { readonly do: "enable"; readonly unit: string }
   | { readonly do: "disable"; readonly unit: string }

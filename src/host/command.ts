@@ -10,6 +10,7 @@ export interface Command {
   /** Milliseconds without any byte transferred before the connection is closed. */
   readonly timeoutMs?: number;
   readonly answer?: (stdout: string) => void;
+  readonly answerBytes?: (stdout: Uint8Array) => void;
 }
 
 /** Exit statuses of quorate's scripts, so that failures are recognized without parsing text. */

@@ -1,6 +1,7 @@
 /** Turns host actions into commands. Pure; values reach a script only through quote.ts. */
 import { posix } from "node:path";
 import { scriptStatus, type Command } from "./command.js";
+import { copyFolder, listFiles, readPart, replaceEnd } from "./data-commands.js";
 import type { HostAction } from "./host.js";
 import {
   appendText,
@@ -97,6 +98,14 @@ function commandFor(
       return moveAside(action);
     case "remove":
       return removePath(action);
+    case "list-files":
+      return listFiles(action);
+    case "read-part":
+      return readPart(action);
+    case "copy-folder":
+      return copyFolder(action);
+    case "replace-end":
+      return replaceEnd(action);
     case "reload-units":
       return reloadUnits();
     case "enable":

@@ -13,6 +13,8 @@ export type OutputEvent = { readonly ready: true; readonly pid: number } | RawAn
 export class OutputReader {
   chatter = "";
   private buffer: Buffer = Buffer.alloc(0);
+  /** Unused memory right after the buffer. */
+  private room: Buffer = Buffer.alloc(0);
   private scanned = 0;
   private ready = false;
 
@@ -24,7 +26,7 @@ export class OutputReader {
 
   /** Events that this chunk completes. @throws RangeError when an answer is too long or malformed */
   push(chunk: Uint8Array): OutputEvent[] {
-    this.buffer = Buffer.concat([this.buffer, chunk]);
+    this.append(chunk);
     const events: OutputEvent[] = [];
     for (;;) {
       const event = this.ready ? this.answer() : this.announcement();
@@ -33,6 +35,18 @@ export class OutputReader {
     }
     if (this.buffer.length > (this.ready ? this.limit : 65_536)) throw new RangeError("too much output");
     return events;
+  }
+
+  /** The memory grows by doubling, so that a large answer is not copied again for every chunk. */
+  private append(chunk: Uint8Array): void {
+    const length = this.buffer.length + chunk.length;
+    if (chunk.length > this.room.length) {
+      const larger = Buffer.allocUnsafeSlow(2 * length);
+      this.room = larger.subarray(this.buffer.copy(larger));
+    }
+    this.room.set(chunk);
+    this.buffer = Buffer.from(this.room.buffer, this.room.byteOffset - this.buffer.length, length);
+    this.room = this.room.subarray(chunk.length);
   }
 
   private announcement(): OutputEvent | undefined {

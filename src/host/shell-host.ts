@@ -133,6 +133,7 @@ export class ShellHost implements Host {
   /** @throws QuorateError when the command failed. Skipped commands always come after the failed one */
   private accept(command: Command, answer: Answer): void {
     if (answer.status !== 0) throw failureOf(this.name, command, answer);
+    command.answerBytes?.(answer.stdout);
     command.answer?.(answer.stdout.toString("utf8"));
   }
 

@@ -27,6 +27,10 @@ export async function perform(machine: FakeMachine, action: HostAction): Promise
   return content.byteLength;
 }
 
+function missing(path: string): never {
+  throw new Error(`${path}: No such file or directory`);
+}
+
 type Perform<K extends HostAction["do"]> = (
   machine: FakeMachine,
   action: Extract<HostAction, { do: K }>,
@@ -82,6 +86,20 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   append: ({ files }, { path, text }) => {
     const before = files.text(path) ?? "";
     files.write(path, before + text, { mode: "0644", owner: "root", group: "root" });
+  },
+  "list-files": ({ files }, { path, answer }) => {
+    const found = files.names(path).map((name) => [name, files.read(posix.join(path, name))?.length ?? -1] as const);
+    answer(new Map(found.filter(([, size]) => size >= 0)));
+  },
+  "read-part": ({ files }, { path, offset, length, answer }) =>
+    answer((files.read(path) ?? missing(path)).subarray(offset, offset + length)),
+  "copy-folder": ({ files }, { path, to }) => {
+    if (!files.isFolder(to)) files.copyTree(files.isFolder(path) ? files.place(path) : missing(path), to);
+  },
+  "replace-end": ({ files }, { path, offset, bytes }) => {
+    const file = files.stat(path) ?? missing(path);
+    if (file.bytes.length < offset) throw new Error("the new file is incomplete");
+    files.write(path, Buffer.concat([file.bytes.subarray(0, offset), bytes]), file);
   },
   "read-file": ({ files }, { path, answer }) => answer(files.text(path) ?? ""),
   "make-key": (machine, { path, algorithm, owner, group, csr }) => {

@@ -139,11 +139,15 @@ export class FakeFiles {
   }
 
   rename(from: string, to: string): void {
+    this.copyTree(from, to);
+    this.remove(from);
+  }
+
+  copyTree(from: string, to: string): void {
     const [source, target] = [this.#resolved(from), this.#resolved(to)];
     if (!this.isFolder(posix.dirname(target))) throw new Error(`${posix.dirname(to)} is not a folder`);
     for (const path of this.#tree(source)) {
       const node = this.#nodes.get(path);
-      this.#nodes.delete(path);
       if (node !== undefined) this.#set(target + path.slice(source.length), node);
     }
   }

@@ -65,7 +65,7 @@ describe("the check for keys of the v2 API", () => {
     await trial.open().act([
       {
         ...{ do: "check-v2-store", etcdutl, data: trial.folder, wal: undefined, state: trial.state },
-        answer: (text) => (result = text),
+        answer: (text: string) => (result = text),
       },
     ]);
     expect(result).toBe("missing");

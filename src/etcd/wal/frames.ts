@@ -1,0 +1,55 @@
+/** A segment of the write-ahead log is a sequence of frames with one record each (server/storage/wal/decoder.go). */
+
+export const recordType = { metadata: 1n, entry: 2n, state: 3n, checksum: 4n, snapshot: 5n } as const;
+
+export interface Frame {
+  readonly record: Buffer;
+  /** Positions in the segment, in bytes. */
+  readonly start: number;
+  readonly end: number;
+  /** False when the segment ends inside the frame. */
+  readonly whole: boolean;
+}
+
+/** Bytes of the record, and of its whole frame. The top byte of the first eight counts the padding. */
+export function frameSizes(bytes: Buffer, at: number): { length: number; size: number } {
+  const length = bytes.readUInt32LE(at) + bytes.readUIntLE(at + 4, 3) * 2 ** 32;
+  const top = bytes.readUInt8(at + 7);
+  return { length, size: 8 + length + (top >= 0x80 ? top & 7 : 0) };
+}
+
+/** Ends at the zeros with which etcd preallocates a segment. */
+export async function* framesIn(segment: AsyncIterable<Uint8Array>): AsyncGenerator<Frame> {
+  let rest = Buffer.alloc(0);
+  let start = 0;
+  for await (const bytes of segment) {
+    rest = Buffer.concat([rest, bytes]);
+    while (rest.length >= 8) {
+      const { length, size } = frameSizes(rest, 0);
+      if (length === 0) return;
+      if (size > rest.length) break;
+      yield { record: rest.subarray(8, 8 + length), start, end: start + size, whole: true };
+      rest = rest.subarray(size);
+      start += size;
+    }
+  }
+  if (rest.length > 0) yield { record: rest.subarray(8), start, end: start + rest.length, whole: false };
+}
+
+const sectorBytes = 512;
+
+/** Whether a write of the frame was interrupted: the file ends in it, or one of its sectors still has only zeros. */
+export function isTorn({ record, start, whole }: Frame): boolean {
+  for (let at = -((start + 8) % sectorBytes); whole && at < record.length; at += sectorBytes)
+    if (record.subarray(Math.max(0, at), at + sectorBytes).every((byte) => byte === 0)) return true;
+  return !whole;
+}
+
+export function framed(record: Uint8Array): Buffer {
+  const padding = -record.length & 7;
+  const frame = Buffer.alloc(8 + record.length + padding);
+  frame.writeUInt32LE(record.length);
+  if (padding > 0) frame.writeUInt8(0x80 | padding, 7);
+  frame.set(record, 8);
+  return frame;
+}

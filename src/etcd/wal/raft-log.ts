@@ -1,0 +1,31 @@
+/** What a member's write-ahead log says about its Raft state. */
+
+export interface LogEntry {
+  readonly term: bigint;
+  readonly index: bigint;
+  /** The entry changes the member list, and is no request of a client. */
+  readonly isChange: boolean;
+  readonly data: Uint8Array;
+}
+
+export interface RaftLog {
+  /** The newest term that the member has heard of. */
+  term: bigint;
+  lastTerm: bigint;
+  lastIndex: bigint;
+  /** etcd does not sync a new commit index, so after a crash this one may be lower than the applied index. */
+  commit: bigint;
+  /** Index of the newest Raft snapshot, before which etcd replays nothing. */
+  snapshotIndex: bigint;
+  /** The entries after `commit`. */
+  tail: LogEntry[];
+  /** All changes of the member list. */
+  changes: LogEntry[];
+  /** Where the last valid record ends, and the checksum up to there. */
+  end: { readonly segment: string; readonly offset: number; readonly crc: number };
+  /** torn: only the last write is incomplete, and etcd discards it at its start. */
+  damage?: { readonly torn: boolean; readonly what: string };
+}
+
+/** Values of raftpb.ConfChangeType. */
+export const changeType = { addVoter: 0n, remove: 1n, update: 2n, addLearner: 3n } as const;

@@ -1,0 +1,38 @@
+/** Describes the request in a log entry (etcdserverpb.InternalRaftRequest). Values and passwords are left out. */
+import { DeleteRangeRequest, PutRequest, TxnRequest } from "../proto/rpc.js";
+import { bytesAt, fieldsOf } from "./fields.js";
+import type { LogEntry } from "./raft-log.js";
+
+export interface LoggedRequest {
+  readonly index: bigint;
+  /** Such as "put" or "transaction". */
+  readonly what: string;
+  /** Keys that it may change, of both branches of a transaction; a range is "FIRST..END". */
+  readonly keys: readonly string[];
+  /** It may create a revision. */
+  readonly writes: boolean;
+}
+
+const field = { put: 4, delete: 5, transaction: 6, compaction: 7, "lease grant": 8, "lease revocation": 9, alarm: 10 };
+
+export function requestIn({ index, isChange, data }: LogEntry): LoggedRequest {
+  if (isChange) return { index, what: "change of the member list", keys: [], writes: false };
+  const fields = fieldsOf(data);
+  // Requests of the v2 API, which members use among themselves, have a method in field 2 and other fields after it.
+  const numbers = fields === undefined || fields.has(2) ? [] : [...fields.keys()];
+  const other = numbers.some((one) => one >= 1_000 && one < 1_300) ? "request about users or roles" : "internal entry";
+  const [what, number] = Object.entries(field).find(([, one]) => numbers.includes(one)) ?? [other, 0];
+  const body = bytesAt(fields, number);
+  const keys = keysOf([PutRequest, DeleteRangeRequest, TxnRequest][number - field.put]?.decode(body));
+  return { index, what, keys: [...new Set(keys)], writes: keys.length > 0 || number === field["lease revocation"] };
+}
+
+function keysOf(write: PutRequest | DeleteRangeRequest | TxnRequest | undefined): string[] {
+  if (write === undefined) return [];
+  if ("success" in write)
+    return [...write.success, ...write.failure].flatMap(({ request }) =>
+      request?.$case === "requestRange" ? [] : keysOf(request?.value),
+    );
+  const ends = "rangeEnd" in write && write.rangeEnd.length > 0 ? [write.key, write.rangeEnd] : [write.key];
+  return [ends.map((bytes) => Buffer.from(bytes).toString()).join("..")];
+}
