@@ -17,6 +17,7 @@ const floors = [
   "records|exports",
   "world",
   "observe",
+  "drill",
   "steps",
   "plan",
   "advise|conformance",
@@ -128,14 +129,20 @@ module.exports = {
     between(
       "clients-stand-apart",
       "test clients import only the API of etcd",
-      "^test/(etcd-client|workload/(clients|oracle))/",
-      "^src/(?!etcd/)",
+      "^test/(etcd-client|workload/clients)/",
+      "^src/(?!etcd/|drill/)",
+    ),
+    between(
+      "clients-stand-apart",
+      "the clients of a drill and their oracle know nothing of hosts and plans",
+      "^src/drill/(clients|oracle)/",
+      "^src/(?!etcd/|drill/|errors/)",
     ),
     {
       name: "judging-is-pure",
       comment: "the oracle judges a recorded history and does no I/O, so that a history can be judged again",
       severity: "error",
-      from: { path: "^test/workload/(oracle/|history\\.ts$|verdict\\.ts$)" },
+      from: { path: "^src/drill/(oracle/|history\\.ts$|verdict\\.ts$)" },
       to: {
         path: "^(node:)?(fs|fs/promises|child_process|dns|net|http|https|http2|tls|dgram|worker_threads)$",
         reachable: true,

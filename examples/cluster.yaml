@@ -165,6 +165,11 @@ members:
   #mirror: https://github.com/etcd-io/etcd/releases/download
   #suites: [trixie]
 
+# Drills that `quorate serve` starts without asking: one fault each, in turn, while clients check the answers.
+#drill:
+  #every: 30d
+  #faults: [kill-leader, kill-follower, transfer-leadership]
+
 # Only passed on by `quorate export env`.
 #consumers:
   #flannel-prefix: /kubernetes/network

@@ -73,6 +73,8 @@ export { upgradeTarget, withVersion } from "./use-cases/upgrade.js";
 export { wayBack, type PastRun, type WayBack } from "./use-cases/undo.js";
 export { collectCertificates } from "./use-cases/certificates.js";
 export type { CertificateRow, Certificates } from "./use-cases/certificate-rows.js";
+export { applyDrill, listDrills, planDrill, type DrillOptions } from "./use-cases/drill.js";
+export type { DrillReport } from "./records/drill-report.js";
 export { revoke } from "./use-cases/revoke.js";
 export { issueClient, type ClientRequest, type IssuedClient } from "./pki/issue-client.js";
 export { makeNextCa } from "./pki/next-ca.js";

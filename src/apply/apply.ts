@@ -42,6 +42,8 @@ export interface ApplyOptions {
   readonly listen?: Listener;
   /** Aborting ends the run after the current stage; a later run can continue from there. */
   readonly signal?: AbortSignal;
+  /** Wraps the stages in other work under the same lock, such as the clients of a drill. */
+  readonly around?: (stages: () => Promise<StagesResult>, run: string) => Promise<StagesResult>;
   /** Take over the lock if another run holds it. */
   readonly steal?: boolean;
 }
@@ -55,6 +57,8 @@ export interface Report {
   readonly stagesDone: number;
   readonly milliseconds: number;
 }
+
+export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone">;
 
 /**
  * @returns the result, which includes failures of steps
@@ -106,7 +110,7 @@ export async function apply(options: ApplyOptions): Promise<Report> {
       formed,
       saved: plan.before.saved,
     });
-    const result = await runStages(
+    const stages = (): Promise<StagesResult> => runStages(
       plan,
       {
         spec,
@@ -118,6 +122,7 @@ export async function apply(options: ApplyOptions): Promise<Report> {
       },
       signal,
     );
+    const result = await (options.around?.(stages, run) ?? stages());
     const { versions, expected } = options;
     const look = { world, watcher, expected, versions, before: observation };
     const deviations = result.outcome === "done" ? await observeFinally(look) : [];
@@ -147,7 +152,7 @@ async function runStages(
   plan: Plan,
   stageContext: StageContext,
   signal: AbortSignal | undefined,
-): Promise<Omit<Report, "run" | "milliseconds" | "deviations">> {
+): Promise<StagesResult> {
   let stagesDone = 0;
   const unconfirmed: Begun[] = [];
   // The list is emptied first, so that each step is reported once, even when confirming fails.

@@ -27,6 +27,8 @@ export interface RunRequest {
   readonly file?: string;
   /** Adds to the survey what only this plan needs. */
   readonly closer?: (surveyed: Survey) => Promise<Survey>;
+  /** Applies the plan in place of `applyPlan`. */
+  readonly apply?: typeof applyPlan;
   /** Called after the plan was printed. Throws unless the operator agrees. */
   readonly consent: (plan: Plan) => Promise<void>;
 }
@@ -58,7 +60,7 @@ async function planAndApplyOnce(session: Session, spec: Spec, world: World, run:
   const view = viewOf(session);
   const interrupt = onInterrupt(session);
   try {
-    const report = await applyPlan({
+    const report = await (run.apply ?? applyPlan)({
       ...(file !== undefined && { file }),
       ...{ spec, world, survey: surveyed, plan, ...planning, command: session.command, listen: view.show },
       ...{ signal: interrupt.signal, steal: run.steal ?? false },

@@ -36,6 +36,8 @@ export const verbs: readonly VerbEntry[] = [
     () => import("./verbs/recover-space.js"),
   ),
   entry("rebuild", "replace a member's data by that of the others", () => import("./verbs/rebuild.js")),
+  entry("drill", "inflict one fault under load, and check what clients get", () => import("./verbs/drill.js")),
+  entry("drills", "list the reports of drills, or show one", () => import("./verbs/drills.js")),
   entry("certs", "show, issue, renew and revoke certificates", () => import("./verbs/certs.js")),
   entry("log", "list past runs, or show one", () => import("./verbs/log.js")),
   entry("unlock", "show who holds the lock, or release it", () => import("./verbs/unlock.js")),

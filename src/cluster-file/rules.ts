@@ -4,6 +4,7 @@ import type { Candidate } from "./resolve/resolve.js";
 import { addresses } from "./rules/addresses.js";
 import { auth } from "./rules/auth.js";
 import { consumers } from "./rules/consumers.js";
+import { drill } from "./rules/drill.js";
 import { hosts } from "./rules/hosts.js";
 import { quota, snapshots, times } from "./rules/limits.js";
 import { listenUrls } from "./rules/listen.js";
@@ -40,6 +41,7 @@ const rules: readonly Rule[] = [
   tls,
   auth,
   references,
+  drill,
   release,
   consumers,
 ];

@@ -38,6 +38,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   stopped: [processDeviations],
   absent: [processDeviations, remainderDeviations],
   renewed: [service, (expected, { observation }) => renewalDeviations(expected, observation)],
+  drilled: [service, alarms],
   restarted: [service],
   compacted: [service, alarms, compactionDeviations],
   defragmented: [service, alarms, (_expected, { observation }) => fragmentDeviations(observation)],

@@ -45,6 +45,8 @@ export type HostAction =
   | { readonly do: "start"; readonly unit: string }
   /** SIGTERM, wait, and SIGKILL after the grace time. */
   | { readonly do: "stop"; readonly unit: string; readonly graceSeconds: number }
+  /** SIGKILL, and a start after that time at the latest. The host does both, even if the connection ends meanwhile. */
+  | { readonly do: "kill"; readonly unit: string; readonly downSeconds: number }
   | { readonly do: "append"; readonly path: string; readonly text: string }
   /** Read a file of at most 8 MiB, which may be a key; "" when it is not there. Never logged. */
   | { readonly do: "read-file"; readonly path: string; readonly answer: (text: string) => void }

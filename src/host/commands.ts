@@ -16,6 +16,7 @@ import {
   restoreLabels,
   stage,
 } from "./file-commands.js";
+import { killProcess, killUnit } from "./kill-commands.js";
 import { startProcess, stopProcess } from "./process-commands.js";
 import { quotePath, quote, quoteAccount } from "./quote.js";
 import { disableUnit, enableUnit, reloadUnits, startUnit, stopUnit } from "./systemd-commands.js";
@@ -118,6 +119,8 @@ function commandFor(
       return local === undefined
         ? stopUnit(action.unit, action.graceSeconds)
         : stopProcess(local.script, local.state, action.graceSeconds);
+    case "kill":
+      return local === undefined ? killUnit(action.unit, action.downSeconds) : killProcess(local.script, local.state, action.downSeconds);
     case "append":
       return appendText(action.path, action.text);
     case "read-file":

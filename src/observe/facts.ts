@@ -45,6 +45,8 @@ export interface Findings {
   readonly withoutV2?: readonly string[] | undefined;
   /** Former members whose hosts will not return, according to the operator. */
   readonly forgotten?: readonly string[] | undefined;
+  /** The member that the fault of a drill was inflicted on. */
+  readonly drilled?: string | undefined;
   /** Members that were restarted as they are, at the operator's request. */
   readonly restarted?: readonly string[] | undefined;
 }

@@ -1,4 +1,5 @@
 /** The input of the rules. */
+import type { Fault } from "../cluster-file/drill.js";
 import type { Facts } from "../observe/facts.js";
 import type { TrustAnchors } from "../pki/authority.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
@@ -37,6 +38,8 @@ export interface PlanRequest {
   readonly closePlaintext?: boolean;
   /** Members that are restarted, or whose certificates are renewed, when that is the goal; all by default. */
   readonly only?: readonly string[] | undefined;
+  /** What a drill does, to the first of `only` if that is set; "kill-leader" by default. */
+  readonly fault?: Fault | undefined;
   /** Suffix for the names of data that is moved aside, for example "2026-11-22T10-00-00Z". */
   readonly suffix: string;
   /** For goals that maintain the database. */

@@ -17,6 +17,7 @@ export { forgetMember } from "./forget-member.js";
 export { installRelease } from "./install-release.js";
 export { installTrust } from "./install-trust.js";
 export { installUnit } from "./install-unit.js";
+export { killMember } from "./kill-member.js";
 export { markMember } from "./mark-member.js";
 export { moveAside } from "./move-aside.js";
 export { moveLeader } from "./move-leader.js";

@@ -1,4 +1,4 @@
-import { withMember } from "../observe/facts.js";
+import { withFindings, withMember } from "../observe/facts.js";
 import { isHealthy } from "../observe/quorum.js";
 import { entryAt, leaderOf } from "./ask-cluster.js";
 import type { StepBase, StepKind } from "./step.js";
@@ -9,6 +9,8 @@ export interface MoveLeader extends StepBase<"move-leader"> {
   readonly member: string;
   readonly to: string;
   readonly toPeerUrl: string;
+  /** The transfer is the fault of a drill. */
+  readonly drill?: true;
 }
 
 /** Milliseconds. etcd checks the transfer once per tick, and gives up after an election timeout. */
@@ -29,7 +31,8 @@ export const moveLeader: StepKind<MoveLeader> = {
     return { code: "E_NOT_CAUGHT_UP", message: `${step.to} is not ready to lead` };
   },
   effect(step, now) {
-    const resigned = withMember(now, step.member, { leader: false });
+    const noted = step.drill === true ? withFindings(now, { drilled: step.member }) : now;
+    const resigned = withMember(noted, step.member, { leader: false });
     const led = Object.values(resigned.members).some(({ leader }) => leader);
     return led ? resigned : withMember(resigned, step.to, { leader: true });
   },

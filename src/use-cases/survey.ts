@@ -57,6 +57,7 @@ export interface Survey {
 
 type Choices =
   | ("goal" | "moveAside" | "replaceData" | "downtime" | "versionGiven" | "dropOldCa" | "closePlaintext" | "only")
+  | "fault"
   // Pass the same suffix when planning again.
   | "suffix";
 
@@ -206,6 +207,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     dropOldCa: options.dropOldCa ?? false,
     closePlaintext: options.closePlaintext ?? false,
     only: options.only,
+    fault: options.fault,
     suffix: options.suffix ?? new Date(observation.at).toISOString().replace(/[:.]/g, "-"),
   };
   const context = { spec, request, goal, version, clusterId, observation, facts, moveAside };

@@ -42,6 +42,15 @@ const plan = {
   stages: z.array(z.strictObject({ title: text, quorum: text, steps: z.array(step) })),
 };
 
+const drill = {
+  ...{ run: text, cluster: text, at: text, fault: text, member: text, version: text },
+  verdict: z.enum(["held", "violated", "inconclusive"]),
+  findings: z.array(z.strictObject({ kind: text, count: z.number(), examples: texts })),
+  ...{ longestStallMs: z.number().optional(), controlStallMs: z.number().optional() },
+  ...{ writes: z.number(), reads: z.number(), watchEvents: z.number() },
+  ...{ retried: z.number(), failed: z.number(), lost: z.number() },
+};
+
 /** Each verb that changes nothing prints one such value. */
 export const answers = {
   plan: answer({ ...plan, versionSource: text, digest: text }),
@@ -113,6 +122,7 @@ export const answers = {
       }),
     ),
   }),
+  drills: answer({ cluster: text, drills: z.array(z.strictObject(drill)) }),
   logs: answer({ member: text, lines: texts }),
   unlock: answer({ locked: z.boolean(), holders: holders.optional(), ended: holders.optional() }),
   export: answer({ text }),
@@ -169,6 +179,7 @@ export const events = [
   answer({ type: z.enum(["refused", "nothing-to-do"]), cluster: text, problems: z.array(problem) }),
   answers.health.extend({ type: z.literal("health") }),
   answers["hash-check"].extend({ type: z.literal("hashes") }),
+  answer({ type: z.literal("drill"), ...drill }),
   answer({ type: z.literal("adopted"), cluster: text, file: text }),
   answers.advise.extend({
     ...{ type: z.literal("found"), version: text.optional(), clusterId: text.optional(), file: text },

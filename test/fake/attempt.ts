@@ -57,6 +57,7 @@ const commands: Readonly<Record<Goal, string>> = {
   defragmented: "quorate defrag",
   writable: "quorate recover-space",
   rebuilt: "quorate rebuild b",
+  drilled: "quorate drill",
   restarted: "quorate restart b",
 };
 

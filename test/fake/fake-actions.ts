@@ -83,6 +83,10 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   disable: ({ supervisor }) => supervisor.disable(),
   start: ({ supervisor }, { unit }) => supervisor.start(unit),
   stop: ({ supervisor }) => supervisor.stop(),
+  kill: ({ supervisor }, { unit }) => {
+    supervisor.stop();
+    supervisor.start(unit);
+  },
   append: ({ files }, { path, text }) => {
     const before = files.text(path) ?? "";
     files.write(path, before + text, { mode: "0644", owner: "root", group: "root" });
@@ -129,6 +133,7 @@ export function describeAction(action: HostAction): string {
     case "enable":
     case "disable":
     case "start":
+    case "kill":
     case "stop":
       return `${action.do} ${action.unit}`;
     case "link":

@@ -24,6 +24,8 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   compact: ["surveyDatabase"],
   "recover-space": ["surveyDatabase"],
   rebuild: ["surveyDatabase"],
+  drill: ["planDrill", "applyDrill"],
+  drills: ["listDrills"],
   certs: ["collectCertificates"],
   "certs issue": ["issueClient"],
   "certs revoke": ["revoke"],

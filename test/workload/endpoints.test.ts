@@ -1,16 +1,16 @@
 /** How an ordinary client chooses endpoints and retries requests. Members are simulated in memory. */
 import { afterEach, describe, expect, it } from "vitest";
 import { EtcdError } from "../../src/etcd/cluster.js";
-import type { EtcdClient } from "../etcd-client/client.js";
-import { Endpoints } from "./clients/endpoints.js";
-import { persist } from "./clients/persist.js";
+import type { WorkloadClient } from "../../src/drill/clients/client.js";
+import { Endpoints } from "../../src/drill/clients/endpoints.js";
+import { persist } from "../../src/drill/clients/persist.js";
 import { until } from "../support/until.js";
 
 interface FakeMember {
   up: boolean;
   closed: boolean;
   /** The entries of the member list. */
-  listed: { name: string; clientURLs: string[]; isLearner: boolean }[];
+  listed: { name: string; clientUrls: string[]; isLearner: boolean }[];
 }
 
 const members = new Map<string, FakeMember>();
@@ -22,7 +22,7 @@ afterEach(async () => {
 
 const refused = (): EtcdError => new EtcdError("refused", "connection refused", undefined, undefined, false);
 
-function open(url: string): EtcdClient {
+function open(url: string): WorkloadClient {
   const member = members.get(url) ?? { up: true, closed: false, listed: [] };
   members.set(url, member);
   const answer = async <T>(value: T): Promise<T> => {
@@ -31,11 +31,11 @@ function open(url: string): EtcdClient {
   };
   const client = {
     url,
-    maintenance: { status: () => answer({}) },
-    cluster: { list: () => answer({ members: member.listed }) },
+    status: () => answer({}),
+    members: () => answer(member.listed),
     close: async () => void (member.closed = true),
   };
-  return client as unknown as EtcdClient;
+  return client as unknown as WorkloadClient;
 }
 
 function over(given: () => readonly string[], sync?: number): Endpoints {
@@ -84,7 +84,7 @@ describe("endpoints", () => {
 
   it("follow the member list, without learners and members that never started", async () => {
     const some = over(() => ["http://a"], 5);
-    const member = (name: string, url: string, isLearner = false) => ({ name, clientURLs: [url], isLearner });
+    const member = (name: string, url: string, isLearner = false) => ({ name, clientUrls: [url], isLearner });
     some.next();
     const a = members.get("http://a");
     if (a === undefined) throw new Error("the endpoint was never opened");
@@ -99,7 +99,7 @@ describe("endpoints", () => {
     const some = over(() => given, 5);
     some.next();
     const a = members.get("http://a");
-    if (a !== undefined) a.listed = [{ name: "b", clientURLs: ["http://b"], isLearner: false }];
+    if (a !== undefined) a.listed = [{ name: "b", clientUrls: ["http://b"], isLearner: false }];
     await until(() => some.next().url === "http://b");
     const b = members.get("http://b");
     if (b !== undefined) b.up = false;

@@ -1,8 +1,8 @@
 /** Negative controls: the oracle must detect each kind of error. */
 import { describe, expect, it } from "vitest";
-import type { History } from "./history.js";
-import { judge } from "./oracle/judge.js";
-import type { FindingKind, Verdict } from "./verdict.js";
+import type { History } from "../../src/drill/history.js";
+import { judge } from "../../src/drill/oracle/judge.js";
+import type { FindingKind, Verdict } from "../../src/drill/verdict.js";
 import { soundHistory, spoil, step } from "./sample-history.js";
 
 const kinds = (verdict: Verdict): FindingKind[] => verdict.findings.map(({ kind }) => kind).sort();
@@ -52,7 +52,7 @@ describe("the oracle reports", () => {
         (entry) => ({ ...entry, value: valueOf(29), revision: entry.revision - 2, version: entry.version - 1 }),
       ),
     );
-    expect(verdict).toMatchObject({ outcome: "broken", lost: 1 });
+    expect(verdict).toMatchObject({ outcome: "violated", lost: 1 });
     expect(found).toContain("lost-write");
   });
 
@@ -64,7 +64,7 @@ describe("the oracle reports", () => {
         (entry) => ({ ...entry, version: entry.version - 2 }),
       ),
     );
-    expect(verdict).toMatchObject({ outcome: "broken", lost: 2 });
+    expect(verdict).toMatchObject({ outcome: "violated", lost: 2 });
     expect(kinds(verdict)).toEqual(["lost-write"]);
   });
 
@@ -93,7 +93,7 @@ describe("the oracle reports", () => {
       ),
     );
     expect(kinds(verdict)).toEqual(["stale-read"]);
-    expect(verdict.outcome).toBe("broken");
+    expect(verdict.outcome).toBe("violated");
   });
 
   it("a read that returns an older value than an earlier read, even if the newer one was never acknowledged", () => {
@@ -219,29 +219,29 @@ describe("the oracle reports", () => {
         ({ client, key, invoked, returned }) => ({ client, key, invoked, returned, failure: "no answer" }),
       ),
     );
-    expect(verdict).toMatchObject({ outcome: "broken", failed: 1 });
+    expect(verdict).toMatchObject({ outcome: "violated", failed: 1 });
   });
 });
 
 describe("the verdict is void for", () => {
   it("a writer with too few writes", () => {
     const { verdict, kinds: found } = after((history) => history.writers.push("w3"));
-    expect([verdict.outcome, found]).toEqual(["void", ["little-load"]]);
+    expect([verdict.outcome, found]).toEqual(["inconclusive", ["little-load"]]);
   });
 
   it("a change during which there were too few writes", () => {
     const { verdict } = after((history) => history.intervals.push({ name: "change", from: 100, to: 100 + step }));
-    expect(verdict.outcome).toBe("void");
+    expect(verdict.outcome).toBe("inconclusive");
   });
 
   it("clients that stopped early", () => {
-    expect(after((history) => (history.full = true)).verdict.outcome).toBe("void");
+    expect(after((history) => (history.full = true)).verdict.outcome).toBe("inconclusive");
   });
 
   it("a history without operations", () => {
     const { verdict } = after((history) => {
       Object.assign(history, { writers: [], readers: [], writes: [], reads: [], watches: [], final: history.initial });
     });
-    expect(verdict.outcome).toBe("void");
+    expect(verdict.outcome).toBe("inconclusive");
   });
 });

@@ -3,8 +3,8 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import type { History } from "./history.js";
-import { judge } from "./oracle/judge.js";
+import type { History } from "../../src/drill/history.js";
+import { judge } from "../../src/drill/oracle/judge.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { clientOptions, startClients, type Clients } from "./child.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { History } from "./history.js";
-import { judge } from "./oracle/judge.js";
+import type { History } from "../../src/drill/history.js";
+import { judge } from "../../src/drill/oracle/judge.js";
 import { verdictLine } from "./verdict-line.js";
 import { soundHistory, step } from "./sample-history.js";
 
@@ -48,7 +48,7 @@ describe("the longest stall", () => {
       ["control", 500],
       ["change", 500],
     ]);
-    expect(judge(history as History, { stallRatio: 1.5 }).outcome).toBe("broken");
+    expect(judge(history as History, { stallRatio: 1.5 }).outcome).toBe("violated");
     expect(judge(history as History, { stallRatio: 20 }).outcome).toBe("held");
   });
 
@@ -63,7 +63,7 @@ describe("the longest stall", () => {
     const history = soundHistory();
     history.intervals.push({ name: "control", from: 100, to: 400 }, { name: "change", from: 400, to: 1_000 });
     expect(judge(history as History).comparison).toBeUndefined();
-    expect(judge(history as History, { stallRatio: 1.5 }).outcome).toBe("void");
+    expect(judge(history as History, { stallRatio: 1.5 }).outcome).toBe("inconclusive");
   });
 
   it("of the control is searched only in as much time as the change took", () => {
@@ -87,7 +87,7 @@ describe("a verdict in one line", () => {
     const history = soundHistory();
     history.leases.push({ keepAlives: 1, failure: "not found" });
     expect(verdictLine(judge(history as History))).toBe(
-      "broken (lease-lost 1): failed 0, lost 0, longest stall 45 ms, 60 writes",
+      "violated (lease-lost 1): failed 0, lost 0, longest stall 45 ms, 60 writes",
     );
   });
 });

@@ -7,6 +7,7 @@ import type { ConsumersSpec, ServiceSpec, Spec } from "../spec.js";
 import { operatorPath, type FileContext } from "../file-context.js";
 import { memberEntries, type MemberEntry } from "./entries.js";
 import { resolveAuth } from "./auth.js";
+import { resolveDrill } from "./drill.js";
 import { localSlots, resolveMember } from "./member.js";
 import { resolveTls, writtenTls } from "./tls.js";
 
@@ -57,6 +58,7 @@ export function resolveSpec(
     service: resolveService(file, context),
     ...(file.auth !== undefined && { auth: resolveAuth(file.auth, context) }),
     release: resolveRelease(file.release, context),
+    ...(file.drill !== undefined && { drill: resolveDrill(file.drill) }),
     consumers: resolveConsumers(file.consumers),
   };
   return { spec, file, entries, context, partial: left.partial };

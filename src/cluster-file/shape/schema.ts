@@ -12,6 +12,7 @@ import {
   sshOfOne,
   tlsShape,
 } from "./parts.js";
+import { drillShape } from "./drill.js";
 import { listOf, one, optional, text } from "./fields.js";
 
 const member = {
@@ -60,6 +61,7 @@ export const clusterFileSchema = z
     paths: paths("Folders on the hosts."),
     service: service("How etcd is run."),
     release: release("Where etcd's binaries come from."),
+    drill: optional(drillShape, "Drills that `quorate serve` starts without asking. Default: none."),
     consumers: consumers("Values for `quorate export env` that etcd itself does not need."),
     state: text("path", "The operator's own records: CA, journals. Default: `.quorate/NAME` beside this file."),
     "allow-even": text(

@@ -2,6 +2,7 @@
 export { absent } from "./absent.js";
 export { compacted } from "./compacted.js";
 export { defragmented } from "./defragmented.js";
+export { drilled } from "./drilled.js";
 export { rebuilt } from "./rebuilt.js";
 export { renewed } from "./renewed.js";
 export { restarted } from "./restarted.js";

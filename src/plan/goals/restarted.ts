@@ -40,7 +40,7 @@ const restart: Rule = (request, now) => {
 };
 
 /** Only a member that runs is restarted, and only if the unit on its host is the one that it runs with. */
-const asItIs: HazardCheck = (context) =>
+export const asItIs: HazardCheck = (context) =>
   openIn(context.request, context.facts).flatMap((member): Problem[] => {
     const { request, facts, observation } = context;
     const { name, paths } = member;

@@ -35,7 +35,7 @@ export const occupiedHazards: HazardCheck = ({ spec, facts, goal, request }) =>
         goal === "absent" ? `; if nothing of ${spec.name} is there, add --remove ${adviceWord(name)}` : "";
       return {
         ...{ code: "E_FOREIGN_ETCD", member: name, message, ...(isGivenUp && { limits: true as const }) },
-        severity: goal === "restarted" ? "refuse" : isGivenUp ? "warn" : "degraded",
+        severity: goal === "restarted" || goal === "drilled" ? "refuse" : isGivenUp ? "warn" : "degraded",
         next: `nothing is changed there; check the host, the unit and the paths in the cluster file${givingUp}`,
       };
     });

@@ -1,5 +1,5 @@
 /** What the clients of one workload share. */
-import type { CallOptions, EtcdClient } from "../../etcd-client/client.js";
+import type { CallOptions, KeyClient } from "../../etcd/keys/api.js";
 import type { Endpoints } from "./endpoints.js";
 import { persist, type Persisted, type Persistence } from "./persist.js";
 import type { Recorder } from "./recorder.js";
@@ -19,7 +19,7 @@ export interface ClientSet {
 /** Sends a request, with the timeouts and retries of this set. */
 export function request<T>(
   set: ClientSet,
-  call: (client: EtcdClient, options: CallOptions) => Promise<T>,
+  call: (client: KeyClient, options: CallOptions) => Promise<T>,
 ): Promise<Persisted<T>> {
   return persist(set.endpoints, set.persistence, set.recorder.now, call);
 }

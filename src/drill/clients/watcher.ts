@@ -2,8 +2,9 @@
  * Watches all keys with a prefix. Whenever the stream breaks, it resumes at another endpoint after the last revision
  * that it saw.
  */
-import { CompactedError, prefixEnd, type WatchBatch } from "../../etcd-client/client.js";
-import { EtcdError } from "../../../src/etcd/cluster.js";
+import { CompactedError, type WatchBatch } from "../../etcd/keys/api.js";
+import { prefixEnd } from "../../etcd/keys/bytes.js";
+import { EtcdError } from "../../etcd/cluster.js";
 import type { WatchEvent } from "../history.js";
 import { pause, revisionNumber, type ClientSet } from "./client-set.js";
 import type { Endpoint } from "./endpoints.js";

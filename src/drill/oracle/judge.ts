@@ -36,7 +36,7 @@ export function judge(history: History, given: Partial<Limits> = {}): Verdict {
     findings.add("little-load", "no control interval as long as the change to compare its stall with");
   const all = findings.all();
   return {
-    outcome: wrong.length > 0 ? "broken" : all.length > 0 ? "void" : "held",
+    outcome: wrong.length > 0 ? "violated" : all.length > 0 ? "inconclusive" : "held",
     findings: all,
     writes: history.writes.length - history.writes.filter(({ failure }) => failure !== undefined).length,
     reads: history.reads.length - history.reads.filter(({ failure }) => failure !== undefined).length,

@@ -1,7 +1,7 @@
 /** The result of the check of a history. Plain JSON. Times are milliseconds. */
 export interface Verdict {
-  /** Void: there were no errors, but also too few operations to rely on that. */
-  readonly outcome: "held" | "broken" | "void";
+  /** Inconclusive: there were no errors, but also too few operations to rely on that. */
+  readonly outcome: "held" | "violated" | "inconclusive";
   /** Empty when the outcome is "held". */
   readonly findings: readonly Finding[];
   readonly writes: number;

@@ -2,20 +2,20 @@
  * The endpoints of an ordinary client: one connection to each, shared by all requests. They are used in turn. One that
  * does not answer is skipped until it answers a check in the background. The list is refreshed from etcd's member list.
  */
-import type { EtcdClient } from "../../etcd-client/client.js";
-import { EtcdError } from "../../../src/etcd/cluster.js";
+import type { WorkloadClient } from "./client.js";
+import { EtcdError } from "../../etcd/cluster.js";
 
 export interface EndpointsOptions {
   /** URLs to start with, and to fall back to. */
   readonly given: () => readonly string[];
-  readonly open: (url: string) => EtcdClient;
+  readonly open: (url: string) => WorkloadClient;
   /** Milliseconds between refreshes from the member list; undefined: only the URLs of `given` are used. */
   readonly sync: number | undefined;
 }
 
 export interface Endpoint {
   readonly url: string;
-  readonly client: EtcdClient;
+  readonly client: WorkloadClient;
 }
 
 interface Known extends Endpoint {
@@ -103,7 +103,7 @@ export class Endpoints {
   async #awaitReturn(known: Known): Promise<void> {
     for (let pause = firstPause; !known.closed && !this.#closed; pause = Math.min(2 * pause, longestPause)) {
       try {
-        await known.client.maintenance.status({ deadline: checkDeadline });
+        await known.client.status(checkDeadline);
         known.up = true;
         return;
       } catch (error) {
@@ -130,8 +130,8 @@ export class Endpoints {
   async #refresh(): Promise<void> {
     const endpoint = this.next();
     try {
-      const { members } = await endpoint.client.cluster.list({ linearizable: true }, { deadline: checkDeadline });
-      const urls = members.filter(({ name, isLearner }) => name !== "" && !isLearner).flatMap((one) => one.clientURLs);
+      const members = await endpoint.client.members(checkDeadline);
+      const urls = members.filter(({ name, isLearner }) => name !== "" && !isLearner).flatMap((one) => one.clientUrls);
       if (urls.length > 0) this.#listed = [...new Set(urls)];
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;

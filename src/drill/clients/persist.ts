@@ -1,7 +1,7 @@
 /** A request of an ordinary client with retries: short attempts, each at another endpoint, until a timeout. */
-import type { CallOptions, EtcdClient } from "../../etcd-client/client.js";
-import { EtcdError } from "../../../src/etcd/cluster.js";
-import { etcdErrorName } from "../../../src/etcd/keys/error-names.js";
+import type { CallOptions, KeyClient } from "../../etcd/keys/api.js";
+import { EtcdError } from "../../etcd/cluster.js";
+import { etcdErrorName } from "../../etcd/keys/error-names.js";
 import type { Retry } from "../history.js";
 import type { Endpoint, Endpoints } from "./endpoints.js";
 
@@ -43,7 +43,7 @@ export async function persist<T>(
   endpoints: Endpoints,
   { attempt, overall, home }: Persistence,
   clock: () => number,
-  call: (client: EtcdClient, options: CallOptions) => Promise<T>,
+  call: (client: KeyClient, options: CallOptions) => Promise<T>,
 ): Promise<Persisted<T>> {
   const end = clock() + overall;
   const retries: Retry[] = [];

@@ -1,0 +1,26 @@
+/** `quorate drills`: the reports of past drills, from the operator's records. */
+import { drillLines, drillsTable } from "../../render/drill-text.js";
+import { runNamed } from "../../use-cases/log.js";
+import { exit } from "../session.js";
+import { examples, type Verb } from "../verb.js";
+import { inCluster } from "../world.js";
+
+export const verb: Verb = {
+  declare(command) {
+    command.argument("[run]", "name of one drill's run, or its beginning");
+    examples(command, [
+      ["quorate drills", "all reports, newest first"],
+      ["quorate drills 2026-11-22T10", "one report with its findings"],
+    ]);
+  },
+
+  run: (session, [named]) =>
+    inCluster(session, async (spec, { ledger }) => {
+      const all = await ledger.drills();
+      const runs = all.map(({ run }) => run);
+      const one = named === undefined ? undefined : all[runs.indexOf(runNamed(runs, named))];
+      session.answer({ cluster: spec.name, drills: one === undefined ? all : [one] });
+      session.print(...(one === undefined ? drillsTable(all, session.layout) : drillLines(one, session.layout.width)));
+      return exit.done;
+    }),
+};

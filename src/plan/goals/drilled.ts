@@ -1,0 +1,53 @@
+import { factsAbout } from "../../observe/facts.js";
+import { formatQuorum, isVoter, quorum } from "../../observe/quorum.js";
+import type { HazardCheck } from "../hazards.js";
+import { occupiedHazards, unitHazards } from "../hazards/places.js";
+import { accessHazards } from "../hazards/upkeep.js";
+import { refuse } from "../plan.js";
+import { inflictFault, roleFor, victimOf } from "../rules/drill.js";
+import { isFit, isFull } from "../rules/reliable-members.js";
+import type { GoalKind } from "./goal.js";
+import { asItIs } from "./restarted.js";
+
+/** The drill's fault must be the only one. No option overrides this: a drill can always wait. */
+const onlyFault: HazardCheck = ({ facts }) => {
+  const unfit = Object.entries(facts.members).find(([name, member]) => isVoter(member) && !isFit(facts, name))?.[0];
+  if (unfit !== undefined) {
+    const message = `${unfit} does not serve, lags behind or is not connected; a drill needs all voters`;
+    return [refuse("E_NO_SPARE", unfit, message, "run `quorate up`, and then the same command again")];
+  }
+  if (quorum(facts).spare < 1) {
+    const message = `a drill needs a voter to spare: ${formatQuorum(quorum(facts))}`;
+    return [refuse("E_NO_SPARE", undefined, message, "add members until there are at least three")];
+  }
+  if (facts.alarms.length === 0 && !isFull(facts)) return [];
+  return [refuse("E_DRILL", undefined, "the cluster has an alarm or a full database, so clients cannot write")];
+};
+
+/** A member is killed only if its host has all that it needs to start as it runs now. */
+const comesBack: HazardCheck = (context) => {
+  const { request, facts } = context;
+  const victim = victimOf(request, facts);
+  if (victim === undefined || request.fault === "transfer-leadership") return [];
+  const { trust, releases, version, adopted, data } = factsAbout(facts, victim);
+  const problems = asItIs({ ...context, request: { ...request, only: [victim.name] } });
+  if (problems.some(({ severity }) => severity === "refuse")) return problems;
+  const hasTrust = request.spec.tls === undefined || !["none", "wrong", "outdated"].includes(trust);
+  const own = adopted === undefined ? { certificates: hasTrust, binaries: releases[version] === "sealed" } : {};
+  const unfit = Object.entries({ "data files": data === "ours", ...own }).find(([, fits]) => !fits)?.[0];
+  if (unfit === undefined) return problems;
+  const message = `${victim.name} might not start again: the ${unfit} on its host are missing or not as expected`;
+  return [refuse("E_DRILL", victim.name, message, "see `quorate plan`")];
+};
+
+/** One member has had one fault, and serves again. */
+export const drilled: GoalKind<"drilled"> = {
+  goal: "drilled",
+  rules: [inflictFault],
+  hazards: [unitHazards, occupiedHazards, accessHazards, onlyFault, comesBack],
+  unmetGoals(request, _after, begun) {
+    const who = request.only === undefined ? "no member of the cluster file has" : `${request.only.join()} lacks`;
+    return begun ? [] : [refuse("E_DRILL", undefined, `${who} the role of ${roleFor(request)}, which this fault needs`)];
+  },
+  nothingToDo: (cluster) => `Nothing to do: no member of ${cluster} is to get a fault.`,
+};

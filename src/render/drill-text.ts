@@ -1,0 +1,36 @@
+/** Reports of drills, for people. */
+import type { DrillReport } from "../records/drill-report.js";
+import { elapsed } from "./duration.js";
+import type { TextLayout } from "./error-text.js";
+import { titledTable } from "./table.js";
+import { wrap } from "./wrap.js";
+
+const stall = (milliseconds: number | undefined): string => (milliseconds === undefined ? "-" : elapsed(milliseconds));
+
+/** One report as lines of plain text. */
+export function drillLines(drill: DrillReport, width = 80): string[] {
+  const rows = [
+    ["run", drill.run],
+    ["longest stall", `${stall(drill.longestStallMs)} (before the fault: ${stall(drill.controlStallMs)})`],
+    ["writes", `${drill.writes} acknowledged, ${drill.lost} lost`],
+    ["reads", `${drill.reads}, and ${drill.watchEvents} watch events`],
+    ["requests", `${drill.retried} retried, ${drill.failed} failed`],
+  ] as const;
+  return [
+    `Drill ${drill.verdict}: ${drill.fault} on ${drill.member}, etcd ${drill.version}`,
+    ...rows.map(([label, text]) => `  ${label.padEnd(14)} ${text}`),
+    ...drill.findings.flatMap(({ kind, count, examples }) => [
+      `! ${kind} (${count})`,
+      ...examples.flatMap((example) => wrap(example, width - 4).map((line) => `    ${line}`)),
+    ]),
+  ];
+}
+
+export function drillsTable(drills: readonly DrillReport[], { style }: TextLayout): string[] {
+  if (drills.length === 0) return ["No drills yet."];
+  const rows = drills.map(({ run, fault, member, verdict, longestStallMs }) => ({
+    // The time identifies a run, and leaves room for the other columns.
+    ...{ RUN: run.slice(0, 19), FAULT: fault, MEMBER: member, VERDICT: verdict, STALL: stall(longestStallMs) },
+  }));
+  return titledTable(rows, style);
+}

@@ -1,0 +1,54 @@
+/** A drill: clients use the cluster, a plan inflicts one fault, and the history of the clients gives a verdict. */
+import type { Report } from "../apply/apply.js";
+import type { Deviation } from "../conformance/deviation.js";
+import { wasInflicted } from "../drill/inflicted.js";
+import { drillPrefix, removeDrillKeys, startLoad } from "../drill/load.js";
+import { reportOf, type DrillEvidence } from "../drill/report.js";
+import { servingUrl } from "../observe/observation.js";
+import { observe } from "../observe/observe.js";
+import { isFit } from "../plan/rules/reliable-members.js";
+import type { DrillReport } from "../records/drill-report.js";
+import type { World } from "../world/world.js";
+import { applyPlan, type ApplyPlanOptions } from "./apply-plan.js";
+import { underLoad } from "./under-load.js";
+
+export { planDrill, type DrillOptions } from "./plan-drill.js";
+
+const reportsKept = 200;
+
+/** The reports of this operator's last 200 drills, newest first. */
+export const listDrills = ({ ledger }: Pick<World, "ledger">): Promise<readonly DrillReport[]> => ledger.drills();
+
+/**
+ * Apply a plan of `planDrill` while clients write, read and watch, and record the report.
+ * @throws QuorateError as `applyPlan` does; later failures are in the report
+ */
+export async function applyDrill(options: ApplyPlanOptions): Promise<Report & { readonly drill: DrillReport }> {
+  const { spec, world, survey, plan, fault = "kill-leader" } = options;
+  const { cluster, clock, ledger } = world;
+  const at = new Date(clock.now()).toISOString();
+  const member = plan.after.found?.drilled ?? "";
+  const voters = spec.members.filter(({ name }) => isFit(plan.before, name));
+  const urls = voters.map((one) => servingUrl(survey.observation, one));
+  let evidence: Omit<DrillEvidence, "troubles"> = { inflicted: false, doubts: [] };
+  const report = await applyPlan({
+    ...options,
+    async around(stages, run) {
+      const before = await observe(spec, world, []);
+      const { clients, ...result } = await underLoad(() => startLoad(spec, cluster, urls, run), stages, clock);
+      const doubts = (await removeDrillKeys(cluster, urls)) ? [] : [`keys may be left below ${drillPrefix}`];
+      evidence = { clients, doubts, inflicted: wasInflicted(fault, member, before, await observe(spec, world, [])) };
+      return result;
+    },
+  });
+  const { run, failure, deviations } = report;
+  const troubles = failure ? [failure.message] : deviations.filter(({ unknown }) => unknown !== true).map(inWords);
+  const doubts = [...evidence.doubts, ...deviations.filter(({ unknown }) => unknown === true).map(inWords)];
+  const version = plan.before.members[member]?.version ?? plan.version;
+  const drill = reportOf({ run, cluster: spec.name, at, fault, member, version }, { ...evidence, troubles, doubts });
+  await ledger.recordDrills([drill, ...(await ledger.drills())].slice(0, reportsKept));
+  return { ...report, drill };
+}
+
+const inWords = ({ member = "the cluster", expected, found }: Deviation): string =>
+  `${member}: expected ${expected}, found ${found}`;
