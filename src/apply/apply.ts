@@ -110,18 +110,19 @@ export async function apply(options: ApplyOptions): Promise<Report> {
       formed,
       saved: plan.before.saved,
     });
-    const stages = (): Promise<StagesResult> => runStages(
-      plan,
-      {
-        spec,
-        world,
-        watcher,
-        journal,
-        emit,
-        keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
-      },
-      signal,
-    );
+    const stages = (): Promise<StagesResult> =>
+      runStages(
+        plan,
+        {
+          spec,
+          world,
+          watcher,
+          journal,
+          emit,
+          keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
+        },
+        signal,
+      );
     const result = await (options.around?.(stages, run) ?? stages());
     const { versions, expected } = options;
     const look = { world, watcher, expected, versions, before: observation };

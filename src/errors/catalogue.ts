@@ -196,6 +196,7 @@ export const catalogue = define({
   E_FENCE: { title: "a fenced member could not be reached", next: "set `AllowTcpForwarding local` for this user in the host's sshd, and run the same command again" },
   E_DEFRAGMENT: { title: "a member was not defragmented", next: "see `quorate status`, and run the same command again" },
   E_DEFRAGMENT_UNSAFE: { title: "defragmenting now can damage data with this version of etcd", next: "upgrade to a newer patch first, or wait until the member has caught up" },
+  E_DRILL: { title: "the cluster is not ready for this drill", next: "see `quorate status`, resolve the cause, and run the same command again" },
   E_COMPACT: { title: "compaction failed", next: "read etcd's message, and run the same command again" },
   E_ALARM: { title: "an alarm could not be disarmed", next: "see `quorate status`, and run the same command again" },
   E_FULL: { title: "the data in use fills the quota of a member", next: "raise `quota-backend-bytes` in the cluster file and run `quorate up`, or delete keys; then run the same command again" },

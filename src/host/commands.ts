@@ -120,7 +120,9 @@ function commandFor(
         ? stopUnit(action.unit, action.graceSeconds)
         : stopProcess(local.script, local.state, action.graceSeconds);
     case "kill":
-      return local === undefined ? killUnit(action.unit, action.downSeconds) : killProcess(local.script, local.state, action.downSeconds);
+      return local === undefined
+        ? killUnit(action.unit, action.downSeconds)
+        : killProcess(local.script, local.state, action.downSeconds);
     case "append":
       return appendText(action.path, action.text);
     case "read-file":

@@ -189,7 +189,7 @@ export interface ArchiveState {
 export interface DrillState {
   readonly name: string;
   readonly at: number;
-  readonly verdict: "passed" | "failed" | "inconclusive";
+  readonly verdict: "held" | "violated" | "inconclusive";
   readonly run?: string | undefined;
   /** Lines of plain text. */
   readonly report: readonly string[];

@@ -148,6 +148,7 @@ export function perform(step: Step, before: Members, spec: Spec): { moments: Mom
       const begun = change({ ...started, copy: own.copy === "none" ? "stale" : own.copy });
       return { moments: [end(quorate(begun) ? caughtUp(begun, step.member) : begun)], objections };
     }
+    case "kill-member":
     case "restart-member": {
       const away = written(change({ up: false, leads: false, copy: own.copy }));
       const up = new Map([

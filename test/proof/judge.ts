@@ -59,6 +59,7 @@ const disturbing = new Set<Step["kind"]>([
   "promote-member",
   "move-leader",
   "stop-member",
+  "kill-member",
   "defragment-member",
 ]);
 
@@ -68,7 +69,7 @@ function severalDisturbed({ steps }: Stage, members: Members): string[] {
   return disturbed.size > 1 && quorate(members) ? ["a stage disturbs several members at once"] : [];
 }
 
-const pausing = new Set<Step["kind"]>(["restart-member", "stop-member", "defragment-member"]);
+const pausing = new Set<Step["kind"]>(["restart-member", "kill-member", "stop-member", "defragment-member"]);
 
 /** The members, with all down that the stage may stop at the same time. */
 function allDown({ steps }: Stage, members: Members): Members {

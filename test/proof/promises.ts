@@ -7,7 +7,15 @@ import { noUpkeep } from "../../src/plan/upkeep.js";
 import type { Step } from "../../src/steps/kinds.js";
 import type { WalkedStep } from "./walk.js";
 
-export const upkeepGoals = ["renewed", "compacted", "defragmented", "writable", "rebuilt", "restarted"] as const;
+export const upkeepGoals = [
+  "renewed",
+  "compacted",
+  "defragmented",
+  "writable",
+  "rebuilt",
+  "restarted",
+  "drilled",
+] as const;
 
 export type UpkeepGoal = (typeof upkeepGoals)[number];
 
@@ -43,6 +51,7 @@ const promises: Readonly<Record<UpkeepGoal, Check>> = {
     if (members[upkeep.rebuild]?.corrupt === true) return "data differs";
     return alarms.length > 0 && voters.every(isSound) ? "an alarm is left" : undefined;
   },
+  drilled: (_request, { found }) => (found?.drilled === undefined ? "no fault was inflicted" : undefined),
   restarted: ({ spec, only }, { found }) =>
     spec.members.some(({ name }) => only?.includes(name) !== false && found?.restarted?.includes(name) !== true)
       ? "a member has not been restarted"
@@ -75,6 +84,7 @@ const kinds: Readonly<Record<Exclude<UpkeepGoal, "rebuilt">, readonly Step["kind
   compacted: ["compact"],
   defragmented: ["move-leader", "defragment-member"],
   writable: ["compact", "move-leader", "defragment-member", "disarm-alarm"],
+  drilled: ["move-leader", "kill-member"],
   restarted: ["move-leader", "restart-member"],
 };
 

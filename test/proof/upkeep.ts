@@ -1,4 +1,5 @@
 /** Worlds for maintenance goals, with the problems of certificates, databases and data that these goals solve. */
+import { faults } from "../../src/cluster-file/drill.js";
 import { withMember, type Facts, type MemberFacts } from "../../src/observe/facts.js";
 import { hazards, type HazardContext } from "../../src/plan/hazards.js";
 import { converge } from "../../src/plan/converge.js";
@@ -62,6 +63,7 @@ const upkeepCases: Readonly<Record<UpkeepGoal, (facts: Facts, wanted: readonly s
         { what: `a wrong alarm names ${rebuild}`, upkeep: { rebuild, cleared: comparedIn(facts) }, alarms },
       ];
     }),
+  drilled: () => faults.map((fault) => ({ what: fault, request: { fault } })),
   restarted: (_facts, wanted) => [
     { what: "all are requested" },
     { what: "one is requested", request: { only: wanted.slice(-1) } },
@@ -116,7 +118,7 @@ export const carefulPlanner =
 /** Adds each member's unit to the observation, because a restart without changes needs it. */
 function withUnits(context: HazardContext): HazardContext {
   const { spec, facts, goal, observation } = context;
-  if (goal !== "restarted") return context;
+  if (goal !== "restarted" && goal !== "drilled") return context;
   const units = spec.members.map(({ name, paths }) => {
     const texts = { [paths.unit]: `QUORATE_CONFIG=${facts.members[name]?.config}` };
     return [name, { reach: "reachable", texts }];

@@ -116,8 +116,8 @@ describe("a request", () => {
   it("is retried at other endpoints after a failure, and reports the retries", async () => {
     const some = over(() => abc);
     const tried: string[] = [];
-    const { answer, via, retries, failure } = await persist(some, persistence, clock, async ({ url }) => {
-      tried.push(url);
+    const { answer, via, retries, failure } = await persist(some, persistence, clock, async (client) => {
+      tried.push((client as WorkloadClient & { url: string }).url);
       if (tried.length < 3) throw refused();
       return "done";
     });

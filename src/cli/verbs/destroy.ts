@@ -1,11 +1,10 @@
 /** `quorate destroy`: remove everything of the cluster except journals and snapshots. */
-import { ask } from "../ask.js";
 import { planAndApply } from "../plan-and-apply.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
+import { declareName, demandName, demandTypedName } from "../typed-name.js";
 import { collect, examples, type ChangeOptions, type Verb } from "../verb.js";
 import { inWorld, specOf } from "../world.js";
-import { adviceWord } from "../../errors/advice.js";
 import { QuorateError } from "../../errors/errors.js";
 import { isEmpty, type Plan } from "../../plan/plan.js";
 import type { Spec } from "../../cluster-file/spec.js";
@@ -20,9 +19,7 @@ interface DestroyOptions extends SecretOptions, ChangeOptions {
 
 export const verb: Verb = {
   declare(command) {
-    command
-      .option("-y, --yes", "do not ask; needs --name")
-      .option("--name <cluster>", "name of the cluster, as a safeguard")
+    declareName(command)
       .option("--remove <member>", "finish although this member's host is gone for good; repeatable", collect)
       .option("--steal-lock", "take over the lock; the holder's run is aborted");
     declareSecrets(command);
@@ -75,24 +72,5 @@ function keptPaths({ stateDir }: Spec, { problems }: Plan): string[] {
   return [`${stateDir} (journals and snapshots; \`quorate log\` prints the journals)`, ...onHosts];
 }
 
-/** Check the cluster's name before anything is observed. @throws QuorateError E_NOT_CONFIRMED */
-function demandName(session: Session, spec: Spec, { yes, name }: DestroyOptions): void {
-  if (name !== undefined && name !== spec.name)
-    throw new QuorateError(
-      "E_NOT_CONFIRMED",
-      `${session.file} describes ${spec.name}, not ${name}; nothing was changed`,
-      { next: `give --name ${adviceWord(spec.name)}, or another cluster file with --file` },
-    );
-  if (yes === true ? name === undefined : !session.terminal.interactive || session.json)
-    throw new QuorateError("E_NOT_CONFIRMED", "the cluster's name was not given; nothing was changed", {
-      next: `give --yes --name ${adviceWord(spec.name)}`,
-    });
-}
-
-/** @throws QuorateError E_NOT_CONFIRMED */
-async function consent(session: Session, spec: Spec, { yes }: DestroyOptions): Promise<void> {
-  if (yes === true) return;
-  const typed = await ask(session, `This removes ${spec.name} with all its data. Type its name to continue: `);
-  if (typed.trim() !== spec.name)
-    throw new QuorateError("E_NOT_CONFIRMED", "another name was typed; nothing was changed", { expected: spec.name });
-}
+const consent = (session: Session, spec: Spec, options: DestroyOptions): Promise<void> =>
+  demandTypedName(session, spec, options, `This removes ${spec.name} with all its data.`);

@@ -149,7 +149,10 @@ async function prepare(set: ClientSet, keys: readonly string[]): Promise<Stored[
   const { failure } = await request(set, (client, call) => client.kv.txn(txn, call));
   const stored = failure === undefined ? await allKeys(set) : undefined;
   if (stored?.length !== keys.length)
-    throw new QuorateError("E_DRILL", `the workload's keys could not be prepared: ${failure ?? "they are not all there"}`);
+    throw new QuorateError(
+      "E_DRILL",
+      `the workload's keys could not be prepared: ${failure ?? "they are not all there"}`,
+    );
   return stored;
 }
 

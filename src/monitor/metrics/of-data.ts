@@ -16,10 +16,16 @@ export const dataMetrics = [
   ofCluster("restore_proof_timestamp_seconds", "When the newest proven backup was last restored.", ({ backups }) =>
     seconds(backups?.latestProven?.provenAt),
   ),
-  ofCluster("restore_rto_seconds", "How long that restore took.", ({ backups }) => seconds(backups?.latestProven?.rtoMs)),
+  ofCluster("restore_rto_seconds", "How long that restore took.", ({ backups }) =>
+    seconds(backups?.latestProven?.rtoMs),
+  ),
   ...whileFresh("backups", [
     ofCluster("backup_overdue", "Whether a backup is missing by the schedule.", ({ backups }) => backups?.overdue),
-    ofCluster("unreadable_vaults", "Vaults that could not be read.", ({ backups }) => backups?.vaults.filter(({ error }) => error !== undefined).length),
+    ofCluster(
+      "unreadable_vaults",
+      "Vaults that could not be read.",
+      ({ backups }) => backups?.vaults.filter(({ error }) => error !== undefined).length,
+    ),
   ]),
   ofCluster("archive_running", "Whether this process writes the archive.", ({ archive }) => archive?.running),
   ofCluster("archive_lag_revisions", "Revisions that are not archived yet.", ({ archive }) => archive?.lagRevisions),

@@ -27,7 +27,11 @@ export const hostMetrics = [
     ofMember("host_memory_bytes", "Memory of the host.", ({ host }) => host?.memoryBytes),
     ofMember("host_disk_free_bytes", "Free space on the disk with the data.", ({ host }) => host?.diskFreeBytes),
     ofMember("host_clock_skew_seconds", "The host's clock minus quorate's.", ({ host }) => seconds(host?.clockSkewMs)),
-    ofMember("member_running", "Whether its unit or process runs.", ({ host }) => host?.unit && host.unit === "running"),
+    ofMember(
+      "member_running",
+      "Whether its unit or process runs.",
+      ({ host }) => host?.unit && host.unit === "running",
+    ),
     ofMember("member_enabled", "Whether its unit is enabled.", ({ host }) => host?.enabled),
     ofMember("member_restarts_total", "Automatic restarts, as systemd counts them.", ({ host }) => host?.restarts),
   ]),

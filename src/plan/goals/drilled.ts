@@ -47,7 +47,9 @@ export const drilled: GoalKind<"drilled"> = {
   hazards: [unitHazards, occupiedHazards, accessHazards, onlyFault, comesBack],
   unmetGoals(request, _after, begun) {
     const who = request.only === undefined ? "no member of the cluster file has" : `${request.only.join()} lacks`;
-    return begun ? [] : [refuse("E_DRILL", undefined, `${who} the role of ${roleFor(request)}, which this fault needs`)];
+    return begun
+      ? []
+      : [refuse("E_DRILL", undefined, `${who} the role of ${roleFor(request)}, which this fault needs`)];
   },
   nothingToDo: (cluster) => `Nothing to do: no member of ${cluster} is to get a fault.`,
 };

@@ -17,7 +17,9 @@ export function victimOf(request: PlanRequest, now: Facts): MemberSpec | undefin
   const followers = followersOf(request, now);
   if (followers.length === 0) return undefined;
   const leaders = request.spec.members.filter(({ name }) => leads(now, name));
-  return (roleFor(request) === "leader" ? leaders : followers).find(({ name }) => request.only?.includes(name) !== false);
+  return (roleFor(request) === "leader" ? leaders : followers).find(
+    ({ name }) => request.only?.includes(name) !== false,
+  );
 }
 
 /** One fault, once. */

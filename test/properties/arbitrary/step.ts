@@ -86,7 +86,12 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     why: "a law asks for it",
     downtime: false,
   }),
-  "kill-member": (spec, member) => ({ unit: member.unit, config: desired(spec, member).config, version: versionOf(spec), role: "follower" }),
+  "kill-member": (spec, member) => ({
+    unit: member.unit,
+    config: desired(spec, member).config,
+    version: versionOf(spec),
+    role: "follower",
+  }),
   "retire-member": (spec, member) => {
     const { unit, data, wal, state } = member.paths;
     return {

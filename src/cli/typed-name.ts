@@ -1,0 +1,44 @@
+/** Consent by typing the cluster's name, for what must not happen to the wrong cluster. */
+import type { Command } from "commander";
+import type { Spec } from "../cluster-file/spec.js";
+import { adviceWord } from "../errors/advice.js";
+import { QuorateError } from "../errors/errors.js";
+import { ask } from "./ask.js";
+import type { Session } from "./session.js";
+
+export interface NameOptions {
+  readonly yes?: boolean;
+  readonly name?: string;
+}
+
+export const declareName = (command: Command): Command =>
+  command
+    .option("-y, --yes", "do not ask; needs --name")
+    .option("--name <cluster>", "name of the cluster, as a safeguard");
+
+/** Check the cluster's name before anything is observed. @throws QuorateError E_NOT_CONFIRMED */
+export function demandName(session: Session, spec: Spec, { yes, name }: NameOptions): void {
+  if (name !== undefined && name !== spec.name)
+    throw new QuorateError(
+      "E_NOT_CONFIRMED",
+      `${session.file} describes ${spec.name}, not ${name}; nothing was changed`,
+      { next: `give --name ${adviceWord(spec.name)}, or another cluster file with --file` },
+    );
+  if (yes === true ? name === undefined : !session.terminal.interactive || session.json)
+    throw new QuorateError("E_NOT_CONFIRMED", "the cluster's name was not given; nothing was changed", {
+      next: `give --yes --name ${adviceWord(spec.name)}`,
+    });
+}
+
+/** @param warning one sentence about what is going to happen @throws QuorateError E_NOT_CONFIRMED */
+export async function demandTypedName(
+  session: Session,
+  spec: Spec,
+  { yes }: NameOptions,
+  warning: string,
+): Promise<void> {
+  if (yes === true) return;
+  const typed = await ask(session, `${warning} Type its name to continue: `);
+  if (typed.trim() !== spec.name)
+    throw new QuorateError("E_NOT_CONFIRMED", "another name was typed; nothing was changed", { expected: spec.name });
+}
