@@ -5,6 +5,8 @@
  */
 export default {
   platform: "node",
+  // Only vaults in S3 need the AWS SDK. It stays a dependency, so that it can be updated and finds its own plug-ins.
+  external: [/^@aws-sdk\//],
   output: {
     codeSplitting: {
       groups: [

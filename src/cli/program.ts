@@ -1,17 +1,11 @@
 /** The command line: parsed by commander, one verb at a time. */
 import { Command, CommanderError } from "commander";
-import { readFileSync } from "node:fs";
 import { printable } from "../render/printable.js";
 import { exit, openSession, type CommonOptions } from "./session.js";
-import { packageFile } from "../files/package-file.js";
+import { versionOfQuorate } from "../files/package-file.js";
 import type { Terminal } from "./terminal.js";
 import { verbs } from "./verbs.js";
 import type { Verb } from "./verb.js";
-
-export function versionOfQuorate(): string {
-  const { version } = JSON.parse(readFileSync(packageFile("package.json"), "utf8")) as { version: string };
-  return version;
-}
 
 /** @param argv without node and script. @returns the exit code; never rejects */
 export async function run(argv: readonly string[], terminal: Terminal): Promise<number> {

@@ -1,10 +1,13 @@
 /** Read the cluster file, and open its hosts and members. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { QuorateErrors } from "../errors/errors.js";
 import { readSpecFile } from "../cluster-file/load.js";
 import { warningLines } from "../render/error-text.js";
-import { openClusterApi, openWorld, type ClusterApi, type OpenOptions } from "../world/open.js";
+import { openBackups, openClusterApi, openWorld, type ClusterApi, type OpenOptions } from "../world/open.js";
 import type { Spec } from "../cluster-file/spec.js";
-import type { World } from "../world/world.js";
+import type { BackupWorld, World } from "../world/world.js";
+import { storeOptionsOf, type VaultOptions } from "./vault-options.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";
 import type { Session } from "./session.js";
 import { checkSupplied } from "../pki/supplied.js";
@@ -24,6 +27,7 @@ export async function specOf(session: Session, { warn = false } = {}): Promise<S
 export async function inWorld<T>(
   session: Session,
   options: SecretOptions &
+    VaultOptions &
     Pick<OpenOptions, "renew" | "behindFence"> & {
       readonly judge?: boolean;
       readonly newPassword?: readonly string[];
@@ -36,6 +40,7 @@ export async function inWorld<T>(
   if (options.judge === true) await demandFitTrust(spec, secrets);
   const world = await openWorld(spec, {
     ...secrets,
+    backup: storeOptionsOf(session, options),
     behindFence: options.behindFence ?? false,
     ...(options.renew !== undefined && { renew: options.renew }),
     ...(options.newPassword !== undefined && { newPasswords: options.newPassword }),
@@ -58,6 +63,18 @@ export async function inCluster<T>(session: Session, work: (spec: Spec, api: Clu
   } finally {
     await api.close();
   }
+}
+
+/** Open only the vaults, call `work`, and close them in any case. With `--vault`, no cluster file is needed. */
+export async function inBackups<T>(
+  session: Session,
+  options: VaultOptions,
+  work: (world: BackupWorld, spec: Spec | undefined) => Promise<T>,
+): Promise<T> {
+  const bare = options.vault !== undefined && !existsSync(resolve(session.terminal.cwd, session.file));
+  const spec = bare ? undefined : await specOf(session);
+  const world = openBackups(storeOptionsOf(session, options), spec);
+  return work(world, spec).finally(() => world.close());
 }
 
 /** Check supplied certificates before they are used. @throws QuorateErrors with every problem */

@@ -3,6 +3,7 @@ import type { Problem } from "./problem.js";
 import type { Candidate } from "./resolve/resolve.js";
 import { addresses } from "./rules/addresses.js";
 import { auth } from "./rules/auth.js";
+import { backup } from "./rules/backup.js";
 import { consumers } from "./rules/consumers.js";
 import { drill } from "./rules/drill.js";
 import { hosts } from "./rules/hosts.js";
@@ -40,6 +41,7 @@ const rules: readonly Rule[] = [
   snapshots,
   tls,
   auth,
+  backup,
   references,
   drill,
   release,

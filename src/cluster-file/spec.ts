@@ -5,6 +5,7 @@
 import { invariant } from "../errors/errors.js";
 import type { ReleaseSpec } from "../release/release.js";
 import type { AuthSpec } from "./auth-spec.js";
+import type { BackupSpec } from "./backup-spec.js";
 import type { DrillSpec } from "./drill.js";
 
 export interface Spec {
@@ -38,6 +39,8 @@ export interface Spec {
   readonly service: ServiceSpec;
   /** Users and roles of etcd; absent: quorate does not manage them. */
   readonly auth?: AuthSpec | undefined;
+  /** Absent when the file has no `backup`; `backupOf` fills in the defaults. */
+  readonly backup?: BackupSpec | undefined;
   readonly release: ReleaseSpec;
   /** For `export env`: values of the tutorial's environment.sh that etcd itself does not need. */
   readonly consumers: ConsumersSpec;

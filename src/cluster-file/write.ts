@@ -16,6 +16,7 @@ const remarks: Readonly<Record<keyof Draft, string>> = {
   paths: "Folders on the hosts.",
   service: "How etcd is run.",
   release: "Where etcd's binaries come from.",
+  backup: "Backups: where they go, how often, and how long they are kept.",
   drill: "Drills that `quorate serve` starts.",
   consumers: "For `quorate export env`.",
   state: "Your own records: the CA, journals, and for local clusters the members themselves.",

@@ -12,6 +12,11 @@ export function packageFile(...path: readonly string[]): string {
   return join(root, ...path);
 }
 
+export function versionOfQuorate(): string {
+  const { version } = JSON.parse(readFileSync(packageFile("package.json"), "utf8")) as { version: string };
+  return version;
+}
+
 /** The nearest folder whose package.json has the name "quorate". A package.json below it only sets the module type. */
 function rootAbove(folder: string): string {
   if (nameIn(join(folder, "package.json")) === "quorate") return folder;

@@ -5,6 +5,7 @@ import { dirname, join, posix, relative } from "node:path";
 import { replaceFile, temporaryNames } from "../files/durable-file.js";
 import { ifThere } from "../files/if-there.js";
 import { QuorateError } from "../errors/errors.js";
+import { backupOf, defaultVault } from "../cluster-file/backup-spec.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { bundleText, type RecordsEntry } from "./bundle.js";
 import { seal, type Lock } from "./seal.js";
@@ -30,7 +31,10 @@ export interface Exported {
 
 /** @throws QuorateError E_STATE_ABSENT when there are no records of the cluster here, E_USAGE */
 export async function exportRecords(spec: Spec, { lock, withoutCaKey, now, path }: ExportOptions): Promise<Exported> {
-  const all = await entriesBelow(spec.stateDir, "");
+  const vaults = backupOf(spec).to.flatMap(({ kind, path }) =>
+    kind === "folder" ? relative(spec.stateDir, path) : [],
+  );
+  const all = await entriesBelow(spec.stateDir, "", [...left, ...vaults]);
   if (all.length === 0)
     throw new QuorateError("E_STATE_ABSENT", `there are no records of ${spec.name} in ${spec.stateDir}`, {
       where: spec.stateDir,
@@ -52,27 +56,28 @@ export async function exportRecords(spec: Spec, { lock, withoutCaKey, now, path 
 
 const isCaKey = ({ path }: RecordsEntry): boolean => /^pki\/ca(-\d+)?-key\.pem$/.test(path);
 
-/** Not exported: data of local members, programs and snapshots. They are large, and a backup is a separate task. */
-const left = ["members", "bin", "snapshots"];
+/** Not exported: data of local members, programs, snapshots and vaults, which are large, and notes about vaults. */
+const left = ["members", "bin", "snapshots", defaultVault, "backup-notes"];
 
-async function entriesBelow(root: string, folder: string): Promise<RecordsEntry[]> {
+async function entriesBelow(root: string, folder: string, except: readonly string[]): Promise<RecordsEntry[]> {
   const found = (await ifThere(readdir(join(root, folder), { withFileTypes: true }))) ?? [];
   const entries: RecordsEntry[] = [];
   for (const item of found.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const path = posix.join(folder, item.name);
-    if (temporaryNames.test(item.name) || (folder === "" && left.includes(item.name))) continue;
-    if (item.isDirectory()) entries.push(...(await entriesBelow(root, path)));
+    if (temporaryNames.test(item.name) || except.includes(path)) continue;
+    if (item.isDirectory()) entries.push(...(await entriesBelow(root, path, except)));
     else if (item.isSymbolicLink()) entries.push({ path, link: await readlink(join(root, path)) });
     else if (item.isFile()) entries.push({ path, base64: (await readFile(join(root, path))).toString("base64") });
   }
   return entries;
 }
 
-function filesOutside({ file, tls, members }: Spec): readonly string[] {
+function filesOutside({ file, tls, members, backup }: Spec): readonly string[] {
   const ca = tls?.ca.kind === "given" ? [tls.ca] : [];
   const pairs = [...ca, ...Object.values(tls?.supplied ?? {}), tls?.suppliedClient];
   const identities = members.map(({ host }) => (host.kind === "ssh" ? host.identity : undefined));
-  const named = [...pairs.flatMap((pair) => [pair?.cert, pair?.key]), ...identities];
+  const ofBackups = [backup?.identity, backup?.passphraseFile, ...(backup?.trust ?? [])];
+  const named = [...pairs.flatMap((pair) => [pair?.cert, pair?.key]), ...identities, ...ofBackups];
   return [...new Set(named)].flatMap((path) => {
     if (path === undefined) return [];
     const near = relative(dirname(file), path);

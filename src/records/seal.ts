@@ -1,4 +1,5 @@
 /** Encrypt and decrypt text in the age v1 format, so that `age --decrypt` opens the file without quorate. */
+import type { Decrypter, Encrypter } from "age-encryption";
 import { QuorateError } from "../errors/errors.js";
 import { revealed, type Secret } from "../pki/secret.js";
 
@@ -10,8 +11,13 @@ export type Key = { readonly identities: readonly string[] } | { readonly passph
 
 /** @returns ASCII armor, which can be pasted or be a CI secret. @throws QuorateError E_USAGE for a bad recipient */
 export async function seal(text: string, lock: Lock): Promise<string> {
-  const { Encrypter, armor } = await import("age-encryption");
-  const encrypter = new Encrypter();
+  const { armor } = await import("age-encryption");
+  return armor.encode(await (await encrypterFor(lock)).encrypt(text));
+}
+
+/** @throws QuorateError E_USAGE for a bad recipient or an empty passphrase */
+export async function encrypterFor(lock: Lock): Promise<Encrypter> {
+  const encrypter = new (await import("age-encryption")).Encrypter();
   if ("passphrase" in lock) encrypter.setPassphrase(revealed(lock.passphrase) ?? emptyPassphrase());
   else
     for (const recipient of lock.recipients) {
@@ -25,7 +31,15 @@ export async function seal(text: string, lock: Lock): Promise<string> {
         });
       }
     }
-  return armor.encode(await encrypter.encrypt(text));
+  return encrypter;
+}
+
+/** @throws QuorateError E_USAGE for an empty passphrase; Error for a bad identity */
+export async function decrypterFor(key: Key): Promise<Decrypter> {
+  const decrypter = new (await import("age-encryption")).Decrypter();
+  if ("passphrase" in key) decrypter.addPassphrase(revealed(key.passphrase) ?? emptyPassphrase());
+  else for (const identity of identitiesIn(key.identities)) decrypter.addIdentity(identity);
+  return decrypter;
 }
 
 /**
@@ -34,11 +48,9 @@ export async function seal(text: string, lock: Lock): Promise<string> {
  * @throws QuorateError E_STATE_SEALED when the key does not open it, E_STATE_FILE when it is not an age file
  */
 export async function unseal(content: Uint8Array, where: string, key: Key): Promise<string> {
-  const { Decrypter, armor } = await import("age-encryption");
-  const decrypter = new Decrypter();
+  const { armor } = await import("age-encryption");
   const file = isArmored(content) ? armorOf(() => armor.decode(Buffer.from(content).toString("utf8")), where) : content;
-  if ("passphrase" in key) decrypter.addPassphrase(revealed(key.passphrase) ?? emptyPassphrase());
-  else for (const identity of identitiesIn(key.identities)) decrypter.addIdentity(identity);
+  const decrypter = await decrypterFor(key);
   try {
     return await decrypter.decrypt(file, "text");
   } catch (cause) {

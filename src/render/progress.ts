@@ -95,7 +95,7 @@ function memberText(member: MemberProgress | undefined, { style }: TextLayout): 
   return moved === undefined ? title : `${title}  ${style.dim(movedText(moved))}`;
 }
 
-function movedText({ done, total }: NonNullable<MemberProgress["moved"]>): string {
+export function movedText({ done, total }: NonNullable<MemberProgress["moved"]>): string {
   if (total === undefined || total === 0) return size(done);
   const filled = Math.min(12, Math.round((done / total) * 12));
   return `${"█".repeat(filled)}${"░".repeat(12 - filled)} ${size(done)} of ${size(total)}`;

@@ -15,7 +15,10 @@ import { withFormer, withPlaces } from "../cluster-file/former-members.js";
 import { plainListeners } from "../cluster-file/plaintext.js";
 import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
 import type { Clock } from "../time/clock.js";
-import type { World } from "./world.js";
+import type { StoreOptions } from "../backup/open-store.js";
+import type { Store } from "../backup/store.js";
+import { usualRelease } from "../cluster-file/resolve/resolve.js";
+import type { BackupWorld, World } from "./world.js";
 import { invariant } from "../errors/errors.js";
 import { milliseconds } from "../time/monotonic.js";
 
@@ -36,6 +39,8 @@ export interface OpenOptions {
   readonly warn?: (line: string) => void;
   /** Called with a line of progress when a release source is queried over the network. */
   readonly notice?: (line: string) => void;
+  /** Other vaults or keys for backups than those of the cluster file. */
+  readonly backup?: StoreOptions;
 }
 
 /** Milliseconds after which the requests to the hosts have been sent: loading the X.509 library would delay them. */
@@ -72,6 +77,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   if (spec.tls !== undefined && (await api.authority.storedClient()) === undefined)
     setTimeout(() => void x509(), requestsSentAfterMs).unref();
   const members = everyPlace(withPlaces(spec, knownMembers, places));
+  const vaults = openBackups(options.backup ?? {}, spec);
   const hosts = new Map<string, Host>();
   const openHost = ({ name, paths, host }: MemberSpec): Host => {
     const common = { state: paths.state, readIdentity: readWalIdentity };
@@ -81,6 +87,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     return openSshHost(name, host, { ...common, ...asked });
   };
   return {
+    ...vaults,
     ...api,
     ...(options.behindFence === true && { checkFence: (name: string) => checkFence(memberNamed(spec, name)) }),
     host(name) {
@@ -94,9 +101,24 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     ledger,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
     async close() {
-      await Promise.allSettled([...hosts.values()].map((host) => host.close()));
+      await Promise.allSettled([...hosts.values(), vaults].map((opened) => opened.close()));
       await api.close();
     },
+  };
+}
+
+/** Open only the vaults: those of `options.from`, or else those of the spec. Nothing is connected or created yet. */
+export function openBackups(options: StoreOptions, spec?: Spec): BackupWorld & Pick<World, "close"> {
+  let store: Promise<Store> | undefined;
+  return {
+    clock,
+    backups: () => (store ??= import("../backup/open-store.js").then(({ storeOf }) => storeOf(options, spec))),
+    async scratchEtcd(...request) {
+      const { openRelease } = await import("../release/open-release.js");
+      const { startScratchEtcd } = await import("../backup/scratch-etcd.js");
+      return startScratchEtcd(openRelease(spec?.release ?? usualRelease, process.env), ...request);
+    },
+    close: async () => (await store?.catch(() => undefined))?.close(),
   };
 }
 

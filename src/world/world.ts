@@ -2,6 +2,7 @@
  * The outside things that quorate works on, as narrow interfaces. Types only: the real adapters live in host/, etcd/,
  * pki/ and release/ and are named in open.ts alone; tests put a fake world in their place.
  */
+import type { ScratchEtcd, Store } from "../backup/store.js";
 import type { Cluster, Through } from "../etcd/cluster.js";
 import type { Host } from "../host/host.js";
 import type { Authority } from "../pki/authority.js";
@@ -9,6 +10,9 @@ import type { Release } from "../release/release.js";
 import type { Passwords } from "../pki/passwords.js";
 import type { Ledger } from "../records/ledger.js";
 import type { Clock } from "../time/clock.js";
+
+/** The part of the world that is needed to read and prove backups. */
+export type BackupWorld = Pick<World, "backups" | "scratchEtcd" | "clock">;
 
 export interface World {
   /** The host of a member, by the member's name. Connects on first use. */
@@ -18,6 +22,15 @@ export interface World {
   release: Release;
   ledger: Ledger;
   passwords: Passwords;
+  /** The vaults and their keys. Opened on first use. */
+  backups(): Promise<Store>;
+  /**
+   * Restore a snapshot file of this machine into a throw-away etcd, and wait until it serves. Its leases run from then.
+   * @param snapshot absolute path; the file is not changed
+   * @param flags more flags for etcd, which override the usual ones
+   * @throws QuorateError E_SCRATCH_ETCD, E_RELEASE_*
+   */
+  scratchEtcd(snapshot: string, version: string, flags?: readonly string[]): Promise<ScratchEtcd>;
   /** Path of the local socket for this port; undefined when it is reached directly. @throws QuorateError E_SSH_* */
   through?: Through;
   /** Check that this member could be reached if it were fenced. @throws QuorateError E_FENCE */

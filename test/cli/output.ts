@@ -1,5 +1,6 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
+import { backupAnswers } from "./backup-output.js";
 
 const text = z.string();
 const maybe = text.nullable();
@@ -123,6 +124,10 @@ export const answers = {
     ),
   }),
   drills: answer({ cluster: text, drills: z.array(z.strictObject(drill)) }),
+  backup: answer(backupAnswers.take),
+  "backup verify": answer(backupAnswers.verify),
+  "backup prune": answer(backupAnswers.prune),
+  backups: answer(backupAnswers.list),
   logs: answer({ member: text, lines: texts }),
   unlock: answer({ locked: z.boolean(), holders: holders.optional(), ended: holders.optional() }),
   export: answer({ text }),

@@ -121,6 +121,8 @@ export class FakeWorld {
       authority,
       release: whileAlive(operator.release, alive),
       ledger: whileAlive(operator.ledger, alive),
+      backups: () => Promise.reject(new Error("the fake world has no vaults")),
+      scratchEtcd: () => Promise.reject(new Error("the fake world starts no real etcd")),
       passwords: whileAlive((operator.passwords ??= new FakePasswords()), alive),
       clock: {
         now: () => this.clock.now() + this.clockJump,

@@ -2,12 +2,13 @@
 import { settingValue } from "../flags/kinds.js";
 import { parseSize } from "../quantities.js";
 import type { ClusterFile } from "../shape/schema.js";
-import type { ReleaseSource, ReleaseSpec } from "../../release/release.js";
+import type { ReleaseSpec } from "../../release/release.js";
 import type { ConsumersSpec, ServiceSpec, Spec } from "../spec.js";
 import { operatorPath, type FileContext } from "../file-context.js";
 import { memberEntries, type MemberEntry } from "./entries.js";
 import { resolveAuth } from "./auth.js";
 import { resolveDrill } from "./drill.js";
+import { resolveBackup } from "./backup.js";
 import { localSlots, resolveMember } from "./member.js";
 import { resolveTls, writtenTls } from "./tls.js";
 
@@ -23,6 +24,12 @@ export interface Candidate {
 }
 
 export const officialSite = "https://github.com/etcd-io/etcd/releases/download";
+
+/** Where binaries come from by default. */
+export const usualRelease: ReleaseSpec = {
+  sources: ["cache", "official", "distribution", "build"],
+  ...{ given: undefined, mirror: officialSite, suites: [] },
+};
 
 export interface LeftOut {
   /** Indexes in the original list of the members that were left out. */
@@ -57,6 +64,7 @@ export function resolveSpec(
     tls: tls && resolveTls(tls, names, context),
     service: resolveService(file, context),
     ...(file.auth !== undefined && { auth: resolveAuth(file.auth, context) }),
+    ...(file.backup !== undefined && { backup: resolveBackup(file.backup, stateDir, context) }),
     release: resolveRelease(file.release, context),
     ...(file.drill !== undefined && { drill: resolveDrill(file.drill) }),
     consumers: resolveConsumers(file.consumers),
@@ -79,7 +87,7 @@ function resolveService(file: ClusterFile, context: FileContext): ServiceSpec {
 }
 
 function resolveRelease(written: ClusterFile["release"], context: FileContext): ReleaseSpec {
-  const usual: readonly ReleaseSource[] = ["cache", "official", "distribution", "build"];
+  const usual = usualRelease.sources;
   return {
     sources: written?.sources ?? (written?.from === undefined ? usual : ["given", ...usual]),
     given: written?.from === undefined ? undefined : operatorPath(context, written.from),

@@ -13,6 +13,7 @@ import {
   tlsShape,
 } from "./parts.js";
 import { drillShape } from "./drill.js";
+import { backupShape } from "./backup.js";
 import { listOf, one, optional, text } from "./fields.js";
 
 const member = {
@@ -58,6 +59,7 @@ export const clusterFileSchema = z
         "Where members serve /metrics and /health besides the client port, for example `http://0.0.0.0:2381`; `https` asks for a client certificate. Default: nowhere.",
       ),
     ),
+    backup: optional(backupShape, "Where backups go, how often, how they are protected, and how long they are kept."),
     paths: paths("Folders on the hosts."),
     service: service("How etcd is run."),
     release: release("Where etcd's binaries come from."),

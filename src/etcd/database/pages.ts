@@ -32,7 +32,8 @@ export async function pagesOf(stream: AsyncIterable<Uint8Array>): Promise<Pages>
   return sieve.end();
 }
 
-class Sieve {
+export class Sieve {
+  readonly #onPage: ((number: number, page: Buffer) => void) | undefined;
   #rest: Buffer = Buffer.alloc(0);
   #size = 0;
   littleEndian = true;
@@ -40,11 +41,17 @@ class Sieve {
   #root: { readonly page: bigint; readonly transaction: bigint } | undefined;
   readonly #kept = new Map<bigint, Buffer>();
   #keptBytes = 0;
-  /** The page whose overflow pages come next, and how many of them are left. */
-  #flowing: { readonly page: bigint; left: number } | undefined;
+  /** Pages whose overflow pages come next, and their last one. A free page may overlap a page in use. */
+  #flowing: { readonly page: bigint; readonly last: bigint }[] = [];
+
+  /** @param onPage called for every page, kept or not */
+  constructor(onPage?: (number: number, page: Buffer) => void) {
+    this.#onPage = onPage;
+  }
 
   push(bytes: Uint8Array): void {
-    this.#rest = this.#rest.length === 0 ? Buffer.from(bytes) : Buffer.concat([this.#rest, bytes]);
+    const view = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    this.#rest = this.#rest.length === 0 ? view : Buffer.concat([this.#rest, bytes]);
     if (this.#size === 0) {
       if (this.#rest.length < metaBytes) return;
       this.#begin();
@@ -71,17 +78,14 @@ class Sieve {
     const number = this.#next;
     this.#next += 1n;
     if (number < 2n) this.#seeMeta(page);
-    const flowing = this.#flowing;
-    if (flowing !== undefined) {
-      this.#keep(flowing.page, page);
-      flowing.left -= 1;
-      if (flowing.left === 0) this.#flowing = undefined;
-    }
+    this.#onPage?.(Number(number), page);
+    for (const flowing of this.#flowing) this.#keep(flowing.page, page);
+    this.#flowing = this.#flowing.filter(({ last }) => last > number);
     // Free pages still have their old content and may be kept too. Nothing refers to them, so they are never read.
     if (u64(this, page, 0) !== number || !this.#isOfInterest(page)) return;
     this.#keep(number, page);
     const overflow = u32(this, page, 12);
-    if (overflow > 0 && overflow < 256 && this.#flowing === undefined) this.#flowing = { page: number, left: overflow };
+    if (overflow > 0 && overflow < 256) this.#flowing.push({ page: number, last: number + BigInt(overflow) });
   }
 
   #seeMeta(page: Buffer): void {

@@ -4,7 +4,7 @@
  * (server/etcdserver/api/membership/store.go).
  */
 import type { StoredMembers } from "../cluster.js";
-import { entriesOf, type Slice } from "./bolt-tree.js";
+import { entriesOf, type PageSource, type Slice } from "./bolt-tree.js";
 import { pagesOf, type Pages } from "./pages.js";
 
 /** @param snapshot the whole snapshot @throws RangeError when it is not an etcd snapshot */
@@ -25,11 +25,14 @@ function isLearner(value: Buffer): boolean {
 
 /** @returns entries by key; empty when there is no such bucket @throws RangeError when one of its pages was not kept */
 export function bucketOf(pages: Pages, name: string): ReadonlyMap<string, Buffer> {
+  return new Map([...entriesOf(sourceOf(pages), name)].map(({ key, value }) => [key.toString("latin1"), value]));
+}
+
+export function sourceOf(pages: Pages): PageSource {
   const page = (number: number): Slice => {
     const value = pages.kept.get(BigInt(number));
     if (value === undefined) throw new RangeError(`page ${number} of the database file is missing`);
     return { value, position: number * pages.pageBytes };
   };
-  const entries = entriesOf({ ...pages, root: Number(pages.root), page }, name);
-  return new Map([...entries].map(({ key, value }) => [key.toString("latin1"), value]));
+  return { ...pages, root: Number(pages.root), page };
 }

@@ -1,0 +1,48 @@
+import { QuorateError } from "../errors/errors.js";
+import type { Backup, Catalogue } from "./backup.js";
+import { errorOf } from "./failure.js";
+import { newestFirst, numberOf } from "./names.js";
+
+/**
+ * "proven" and "latest" refuse when a newer backup may exist that cannot be read. Otherwise whoever can damage or cut
+ * off a vault could choose an old state for the operator.
+ * @param which "proven": the newest proven backup. "latest": the newest. Otherwise a name, or the number at its start
+ * @throws QuorateError E_BACKUP_ABSENT, E_BACKUP_MISSING, E_BACKUP_SIGNATURE, E_BACKUP_FORMAT, E_BACKUP_DAMAGED, E_VAULT
+ */
+export function chooseBackup({ backups, refused, unreachable }: Catalogue, which = "proven"): Backup {
+  const isNamed = which !== "proven" && which !== "latest";
+  const fits = ({ name }: { name: string }): boolean => !isNamed || name === which || numberOf(name) === Number(which);
+  const found = backups.filter(fits);
+  const choices = new Set(found.map(({ name, manifest }) => (isNamed ? name : manifest.cluster)));
+  if (choices.size > 1)
+    throw new QuorateError("E_BACKUP_ABSENT", `"${which}" is ambiguous: ${[...choices].join(", ")}`, {
+      next: "give the whole name of a backup; `quorate backups` lists them",
+    });
+  const chosen = found.find(({ proof }) => which !== "proven" || proof !== undefined);
+  if (isNamed && chosen !== undefined) return chosen;
+  const damaged = found.flatMap(({ name, copies }) =>
+    copies.every(({ damage }) => damage !== undefined)
+      ? copies.map(({ vault, damage = "" }) => ({
+          name,
+          vault: vault.url,
+          code: "E_BACKUP_DAMAGED" as const,
+          message: damage,
+        }))
+      : [],
+  );
+  const newer = [...refused.filter(fits), ...damaged].filter(
+    ({ name }) => !chosen || newestFirst(name, chosen.name) < 0,
+  );
+  const [doubt] = [...newer, ...unreachable];
+  if (doubt !== undefined) {
+    const error = errorOf(doubt);
+    if (chosen !== undefined) error.details.next = `${error.next}; or name the backup ${chosen.name}`;
+    throw error;
+  }
+  if (chosen !== undefined) return chosen;
+  if (found[0] === undefined)
+    throw new QuorateError("E_BACKUP_ABSENT", `there is no backup${isNamed ? ` ${which}` : ""}`);
+  throw new QuorateError("E_BACKUP_ABSENT", "no backup is proven", {
+    next: `run \`quorate backup verify\`, or name the backup ${found[0].name}`,
+  });
+}

@@ -1,0 +1,43 @@
+import { join, resolve } from "node:path";
+import { backupDefaults, backupOf } from "../cluster-file/backup-spec.js";
+import type { Spec } from "../cluster-file/spec.js";
+import { parseVault, vaultForms, type VaultSpec } from "../cluster-file/vault-url.js";
+import { QuorateError } from "../errors/errors.js";
+import { openVault } from "../vault/open-vault.js";
+import { ageKeys, type AgeOptions } from "./age-keys.js";
+import { signingKeys } from "./signing-key.js";
+import type { Store } from "./store.js";
+
+export interface StoreOptions extends AgeOptions {
+  /** Vaults to use instead of those in the cluster file. The backups of every cluster in them count. */
+  readonly from?: readonly string[] | undefined;
+  /** Where relative folders in `from` start. Default: the current directory. */
+  readonly cwd?: string | undefined;
+  /** Absolute path of an Ed25519 key in PEM. To read backups, the public key is enough. */
+  readonly signingKey?: string | undefined;
+  /** Accept manifests that no trusted key has signed, or that were changed afterwards. */
+  readonly allowUnsigned?: boolean | undefined;
+}
+
+export async function storeOf(options: StoreOptions, spec: Spec | undefined): Promise<Store> {
+  const ofFile = spec === undefined ? { ...backupDefaults, to: [] } : backupOf(spec);
+  const to = options.from?.map((text) => vaultAt(text, options.cwd)) ?? ofFile.to;
+  const settings = { ...ofFile, to };
+  const vaults = await Promise.all(to.map((vault) => openVault(vault, settings.timeoutMs)));
+  const owner = options.from === undefined ? spec : undefined;
+  return {
+    ...{ vaults, settings, cluster: owner?.name, records: owner && join(owner.stateDir, "backup-notes") },
+    keys: {
+      ...signingKeys(spec?.stateDir, options.signingKey, settings.trust),
+      ...ageKeys(settings, options),
+      allowUnsigned: options.allowUnsigned === true,
+    },
+    close: async () => void (await Promise.allSettled(vaults.map((vault) => vault.close()))),
+  };
+}
+
+function vaultAt(text: string, cwd = "."): VaultSpec {
+  const vault = parseVault(text, (path) => resolve(cwd, path));
+  if (typeof vault !== "string") return vault;
+  throw new QuorateError("E_USAGE", `this is not a vault: ${vault}`, { expected: vaultForms });
+}

@@ -1,0 +1,51 @@
+/** Which backups of one vault are kept. It does not depend on the present time, so a wrong clock removes nothing. */
+import { keepRules, type Keep } from "../cluster-file/backup-spec.js";
+
+export interface RestorePoint {
+  readonly name: string;
+  /** ISO 8601, in UTC. */
+  readonly takenAt: string;
+  readonly state: "proven" | "unproven" | "damaged";
+}
+
+const dayMs = 86_400_000;
+
+const periodOf: Readonly<Record<keyof Keep, (point: RestorePoint) => string | number>> = {
+  last: ({ name }) => name,
+  hourly: ({ takenAt }) => takenAt.slice(0, 13),
+  daily: ({ takenAt }) => takenAt.slice(0, 10),
+  // Weeks begin on Monday, and the epoch was a Thursday.
+  weekly: ({ takenAt }) => Math.floor((Date.parse(takenAt) + 3 * dayMs) / (7 * dayMs)),
+  monthly: ({ takenAt }) => takenAt.slice(0, 7),
+};
+
+/**
+ * @param points the newest first
+ * @param keep undefined keeps all
+ * @returns by name, why each backup is kept; one without a reason may be removed
+ */
+export function reasonsToKeep(points: readonly RestorePoint[], keep: Keep | undefined): Map<string, string[]> {
+  const reasons = new Map(points.map(({ name }) => [name, keep === undefined ? ["no rules"] : []]));
+  const add = (point: RestorePoint | undefined, reason: string): void =>
+    void reasons.get(point?.name ?? "")?.push(reason);
+  // A damaged backup must not take the place of a good one.
+  const good = points.filter(({ state }) => state !== "damaged");
+  for (const rule of keepRules) {
+    const periods = new Set<string | number>();
+    for (const point of good) {
+      const period = periodOf[rule](point);
+      if (periods.size >= (keep?.[rule] ?? 0) || periods.has(period)) continue;
+      periods.add(period);
+      add(point, rule);
+    }
+  }
+  add(
+    good.find(({ state }) => state === "proven"),
+    "last proven",
+  );
+  for (const point of points) {
+    if (point.state !== "damaged") break;
+    add(point, "no later good one");
+  }
+  return reasons;
+}

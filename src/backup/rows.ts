@@ -1,0 +1,47 @@
+/** Backups as plain JSON, for tables and for other programs. */
+import { isUsable, type Backup } from "./backup.js";
+import type { Manifest } from "./manifest.js";
+
+export interface BackupRow extends Pick<
+  Manifest,
+  "cluster" | "clusterId" | "takenAt" | "member" | "version" | "revision"
+> {
+  readonly name: string;
+  /** Negative when it is dated in the future. */
+  readonly ageMs: number;
+  /** Of the snapshot in a vault, and as etcd sent it. */
+  readonly bytes: number;
+  readonly databaseBytes: number;
+  readonly keys: number;
+  readonly encrypted: boolean;
+  readonly signed: boolean;
+  /** ISO 8601; undefined: not proven. */
+  readonly provenAt: string | undefined;
+  /** Measured by the proof: from the first byte read to one serving member. */
+  readonly rtoMs: number | undefined;
+  /** The longest span of writes that were in no backup while this was the newest one; undefined: damaged or unknown. */
+  readonly rpoMs: number | undefined;
+  readonly copies: readonly { readonly vault: string; readonly proven: boolean; readonly damage: string | undefined }[];
+}
+
+/** @param backups the newest first @param now milliseconds since the epoch */
+export function rowsOf(backups: readonly Backup[], now: number): BackupRow[] {
+  const nextOf = new Map<string, number>();
+  return backups.map((backup) => {
+    const { name, signed, proof, copies } = backup;
+    const { cluster, clusterId, takenAt, member, version, revision, source, parts } = backup.manifest;
+    const gapMs = (nextOf.get(cluster) ?? now) - Date.parse(takenAt);
+    if (isUsable(backup)) nextOf.set(cluster, Date.parse(takenAt));
+    return {
+      ...{ name, cluster, clusterId, takenAt, ageMs: now - Date.parse(takenAt), member, version, revision },
+      ...{ bytes: parts.snapshot.size, databaseBytes: parts.snapshot.plainSize, keys: source.keys },
+      ...{ encrypted: parts.snapshot.name.endsWith(".age"), signed, provenAt: proof?.at, rtoMs: proof?.rtoMs },
+      rpoMs: isUsable(backup) && gapMs >= 0 ? gapMs : undefined,
+      copies: copies.map(({ vault, damage, ...copy }) => ({
+        vault: vault.url,
+        proven: signed && !damage && !!copy.proof,
+        damage,
+      })),
+    };
+  });
+}

@@ -1,0 +1,112 @@
+/** Restores a snapshot file with etcd's own tool, and serves it from a real etcd on loopback. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { stat } from "node:fs/promises";
+import { createServer, type AddressInfo } from "node:net";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "../errors/errors.js";
+import { ifEtcdFails } from "../etcd/cluster.js";
+import { openCluster } from "../etcd/grpc-cluster.js";
+import { workFolder } from "../files/work-folder.js";
+import { thisArch } from "../release/arch.js";
+import type { Release } from "../release/release.js";
+import { milliseconds } from "../time/monotonic.js";
+import { within } from "../time/within.js";
+import { scratchTls } from "./scratch-tls.js";
+import type { ScratchEtcd } from "./store.js";
+
+/** For the restore, and again for the start. */
+const timeoutMs = 30 * 60_000;
+/** Nobody dials the peer URL of a single member. */
+const peerUrl = "https://127.0.0.1:0";
+const identity = [
+  "--name=scratch",
+  "--data-dir=data",
+  `--initial-cluster=scratch=${peerUrl}`,
+  `--initial-advertise-peer-urls=${peerUrl}`,
+];
+
+/** See `World.scratchEtcd`. */
+export async function startScratchEtcd(
+  release: Release,
+  snapshot: string,
+  version: string,
+  flags: readonly string[] = [],
+): Promise<ScratchEtcd> {
+  const { path, binaries } = await release.fetch(version, thisArch());
+  const folder = await workFolder();
+  const undo: (() => Promise<unknown>)[] = [() => folder.remove()];
+  const stop = async (): Promise<void> => {
+    for (const step of undo.splice(0).reverse()) await step();
+  };
+  const run = (program: string, argv: readonly string[]) => {
+    const child = tethered(join(path, program), argv, folder.path);
+    undo.push(child.end);
+    return child;
+  };
+  try {
+    const tool = binaries.some(({ name }) => name === "etcdutl") ? "etcdutl" : "etcdctl";
+    const restore = run(tool, ["snapshot", "restore", snapshot, ...identity]);
+    const tls = await scratchTls(folder.path);
+    if ((await within(timeoutMs, restore.ended, "late")) !== 0)
+      throw restore.failure(`${tool} ${version} did not restore the snapshot`);
+    const url = `https://127.0.0.1:${await freePort()}`;
+    const etcd = run("etcd", [
+      ...[...identity, ...tls.flags, "--logger=zap", "--log-level=error", "--enable-grpc-gateway=false"],
+      ...[`--listen-peer-urls=${peerUrl}`, `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
+      ...["--heartbeat-interval=10", "--election-timeout=100"],
+      `--quota-backend-bytes=${(await stat(snapshot)).size + 8 * 2 ** 30}`,
+      ...flags,
+    ]);
+    const cluster = openCluster({ tls: async () => tls.material });
+    undo.push(() => cluster.close());
+    const [member, deadline] = [cluster.member(url), milliseconds() + timeoutMs];
+    while ((await member.proveQuorum(2_000).catch(ifEtcdFails(undefined))) === undefined) {
+      if (!etcd.runs() || milliseconds() > deadline) throw etcd.failure(`etcd ${version} did not serve the snapshot`);
+      await pause(20);
+    }
+    return { member, stop };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
+
+/** Run a program that is killed when its input ends, as it does when this process is killed. */
+function tethered(program: string, argv: readonly string[], cwd: string) {
+  const script = `exec 3<&0; { read -r _ <&3; kill -KILL 0; } 2>/dev/null & exec "$@"`;
+  // The operator's ETCD_* variables must not reach it. etcd 3.4 runs on arm64 only when that is allowed.
+  const env = { ETCD_UNSUPPORTED_ARCH: thisArch() };
+  const child = spawn("/bin/sh", ["-c", script, "sh", program, ...argv], {
+    cwd,
+    env,
+    detached: true,
+    stdio: ["pipe", "ignore", "pipe"],
+  });
+  let [log, runs] = ["", true];
+  child.stderr.on("data", (chunk: Buffer) => (log = `${log}${chunk.toString()}`.slice(-65_536)));
+  const ended = new Promise((resolve) => child.once("close", resolve).once("error", resolve)).finally(
+    () => (runs = false),
+  );
+  return {
+    ended,
+    runs: () => runs,
+    end(): Promise<unknown> {
+      child.stdin.destroy();
+      return within(60_000, ended, undefined);
+    },
+    failure(what: string): QuorateError {
+      const line = /^(panic|Error|fatal error): .*/m.exec(log)?.[0] ?? log.trim().split("\n").at(-1);
+      return new QuorateError("E_SCRATCH_ETCD", `${what}: ${line?.slice(0, 400) || "it printed no reason"}`);
+    },
+  };
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
+}

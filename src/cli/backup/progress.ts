@@ -1,0 +1,22 @@
+import type { Transfer } from "../../backup/fetch.js";
+import { movedText } from "../../render/progress.js";
+import { milliseconds } from "../../time/monotonic.js";
+import { onInterrupt } from "../interrupt.js";
+import type { Session } from "../session.js";
+
+/** Call `work` with a progress bar, if there is a terminal, and with a signal for Ctrl-C. */
+export async function withProgress<T>(session: Session, work: (transfer: Transfer) => Promise<T>): Promise<T> {
+  const interrupt = onInterrupt(session);
+  let last = { what: "", at: 0 };
+  const progress: Transfer["progress"] = (done, total, what) => {
+    if (what === last.what && milliseconds() - last.at < 100) return;
+    last = { what, at: milliseconds() };
+    session.live([`${what}  ${done === 0 ? "" : movedText({ done, total })}`.slice(0, session.layout.width - 1)]);
+  };
+  try {
+    return await work({ signal: interrupt.signal, ...(session.terminal.interactive && !session.json && { progress }) });
+  } finally {
+    session.live([]);
+    interrupt.release();
+  }
+}

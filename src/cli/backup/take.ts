@@ -1,0 +1,59 @@
+/** `quorate backup`. */
+import { existsSync } from "node:fs";
+import { rowsOf } from "../../backup/rows.js";
+import { signingKeyPath } from "../../backup/signing-key.js";
+import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
+import { elapsed } from "../../render/duration.js";
+import { size } from "../../render/size.js";
+import { backupRound, type Round } from "../../use-cases/backup-round.js";
+import { openBackups } from "../../world/open.js";
+import { exit, fileOption, type Session } from "../session.js";
+import { storeOptionsOf, type VaultOptions } from "../vault-options.js";
+import { inCluster } from "../world.js";
+import { withProgress } from "./progress.js";
+import { provenLines } from "./verify.js";
+
+interface Options extends VaultOptions {
+  readonly ifDue?: boolean;
+  readonly verify?: boolean;
+}
+
+export const run = (session: Session, _args: readonly string[], options: Options): Promise<number> =>
+  inCluster(session, async (spec, api) => {
+    const vaults = openBackups(storeOptionsOf(session, options), spec);
+    const key = signingKeyPath(spec.stateDir);
+    const hadKey = existsSync(key);
+    const asked = { ifDue: options.ifDue, ...(options.verify === false && { verify: false }) };
+    try {
+      const round = await withProgress(session, (transfer) =>
+        backupRound(spec, { ...api, ...vaults }, { ...asked, ...transfer }),
+      );
+      print(session, round, api.clock.now());
+      if (round.verified?.proven.length === 0) return exit.trouble;
+      return round.problems.length === 0 ? exit.done : exit.degraded;
+    } finally {
+      await vaults.close();
+      const advice = `A restore needs the new signing key ${key}. Keep a copy on another machine; \`quorate state export${fileOption(session)}\` includes it.`;
+      if (!hadKey && existsSync(key)) session.note(...signedLines("!", advice, session.layout));
+    }
+  });
+
+function print(session: Session, { taken, verified, pruned, problems }: Round, now: number): void {
+  const { layout } = session;
+  const done = (text: string): void => session.print(...signedLines(layout.style.green("✓"), text, layout));
+  const [backup] = rowsOf(taken === undefined ? [] : [taken.backup], now);
+  const removed = pruned?.decisions.filter(({ keptFor }) => keptFor.length === 0) ?? [];
+  session.answer({ backup, tookMs: taken?.tookMs, proven: verified?.proven ?? [], removed, problems });
+  if (backup !== undefined) {
+    const { name, revision, keys, member, bytes, encrypted } = backup;
+    session.print(
+      `Backup ${name}: revision ${revision}, ${keys} keys, from ${member} in ${elapsed(taken?.tookMs ?? 0)}`,
+    );
+    for (const { vault } of backup.copies)
+      done(`stored in ${vault}: ${size(bytes)}, signed, ${encrypted ? "" : "not "}encrypted`);
+  } else
+    session.print(verified === undefined ? "No backup is due." : `No backup is due, but a proof of ${verified.name}:`);
+  if (verified !== undefined) session.print(...provenLines(verified, layout));
+  for (const { kind, name, vault } of removed) done(`removed ${kind} ${name} from ${vault}`);
+  session.note(...vaultProblemLines(problems, layout));
+}

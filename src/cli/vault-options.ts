@@ -1,0 +1,38 @@
+/** Options for vaults and their keys. Each names a file, so that no secret is on a command line. */
+import { resolve } from "node:path";
+import type { Command } from "commander";
+import type { StoreOptions } from "../backup/open-store.js";
+import { Secret } from "../pki/secret.js";
+import { ask } from "./ask.js";
+import type { Session } from "./session.js";
+import { collect } from "./verb.js";
+
+export interface VaultOptions {
+  readonly vault?: readonly string[] | undefined;
+  readonly signingKey?: string;
+  readonly identity?: readonly string[];
+  readonly backupPassphraseFile?: string;
+  readonly allowUnsigned?: boolean;
+}
+
+/** @param vault false: the verb has its own option to name a vault */
+export function declareVault(command: Command, { vault = true } = {}): void {
+  if (vault) command.option("--vault <url>", "use this vault, not those of the cluster file; repeatable", collect);
+  command
+    .option("--signing-key <path>", "key that signs backups (QUORATE_SIGNING_KEY_FILE); the public key reads them")
+    .option("--identity <path>", "age identity file that decrypts backups; repeatable", collect)
+    .option("--backup-passphrase-file <path>", "file with the passphrase of backups (QUORATE_BACKUP_PASSPHRASE_FILE)")
+    .option("--allow-unsigned", "accept a manifest that is unsigned, altered or signed by an unknown key");
+}
+
+export function storeOptionsOf(session: Session, options: VaultOptions): StoreOptions {
+  const { cwd, env, interactive } = session.terminal;
+  const file = (path: string | undefined): string | undefined => (path ? resolve(cwd, path) : undefined);
+  const typed = async () => new Secret(await ask(session, "Passphrase of the backup: ", { hidden: true }));
+  return {
+    ...{ cwd, from: options.vault, allowUnsigned: options.allowUnsigned, passphrase: interactive ? typed : undefined },
+    signingKey: file(options.signingKey ?? env["QUORATE_SIGNING_KEY_FILE"]),
+    identities: options.identity?.map((path) => resolve(cwd, path)),
+    passphraseFile: file(options.backupPassphraseFile ?? env["QUORATE_BACKUP_PASSPHRASE_FILE"]),
+  };
+}

@@ -1,0 +1,48 @@
+/** Where backups go, how they are protected, and how long they are kept. */
+import { join } from "node:path";
+import type { VaultSpec } from "./vault-url.js";
+
+export const keepRules = ["last", "hourly", "daily", "weekly", "monthly"] as const;
+/** How many backups each rule keeps. */
+export type Keep = Readonly<Partial<Record<(typeof keepRules)[number], number>>>;
+
+export interface BackupSpec {
+  readonly to: readonly VaultSpec[];
+  /** Absent: no schedule, so nothing is ever overdue. */
+  readonly everyMs?: number | undefined;
+  /** Whether each new backup is proven. */
+  readonly verify: boolean;
+  /** Age at which the proof of the newest backup is repeated. */
+  readonly verifyEveryMs?: number | undefined;
+  /** Whether `quorate serve` archives the changes between backups. */
+  readonly archive: boolean;
+  /** Absent: every backup is kept. */
+  readonly keep?: Keep | undefined;
+  readonly compress: boolean;
+  /** age recipients. Without them and without `passphraseFile`, nothing is encrypted. */
+  readonly recipients: readonly string[];
+  /** Absolute path. */
+  readonly passphraseFile?: string | undefined;
+  /** Absolute path of an age identity file. */
+  readonly identity?: string | undefined;
+  /** Absolute paths of other operators' public signing keys. */
+  readonly trust: readonly string[];
+  /** Whether backups contain the CA's key. */
+  readonly caKey: boolean;
+  /** Time without progress after which a vault counts as unreachable. */
+  readonly timeoutMs: number;
+}
+
+export const backupDefaults: Omit<BackupSpec, "to"> = {
+  ...{ verify: true, archive: false, compress: true, caKey: false },
+  ...{ recipients: [], trust: [], timeoutMs: 120_000 },
+};
+
+/** The vault of a cluster file that names none, in the state folder. */
+export const defaultVault = "backups";
+
+/** The backup settings of a spec, also when its file has no `backup`. */
+export function backupOf(spec: { readonly stateDir: string; readonly backup?: BackupSpec | undefined }): BackupSpec {
+  const path = join(spec.stateDir, defaultVault);
+  return spec.backup ?? { ...backupDefaults, to: [{ kind: "folder", url: path, path }] };
+}

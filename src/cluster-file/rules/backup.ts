@@ -1,0 +1,42 @@
+/** Values of `backup` are not quoted in problems: a misplaced one may be a secret. */
+import { operatorPath } from "../file-context.js";
+import type { Problem, YamlPath } from "../problem.js";
+import { parseDuration } from "../quantities.js";
+import type { Candidate } from "../resolve/resolve.js";
+import { parseVault, vaultForms } from "../vault-url.js";
+
+export function backup({ file: { backup: written }, spec, context }: Candidate): Problem[] {
+  if (written === undefined || spec.backup === undefined) return [];
+  const { recipients, passphraseFile, caKey, keep, timeoutMs } = spec.backup;
+  const problems: Problem[] = [];
+  const report = (path: YamlPath, message: string, expected: string): void =>
+    void problems.push({ code: "E_SPEC", path: ["backup", ...path], message, expected });
+  const destroyed = [
+    ...["pki", "members", "bin"].map((name) => `${spec.stateDir}/${name}`),
+    ...spec.members.flatMap(({ paths }) => [paths.data, paths.wal ?? paths.data, paths.state]),
+  ];
+  const seen = new Set<string>();
+  for (const [index, text] of (written.to ?? []).entries()) {
+    const vault = parseVault(text, (path) => operatorPath(context, path));
+    const at = ["to", index];
+    if (typeof vault === "string") report(at, `this is not a vault: ${vault}`, vaultForms);
+    else if (seen.has(vault.url)) report(at, "this vault is listed twice", "different vaults");
+    else if (destroyed.some((folder) => `${vault.path}/`.startsWith(`${folder}/`)))
+      report(at, "this vault is in a folder that `quorate destroy` removes", "a folder of its own");
+    else seen.add(vault.url);
+  }
+  if (written.to?.length === 0) report(["to"], "no vault is listed", vaultForms);
+  for (const field of ["every", "verify-every", "timeout"] as const)
+    if ((parseDuration(written[field] ?? "") ?? Infinity) < 1_000) report([field], "this is too short", "1s or more");
+  if (timeoutMs > 86_400_000) report(["timeout"], "this is too long", "1d or less");
+  if (keep !== undefined && !Object.values(keep).some((count) => count > 0))
+    report(["keep"], "no rule keeps a backup", "for example { last: 24, daily: 7 }");
+  if (written.encrypt !== undefined && recipients.length > 0 === (passphraseFile !== undefined))
+    report(["encrypt"], "age encrypts either for recipients or with a passphrase", "`recipients` or `passphrase-file`");
+  for (const [index, recipient] of recipients.entries())
+    if (!/^age1[0-9a-z]{58,}$/.test(recipient))
+      report(["encrypt", "recipients", index], "this is not an age recipient", "age1…, as `age-keygen -y` prints it");
+  if (caKey && written.encrypt === undefined)
+    report(["ca-key"], "the CA's key is stored only in encrypted backups", "`encrypt` beside it");
+  return problems;
+}

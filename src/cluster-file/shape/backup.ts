@@ -1,0 +1,43 @@
+/** The shape of `backup` in the cluster file. */
+import * as z from "zod/mini";
+import { choice, listOf, optional, text } from "./fields.js";
+
+const perPeriod = (periods: string) =>
+  text("count", `Keep the newest backup of each of the last N ${periods} (UTC) that have one.`);
+
+export const backupShape = z.strictObject({
+  to: z.optional(
+    listOf(
+      "path",
+      "Vaults, each of which gets every backup: a folder, `ssh://USER@HOST/FOLDER` or `s3://BUCKET/PREFIX`. Default: `backups` in the state folder.",
+    ),
+  ),
+  every: text("duration", "Time between backups, for example `1h`. Default: no schedule."),
+  verify: text("flag", "Prove each new backup in a throw-away etcd. Default: true."),
+  "verify-every": text("duration", "Prove the newest backup again when its proof is this old. Default: never."),
+  archive: text("flag", "Let `quorate serve` archive every change between backups. Default: false."),
+  keep: optional(
+    z.strictObject({
+      last: text("count", "Keep the newest N backups."),
+      hourly: perPeriod("hours"),
+      daily: perPeriod("days"),
+      weekly: perPeriod("weeks"),
+      monthly: perPeriod("months"),
+    }),
+    "Retention: after each backup, remove those that no rule keeps. Default: keep all.",
+  ),
+  compress: choice(["gzip", "none"], "Compression. Default: `gzip`."),
+  encrypt: optional(
+    z.strictObject({
+      recipients: z.optional(listOf("text", "Public age keys (`age1…`) whose owners can decrypt.")),
+      identity: text("path", "An age identity file that decrypts. Needed only to read earlier backups."),
+      "passphrase-file": text("path", "A file with a passphrase in its first line, instead of recipients."),
+    }),
+    "Encryption in the age format. Default: none.",
+  ),
+  "ca-key": text("flag", "Store the CA's private key in each backup. Needs `encrypt`. Default: false."),
+  trust: z.optional(
+    listOf("path", "Files with the public signing keys of other operators whose backups are accepted."),
+  ),
+  timeout: text("duration", "Time without progress after which a vault counts as unreachable. Default: 2m."),
+});

@@ -1,0 +1,67 @@
+/** Backups for people. */
+import type { VaultProblem } from "../backup/failure.js";
+import type { BackupRow } from "../backup/rows.js";
+import type { BackupState } from "../backup/state.js";
+import { elapsed } from "./duration.js";
+import type { TextLayout } from "./error-text.js";
+import { size } from "./size.js";
+import { titledTable } from "./table.js";
+import { wrap } from "./wrap.js";
+
+/** 40s, 12m, 5h or 3d; "?" for a time that is unknown or in the future. */
+export function shortSpan(milliseconds = NaN): string {
+  const seconds = Math.round(milliseconds / 1000);
+  if (!(seconds >= 0)) return "?";
+  if (seconds < 100) return `${seconds}s`;
+  if (seconds < 6_000) return `${Math.round(seconds / 60)}m`;
+  return seconds < 172_800 ? `${Math.round(seconds / 3_600)}h` : `${Math.round(seconds / 86_400)}d`;
+}
+
+/** A sentence behind a sign of one character. */
+export const signedLines = (sign: string, text: string, { width }: TextLayout): string[] =>
+  wrap(text, width - 2).map((line, index) => `${index === 0 ? sign : " "} ${line}`);
+
+export const vaultProblemLines = (problems: readonly VaultProblem[], layout: TextLayout): string[] =>
+  problems.flatMap(({ vault, code, message }) =>
+    signedLines(layout.style.red("✗"), `${vault}: ${message} (${code})`, layout),
+  );
+
+/** What is overdue or wrong; nothing when all is well. */
+export const troubleLines = (
+  { overdue, problems }: Pick<BackupState, "overdue" | "problems">,
+  layout: TextLayout,
+): string[] => [
+  ...overdue.flatMap((what) => signedLines(layout.style.yellow("!"), `Backup overdue: ${what}`, layout)),
+  ...vaultProblemLines(problems, layout),
+];
+
+/** One line for `status`. */
+export function latestLine({ latest, problems }: Pick<BackupState, "latest" | "problems">): string {
+  if (latest === undefined) return `Last backup: ${problems.length === 0 ? "none" : "unknown"}`;
+  const proof = latest.provenAt === undefined ? "not proven" : "proven";
+  return `Last backup: ${shortSpan(latest.ageMs)} ago, revision ${latest.revision}, ${proof}`;
+}
+
+/** One row per backup. Vaults are numbered below the table, since their names are long. */
+export function backupsTable(
+  rows: readonly BackupRow[],
+  vaults: readonly string[],
+  now: number,
+  { style }: TextLayout,
+): string[] {
+  const proof = ({ signed, provenAt, copies }: BackupRow): string => {
+    if (!signed) return style.red("unsigned");
+    if (provenAt !== undefined) return style.green(`${shortSpan(now - Date.parse(provenAt))} ago`);
+    return copies.every(({ damage }) => damage !== undefined) ? style.red("damaged") : style.yellow("no");
+  };
+  const mixed = new Set(rows.map(({ cluster }) => cluster)).size > 1;
+  const cells = rows.map((row) => ({
+    NAME: row.name,
+    ...(mixed && { CLUSTER: row.cluster }),
+    ...{ AGE: shortSpan(row.ageMs), SIZE: size(row.bytes), REVISION: row.revision, PROVEN: proof(row) },
+    ...{ RTO: row.rtoMs === undefined ? "-" : elapsed(row.rtoMs), RPO: shortSpan(row.rpoMs) },
+    WHERE: row.copies.map(({ vault, damage }) => `${vaults.indexOf(vault) + 1}${damage ? "✗" : ""}`).join(","),
+  }));
+  const body = rows.length === 0 ? ["No backup was found."] : titledTable(cells, style);
+  return [...body, "", ...vaults.map((url, index) => `Vault ${index + 1}: ${url}`)];
+}

@@ -1,0 +1,16 @@
+import { readCatalogue } from "../backup/catalogue.js";
+import { stateOf, type BackupState } from "../backup/state.js";
+import type { World } from "../world/world.js";
+
+/**
+ * The backups in the vaults, and what is due, overdue or wrong. Never rejects because of a vault.
+ * @param recent read only back to the newest proven backup, which is all that the schedule depends on
+ * @throws QuorateError E_BACKUP_KEY when a signing key cannot be read
+ */
+export async function backupState(
+  world: Pick<World, "backups" | "clock">,
+  { recent = false } = {},
+): Promise<BackupState> {
+  const store = await world.backups();
+  return stateOf(await readCatalogue(store, { recent }), store.settings, world.clock.now());
+}

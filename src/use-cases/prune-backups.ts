@@ -1,0 +1,83 @@
+/** Applies the retention rules to each vault by itself, so that no vault relies on what another one holds. */
+import { readCatalogue } from "../backup/catalogue.js";
+import type { Backup } from "../backup/backup.js";
+import { problemIn, type VaultProblem } from "../backup/failure.js";
+import { backupsFolder, byBackup, manifestOf } from "../backup/names.js";
+import { reasonsToKeep } from "../backup/retention.js";
+import type { Store } from "../backup/store.js";
+import type { Vault, VaultObject } from "../vault/vault.js";
+import type { World } from "../world/world.js";
+
+export interface Decision {
+  readonly vault: string;
+  readonly name: string;
+  /** unfinished: the objects of a backup that never got its manifest. */
+  readonly kind: "backup" | "archive" | "unfinished";
+  readonly bytes: number;
+  /** Empty: it is removed. */
+  readonly keptFor: readonly string[];
+}
+
+export interface Pruned {
+  readonly decisions: readonly Decision[];
+  readonly problems: readonly VaultProblem[];
+}
+
+/** No backup takes this long, so nobody still writes one whose objects are older. */
+const unfinishedAfterMs = 86_400_000;
+
+/**
+ * Remove the backups that no rule keeps. Backups of other clusters and without a trusted signature are never touched.
+ * @param dryRun only decide
+ */
+export async function pruneBackups(world: Pick<World, "backups">, { dryRun = false } = {}): Promise<Pruned> {
+  const store = await world.backups();
+  const { backups, unreachable } = await readCatalogue(store);
+  const own = backups.filter(({ signed, manifest }) => signed && manifest.cluster === store.cluster);
+  const [decisions, problems]: [Decision[], VaultProblem[]] = [[], [...unreachable]];
+  for (const vault of store.vaults.filter(({ url }) => !unreachable.some((one) => one.vault === url))) {
+    try {
+      for await (const decision of pruneVault(store, vault, own, dryRun)) decisions.push(decision);
+    } catch (error) {
+      problems.push(problemIn(vault, error));
+    }
+  }
+  return { decisions, problems };
+}
+
+async function* pruneVault(
+  store: Store,
+  vault: Vault,
+  backups: readonly Backup[],
+  dryRun: boolean,
+): AsyncGenerator<Decision> {
+  async function settle(kind: Decision["kind"], name: string, objects: readonly VaultObject[], keptFor: string[] = []) {
+    for (const object of objects)
+      if (keptFor.length === 0 && (await vault.isLocked(object.name))) keptFor.push("locked");
+    if (keptFor.length === 0 && !dryRun) for (const object of objects) await vault.remove(object.name);
+    return { vault: vault.url, kind, name, bytes: objects.reduce((sum, { size }) => sum + size, 0), keptFor };
+  }
+  const points = backups.flatMap(({ name, manifest: { takenAt }, copies }) =>
+    copies
+      .filter((copy) => copy.vault === vault)
+      .map(
+        ({ damage, proof, objects }) =>
+          ({ name, takenAt, objects, state: damage ? "damaged" : proof ? "proven" : "unproven" }) as const,
+      ),
+  );
+  const reasons = reasonsToKeep(points, store.settings.keep);
+  for (const { name, objects } of points) {
+    // The manifest goes first, so that an interrupted removal leaves no backup without its parts.
+    const ordered = objects.toSorted(
+      (a, b) => Number(b.name === manifestOf(name)) - Number(a.name === manifestOf(name)),
+    );
+    yield await settle("backup", name, ordered, reasons.get(name));
+  }
+  const listed = await vault.list(backupsFolder);
+  // Ages are measured against the vault's newest object, since this machine's clock may differ.
+  const before = listed.reduce((newest, { modifiedAt }) => Math.max(newest, modifiedAt), 0) - unfinishedAfterMs;
+  for (const [name, objects] of byBackup(listed))
+    if (objects.every((object) => object.name !== manifestOf(name) && object.modifiedAt < before))
+      yield await settle("unfinished", name, objects);
+  if (!dryRun) await vault.sweep(backupsFolder, unfinishedAfterMs);
+}

@@ -1,0 +1,38 @@
+/** A place that keeps named objects. Its content is not trusted: what is read is checked against signed digests. */
+
+export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
+export interface VaultObject {
+  readonly name: string;
+  /** Bytes. */
+  readonly size: number;
+  /** Milliseconds since the epoch, by the vault's clock. */
+  readonly modifiedAt: number;
+}
+
+/**
+ * A name is a relative path of letters, digits and `_.-`, in which no part begins with a dot or a dash. A folder is
+ * such a name with a slash at its end. Calls reject with QuorateError E_VAULT, also when they make no progress for too
+ * long. Nothing is connected or created before the first call.
+ */
+export interface Vault {
+  readonly url: string;
+  /**
+   * Store an object, unless the name is taken. The name appears only when the object is whole and durable.
+   * @throws the content's own errors unchanged
+   */
+  create(name: string, content: Chunks, signal?: AbortSignal): Promise<"created" | "exists">;
+  /** Reading an object that does not exist fails. */
+  read(name: string, signal?: AbortSignal): AsyncIterable<Uint8Array>;
+  /** Every object below a folder, sorted by name. Files whose names no object can have are left out. */
+  list(folder: string, signal?: AbortSignal): Promise<VaultObject[]>;
+  /** Whether the store would refuse to remove this object now. */
+  isLocked(name: string, signal?: AbortSignal): Promise<boolean>;
+  /** Removing an object that does not exist succeeds. */
+  remove(name: string, signal?: AbortSignal): Promise<void>;
+  /** Remove the unfinished uploads below a folder that are at least this old. */
+  sweep(folder: string, ageMs: number, signal?: AbortSignal): Promise<void>;
+  close(): Promise<void>;
+}
+
+export const isObjectName = (name: string): boolean => /^\w[\w.-]*(\/\w[\w.-]*)*$/.test(name);

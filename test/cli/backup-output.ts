@@ -1,0 +1,23 @@
+/** Shapes of the `--json` output about backups. */
+import { z } from "zod";
+
+const [text, number, flag] = [z.string(), z.number(), z.boolean()];
+const problems = z.array(z.strictObject({ vault: text, code: text, message: text }));
+const proven = z.array(z.strictObject({ vault: text, at: text, rtoMs: number, fetchMs: number }));
+const kind = z.enum(["backup", "archive", "unfinished"]);
+const decisions = z.array(z.strictObject({ vault: text, kind, name: text, bytes: number, keptFor: z.array(text) }));
+const row = z.strictObject({
+  ...{ name: text, cluster: text, clusterId: text, takenAt: text, ageMs: number, member: text, version: text },
+  ...{ revision: text, bytes: number, databaseBytes: number, keys: number, encrypted: flag, signed: flag },
+  ...{ provenAt: text.optional(), rtoMs: number.optional(), rpoMs: number.optional() },
+  copies: z.array(z.strictObject({ vault: text, proven: flag, damage: text.optional() })),
+});
+const trouble = { overdue: z.array(text), problems };
+
+export const backupAnswers = {
+  take: { backup: row.optional(), tookMs: number.optional(), proven, removed: decisions, problems },
+  verify: { name: text, proven, problems },
+  prune: { dryRun: flag, decisions, problems },
+  list: { vaults: z.array(text), backups: z.array(row), due: z.enum(["backup", "proof"]).optional(), ...trouble },
+  status: { latest: row.optional(), ...trouble },
+};
