@@ -2,13 +2,9 @@
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { QuorateError } from "../errors/errors.js";
-import { sha256Of } from "../files/digest.js";
+import { digestOf } from "../plan/digest.js";
 import type { Plan } from "../plan/plan.js";
 import type { Session } from "./session.js";
-
-/** Digest of all stages. Times in the names of folders that are moved aside are left out. */
-export const digestOf = ({ stages }: Plan): string =>
-  sha256Of(JSON.stringify(stages).replaceAll(/\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-\d{3}Z/g, "TIME"));
 
 /** @throws QuorateError E_NOT_CONFIRMED when the file has another plan */
 export async function demandSavedPlan({ terminal }: Session, path: string, plan: Plan): Promise<void> {

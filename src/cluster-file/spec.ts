@@ -4,6 +4,7 @@
  */
 import { invariant } from "../errors/errors.js";
 import type { ReleaseSpec } from "../release/release.js";
+import type { MaintenanceSpec } from "./maintenance.js";
 import type { AuthSpec } from "./auth-spec.js";
 import type { BackupSpec } from "./backup-spec.js";
 import type { DrillSpec } from "./drill.js";
@@ -41,6 +42,7 @@ export interface Spec {
   readonly auth?: AuthSpec | undefined;
   /** Absent when the file has no `backup`; `backupOf` fills in the defaults. */
   readonly backup?: BackupSpec | undefined;
+  readonly maintenance?: MaintenanceSpec | undefined;
   readonly release: ReleaseSpec;
   /** For `export env`: values of the tutorial's environment.sh that etcd itself does not need. */
   readonly consumers: ConsumersSpec;

@@ -19,6 +19,7 @@ const remarks: Readonly<Record<keyof Draft, string>> = {
   backup: "Backups: where they go, how often, and how long they are kept.",
   drill: "Drills that `quorate serve` starts.",
   consumers: "For `quorate export env`.",
+  maintenance: "What `quorate serve` may do by itself, and when.",
   state: "Your own records: the CA, journals, and for local clusters the members themselves.",
 };
 

@@ -1,4 +1,4 @@
-import type { OwnedPath, Owner } from "./host.js";
+import type { LockHolder, OwnedPath, Owner } from "./host.js";
 
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
@@ -48,6 +48,17 @@ export type HostAction =
   /** SIGKILL, and a start after that time at the latest. The host does both, even if the connection ends meanwhile. */
   | { readonly do: "kill"; readonly unit: string; readonly downSeconds: number }
   | { readonly do: "append"; readonly path: string; readonly text: string }
+  /**
+   * Take or renew the lease of `quorate serve` in quorate's folder; 0 seconds release it. It is independent of the
+   * lock. The answer is its holder afterwards; there is none when the folder does not exist.
+   */
+  | {
+      readonly do: "lease";
+      readonly state: string;
+      readonly holder: LockHolder;
+      readonly seconds: number;
+      readonly answer: (holder: LockHolder) => void;
+    }
   /** Read a file of at most 8 MiB, which may be a key; "" when it is not there. Never logged. */
   | { readonly do: "read-file"; readonly path: string; readonly answer: (text: string) => void }
   /**

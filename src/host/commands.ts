@@ -17,6 +17,7 @@ import {
   stage,
 } from "./file-commands.js";
 import { killProcess, killUnit } from "./kill-commands.js";
+import { lease } from "./lease-command.js";
 import { startProcess, stopProcess } from "./process-commands.js";
 import { quotePath, quote, quoteAccount } from "./quote.js";
 import { disableUnit, enableUnit, reloadUnits, startUnit, stopUnit } from "./systemd-commands.js";
@@ -125,6 +126,8 @@ function commandFor(
         : killProcess(local.script, local.state, action.downSeconds);
     case "append":
       return appendText(action.path, action.text);
+    case "lease":
+      return lease(action);
     case "read-file":
       return readFile(action);
     case "make-key":

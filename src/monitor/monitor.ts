@@ -33,10 +33,10 @@ export interface MonitorOptions {
   readonly cwd: string;
   /** For variables in cluster files, and for notification commands. */
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Folder for what must survive a restart. One process uses it at a time. */
+  /** Folder for what must survive a restart. */
   readonly stateDir: string;
-  /** Called once per version of a cluster file for observing, and once for each run. */
-  readonly open: (spec: Spec) => Promise<World>;
+  /** Opens one world for observing, which stays open, and one for each run. Pass the options on to `openWorld`. */
+  readonly open: (spec: Spec, options: { readonly observing: boolean }) => Promise<World>;
   readonly log: Log;
 }
 

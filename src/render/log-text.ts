@@ -50,7 +50,7 @@ export function runLines(events: readonly RunEvent[], { style }: TextLayout): st
   });
 }
 
-function eventText(event: RunEvent, format: (event: RunEvent) => string | undefined): string | undefined {
+export function eventText(event: RunEvent, format: (event: RunEvent) => string | undefined): string | undefined {
   if (event.type === "run-started") {
     const { command, operator, machine, plan } = event;
     return `${operator}@${machine} ran \`${command}\`: ${count(plan.stages.length, "stage")}, etcd ${plan.version}`;

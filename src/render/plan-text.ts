@@ -62,10 +62,15 @@ function stageLines(index: number, stage: Stage, layout: PlanLayout): string[] {
   ];
 }
 
+export function signOf(step: Step): "+" | "~" | "-" | "!" {
+  const { risk, sign } = kindOf(step);
+  return sign?.(step) ?? (risk === "none" ? "+" : risk === "data" ? "!" : "~");
+}
+
 function stepLines(step: Step, layout: PlanLayout): string[] {
   const { style, width } = layout;
   const { risk, title } = kindOf(step);
-  const sign = kindOf(step).sign?.(step) ?? (risk === "none" ? "+" : risk === "data" ? "!" : "~");
+  const sign = signOf(step);
   const paint = sign === "+" ? style.green : style.yellow;
   const final = kindOf(step).final?.(step);
   return [
@@ -87,7 +92,7 @@ function fileLines(step: Step, { style, textOf }: PlanLayout): string[] {
   return [...removed, ...changed];
 }
 
-function summary({ stages }: Plan): string {
+export function summary({ stages }: Plan): string {
   const steps = stages.flatMap((stage) => stage.steps);
   const counts = (["restart", "leadership", "pause", "membership", "data", "access"] as const).flatMap((risk) => {
     const some = steps.filter((step) => kindOf(step).risk === risk).length;

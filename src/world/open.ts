@@ -23,6 +23,8 @@ import { invariant } from "../errors/errors.js";
 import { milliseconds } from "../time/monotonic.js";
 
 export interface OpenOptions {
+  /** Connect with the stored client certificate, and never issue one: for a world that stays open beside other runs. */
+  readonly observing?: boolean;
   /** Called at most once per connection to a host, when `ssh.become` is "sudo-password" and sudo asks. */
   readonly sudoPassword?: (member: string) => Promise<Secret>;
   /** Reach fenced members too, as a restore and a recovery must. */
@@ -71,7 +73,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     import("../host/ssh-host.js"),
     import("../release/open-release.js"),
     import("../pki/user-passwords.js"),
-    clusterApi(spec, knownMembers, options, "client"),
+    clusterApi(spec, knownMembers, options, options.observing === true ? "storedClient" : "client"),
   ]);
   // Without a client certificate, certificates will be issued soon: load the library while the hosts are observed.
   if (spec.tls !== undefined && (await api.authority.storedClient()) === undefined)

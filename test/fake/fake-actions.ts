@@ -105,6 +105,10 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     if (file.bytes.length < offset) throw new Error("the new file is incomplete");
     files.write(path, Buffer.concat([file.bytes.subarray(0, offset), bytes]), file);
   },
+  // It has no end: the tests of taking over use real hosts.
+  lease: (machine, { state, holder, answer }) => {
+    if (machine.files.isFolder(state)) answer((machine.lease ??= holder));
+  },
   "read-file": ({ files }, { path, answer }) => answer(files.text(path) ?? ""),
   "make-key": (machine, { path, algorithm, owner, group, csr }) => {
     if (!machine.openssl) throw new Error("openssl is not installed");
@@ -128,6 +132,8 @@ export function describeAction(action: HostAction): string {
   switch (action.do) {
     case "make-user":
       return `make user ${action.name}`;
+    case "lease":
+      return "take the lease";
     case "reload-units":
       return "reload units";
     case "enable":

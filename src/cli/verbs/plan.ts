@@ -5,7 +5,7 @@ import { planJson } from "../../render/run-json.js";
 import { textOn } from "../../use-cases/observe-hosts.js";
 import { settledPlan } from "../../use-cases/settled-plan.js";
 import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";
-import { digestOf } from "../saved-plan.js";
+import { digestOf } from "../../plan/digest.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
 import { inWorld } from "../world.js";

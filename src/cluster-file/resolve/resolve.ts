@@ -1,5 +1,6 @@
 /** A file of the right shape → the spec. Never fails: invalid values are kept for the rules to report. */
 import { settingValue } from "../flags/kinds.js";
+import { resolveMaintenance } from "../maintenance.js";
 import { parseSize } from "../quantities.js";
 import type { ClusterFile } from "../shape/schema.js";
 import type { ReleaseSpec } from "../../release/release.js";
@@ -65,6 +66,7 @@ export function resolveSpec(
     service: resolveService(file, context),
     ...(file.auth !== undefined && { auth: resolveAuth(file.auth, context) }),
     ...(file.backup !== undefined && { backup: resolveBackup(file.backup, stateDir, context) }),
+    ...(file.maintenance !== undefined && { maintenance: resolveMaintenance(file.maintenance) }),
     release: resolveRelease(file.release, context),
     ...(file.drill !== undefined && { drill: resolveDrill(file.drill) }),
     consumers: resolveConsumers(file.consumers),

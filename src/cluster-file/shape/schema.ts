@@ -14,6 +14,7 @@ import {
 } from "./parts.js";
 import { drillShape } from "./drill.js";
 import { backupShape } from "./backup.js";
+import { maintenanceShape } from "../maintenance.js";
 import { listOf, one, optional, text } from "./fields.js";
 
 const member = {
@@ -65,6 +66,7 @@ export const clusterFileSchema = z
     release: release("Where etcd's binaries come from."),
     drill: optional(drillShape, "Drills that `quorate serve` starts without asking. Default: none."),
     consumers: consumers("Values for `quorate export env` that etcd itself does not need."),
+    maintenance: optional(maintenanceShape, "What `quorate serve` may do by itself, and when."),
     state: text("path", "The operator's own records: CA, journals. Default: `.quorate/NAME` beside this file."),
     "allow-even": text(
       "flag",

@@ -1,0 +1,56 @@
+/** Finds the cluster files that the settings name, and reads them. */
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
+import { readNamed, readSpec } from "../cluster-file/load.js";
+import type { Spec } from "../cluster-file/spec.js";
+import { decodeText } from "../cluster-file/text/document.js";
+import { textNow } from "../files/if-there.js";
+import type { MonitorOptions } from "./monitor.js";
+
+export interface ClusterFile {
+  readonly spec: Spec;
+  readonly text: string;
+}
+
+/**
+ * The path itself; or for a folder, its YAML files that have `members`, and the `cluster.yaml` of its subfolders.
+ * @param known files that were found before; they count whatever their content is now
+ */
+export function clusterFilesAt(path: string, known: ReadonlySet<string>): string[] {
+  let names: string[];
+  try {
+    names = readdirSync(path).filter((name) => !name.startsWith("."));
+  } catch {
+    // The clusters of a folder that cannot be read stay, and report why their files cannot be read.
+    const inside = [...known].filter((file) => file.startsWith(`${path}/`));
+    return inside.length > 0 ? inside : [path];
+  }
+  return names
+    .sort()
+    .map((name) => (/\.ya?ml$/.test(name) ? join(path, name) : join(path, name, "cluster.yaml")))
+    .filter((file) => existsSync(file) && (known.has(file) || mayBeClusterFile(file)));
+}
+
+function mayBeClusterFile(file: string): boolean {
+  try {
+    return basename(file) === "cluster.yaml" || /(^|[{,]\s*)["']?members["']?\s*:/m.test(textNow(file) ?? "");
+  } catch {
+    return true;
+  }
+}
+
+/** Changes whenever the file does. */
+export function stampOf(file: string): string {
+  try {
+    const { ino, size, ctimeMs } = statSync(file);
+    return `${ino} ${size} ${ctimeMs}`;
+  } catch {
+    return "unreadable";
+  }
+}
+
+/** @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file */
+export function readClusterFile(file: string, { cwd, env }: Pick<MonitorOptions, "cwd" | "env">): ClusterFile {
+  const text = decodeText(readNamed(cwd, file), file);
+  return { text, spec: readSpec(text, { file, cwd, env }).spec };
+}

@@ -1,0 +1,120 @@
+/** What is worth a notification. Pure. */
+import type { Alert, CertificateState, ClusterState, MemberState } from "../state.js";
+
+/** A message: the condition holds. false: it does not. undefined: unknown, so an alert neither starts nor ends. */
+export type Finding = string | false | undefined;
+
+export interface Condition extends Pick<Alert, "severity" | "next"> {
+  /** One finding for the cluster, or findings by subject. A subject that is left out no longer exists. */
+  find(state: ClusterState, now: number): Finding | readonly (readonly [subject: string, Finding])[];
+}
+
+const warning = (next: string, find: Condition["find"]): Condition => ({ severity: "warning", next, find });
+const critical = (next: string, find: Condition["find"]): Condition => ({ severity: "critical", next, find });
+
+const ofMembers =
+  (find: (member: MemberState, now: number) => Finding): Condition["find"] =>
+  ({ members, observed }, now) =>
+    observed.api.stale ? undefined : members.map((member) => [member.name, find(member, now)]);
+
+const ofCertificates =
+  (share: number, mostDays: number): Condition["find"] =>
+  ({ certificates }, now) => {
+    const isNear = ({ notBefore, notAfter }: CertificateState): boolean =>
+      notAfter - now < Math.min((notAfter - notBefore) * share, mostDays * 86_400_000);
+    const near = certificates?.filter((one) => !one.revoked && isNear(one));
+    if (near === undefined || near.length === 0) return near && false;
+    const first = new Date(Math.min(...near.map(({ notAfter }) => notAfter))).toISOString();
+    return `certificates expire, the first at ${first}: ${[...new Set(near.map(({ use }) => use))].join(", ")}`;
+  };
+
+const above = (value: number | undefined, limit: number | undefined, message: string): Finding =>
+  value === undefined || limit === undefined ? undefined : value > limit && message;
+
+export const conditions: Readonly<Record<string, Condition>> = {
+  "cluster-down": critical("quorate status", ({ health }) =>
+    health === "unknown" ? undefined : health === "down" && "no member answers a linearizable read",
+  ),
+  "member-down": warning("quorate status", (state, now) =>
+    // While the cluster is down, a message for each member would add nothing.
+    state.health === "down"
+      ? undefined
+      : ofMembers(({ name, healthy, why }) =>
+          healthy === undefined ? undefined : !healthy && `${name} is not healthy: ${why}`,
+        )(state, now),
+  ),
+  "member-behind": warning(
+    "quorate status",
+    ofMembers(({ name, lag }) => above(lag, 5_000, `${name} is ${lag} entries behind`)),
+  ),
+  "learner-stuck": warning(
+    "quorate plan",
+    ofMembers(({ name, learnerSince }, now) =>
+      above(now - (learnerSince ?? now), 3_600_000, `${name} has been a learner for more than an hour`),
+    ),
+  ),
+  alarm: critical("quorate advise", ({ alarms }) =>
+    alarms?.map(({ member, kind }) => [kind, `${member} has raised the alarm ${kind}`]),
+  ),
+  "data-differs": critical("quorate hash-check", ({ hashes }) =>
+    hashes === undefined || hashes.verdict === "open"
+      ? undefined
+      : hashes.verdict === "differ" && `the data of ${hashes.odd.join(", ") || "the members"} differs`,
+  ),
+  "database-full": warning(
+    "quorate advise",
+    ofMembers(({ name, dbBytes, quotaBytes = Infinity }) =>
+      above(dbBytes, quotaBytes * 0.8, `the database of ${name} has more than 80 % of its quota`),
+    ),
+  ),
+  "disk-full": warning(
+    "quorate advise",
+    ofMembers(({ name, host, dbBytes }) =>
+      above(dbBytes && dbBytes + 2 ** 28, host?.diskFreeBytes, `the data disk of ${name} is nearly full`),
+    ),
+  ),
+  "host-unreachable": warning(
+    "quorate status",
+    ofMembers(({ host }) => host && !host.reachable && host.error),
+  ),
+  "bad-version": warning(
+    "quorate advise",
+    ofMembers(
+      ({ name, version, versionVerdict }) =>
+        versionVerdict && versionVerdict === "refused" && `${name} runs etcd ${version}, which has serious faults`,
+    ),
+  ),
+  "certificate-due": warning("quorate certs", ofCertificates(0.2, 30)),
+  "certificate-expiring": critical("quorate certs", ofCertificates(0.05, 7)),
+  "plan-overdue": warning(
+    "quorate plan",
+    ({ drift }) => drift?.overdue && `the cluster differs from its file: ${drift.plan.summary}`,
+  ),
+  "file-invalid": warning(
+    "quorate plan",
+    ({ file, fileProblems: [first] }) => first !== undefined && `${file} cannot be used: ${first.message}`,
+  ),
+  "not-observed": warning("quorate status", ({ observed, members }) =>
+    Object.entries(observed).map(([source, { at, stale, error }]) => {
+      const denied = source === "api" ? members.find(({ role }) => role === "unknown")?.why : undefined;
+      const why = error ?? denied ?? (at === undefined ? undefined : stale && "the last observation is too old");
+      return [source, why && `the ${source} cannot be observed: ${why}`];
+    }),
+  ),
+  "backup-overdue": critical("quorate backups", ({ backups, observed }) =>
+    observed.backups.stale ? undefined : backups?.overdue === true && "a backup is overdue",
+  ),
+  "archive-stopped": warning("quorate archive", ({ archive }) => {
+    if (archive?.error !== undefined) return `the archive is not written: ${archive.error}`;
+    return archive === undefined || archive.running ? false : undefined;
+  }),
+  "drill-violated": critical("quorate log", ({ drills }) => {
+    const last = drills.find(({ verdict }) => verdict !== "inconclusive");
+    return last && last.verdict === "violated" && `the last drill violated a guarantee: ${last.name}`;
+  }),
+  "schedule-failed": warning("quorate log", ({ schedules, members }) =>
+    members.length === 0
+      ? undefined
+      : schedules.map(({ job, last }) => [job, last?.ok === false && `the scheduled ${job} failed: ${last.message}`]),
+  ),
+};

@@ -1,0 +1,40 @@
+import { messageOf } from "../problems.js";
+import type { Freshness } from "../state.js";
+
+/** Time for the observation itself, when members or hosts use up their timeouts. */
+const slackMs = 30_000;
+
+/** The last observation of one source, with its age. */
+export class Reading<T extends object> {
+  value: T | undefined;
+  #at: number | undefined;
+  #error: string | undefined;
+
+  constructor(private readonly everyMs: number) {}
+
+  /** The earlier value stays when `observe` throws, and the error is thrown again. */
+  async take(observe: () => Promise<T & { readonly error?: string | undefined }>): Promise<T> {
+    try {
+      const value = await observe();
+      [this.value, this.#at, this.#error] = [value, Date.now(), value.error];
+      return value;
+    } catch (error) {
+      this.#error = messageOf(error);
+      throw error;
+    }
+  }
+
+  get staleAfterMs(): number {
+    return 3 * this.everyMs + slackMs;
+  }
+
+  get freshness(): Freshness {
+    const stale = this.#at === undefined || Date.now() - this.#at > this.staleAfterMs;
+    return { at: this.#at, everyMs: this.everyMs, stale, error: this.#error };
+  }
+
+  /** The value, unless it is stale. */
+  get fresh(): T | undefined {
+    return this.freshness.stale ? undefined : this.value;
+  }
+}

@@ -1,0 +1,53 @@
+/** Puts the state of a cluster together. Stale observations are left out, so that they are unknown and not wrong. */
+import type { Spec } from "../cluster-file/spec.js";
+import { withoutLogins } from "./problems.js";
+import { schedulesOf } from "./schedule/due.js";
+import type { ClusterState, DriftState, MemberState, PlanView } from "./state.js";
+import type { Watched } from "./watched.js";
+
+export function stateOf(watched: Watched): ClusterState {
+  const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, archive } = watched;
+  const spec = watched.loaded?.spec;
+  const { hosts: hostStates, certificates, advice, plan } = hosts.fresh ?? {};
+  const members: readonly MemberState[] | undefined =
+    api.fresh?.members ??
+    spec?.members.map(({ name, client: { url } }) => ({ name, url, role: "unknown", desired: true }));
+  return {
+    ...{ id, name, file, fileProblems, health: "unknown", ...api.fresh },
+    observed: { api: api.freshness, hosts: hosts.freshness, hashes: hashes.freshness, backups: backups.freshness },
+    members: (members ?? []).map((one) => ({
+      ...{ ...one, learnerSince: memory.learners[one.name], host: hostStates?.[one.name] },
+    })),
+    ...{ certificates, advice, archive, hashes: hashes.fresh, backups: backups.fresh?.state },
+    ...{ leaderChanges: memory.leaderChanges, alerts: memory.alerts },
+    drift: plan && driftOf(plan, watched),
+    runs: watched.runs.rows,
+    drills: watched.drills ?? [],
+    schedules: schedulesOf(watched),
+    settings: spec === undefined ? [] : settingsOf(spec),
+    duty: watched.duty ?? { role: "undecided" },
+  };
+}
+
+export const hasDrifted = ({ stages, problems }: PlanView): boolean =>
+  stages.length > 0 || problems.some(({ severity }) => severity !== "warn");
+
+const driftOf = (plan: PlanView, { memory: { pendingSince }, shared }: Watched): DriftState => ({
+  ...{ plan, pendingSince, drifted: hasDrifted(plan), steps: plan.stages.flatMap(({ steps }) => steps).length },
+  overdue: pendingSince !== undefined && Date.now() - pendingSince > shared.paces.planOverdue,
+});
+
+/** Only chosen fields, since others may hold secrets. */
+const settingsOf = ({ etcd, tls, service, maintenance, stateDir }: Spec): ClusterState["settings"] =>
+  Object.entries({
+    "etcd.version": etcd.version,
+    ...Object.fromEntries(Object.entries(etcd.settings).map(([name, value]) => [`etcd.settings.${name}`, value])),
+    hosts: service.kind === "process" ? "local" : "ssh",
+    tls: tls === undefined ? "off" : "on",
+    "tls.algorithm": tls?.algorithm,
+    "service.user": service.user,
+    "maintenance.window": maintenance?.window,
+    "maintenance.zone": maintenance?.zone,
+    "maintenance.renew": maintenance?.renew,
+    state: stateDir,
+  }).flatMap(([name, value]) => (value === undefined ? [] : [{ name, value: withoutLogins(String(value)) }]));

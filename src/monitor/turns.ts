@@ -1,0 +1,110 @@
+/** One turn of each loop that observes a cluster. */
+import { digestOf } from "../files/digest.js";
+import { hashCheck } from "../use-cases/health.js";
+import { claimDuty, dutyLine } from "./duty.js";
+import { addPoint } from "./history.js";
+import { observeApi, type ApiState } from "./observe/api.js";
+import { observeHostsState } from "./observe/hosts.js";
+import { drillsOf } from "./observe/drills.js";
+import { hasDrifted } from "./state-of.js";
+import type { Duty } from "./state.js";
+import type { Watched } from "./watched.js";
+
+const healthLine = ({ health, quorum, leader = "none" }: ApiState): string =>
+  quorum === undefined
+    ? "health unknown"
+    : `${health}: ${quorum.live} of ${quorum.voters} voters serve, leader ${leader}`;
+
+export async function apiTurn(watched: Watched): Promise<void> {
+  const before = watched.api.value;
+  const now = await watched.api.take(() => watched.observing(observeApi));
+  // Closed connections say nothing about the cluster.
+  if (watched.signal.aborted) return;
+  const [{ memory }, at] = [watched, Date.now()];
+  const { members, leader = memory.leader } = now;
+  if (memory.leader !== undefined && leader !== memory.leader) memory.leaderChanges += 1;
+  memory.leader = leader;
+  const learners = members.filter(
+    ({ name, role, voter, memberId }) =>
+      role === "learner" || (voter === undefined ? name in memory.learners : !voter && memberId !== undefined),
+  );
+  memory.learners = Object.fromEntries(learners.map(({ name }) => [name, memory.learners[name] ?? at]));
+  addPoint(memory.points, { at, leaderChanges: memory.leaderChanges, members }, watched.api.staleAfterMs);
+  if (before !== undefined && healthLine(before) === healthLine(now)) return;
+  watched.log(now.health === "healthy" ? "info" : "warn", healthLine(now));
+  if (before === undefined) return;
+  watched.wake("save", "hosts");
+  if (now.health === "healthy" && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");
+}
+
+export async function hostsTurn(watched: Watched): Promise<void> {
+  const { plan } = await watched.hosts.take(() =>
+    watched.shared.limits.surveys(() => watched.observing(observeHostsState)),
+  );
+  const { memory } = watched;
+  if (plan === undefined || watched.signal.aborted || hasDrifted(plan) === (memory.pendingSince !== undefined)) return;
+  memory.pendingSince = hasDrifted(plan) ? Date.now() : undefined;
+  watched.log("info", hasDrifted(plan) ? `differs from its file: ${plan.summary}` : "is as its file says");
+  watched.wake("save");
+}
+
+export async function hashesTurn(watched: Watched): Promise<void> {
+  await watched.hashes.take(async () => {
+    const { verdict, revision, odd } = await watched.shared.limits.surveys(() => watched.observing(hashCheck));
+    return { verdict, revision: revision?.toString(), odd };
+  });
+}
+
+export const journalsTurn = (watched: Watched) =>
+  watched.observing((spec, world) => watched.runs.readHosts(spec, world));
+
+export async function runsTurn(watched: Watched): Promise<void> {
+  const isFirst = watched.drills === undefined;
+  if (isFirst) await journalsTurn(watched);
+  const changed = await watched.observing((spec, world) => watched.runs.refresh(spec, world));
+  const drills = changed.filter(
+    ({ events: [first] }) => first?.type === "run-started" && first.plan?.goal === "drilled",
+  );
+  watched.memory.drilledAt = drills[0]?.row.at ?? watched.memory.drilledAt;
+  if (isFirst) watched.drills = await watched.observing(drillsOf);
+  if (isFirst || changed.length === 0) return;
+  for (const { row } of changed) watched.shared.emit({ type: "run", id: watched.id, run: row.run });
+  watched.changed();
+  if (changed.some(({ row }) => row.outcome !== "running")) watched.wake("records", "hosts", "backups", "duty");
+}
+
+/** Follows what runs change in the operator's records: members, CAs, the client certificate, and drills. */
+export function recordsTurn(): (watched: Watched) => Promise<void> {
+  let before: string | undefined;
+  return (watched) =>
+    watched.observing(async (spec, world) => {
+      watched.drills &&= await drillsOf(spec, world);
+      const [members, client] = [await world.ledger.knownMembers(), await world.authority.storedClient()];
+      const now = digestOf(JSON.stringify([members, client?.ca, client?.cert]));
+      if (now !== (before ?? now)) {
+        watched.kept.renew();
+        watched.wake("duty", "api", "hosts");
+      }
+      before = now;
+    });
+}
+
+export async function dutyTurn(watched: Watched): Promise<void> {
+  const duty = await watched
+    .observing((spec, world) => claimDuty(spec, world, watched.self, watched.shared.paces.standby))
+    .catch((): Duty => ({ role: "undecided" }));
+  if (watched.signal.aborted) return;
+  const before = watched.duty;
+  watched.duty = duty;
+  if (duty.role !== "standby" && !watched.ownsMemory) {
+    // The process that was active may have used the same folder.
+    const { reported, outbox, jobs, alerts } = (before && watched.stored()) ?? watched.memory;
+    Object.assign(watched.memory, { reported, outbox, jobs, alerts });
+    watched.ownsMemory = true;
+  }
+  if (before === undefined || dutyLine(before) !== dutyLine(duty)) {
+    watched.log(duty.role === "undecided" ? "warn" : "info", dutyLine(duty));
+    watched.wake("schedules", "archive");
+  }
+  await watched.kept.closeReplaced();
+}

@@ -1,0 +1,58 @@
+/** The loops of one cluster. Each has its own pace, so that a host that hangs does not delay an alert. */
+import { repeat } from "./loop.js";
+import { deliver, raiseAlerts } from "./notify/outbox.js";
+import { messageOf } from "./problems.js";
+import { runDue } from "./schedule/run-due.js";
+import { apiTurn, dutyTurn, hashesTurn, hostsTurn, journalsTurn, recordsTurn, runsTurn } from "./turns.js";
+import type { Watched } from "./watched.js";
+
+const liveRunMs = 1_000;
+const saveMs = 60_000;
+const longestRetryMs = 300_000;
+
+/** @param delayMs before the first turns, so that the clusters are not all observed at the same moment */
+export function watch(watched: Watched, delayMs: number): void {
+  const { paces, channels } = watched.shared;
+
+  /** A turn that throws is repeated after pauses that double, and its error is logged once. */
+  function loop(name: string, pauseMs: () => number, turn: (watched: Watched) => Promise<void>): void {
+    let [failures, logged] = [0, ""];
+    async function guarded(): Promise<void> {
+      try {
+        await turn(watched);
+        [failures, logged] = [0, ""];
+      } catch (error) {
+        if (messageOf(error) !== logged && !watched.signal.aborted) watched.log("error", messageOf(error));
+        [failures, logged] = [failures + 1, messageOf(error)];
+      }
+    }
+    const pause = (): number =>
+      failures === 0 ? pauseMs() : Math.min(paces.api * 2 ** (failures - 1), longestRetryMs);
+    watched.loops.set(name, repeat(guarded, pause, delayMs));
+  }
+  const withFile: typeof loop = (name, pauseMs, turn) =>
+    loop(name, pauseMs, async () => watched.loaded && turn(watched));
+  const observer: typeof loop = (name, pauseMs, turn) =>
+    withFile(name, pauseMs, () => turn(watched).finally(() => watched.wake("alerts")));
+
+  const isRunning = (): boolean => watched.runs.rows.some(({ outcome }) => outcome === "running");
+  // A finding that may have been a moment's is checked again before it becomes an alert.
+  const isUnsure = (): boolean =>
+    watched.hosts.value?.transient === true ||
+    Object.values(watched.hosts.value?.hosts ?? {}).some((host) => host?.reachable === false);
+
+  observer("api", () => paces.api, apiTurn);
+  observer("hosts", () => Math.min(paces.hosts, isUnsure() ? 4 * paces.api : Infinity), hostsTurn);
+  observer("hashes", () => paces.hashes, hashesTurn);
+  withFile("runs", () => Math.min(paces.api, isRunning() ? liveRunMs : Infinity), runsTurn);
+  withFile("records", () => (isRunning() ? paces.api : paces.standby), recordsTurn());
+  withFile("journals", () => paces.standby, journalsTurn);
+  withFile("schedules", () => paces.api, runDue);
+  loop("duty", () => paces.standby, dutyTurn);
+  loop("alerts", () => 2 * paces.api, alertsTurn);
+  loop("save", () => saveMs, saveTurn);
+  for (const channel of channels) loop(channel.key, () => paces.api, deliver.bind(undefined, watched, channel));
+}
+
+const alertsTurn = (watched: Watched) => raiseAlerts(watched).finally(() => watched.changed());
+const saveTurn = (watched: Watched) => watched.save();

@@ -1,0 +1,153 @@
+/** Everything that the monitor holds for one cluster file. `watch.ts` keeps it up to date. */
+import { randomUUID } from "node:crypto";
+import { basename, dirname, join } from "node:path";
+import { holderOf } from "../apply/lock.js";
+import type { Spec } from "../cluster-file/spec.js";
+import { QuorateError } from "../errors/errors.js";
+import { digestOf } from "../files/digest.js";
+import type { World } from "../world/world.js";
+import { readClusterFile, stampOf, type ClusterFile } from "./cluster-files.js";
+import { KeptWorld } from "./kept-world.js";
+import { limitOf, type Limit, type Loop } from "./loop.js";
+import { emptyMemory, readMemory, writeMemory, type Memory } from "./memory.js";
+import type { Log, MonitorOptions } from "./monitor.js";
+import type { Channel } from "./notify/channels.js";
+import type { ApiState } from "./observe/api.js";
+import type { HostsState } from "./observe/hosts.js";
+import { Reading } from "./observe/reading.js";
+import { fileProblemsOf, messageOf } from "./problems.js";
+import { RunList } from "./runs/run-list.js";
+import type { Paces } from "./settings.js";
+import type { ArchiveState, BackupsState, Change, DrillState, Duty, HashState, Job, ProblemView } from "./state.js";
+
+/** What all clusters of one monitor share. */
+export interface Shared extends MonitorOptions {
+  readonly paces: Paces;
+  readonly channels: readonly Channel[];
+  readonly limits: Readonly<Record<"surveys" | "jobs", Limit>>;
+  emit(change: Change): void;
+}
+
+export class Watched {
+  id = "";
+  /** The last version of the file that was valid. */
+  loaded: ClusterFile | undefined;
+  fileProblems: readonly ProblemView[] = [];
+  readonly api: Reading<ApiState>;
+  readonly hosts: Reading<HostsState>;
+  readonly hashes: Reading<HashState>;
+  readonly backups: Reading<{ readonly state: BackupsState | undefined }>;
+  archive: ArchiveState | undefined;
+  drills: readonly DrillState[] | undefined;
+  readonly runs = new RunList();
+  /** The run that this process is carrying out. */
+  busy: { readonly command: string; readonly ended: Promise<unknown> } | undefined;
+  job: Job | undefined;
+  readonly self = holderOf("quorate serve", randomUUID(), Date.now());
+  /** undefined until the hosts were asked. */
+  duty: Duty | undefined;
+  memory: Memory = emptyMemory();
+  /** false while this process has only stood by: the active one may use the same folder. */
+  ownsMemory = false;
+  /** See `nextAlerts`. */
+  readonly turning = new Map<string, number>();
+  readonly loops = new Map<string, Loop>();
+  readonly kept: KeptWorld;
+  readonly #closing = new AbortController();
+  readonly signal: AbortSignal = this.#closing.signal;
+  readonly #saving = limitOf(1);
+  #stamp = "";
+
+  constructor(
+    readonly file: string,
+    readonly shared: Shared,
+  ) {
+    const { paces } = shared;
+    this.api = new Reading(paces.api);
+    this.hosts = new Reading(paces.hosts);
+    this.hashes = new Reading(paces.hashes);
+    this.backups = new Reading(paces.backups);
+    this.kept = new KeptWorld((spec) => shared.open(spec, { observing: true }));
+    this.reload();
+    this.memory = this.stored() ?? this.memory;
+  }
+
+  /** Until the file is valid, its path gives the name. */
+  get name(): string {
+    const stem = basename(this.file).replace(/\.ya?ml$/, "");
+    return this.loaded?.spec.name ?? (stem === "cluster" ? basename(dirname(this.file)) : stem);
+  }
+
+  /** Reads the file if it has changed. An invalid one is always read, since the cause may be a file that it names. */
+  reload(): void {
+    const stamp = stampOf(this.file);
+    if (stamp === this.#stamp && this.fileProblems.length === 0) return;
+    this.#stamp = stamp;
+    try {
+      const read = readClusterFile(this.file, this.shared);
+      this.fileProblems = [];
+      if (read.text === this.loaded?.text) return;
+      if (this.loaded !== undefined) this.log("info", `${this.file} has changed`);
+      this.loaded = read;
+      this.wake(...this.loops.keys());
+    } catch (error) {
+      const problems = fileProblemsOf(error);
+      if (this.fileProblems.length === 0) this.log("warn", `${this.file}: ${problems[0]?.message}`);
+      this.fileProblems = problems;
+    }
+  }
+
+  /** The file as it is on disk now. @throws QuorateError E_SPEC when it is not valid */
+  demandFile(): ClusterFile {
+    this.reload();
+    if (this.loaded !== undefined && this.fileProblems.length === 0) return this.loaded;
+    throw new QuorateError("E_SPEC", `${this.file} cannot be used: ${this.fileProblems[0]?.message}`);
+  }
+
+  /** Calls `work` with the world that is kept open. @throws QuorateError E_SPEC when the file was never valid */
+  async observing<T>(work: (spec: Spec, world: World) => Promise<T>): Promise<T> {
+    const { spec } = this.loaded ?? this.demandFile();
+    return this.kept.use(spec, (world) => work(spec, world));
+  }
+
+  wake(...loops: readonly string[]): void {
+    for (const name of loops) this.loops.get(name)?.wake();
+  }
+
+  log(level: Parameters<Log>[0]["level"], message: string): void {
+    this.shared.log({ level, cluster: this.id || this.name, message });
+  }
+
+  changed(): void {
+    if (!this.signal.aborted) this.shared.emit({ type: "state", id: this.id });
+  }
+
+  stored(): Memory | undefined {
+    try {
+      return readMemory(this.#memoryPath);
+    } catch (error) {
+      this.log("warn", `the history and the list of sent notifications are lost: ${messageOf(error)}`);
+      return undefined;
+    }
+  }
+
+  /** Never rejects: a full disk must not prevent a notification. */
+  async save(): Promise<void> {
+    if (!this.ownsMemory) return;
+    await this.#saving(() => writeMemory(this.#memoryPath, this.memory)).catch((error: unknown) =>
+      this.log("error", `the state cannot be saved: ${messageOf(error)}`),
+    );
+  }
+
+  get #memoryPath(): string {
+    return join(this.shared.stateDir, "clusters", `${digestOf(this.file)}.json`);
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort();
+    // The lease is renewed until the run has ended.
+    await this.busy?.ended;
+    await Promise.all([...[...this.loops.values()].map((loop) => loop.stop()), this.kept.close()]);
+    await this.save();
+  }
+}
