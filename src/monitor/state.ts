@@ -60,7 +60,7 @@ export interface QuorumState {
   readonly needed: number;
   /** Voters that answer a linearizable read. */
   readonly live: number;
-  /** `live - needed`; negative when the quorum is lost. */
+  /** `live - needed`, but negative only when no voter answers such a read. */
   readonly spare: number;
 }
 

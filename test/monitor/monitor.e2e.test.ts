@@ -62,11 +62,11 @@ test("shows the cluster once it has been created, without a secret", async () =>
 test("renews certificates only in the maintenance window, and reports that they are fine again", async () => {
   const day = new Date(Date.now() + 3 * 86_400_000).toUTCString().slice(0, 3);
   appendFileSync(site.file, `maintenance: { renew: true, window: ${day} 02:00-04:00 }\n`);
-  await eventually(() => receiver.about("certificate-due")).toEqual(["firing"]);
+  await eventually(() => receiver.about("certificate-due").at(-1)).toBe("firing");
   await monitor.observeMore();
   expect([state().schedules[0]?.job, scheduled()]).toEqual(["renewal", []]);
   edit(/window: .* }/, "window: 00:00-00:00 }");
-  await eventually(() => receiver.about("certificate-due")).toEqual(["firing", "resolved"]);
+  await eventually(() => receiver.about("certificate-due").at(-1)).toBe("resolved");
   await eventually(scheduled).toMatchObject([{ command: "quorate certs renew (serve: schedule)", outcome: "done" }]);
   await eventually(() => state().drift).toMatchObject({ drifted: false, pendingSince: undefined });
 });

@@ -46,10 +46,12 @@ function clusterOf(observation: Observation, members: MemberState[], nameOf: (id
   const found = { members, alarms, clusterId: freshest(observation)?.clusterId, leader: live[0]?.follows };
   if (voters.some(({ healthy }) => healthy === undefined)) return { ...found, health: "unknown" };
   const needed = quorumOf(voters.length);
+  // One linearizable read shows that there is a quorum, even if its other members cannot be reached from here.
+  const spare = live.length === 0 ? -needed : Math.max(0, live.length - needed);
   const isWhole = members.every(({ healthy }) => healthy === true) && alarms?.length === 0;
   return {
     ...found,
     health: live.length === 0 ? "down" : isWhole ? "healthy" : "degraded",
-    quorum: { voters: voters.length, needed, live: live.length, spare: live.length - needed },
+    quorum: { voters: voters.length, needed, live: live.length, spare },
   };
 }
