@@ -14,7 +14,7 @@ const floors = [
   "release",
   "cluster-file",
   "pki|host|etcd",
-  "vault",
+  "vault|schedule",
   "records|exports",
   "backup",
   "world",
@@ -87,6 +87,18 @@ module.exports = {
       "only the composition root opens real authorities",
       "^src/(?!pki/|world/open\\.ts$)",
       "^src/pki/open-authority\\.ts$",
+    ),
+    between(
+      "adapters-in-one-place",
+      "vaults are opened together with their keys",
+      "^src/(?!vault/|backup/open-store\\.ts$)",
+      "^src/vault/(?!(vault|whole)\\.ts$)",
+    ),
+    between(
+      "adapters-in-one-place",
+      "only the composition root opens real vaults and starts a throw-away etcd",
+      "^src/(?!world/open\\.ts$)",
+      "^src/backup/(open-store|scratch-etcd)\\.ts$",
     ),
     between(
       "reading-is-not-reaching",

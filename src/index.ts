@@ -36,6 +36,12 @@
  * const lines = await memberLog(spec, world, "etcd2");
  * await stealLock(world, await lockHolders(spec, world));
  * @example
+ * // backup, backups, backup verify, backup prune; openBackups opens a vault without a cluster file
+ * const { taken, problems } = await backupRound(spec, world, { ifDue: true });
+ * const { backups, overdue } = await backupState(world);
+ * await verifyBackup(world, chooseBackup(await readCatalogue(await world.backups()), "latest"));
+ * const { decisions } = await pruneBackups(world, { dryRun: true });
+ * @example
  * // upgrade: the text of the cluster file with another version, for up to apply
  * const text = withVersion(await readFile(spec.file, "utf8"), await upgradeTarget("3.6", spec, world));
  * @example
@@ -75,6 +81,21 @@ export { collectCertificates } from "./use-cases/certificates.js";
 export type { CertificateRow, Certificates } from "./use-cases/certificate-rows.js";
 export { applyDrill, listDrills, planDrill, type DrillOptions } from "./use-cases/drill.js";
 export type { DrillReport } from "./records/drill-report.js";
+export { openBackups } from "./world/open.js";
+export { backupRound, type Round } from "./use-cases/backup-round.js";
+export { takeBackup, type Taken, type TakeOptions } from "./use-cases/take-backup.js";
+export { verifyBackup, type Verified } from "./use-cases/verify-backup.js";
+export { pruneBackups, type Pruned } from "./use-cases/prune-backups.js";
+export { backupState } from "./use-cases/backup-state.js";
+export { readCatalogue } from "./backup/catalogue.js";
+export { chooseBackup } from "./backup/choose.js";
+export { fetchSnapshot, readContext } from "./backup/fetch.js";
+export { installJob, jobState, removeJob, type JobState } from "./schedule/units.js";
+export type { Job } from "./schedule/unit-text.js";
+export type { Backup, Catalogue } from "./backup/backup.js";
+export type { BackupState } from "./backup/state.js";
+export type { Store, StoreOptions } from "./backup/store.js";
+export type { Vault } from "./vault/vault.js";
 export { revoke } from "./use-cases/revoke.js";
 export { issueClient, type ClientRequest, type IssuedClient } from "./pki/issue-client.js";
 export { makeNextCa } from "./pki/next-ca.js";

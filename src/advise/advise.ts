@@ -1,6 +1,7 @@
 /** What is wrong or risky with a cluster now. Pure: the same cluster gets the same advice, the most severe first. */
 import type { Advice, Check } from "./advice.js";
 import type { AdvisedCluster } from "./input.js";
+import { backups } from "./judges/backups.js";
 import { database } from "./judges/database.js";
 import { exposure } from "./judges/exposure.js";
 import { quorumAndMembers } from "./judges/quorum.js";
@@ -11,7 +12,7 @@ import { versions } from "./judges/versions.js";
 
 export type { Advice } from "./advice.js";
 
-const judges: readonly Check[] = [quorumAndMembers, database, exposure, settings, timing, upkeep, versions];
+const judges: readonly Check[] = [quorumAndMembers, database, exposure, settings, timing, upkeep, versions, backups];
 const order: readonly Advice["severity"][] = ["critical", "warn", "note"];
 
 export const advise = (cluster: AdvisedCluster): Advice[] =>

@@ -4,6 +4,7 @@
  */
 import type { Reachable, ServiceFact, UnitFact } from "../host/host.js";
 import type { ListedMember, MemberStatus } from "../etcd/cluster.js";
+import type { BackupState } from "../backup/state.js";
 import type { CertificateCheck } from "../pki/authority.js";
 
 export interface AdvisedCluster {
@@ -12,6 +13,8 @@ export interface AdvisedCluster {
   readonly members: readonly AdvisedMember[];
   /** etcd's member list; undefined: no member returned it. */
   readonly listed: readonly AdvisedListing[] | undefined;
+  /** Absent when the cluster file has no `backup`. */
+  readonly backup?: Pick<BackupState, "overdue" | "problems"> | undefined;
 }
 
 export interface AdvisedMember extends Partial<Pick<Reachable, "arch" | "machineId" | "clockSkew" | "moved">> {

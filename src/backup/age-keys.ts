@@ -5,21 +5,12 @@ import { Secret } from "../pki/secret.js";
 import { decrypterFor, encrypterFor, type Key, type Lock } from "../records/seal.js";
 import { headerLength } from "./age-payload.js";
 import { readKeyFile } from "./signing-key.js";
-import type { Envelope, Keyring } from "./store.js";
-
-export interface AgeOptions {
-  /** Absolute paths of age identity files, instead of the one in the cluster file. */
-  readonly identities?: readonly string[] | undefined;
-  /** Absolute path, instead of the one in the cluster file. */
-  readonly passphraseFile?: string | undefined;
-  /** Called when an object needs a passphrase and no file has it. */
-  readonly passphrase?: (() => Promise<Secret>) | undefined;
-}
+import type { Envelope, Keyring, StoreOptions } from "./store.js";
 
 /** File keys that stay in memory, so that a machine without an identity can prove what it has just written. */
 const remembered = 10_000;
 
-export function ageKeys(settings: BackupSpec, options: AgeOptions): Pick<Keyring, "envelope" | "fileKey"> {
+export function ageKeys(settings: BackupSpec, options: StoreOptions): Pick<Keyring, "envelope" | "fileKey"> {
   const known = new Map<string, Uint8Array>();
   const passphraseFile = options.passphraseFile ?? settings.passphraseFile;
   let ofPassphrase: Envelope | undefined;

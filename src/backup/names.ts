@@ -4,6 +4,8 @@ import type { VaultObject } from "../vault/vault.js";
 import type { Manifest, Part } from "./manifest.js";
 
 export const backupsFolder = "backups/";
+/** Has one folder per backup, with the changes that followed it. */
+export const archiveFolder = "archive/";
 export const folderOf = (backup: string): string => `${backupsFolder}${backup}/`;
 export const manifestOf = (backup: string): string => `${folderOf(backup)}manifest.jsonl`;
 export const partsOf = ({ parts }: Manifest): Part[] => Object.values(parts).filter((part) => part !== undefined);
@@ -24,12 +26,13 @@ export const proofOf = (backup: string, number: number): string => `${folderOf(b
 export const proofNumbers = (objects: readonly VaultObject[]): number[] =>
   objects.flatMap(({ name }) => Number(/\/proof-([1-9]\d{0,11})\.jsonl$/.exec(name)?.[1]) || []).sort((a, b) => b - a);
 
-/** A listing of the folder of backups, by the name of the backup. Anything else in it is left out. */
+/** A listing of the backups or of the archive, by the name of the backup. Anything else in it is left out. */
 export function byBackup(objects: readonly VaultObject[]): Map<string, VaultObject[]> {
   const found = new Map<string, VaultObject[]>();
   for (const object of objects) {
     const [, name = ""] = object.name.split("/");
-    if (isBackupName(name)) found.set(name, [...(found.get(name) ?? []), object]);
+    if (isBackupName(name)) found.set(name, found.get(name) ?? []);
+    found.get(name)?.push(object);
   }
   return found;
 }

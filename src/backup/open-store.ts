@@ -4,20 +4,9 @@ import type { Spec } from "../cluster-file/spec.js";
 import { parseVault, vaultForms, type VaultSpec } from "../cluster-file/vault-url.js";
 import { QuorateError } from "../errors/errors.js";
 import { openVault } from "../vault/open-vault.js";
-import { ageKeys, type AgeOptions } from "./age-keys.js";
+import { ageKeys } from "./age-keys.js";
 import { signingKeys } from "./signing-key.js";
-import type { Store } from "./store.js";
-
-export interface StoreOptions extends AgeOptions {
-  /** Vaults to use instead of those in the cluster file. The backups of every cluster in them count. */
-  readonly from?: readonly string[] | undefined;
-  /** Where relative folders in `from` start. Default: the current directory. */
-  readonly cwd?: string | undefined;
-  /** Absolute path of an Ed25519 key in PEM. To read backups, the public key is enough. */
-  readonly signingKey?: string | undefined;
-  /** Accept manifests that no trusted key has signed, or that were changed afterwards. */
-  readonly allowUnsigned?: boolean | undefined;
-}
+import type { Store, StoreOptions } from "./store.js";
 
 export async function storeOf(options: StoreOptions, spec: Spec | undefined): Promise<Store> {
   const ofFile = spec === undefined ? { ...backupDefaults, to: [] } : backupOf(spec);

@@ -2,6 +2,7 @@
 import type { KeyObject } from "node:crypto";
 import type { BackupSpec } from "../cluster-file/backup-spec.js";
 import type { Member } from "../etcd/cluster.js";
+import type { Secret } from "../pki/secret.js";
 import type { Vault } from "../vault/vault.js";
 
 /** The vaults of a cluster, and the keys for what is in them. */
@@ -14,6 +15,23 @@ export interface Store {
   /** Folder of this machine's notes about these vaults; undefined together with `cluster`. */
   readonly records: string | undefined;
   close(): Promise<void>;
+}
+
+export interface StoreOptions {
+  /** Vaults to use instead of those in the cluster file. The backups of every cluster in them count. */
+  readonly from?: readonly string[] | undefined;
+  /** Where relative folders in `from` start. Default: the current directory. */
+  readonly cwd?: string | undefined;
+  /** Absolute path of an Ed25519 key in PEM. To read backups, the public key is enough. */
+  readonly signingKey?: string | undefined;
+  /** Accept manifests that no trusted key has signed, or that were changed afterwards. */
+  readonly allowUnsigned?: boolean | undefined;
+  /** Absolute paths of age identity files, instead of the one in the cluster file. */
+  readonly identities?: readonly string[] | undefined;
+  /** Absolute path, instead of the one in the cluster file. */
+  readonly passphraseFile?: string | undefined;
+  /** Called when an object needs a passphrase and no file has it. */
+  readonly passphrase?: (() => Promise<Secret>) | undefined;
 }
 
 /** Keys are read at their first use. Calls reject with QuorateError E_BACKUP_KEY. */

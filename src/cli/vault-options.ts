@@ -1,7 +1,7 @@
 /** Options for vaults and their keys. Each names a file, so that no secret is on a command line. */
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import type { StoreOptions } from "../backup/open-store.js";
+import type { StoreOptions } from "../backup/store.js";
 import { Secret } from "../pki/secret.js";
 import { ask } from "./ask.js";
 import type { Session } from "./session.js";
@@ -23,6 +23,16 @@ export function declareVault(command: Command, { vault = true } = {}): void {
     .option("--identity <path>", "age identity file that decrypts backups; repeatable", collect)
     .option("--backup-passphrase-file <path>", "file with the passphrase of backups (QUORATE_BACKUP_PASSPHRASE_FILE)")
     .option("--allow-unsigned", "accept a manifest that is unsigned, altered or signed by an unknown key");
+}
+
+/** The options that name keys, with absolute paths, for a command that runs later. */
+export function keyArguments(session: Session, options: VaultOptions): string[] {
+  const { signingKey, identities = [], passphraseFile } = storeOptionsOf(session, options);
+  return [
+    ...(signingKey === undefined ? [] : ["--signing-key", signingKey]),
+    ...identities.flatMap((path) => ["--identity", path]),
+    ...(passphraseFile === undefined ? [] : ["--backup-passphrase-file", passphraseFile]),
+  ];
 }
 
 export function storeOptionsOf(session: Session, options: VaultOptions): StoreOptions {

@@ -203,6 +203,7 @@ export const catalogue = define({
   E_BACKUP_FORMAT: { title: "a backup was written in a newer format", next: "use a newer quorate" },
   E_BACKUP_KEY: { title: "a key for backups is missing or wrong", next: "give the right file with --identity, --backup-passphrase-file or --signing-key" },
   E_BACKUP_PROOF: { title: "a backup does not restore to what its source had", next: "run `quorate hash-check`, and take a new backup" },
+  E_SCHEDULE: { title: "a systemd unit on this machine could not be managed", next: "choose --system or --user; without systemd, let cron run the command that --dry-run shows" },
   E_SCRATCH_ETCD: { title: "a snapshot could not be served by a throw-away etcd", next: "read etcd's message; if space is lacking, set TMPDIR to a folder with room for twice the database" },
   E_DEFRAGMENT: { title: "a member was not defragmented", next: "see `quorate status`, and run the same command again" },
   E_DEFRAGMENT_UNSAFE: { title: "defragmenting now can damage data with this version of etcd", next: "upgrade to a newer patch first, or wait until the member has caught up" },

@@ -5,19 +5,22 @@ import { advisedCluster, processOf } from "../advise/of-observation.js";
 import { observeEndpoints, observeTrust, withPublished } from "../observe/observe.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { World } from "../world/world.js";
+import { backupSummary } from "./backup-summary.js";
 import { observeHosts, textOn, type Hosts } from "./observe-hosts.js";
 
 /** @returns the most severe advice first; it includes hosts and members that do not answer */
 export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
   const at = world.clock.now();
-  const [hosts, etcd] = await Promise.all([
+  const [hosts, etcd, backup] = await Promise.all([
     observeHosts(spec, world, () => ({ program: "etcd" })),
     observeEndpoints(spec, world),
+    backupSummary(spec, world),
   ]);
   const answered = { at, hosts, etcd, ...(await observeTrust(spec, world, hosts, at)) };
   const observation = await withPublished(spec, world, answered);
   const configurations = await readConfigurations(spec, world, hosts);
-  return advise(advisedCluster(spec, observation, (member, path) => configurations[`${member}:${path}`]));
+  const cluster = advisedCluster(spec, observation, (member, path) => configurations[`${member}:${path}`]);
+  return advise({ ...cluster, backup });
 }
 
 /** Read the configuration files that etcd runs with in adopted clusters. Without any, no host is asked again. */

@@ -2,7 +2,7 @@
 import { readCatalogue } from "../backup/catalogue.js";
 import type { Backup } from "../backup/backup.js";
 import { problemIn, type VaultProblem } from "../backup/failure.js";
-import { backupsFolder, byBackup, manifestOf } from "../backup/names.js";
+import { archiveFolder, backupsFolder, byBackup, manifestOf } from "../backup/names.js";
 import { reasonsToKeep } from "../backup/retention.js";
 import type { Store } from "../backup/store.js";
 import type { Vault, VaultObject } from "../vault/vault.js";
@@ -11,8 +11,8 @@ import type { World } from "../world/world.js";
 export interface Decision {
   readonly vault: string;
   readonly name: string;
-  /** unfinished: the objects of a backup that never got its manifest. */
-  readonly kind: "backup" | "archive" | "unfinished";
+  /** backup: together with the archive that starts at it. unfinished: the objects of a backup that never got its manifest. */
+  readonly kind: "backup" | "unfinished";
   readonly bytes: number;
   /** Empty: it is removed. */
   readonly keptFor: readonly string[];
@@ -66,12 +66,16 @@ async function* pruneVault(
       ),
   );
   const reasons = reasonsToKeep(points, store.settings.keep);
+  const chains = byBackup(await vault.list(archiveFolder));
+  reasons.get(points.find(({ name }) => chains.has(name))?.name ?? "")?.push("start of the archive");
   for (const { name, objects } of points) {
-    // The manifest goes first, so that an interrupted removal leaves no backup without its parts.
+    // A chain goes as a whole and from its end, so that an interruption leaves no link without the earlier ones.
+    const chain = chains.get(name)?.toReversed() ?? [];
+    // The manifest goes before its parts for the same reason.
     const ordered = objects.toSorted(
       (a, b) => Number(b.name === manifestOf(name)) - Number(a.name === manifestOf(name)),
     );
-    yield await settle("backup", name, ordered, reasons.get(name));
+    yield await settle("backup", name, [...chain, ...ordered], reasons.get(name));
   }
   const listed = await vault.list(backupsFolder);
   // Ages are measured against the vault's newest object, since this machine's clock may differ.
@@ -79,5 +83,5 @@ async function* pruneVault(
   for (const [name, objects] of byBackup(listed))
     if (objects.every((object) => object.name !== manifestOf(name) && object.modifiedAt < before))
       yield await settle("unfinished", name, objects);
-  if (!dryRun) await vault.sweep(backupsFolder, unfinishedAfterMs);
+  if (!dryRun) for (const folder of [backupsFolder, archiveFolder]) await vault.sweep(folder, unfinishedAfterMs);
 }

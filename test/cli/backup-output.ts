@@ -4,7 +4,7 @@ import { z } from "zod";
 const [text, number, flag] = [z.string(), z.number(), z.boolean()];
 const problems = z.array(z.strictObject({ vault: text, code: text, message: text }));
 const proven = z.array(z.strictObject({ vault: text, at: text, rtoMs: number, fetchMs: number }));
-const kind = z.enum(["backup", "archive", "unfinished"]);
+const kind = z.enum(["backup", "unfinished"]);
 const decisions = z.array(z.strictObject({ vault: text, kind, name: text, bytes: number, keptFor: z.array(text) }));
 const row = z.strictObject({
   ...{ name: text, cluster: text, clusterId: text, takenAt: text, ageMs: number, member: text, version: text },
@@ -19,5 +19,15 @@ export const backupAnswers = {
   verify: { name: text, proven, problems },
   prune: { dryRun: flag, decisions, problems },
   list: { vaults: z.array(text), backups: z.array(row), due: z.enum(["backup", "proof"]).optional(), ...trouble },
+  job: {
+    scope: z.enum(["system", "user"]),
+    units: z.array(z.strictObject({ path: text, text })).optional(),
+    state: z.optional(
+      z.strictObject({
+        ...{ unit: text, files: z.array(text), enabled: flag, active: flag, needsLogin: flag },
+        lastRun: z.strictObject({ at: text, result: text, exitCode: number }).optional(),
+      }),
+    ),
+  },
   status: { latest: row.optional(), ...trouble },
 };

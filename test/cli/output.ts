@@ -79,6 +79,7 @@ export const answers = {
         unit: z.strictObject({ state: text, enabled: z.boolean(), restarts: z.number() }).optional(),
       }),
     ),
+    backup: z.strictObject(backupAnswers.status).optional(),
     unexpected: z.array(z.strictObject({ member: text, memberId: text, started: z.boolean() })),
   }),
   advise: answer({
@@ -127,6 +128,7 @@ export const answers = {
   backup: answer(backupAnswers.take),
   "backup verify": answer(backupAnswers.verify),
   "backup prune": answer(backupAnswers.prune),
+  "backup schedule": answer(backupAnswers.job),
   backups: answer(backupAnswers.list),
   logs: answer({ member: text, lines: texts }),
   unlock: answer({ locked: z.boolean(), holders: holders.optional(), ended: holders.optional() }),

@@ -1,5 +1,6 @@
 /** `quorate backup`: take, prove, prune and schedule backups, and look into them. */
 import { QuorateError } from "../../errors/errors.js";
+import { declareJob } from "../install-job.js";
 import { declareVault } from "../vault-options.js";
 import { examples, type Verb } from "../verb.js";
 
@@ -17,6 +18,11 @@ const reading = [...keys, "vault", "allowUnsigned"];
 const actions = {
   take: { args: 0, options: [...keys, "vault", "ifDue", "noVerify"], load: () => import("../backup/take.js") },
   verify: { args: 1, options: reading, load: () => import("../backup/verify.js") },
+  schedule: {
+    args: 0,
+    options: [...keys, "system", "user", "show", "remove", "dryRun"],
+    load: () => import("../backup/schedule.js"),
+  },
   prune: { args: 0, options: [...keys, "dryRun"], load: () => import("../backup/prune.js") },
 } satisfies Record<string, Action>;
 
@@ -28,10 +34,12 @@ export const verb: Verb = {
       .option("--if-due", "do only what `backup.every` and `backup.verify-every` ask for now")
       .option("--no-verify", "do not prove the new backup")
       .option("--dry-run", "with prune or schedule: show what would be done");
+    declareJob(command, "with schedule");
     declareVault(command);
     examples(command, [
       ["quorate backup", "store in every vault, prove, and prune"],
       ["quorate backup --if-due", "for cron, CI and timers"],
+      ["quorate backup schedule", "install a systemd timer for that"],
       ["quorate backup verify 12", "prove backup number 12 again"],
       ["quorate backup prune --dry-run", "what `backup.keep` would remove"],
     ]);

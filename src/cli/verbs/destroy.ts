@@ -1,4 +1,4 @@
-/** `quorate destroy`: remove everything of the cluster except journals and snapshots. */
+/** `quorate destroy`: remove everything of the cluster except journals, snapshots, backups and their keys. */
 import { planAndApply } from "../plan-and-apply.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";

@@ -1,5 +1,7 @@
 /** `quorate status`: one line per member. */
 import { observe } from "../../observe/observe.js";
+import { latestLine, troubleLines } from "../../render/backup-text.js";
+import { backupSummary } from "../../use-cases/backup-summary.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
 import { statusJson, statusTable, unexpectedLines } from "../../render/status-table.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
@@ -16,21 +18,27 @@ export const verb: Verb = {
       ["quorate status -o wide", "with quota, revision, Raft index and round-trip time"],
       ["quorate status --json", "the same as data; numbers of 64 bits are strings"],
     ]);
-    command.addHelpText("after", "\nExit codes: 0 there is a leader and every member serves, 1 otherwise.");
+    command.addHelpText(
+      "after",
+      "\nExit codes: 0 there is a leader and every member serves, 1 otherwise;\n3 they serve, but a backup is overdue or a vault has a problem.",
+    );
   },
 
   async run(session, _args, options: SecretOptions & { readonly output?: "wide" }) {
     return inWorld(session, options, async (spec, world) => {
-      const observation = await observe(spec, world, []);
+      const [observation, backup] = await Promise.all([observe(spec, world, []), backupSummary(spec, world)]);
       const rows = statusRows(spec, observation);
       const unexpected = unexpectedRows(spec, observation);
       const serving = Object.values(observation.etcd).find((endpoint) => endpoint.state === "serving");
-      session.answer(statusJson(spec.name, serving?.status.clusterId, rows, unexpected));
+      session.answer({ ...statusJson(spec.name, serving?.status.clusterId, rows, unexpected), backup });
       session.print(...statusTable(rows, world.clock.now(), session.layout, options.output === "wide"));
       session.print(...unexpectedLines(unexpected));
+      const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
+      if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
       const led = rows.some(({ role }) => role === "leader");
       const all = rows.every(({ role }) => role !== "silent" && role !== "unknown");
-      return led && all ? exit.done : exit.trouble;
+      if (!led || !all) return exit.trouble;
+      return trouble.length === 0 ? exit.done : exit.degraded;
     });
   },
 };

@@ -1,0 +1,23 @@
+/** `quorate backup schedule`. The timer only asks whether something is due, so missed and failed runs are caught up. */
+import { demandSchedule } from "../../use-cases/backup-round.js";
+import { runJobVerb, type JobOptions } from "../install-job.js";
+import type { Session } from "../session.js";
+import { keyArguments, type VaultOptions } from "../vault-options.js";
+import { specOf } from "../world.js";
+
+const longestPauseMs = 300_000;
+
+export async function run(
+  session: Session,
+  _args: readonly string[],
+  options: JobOptions & VaultOptions,
+): Promise<number> {
+  const spec = await specOf(session);
+  const everyMs = options.show === true || options.remove === true ? Infinity : demandSchedule(spec);
+  const job = {
+    ...{ name: `quorate-backup-${spec.name}`, description: `Backups of the etcd cluster ${spec.name}` },
+    ...{ file: spec.file, records: spec.stateDir, everyMs: Math.min(everyMs / 10, longestPauseMs) },
+    args: ["backup", "--if-due", "--file", spec.file, ...keyArguments(session, options)],
+  };
+  return runJobVerb(session, job, options);
+}

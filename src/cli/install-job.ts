@@ -1,0 +1,74 @@
+/** Lets systemd run a verb on this machine, by a timer or all the time. */
+import { existsSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { Option, type Command } from "commander";
+import { packageFile } from "../files/package-file.js";
+import { unitsOf, type Job } from "../schedule/unit-text.js";
+import { installJob, jobState, removeJob, unitFolder } from "../schedule/units.js";
+import { exit, type Session } from "./session.js";
+
+export interface JobOptions {
+  readonly system?: boolean;
+  readonly user?: boolean;
+  readonly show?: boolean;
+  readonly remove?: boolean;
+  /** Print the units. The verb declares this option itself. */
+  readonly dryRun?: boolean;
+}
+
+/** @param when begins each description, such as "with schedule" */
+export const declareJob = (command: Command, when: string): Command =>
+  command
+    .addOption(new Option("--system", `${when}: units of the system; default for root`).conflicts("user"))
+    .option("--user", `${when}: units of this user; default for other users`)
+    .addOption(new Option("--show", `${when}: only show the state of the units`).conflicts(["remove", "dryRun"]))
+    .addOption(new Option("--remove", `${when}: stop and remove the units`).conflicts("dryRun"));
+
+export interface JobRequest extends Pick<Job, "name" | "description" | "file" | "everyMs"> {
+  /** The arguments of quorate. Paths in them must be absolute. */
+  readonly args: readonly string[];
+  /** The folder that it writes to. A system unit runs as its owner, or as the file's while it does not exist. */
+  readonly records: string;
+}
+
+/** Variables that the units inherit. None of them holds a secret. */
+const inherited =
+  /^(TMPDIR|NODE_EXTRA_CA_CERTS|QUORATE_(CACHE|SSH_CONFIG|\w+_FILE)|AWS_(PROFILE|REGION|ENDPOINT_URL(_S3)?|\w+_FILE))$/;
+
+/** Install, show, print or remove the units, as the options say. @returns the exit code */
+export async function runJobVerb(session: Session, request: JobRequest, options: JobOptions): Promise<number> {
+  const { args, records, file, name } = request;
+  const variables = Object.entries(session.terminal.env).filter(
+    ([variable, value]) => inherited.test(variable) && value,
+  );
+  const job: Job = {
+    ...{ ...request, folder: dirname(file), environmentFile: join(records, "service.env") },
+    command: [process.execPath, packageFile("dist", "cli", "main.js"), ...args],
+    scope: (options.system ?? (options.user !== true && process.getuid?.() === 0)) ? "system" : "user",
+    uid: statSync(existsSync(records) ? records : file).uid,
+    environment: Object.fromEntries(variables) as Record<string, string>,
+  };
+  if (options.dryRun === true) {
+    const units = Object.entries(unitsOf(job)).map(([unit, text]) => ({ path: join(unitFolder(job), unit), text }));
+    session.answer({ scope: job.scope, units });
+    session.print(...units.flatMap(({ path, text }) => [`# ${path}`, text]));
+    return exit.done;
+  }
+  if (options.show !== true) await (options.remove === true ? removeJob : installJob)(job);
+  const state = await jobState(job);
+  const { unit, files, enabled, active, lastRun } = state;
+  session.answer({ scope: job.scope, state });
+  if (files.length === 0) {
+    session.print(`${unit} is not installed as a ${job.scope} unit.`);
+    return options.remove === true ? exit.done : exit.degraded;
+  }
+  session.print(
+    `${unit} is ${enabled ? "" : "not "}enabled and ${active ? "" : "not "}active.`,
+    ...files.map((path) => `  unit       ${path}`),
+    `  variables  ${job.environmentFile} (optional)`,
+    ...(lastRun === undefined ? [] : [`  last run   ${lastRun.at}: ${lastRun.result}, exit ${lastRun.exitCode}`]),
+    `  log        journalctl ${job.scope === "user" ? "--user " : ""}-u ${name}`,
+  );
+  if (state.needsLogin) session.note("! It runs only while you are logged in; `loginctl enable-linger` changes that.");
+  return enabled && active && (lastRun?.result ?? "success") === "success" ? exit.done : exit.degraded;
+}

@@ -1,0 +1,53 @@
+/** systemd units that run quorate itself on the operator's machine. Pure. */
+import { unitArgument, unitAssignment, unitLine } from "../host/unit.js";
+
+export interface Job {
+  /** Without `.service`, such as quorate-backup-prod. */
+  readonly name: string;
+  readonly description: string;
+  /** Absolute path of the file that configures it. The units of another file are never replaced. */
+  readonly file: string;
+  /** The program and its arguments. */
+  readonly command: readonly string[];
+  readonly folder: string;
+  readonly scope: "system" | "user";
+  /** The account that a system unit runs as. */
+  readonly uid: number;
+  /** Never secrets, since everyone can read a unit. */
+  readonly environment: Readonly<Record<string, string>>;
+  /** An optional file with more variables, such as credentials. */
+  readonly environmentFile: string;
+  /** Time from the end of one run to the next. Absent: it runs all the time, and is restarted when it ends. */
+  readonly everyMs?: number | undefined;
+}
+
+export const firstLineOf = ({ file }: Job): string => `# Written by quorate for ${unitLine(file)}`;
+
+/** The text of each unit by its file name; the last one is the one to enable. @throws QuorateError E_HOST_VALUE */
+export function unitsOf(job: Job): Record<string, string> {
+  const { name, scope, everyMs } = job;
+  const text = (...lines: readonly string[]): string =>
+    `${[firstLineOf(job), "[Unit]", `Description=${unitLine(job.description)}`, ...lines].join("\n")}\n`;
+  const service = [
+    ...(scope === "system" ? ["Wants=network-online.target", "After=network-online.target"] : []),
+    ...["StartLimitIntervalSec=0", "", "[Service]", `ExecStart=${job.command.map(unitArgument).join(" ")}`],
+    `WorkingDirectory=${unitLine(job.folder)}`,
+    ...(scope === "system" ? [`User=${job.uid}`] : []),
+    ...Object.entries(job.environment).map(([variable, value]) => `Environment=${unitAssignment(variable, value)}`),
+    ...[`EnvironmentFile=-${unitLine(job.environmentFile)}`, `SyslogIdentifier=${name}`, "NoNewPrivileges=yes"],
+  ];
+  const install = (target: string): string[] => ["", "[Install]", `WantedBy=${target}.target`];
+  if (everyMs === undefined) {
+    // quorate gets the signal alone, so that it can finish over its ssh connections.
+    const resident = ["KillMode=mixed", "Restart=always", "RestartSec=5"];
+    return {
+      [`${name}.service`]: text(...service, ...resident, ...install(scope === "system" ? "multi-user" : "default")),
+    };
+  }
+  // These timers count elapsed time, so a jump of the clock does not hold them back.
+  const timer = ["", "[Timer]", "OnActiveSec=1s", `OnUnitInactiveSec=${Math.ceil(everyMs / 1000)}s`, "AccuracySec=1s"];
+  return {
+    [`${name}.service`]: text(...service, "Type=oneshot", "TimeoutStartSec=6h"),
+    [`${name}.timer`]: text(...timer, ...install("timers")),
+  };
+}
