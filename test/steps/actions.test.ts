@@ -319,6 +319,7 @@ const cases: readonly Case[] = [
   ["with data", "start-member", {}, { bootstrap: undefined }],
   ["for the first time", "start-member"],
   ["", "stop-member"],
+  ["", "kill-member"],
   ["", "retire-member"],
   ["", "remove-files"],
   ["", "move-aside"],

@@ -1,0 +1,52 @@
+/** How the evidence of a drill becomes its verdict. */
+import { expect, it, vi } from "vitest";
+import type { Workload } from "../../src/drill/clients/workload.js";
+import { reportOf, type DrillEvidence } from "../../src/drill/report.js";
+import type { FindingKind, Verdict } from "../../src/drill/verdict.js";
+import { underLoad } from "../../src/use-cases/under-load.js";
+
+const subject = { run: "1", cluster: "x", at: "", fault: "kill-leader", member: "a", version: "3.5.30" } as const;
+
+function clients(...kinds: FindingKind[]): Verdict {
+  const stall = (longest: number) => ({ longest, at: 0, writer: longest });
+  const interval = (name: string, longest: number) => ({
+    name,
+    length: 1,
+    writes: 9,
+    failed: 0,
+    stall: stall(longest),
+  });
+  return {
+    ...{ outcome: "held", writes: 9, reads: 9, watchEvents: 9, keepAlives: 1, failed: 0, lost: 0, retried: 0 },
+    findings: kinds.map((kind) => ({ kind, count: 1, examples: [] })),
+    ...{ stall: stall(1), intervals: [interval("control", 99.6), interval("change", 1500)], comparison: undefined },
+  };
+}
+
+const good: DrillEvidence = { clients: clients(), inflicted: true, troubles: [], doubts: [] };
+
+it.each<[string, string, Partial<DrillEvidence>]>([
+  ["held", "nothing was wrong", {}],
+  ["violated", "a request failed", { clients: clients("failed-request") }],
+  ["violated", "the member did not return", { troubles: ["a does not serve"] }],
+  ["violated", "a write was lost, even without a fault", { clients: clients("lost-write"), inflicted: false }],
+  ["inconclusive", "the fault was not observed", { inflicted: false }],
+  ["inconclusive", "a request failed without a fault", { clients: clients("failed-request"), inflicted: false }],
+  ["inconclusive", "the clients did not start", { clients: undefined, inflicted: false, troubles: ["denied"] }],
+  ["inconclusive", "there was little load", { clients: clients("little-load") }],
+  ["inconclusive", "a member could not be observed", { doubts: ["b did not list its alarms"] }],
+])("a drill is %s when %s", (verdict, _, evidence) => {
+  const report = reportOf(subject, { ...good, ...evidence });
+  expect([report.verdict, report.findings.length > 0]).toEqual([verdict, verdict !== "held"]);
+});
+
+it("a report has the stalls with and without the fault", () => {
+  expect(reportOf(subject, good)).toMatchObject({ longestStallMs: 1500, controlStallMs: 100 });
+});
+
+it("no fault is inflicted on a cluster that does not serve the clients", async () => {
+  const [stages, stop] = [vi.fn<() => never>(), vi.fn<Workload["stop"]>()];
+  const load = { acknowledged: 2, control: async () => undefined, stop } as unknown as Workload;
+  const result = await underLoad(async () => load, stages, { now: () => 0, elapsed: () => 0, sleep: async () => {} });
+  expect([result.failure?.code, stages.mock.calls.length, stop.mock.calls.length]).toEqual(["E_DRILL", 0, 1]);
+});
