@@ -1,0 +1,47 @@
+/** `quorate export prometheus` and `quorate export grafana`. */
+import { join, relative, resolve } from "node:path";
+import { InvalidArgumentError, type Command } from "commander";
+import { adviceWord } from "../errors/advice.js";
+import { defaultServeUrl, type ServeTarget } from "../exports/prometheus/scrape.js";
+import { wrap } from "../render/wrap.js";
+import { secretsOf, type SecretOptions } from "./secrets.js";
+import { exit, type Session } from "./session.js";
+import { inCluster } from "./world.js";
+
+export interface MonitoringOptions extends SecretOptions, ServeTarget {
+  readonly out?: string;
+}
+
+function origin(text: string): string {
+  if (/^https?:\/\/[^/@?#]+\/?$/.test(text) && URL.canParse(text)) return text;
+  throw new InvalidArgumentError(`Expected a URL without a path, such as ${defaultServeUrl}.`);
+}
+
+export const declareMonitoring = (command: Command): Command =>
+  command
+    .option("--serve <url>", `with prometheus: where \`quorate serve\` listens; default: ${defaultServeUrl}`, origin)
+    .option("--serve-token-file <path>", "with prometheus: the file with the token for its /metrics")
+    .option("--serve-ca <path>", "with prometheus: the certificate to trust for it");
+
+export async function exportMonitoring(session: Session, what: "prometheus" | "grafana", options: MonitoringOptions): Promise<number> {
+  const { exportGrafana, exportPrometheus } = await import("../use-cases/export-monitoring.js");
+  const { cwd } = session.terminal;
+  const { out = "monitoring", serve } = options;
+  const folder = resolve(cwd, out);
+  const [serveTokenFile, serveCa] = [options.serveTokenFile, options.serveCa].map((path) => path && resolve(cwd, path));
+  const warn = (line: string): void => session.warn(`! ${wrap(line, session.layout.width - 2).join("\n  ")}`);
+  const request = { serve, serveTokenFile, serveCa, warn, passphrase: secretsOf(session, options).passphrase };
+  const files = await (what === "grafana"
+    ? exportGrafana(folder)
+    : inCluster(session, (spec, api) => exportPrometheus(spec, api, folder, request)));
+  session.answer({ files });
+  session.print(...files.map((path) => join(out, relative(folder, path))));
+  if (what === "grafana") session.note("", "In Grafana: Dashboards, New, Import.");
+  else
+    session.note(
+      "",
+      `Test:  promtool test rules ${adviceWord(join(out, "rules.test.yml"))}`,
+      `Start: prometheus --config.file ${adviceWord(join(out, "prometheus.yml"))}`,
+    );
+  return exit.done;
+}
