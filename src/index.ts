@@ -110,6 +110,8 @@ export { exportRecords, type ExportOptions, type Exported } from "./records/expo
 export { importRecords, type ImportOptions, type Imported } from "./records/import.js";
 export { rebuildRecords, type Rebuilt } from "./use-cases/rebuild-records.js";
 export { etcdctlEnvironment } from "./exports/etcdctl-environment.js";
+export { exportGrafana, exportPrometheus } from "./use-cases/export-monitoring.js";
+export { metricsText } from "./monitor/metrics/text.js";
 export { tutorialEnvironment } from "./exports/tutorial-environment.js";
 export { explain, type Explanation } from "./use-cases/explain.js";
 export { QuorateError, QuorateErrors, type ErrorCode } from "./errors/errors.js";

@@ -23,7 +23,11 @@ export const declareMonitoring = (command: Command): Command =>
     .option("--serve-token-file <path>", "with prometheus: the file with the token for its /metrics")
     .option("--serve-ca <path>", "with prometheus: the certificate to trust for it");
 
-export async function exportMonitoring(session: Session, what: "prometheus" | "grafana", options: MonitoringOptions): Promise<number> {
+export async function exportMonitoring(
+  session: Session,
+  what: "prometheus" | "grafana",
+  options: MonitoringOptions,
+): Promise<number> {
   const { exportGrafana, exportPrometheus } = await import("../use-cases/export-monitoring.js");
   const { cwd } = session.terminal;
   const { out = "monitoring", serve } = options;

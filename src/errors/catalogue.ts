@@ -207,6 +207,7 @@ export const catalogue = define({
   E_SCRATCH_ETCD: { title: "a snapshot could not be served by a throw-away etcd", next: "read etcd's message; if space is lacking, set TMPDIR to a folder with room for twice the database" },
   E_DEFRAGMENT: { title: "a member was not defragmented", next: "see `quorate status`, and run the same command again" },
   E_DEFRAGMENT_UNSAFE: { title: "defragmenting now can damage data with this version of etcd", next: "upgrade to a newer patch first, or wait until the member has caught up" },
+  E_EXPORT: { title: "exported files cannot be written", next: "give another folder with --out" },
   E_DRILL: { title: "the cluster is not ready for this drill", next: "see `quorate status`, resolve the cause, and run the same command again" },
   E_COMPACT: { title: "compaction failed", next: "read etcd's message, and run the same command again" },
   E_ALARM: { title: "an alarm could not be disarmed", next: "see `quorate status`, and run the same command again" },

@@ -16,7 +16,12 @@ import { readLive, type SetFiles } from "./sets.js";
  * The stored certificate of this name, or a new one if that is due, revoked, or not of the CA that signs now.
  * @returns `ca.pem`, `client.pem` and `client-key.pem` @throws the errors of `issueClient`
  */
-export async function keptClient(spec: Spec, authority: Authority, name: string, options: AuthorityOptions): Promise<SetFiles> {
+export async function keptClient(
+  spec: Spec,
+  authority: Authority,
+  name: string,
+  options: AuthorityOptions,
+): Promise<SetFiles> {
   const stored = (): Promise<SetFiles | undefined> =>
     readLive(join(clientsFolder(spec), name), ["ca.pem", "client.pem", "client-key.pem"]);
   const pem = (await stored())?.["client.pem"];

@@ -26,7 +26,9 @@ export async function exportScraper(
   // Also keeps a machine without the cluster's records from creating a CA of its own.
   const own = await demandClient(spec, world);
   if (spec.tls?.ca.kind === "given" && spec.tls.ca.key === undefined) {
-    options.warn?.("without the CA's key, prometheus.yml names quorate's own client certificate, which has full access");
+    options.warn?.(
+      "without the CA's key, prometheus.yml names quorate's own client certificate, which has full access",
+    );
     return { tls: own?.files, written: [] };
   }
   const files = await keptClient(spec, world.authority, scraper, options);

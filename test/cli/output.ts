@@ -115,6 +115,8 @@ export const answers = {
     ...{ name: text, commonName: text },
     files: z.strictObject({ ca: text, cert: text, key: text, revoked: text.optional() }),
   }),
+  "export prometheus": answer({ files: texts }),
+  "export grafana": answer({ files: texts }),
   "certs export": answer({ files: texts }),
   log: answer({
     runs: z.array(

@@ -37,6 +37,8 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   "state export": ["exportRecords"],
   "state import": ["importRecords"],
   "state rebuild": ["rebuildRecords"],
+  "export prometheus": ["exportPrometheus"],
+  "export grafana": ["exportGrafana"],
   "export etcdctl": ["etcdctlEnvironment"],
   "export env": ["tutorialEnvironment"],
   explain: ["explain"],

@@ -38,7 +38,7 @@ export function judgeLeaders(path: readonly WalkedStep[]): string[] {
         roll.newLeader = step.to;
         if (roll.transfers > 1) found.push("leadership is transferred twice in one rolling restart");
       }
-      if (next?.member !== step.member) found.push("leadership is transferred without need");
+      if (next?.member !== step.member && step.drill !== true) found.push("leadership is transferred without need");
     } else if (step.kind === "remove-member") {
       if (now.members[step.member]?.leader === true && hasOtherCandidate(now, step.member))
         found.push("the leader is removed without a transfer of leadership");

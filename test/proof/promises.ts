@@ -72,7 +72,8 @@ export function judgePromise(request: PlanRequest, goal: UpkeepGoal, { before, a
   const isKnown = goal !== "rebuilt" || [...cleared, ...condemned].includes(rebuild);
   const differs = goal !== "rebuilt" && before.alarms.some((alarm) => alarm.startsWith("CORRUPT"));
   const members = Object.values(before.members);
-  const isHealthy = isKnown && !differs && members.length >= 3 && members.every(isSettled);
+  const mayNotStart = goal === "drilled" && members.some(({ trust }) => trust === "wrong");
+  const isHealthy = isKnown && !mayNotStart && !differs && members.length >= 3 && members.every(isSettled);
   return isHealthy ? [`reports a problem in a healthy cluster: ${reason.code}`] : [];
 }
 

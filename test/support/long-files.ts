@@ -6,7 +6,7 @@
 export const groups = {
   e2e: [
     ["changes/versions"],
-    ["trust/killed"],
+    ["drill/drill", "trust/killed"],
     ["auth/changes", "cluster-file/translate", "maintenance/data"],
     ["maintenance/killed", "changes/look-ahead"],
     ["auth/killed", "maintenance/alarm", "maintenance/start-check", "release/sources"],
@@ -16,7 +16,7 @@ export const groups = {
   lab: [
     ["lab/changes-upkeep", "lab/auth"],
     ["lab/bad-luck", "lab/changes-addresses", "lab/not-connected"],
-    ["lab/changes-versions"],
+    ["lab/drill", "lab/changes-versions"],
     ["lab/changes-tls", "lab/changes-members"],
     ["lab/drift", "lab/changes-hosts", "lab/clients"],
     ["lab/changes-trust", "lab/changes-move", "lab/records"],

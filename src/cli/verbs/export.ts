@@ -1,14 +1,16 @@
-/** `quorate export WHAT`: settings for other programs, as text to source. */
+/** `quorate export WHAT`: settings for other programs, as text to source or as files. */
 import { invariant } from "../../errors/errors.js";
 import { etcdctlEnvironment } from "../../exports/etcdctl-environment.js";
 import { tutorialEnvironment } from "../../exports/tutorial-environment.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { demandClient } from "../../use-cases/health.js";
+import { declareMonitoring, exportMonitoring, type MonitoringOptions } from "../export-monitoring.js";
+import { declareSecrets } from "../secrets.js";
 import { exit } from "../session.js";
 import { demandMembers, examples, type Verb } from "../verb.js";
 import { inCluster, specOf } from "../world.js";
 
-interface ExportOptions {
+interface ExportOptions extends MonitoringOptions {
   readonly member?: string;
 }
 
@@ -17,18 +19,26 @@ export const verb: Verb = {
     command
       .addArgument(
         command
-          .createArgument("<what>", "etcdctl: variables for a plain etcdctl; env: the tutorial's environment.sh")
-          .choices(["etcdctl", "env"]),
+          .createArgument(
+            "<what>",
+            "etcdctl: variables for a plain etcdctl; env: the tutorial's environment.sh; prometheus, grafana: files for them",
+          )
+          .choices(["etcdctl", "env", "prometheus", "grafana"]),
       )
-      .option("--member <name>", "with env: NODE_NAME and NODE_IP of this member too");
+      .option("--member <name>", "with env: NODE_NAME and NODE_IP of this member too")
+      .option("--out <path>", "with prometheus or grafana: the folder; default: monitoring");
+    declareSecrets(declareMonitoring(command), { ca: "use" });
     examples(command, [
       ['eval "$(quorate export etcdctl)" && etcdctl member list', "talk to the cluster with etcd's own tool"],
       ["quorate export env > environment.sh", "ETCD_NODES, ETCD_ENDPOINTS, FLANNEL_ETCD_PREFIX, CLUSTER_CIDR …"],
       ["quorate export env --member etcd-host0", "as it stands on that member's host"],
+      ["quorate export prometheus", "scrape configuration, alert rules and their tests"],
+      ["quorate export grafana", "a board"],
     ]);
   },
 
   async run(session, [what], options: ExportOptions) {
+    if (what === "prometheus" || what === "grafana") return exportMonitoring(session, what, options);
     invariant(what === "etcdctl" || what === "env", "the parser lets only known words pass");
     const text =
       what === "env"

@@ -37,5 +37,9 @@ export const grafanaBoard = (description: string): object => ({
       },
     ],
   },
-  panels: [...figures.map(stat), ...charts.map(timeSeries)].map((one, index) => ({ id: index + 1, datasource, ...one })),
+  panels: [...figures.map(stat), ...charts.map(timeSeries)].map((one, index) => ({
+    id: index + 1,
+    datasource,
+    ...one,
+  })),
 });

@@ -12,8 +12,16 @@ export interface BoardPanel {
 
 const chosen = 'cluster="$cluster"';
 const own = (name: string): string => `quorate_${name}{${chosen}}`;
-const figure = (title: string, name: string, unit = "none"): BoardPanel => ({ title, unit, expr: perCluster(own(name)) });
-const word = (title: string, name: string, label: string): BoardPanel => ({ title, label, expr: `max by (${label}) (${own(name)}) == 1` });
+const figure = (title: string, name: string, unit = "none"): BoardPanel => ({
+  title,
+  unit,
+  expr: perCluster(own(name)),
+});
+const word = (title: string, name: string, label: string): BoardPanel => ({
+  title,
+  label,
+  expr: `max by (${label}) (${own(name)}) == 1`,
+});
 const chart = (title: string, expr: string, unit = "short"): BoardPanel => ({ title, unit, expr: perMember(expr) });
 
 export const figures: readonly BoardPanel[] = [

@@ -21,7 +21,11 @@ function testsOf(rule: AlertRule): object[] {
     exp_labels: { ...labels, severity },
     exp_annotations: annotationsOf(rule, (label) => labels[label] ?? ""),
   };
-  const at = (minute: number, ...alerts: object[]): object => ({ alertname: alert, eval_time: `${minute}m`, exp_alerts: alerts });
+  const at = (minute: number, ...alerts: object[]): object => ({
+    alertname: alert,
+    eval_time: `${minute}m`,
+    exp_alerts: alerts,
+  });
   const test = (name: string, series: Series, ...expected: object[]): object => ({
     name: `${alert} ${name}`,
     interval: "1m",

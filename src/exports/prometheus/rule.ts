@@ -27,7 +27,8 @@ export const perMember = (expr: string): string => `max by (cluster, member) (${
 export const perCluster = (expr: string): string => `max by (cluster) (${expr})`;
 
 /** One of etcd's own metrics. */
-export const etcd = (name: string, more?: string): string => `${name}{job="etcd"${more === undefined ? "" : `,${more}`}}`;
+export const etcd = (name: string, more?: string): string =>
+  `${name}{job="etcd"${more === undefined ? "" : `,${more}`}}`;
 
 /** The 99th percentile of one of etcd's histograms over five minutes, for each member. */
 export const percentile = (name: string, more?: string): string =>

@@ -8,10 +8,21 @@ import { serveRules } from "./rules/serve.js";
 import { spaceRules } from "./rules/space.js";
 import { speedRules } from "./rules/speed.js";
 
-export const alertRules: readonly AlertRule[] = [availabilityRules, speedRules, spaceRules, memberRules, hostRules, dataRules, serveRules].flat();
+export const alertRules: readonly AlertRule[] = [
+  availabilityRules,
+  speedRules,
+  spaceRules,
+  memberRules,
+  hostRules,
+  dataRules,
+  serveRules,
+].flat();
 
 /** @param valueOf the text that stands for a label */
-export function annotationsOf(rule: AlertRule, valueOf: (label: string) => string): Record<"summary" | "description" | "runbook", string> {
+export function annotationsOf(
+  rule: AlertRule,
+  valueOf: (label: string) => string,
+): Record<"summary" | "description" | "runbook", string> {
   const filled = (text: string): string => text.replaceAll(/<(\w+)>/g, (_, label: string) => valueOf(label));
   return {
     summary: filled(rule.ofNoCluster === true ? rule.summary : `<cluster>: ${rule.summary}`),

@@ -15,7 +15,9 @@ export const defaultServeUrl = "http://127.0.0.1:9379";
 /** A metrics listener on the member's client address, since that port serves no keys; otherwise the client URL. */
 export function metricsUrlOf({ client, metrics = [] }: MemberSpec): URL {
   const { hostname } = new URL(client.url);
-  const listener = metrics.map((url) => new URL(url)).find((url) => [hostname, "0.0.0.0", "[::]"].includes(url.hostname));
+  const listener = metrics
+    .map((url) => new URL(url))
+    .find((url) => [hostname, "0.0.0.0", "[::]"].includes(url.hostname));
   return new URL(listener === undefined ? client.url : `${listener.protocol}//${hostname}:${listener.port}`);
 }
 
