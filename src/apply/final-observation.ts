@@ -1,4 +1,5 @@
 /** The check at the end of a run: observes everything again, and compares it with the desired state. */
+import { QuorateError } from "../errors/errors.js";
 import { EtcdError } from "../etcd/cluster.js";
 import type { Deviation } from "../conformance/deviation.js";
 import type { Evidence, Expectation, UnexpectedMember } from "../conformance/expectation.js";
@@ -51,6 +52,7 @@ async function gather({ world, watcher, expected, versions, before }: FinalObser
   return {
     observation,
     unexpectedMembers: await Promise.all([...unexpectedMembers.values()].map((one) => askUnexpectedMember(world, one))),
+    unwritten: await unwritten(world, expected, observation),
     uncompacted: await uncompacted(world, expected, observation),
   };
 }
@@ -64,6 +66,22 @@ async function askUnexpectedMember(
     if (endpoint.state !== "silent") return { ...unexpected, endpoint };
   }
   return { ...unexpected, endpoint: undefined };
+}
+
+async function unwritten(
+  { cluster, keyWriter }: World,
+  { spec }: Expectation,
+  { etcd }: Observation,
+): Promise<Evidence["unwritten"]> {
+  if (keyWriter === undefined) return undefined;
+  for (const member of spec.members.filter(({ name }) => etcd[name]?.state === "serving")) {
+    try {
+      return await keyWriter.unwritten(cluster.member(servingUrl({ etcd }, member)));
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error;
+    }
+  }
+  return "unknown";
 }
 
 async function uncompacted(

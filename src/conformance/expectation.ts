@@ -30,6 +30,8 @@ export interface Evidence {
   readonly uncompacted?: Readonly<Record<string, "answers" | "unknown">> | undefined;
   /** Members, by name, whose data differs from the majority's, where hashes were compared. */
   readonly differing?: readonly string[] | undefined;
+  /** Keys that were to be written and differ from their source. */
+  readonly unwritten?: readonly string[] | "unknown" | undefined;
 }
 
 export interface UnexpectedMember {

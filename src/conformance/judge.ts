@@ -14,6 +14,7 @@ import {
   compactionDeviations,
   dataDeviations,
   fragmentDeviations,
+  keyDeviations,
   renewalDeviations,
   alarmDeviations,
 } from "./upkeep.js";
@@ -42,6 +43,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   restarted: [service],
   compacted: [service, alarms, compactionDeviations],
   defragmented: [service, alarms, (_expected, { observation }) => fragmentDeviations(observation)],
+  "keys-written": [service, alarms, (_expected, evidence) => keyDeviations(evidence)],
   writable: [service, alarms],
   rebuilt: [service, membership, alarms, (_expected, evidence) => dataDeviations(evidence)],
 };

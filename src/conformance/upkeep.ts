@@ -20,6 +20,15 @@ export const compactionDeviations = ({ compactTo }: Expectation, { uncompacted =
       : deviates(name, `no history before revision ${compactTo ?? ""}`, "older revisions"),
   );
 
+export function keyDeviations({ unwritten = [] }: Evidence): Deviation[] {
+  if (unwritten === "unknown") return [transient(notSeen(undefined, "the written keys", "no member listed them"))];
+  if (unwritten.length === 0) return [];
+  const found = `${unwritten.length} with another value or lease, or expired: ${unwritten.slice(0, 3).join(", ")}`;
+  return [
+    { ...deviates(undefined, "the written keys", found), next: "run the same command again to see each difference" },
+  ];
+}
+
 export const dataDeviations = ({ differing = [] }: Evidence): Deviation[] =>
   differing.map((name) => ({
     ...deviates(name, "the data that the majority has", "other data"),

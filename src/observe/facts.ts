@@ -22,6 +22,8 @@ export interface Facts {
   readonly saved: readonly string[];
   /** Revision (decimal) up to which every member has compacted; absent when not observed. */
   readonly compactedTo?: string | undefined;
+  /** Digest of the differences of keys that a plan has written; the final check reads the keys themselves. */
+  readonly keysWritten?: string;
   /** Members whose database files are known to have next to no free space; absent when not observed. */
   readonly defragmented?: readonly string[] | undefined;
   /** Users and roles; absent when the file has no section `auth`, or they could not be read. */

@@ -1,4 +1,5 @@
 import { withMember, type Facts } from "../observe/facts.js";
+import type { KeySummary } from "../steps/write-keys.js";
 
 /** Input for maintaining the database besides the facts: the operator's options, and results of the database survey. */
 export interface Upkeep {
@@ -18,6 +19,8 @@ export interface Upkeep {
   readonly cleared: readonly string[];
   /** Why the others cannot be relied on to have the right data; "" when they can. */
   readonly doubt: string;
+  /** The keys to write; absent when none differs. */
+  readonly keys?: KeySummary;
 }
 
 export const noUpkeep: Upkeep = {

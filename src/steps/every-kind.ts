@@ -37,3 +37,4 @@ export { startMember } from "./start-member.js";
 export { stopMember } from "./stop-member.js";
 export { trustCas } from "./trust-cas.js";
 export { updateMember } from "./update-member.js";
+export { writeKeys } from "./write-keys.js";

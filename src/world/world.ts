@@ -3,7 +3,7 @@
  * pki/ and release/ and are named in open.ts alone; tests put a fake world in their place.
  */
 import type { ScratchEtcd, Store } from "../backup/store.js";
-import type { Cluster, Through } from "../etcd/cluster.js";
+import type { Cluster, Member, Through } from "../etcd/cluster.js";
 import type { Host } from "../host/host.js";
 import type { Authority } from "../pki/authority.js";
 import type { Release } from "../release/release.js";
@@ -35,6 +35,16 @@ export interface World {
   through?: Through;
   /** Check that this member could be reached if it were fenced. @throws QuorateError E_FENCE */
   checkFence?(member: string): Promise<void>;
+  /** Only while keys are restored or imported. */
+  keyWriter?: KeyWriter;
   clock: Clock;
   close(): Promise<void>;
+}
+
+/** Has the values of the keys that a plan writes. They may be secrets, so the plan itself does not contain them. */
+export interface KeyWriter {
+  /** @throws QuorateError E_KEYS_CHANGED, E_KEYS_WRITE */
+  write(member: Member, progress: (bytes: number, total: number) => void): Promise<void>;
+  /** The planned keys that are not as desired at this member. @throws QuorateError E_KEYS_READ */
+  unwritten(member: Member): Promise<readonly string[]>;
 }

@@ -53,6 +53,7 @@ const commands: Readonly<Record<Goal, string>> = {
   stopped: "quorate stop",
   absent: "quorate destroy",
   renewed: "quorate certs renew",
+  "keys-written": "quorate import keys",
   compacted: "quorate compact",
   defragmented: "quorate defrag",
   writable: "quorate recover-space",

@@ -11,6 +11,7 @@ export interface Place {
   /** Position of the change in its transaction. */
   readonly order: number;
   readonly lease: bigint;
+  readonly version: bigint;
 }
 
 /** By `nameOf` the key, in the order of the last changes. */
@@ -27,6 +28,7 @@ export const placeOf = (file: BoltFile, { revision, kv, entry }: StoredChange): 
   revision,
   order: Number(entry.key.readBigInt64BE(9)),
   lease: kv.lease,
+  version: kv.version,
 });
 
 /** @param place undefined for a deletion */

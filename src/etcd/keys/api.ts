@@ -63,6 +63,8 @@ export interface WatchOptions {
   /** First revision to return; 0n or undefined: only new changes. */
   readonly startRevision?: bigint;
   readonly prevKv?: boolean;
+  /** The member splits large responses, which is slow for many small events. A batch still has complete revisions. */
+  readonly fragment?: boolean;
   readonly filters?: readonly rpc.WatchCreateRequest_FilterType[];
   /** Also return batches without events, which report the current revision (every ten minutes by etcd's default). */
   readonly progressNotify?: boolean;

@@ -70,3 +70,9 @@ const names: ReadonlyMap<string, EtcdErrorName> = new Map(
 export function etcdErrorName(error: EtcdError): EtcdErrorName | undefined {
   return error.status === undefined ? undefined : names.get(error.message);
 }
+
+/** Whether a request or its answer exceeded a limit of etcd, or of gRPC (RESOURCE_EXHAUSTED without a name). */
+export function isTooLarge(error: EtcdError): boolean {
+  const name = etcdErrorName(error);
+  return name === undefined ? error.status === 8 : name === "TooManyOps" || name === "RequestTooLarge";
+}

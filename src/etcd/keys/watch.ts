@@ -59,10 +59,15 @@ async function* responses(
   const metadata: Record<string, string> = options.requireLeader === false ? {} : { hasleader: "true" };
   const stream = await caller.bidi(watchMethod, { signal: options.signal, metadata });
   await stream.send(createRequest(key, startRevision, options));
+  let held: WatchResponse["events"] = [];
   for await (const response of stream.responses()) {
-    if (!response.canceled) yield response;
-    else if (response.compactRevision > 0n) throw new CompactedError(response.compactRevision);
-    else throw cancelled(response.cancelReason);
+    if (response.compactRevision > 0n) throw new CompactedError(response.compactRevision);
+    if (response.canceled) throw cancelled(response.cancelReason);
+    const events = held.concat(response.events);
+    // The last revision of a fragment may continue in the next one.
+    const open = events.at(-1)?.kv?.modRevision;
+    held = response.fragment ? events.splice(events.findIndex(({ kv }) => kv?.modRevision === open)) : [];
+    if (!response.fragment || events.length > 0) yield { ...response, events };
   }
 }
 
@@ -73,6 +78,7 @@ function createRequest(key: Bytes, startRevision: bigint, options: WatchOptions)
     rangeEnd: bytesOf(options.rangeEnd ?? ""),
     startRevision,
     prevKv: options.prevKv ?? false,
+    fragment: options.fragment ?? false,
     progressNotify: options.progressNotify ?? false,
     filters: [...(options.filters ?? [])],
   };

@@ -9,3 +9,4 @@ export { restarted } from "./restarted.js";
 export { running } from "./running.js";
 export { stopped } from "./stopped.js";
 export { writable } from "./writable.js";
+export { keysWritten } from "./keys-written.js";

@@ -112,6 +112,7 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
   "save-snapshot": () => ({ label: "before-a-law" }),
   "allow-downgrade": (spec) => ({ line: "3.5", everyone: everyone(spec).map(({ name }) => name) }),
   "cancel-downgrade": () => ({ line: "3.5" }),
+  "write-keys": () => ({ source: "a file", prefix: "/a", created: 3, overwritten: 2, deleted: 1, digest: "d" }),
   compact: (spec) => ({ revision: "7", members: spec.members.map(({ name }) => name) }),
   "defragment-member": () => ({ downtime: false, force: false }),
   "disarm-alarm": () => ({ alarm: "NOSPACE", cleared: [] }),

@@ -1,0 +1,24 @@
+/** Keys and values are bytes. These are their forms in a terminal and in JSON. */
+import { isUtf8 } from "node:buffer";
+
+/** A key as one word: spaces, backslashes, control characters and bytes that are not UTF-8 become `\xNN`. */
+export function keyText(key: Uint8Array): string {
+  const [encoding, unsafe] = isUtf8(key)
+    ? (["utf8", /[\p{C}\p{Z}\\]/gu] as const)
+    : (["latin1", /[^!-~]|\\/g] as const);
+  const escaped = (character: string): string =>
+    Buffer.from(character, encoding).toString("hex").replaceAll(/../g, "\\x$&");
+  return Buffer.from(key).toString(encoding).replaceAll(unsafe, escaped);
+}
+
+/** The reverse of `keyText`. */
+export const parseKey = (text: string): Uint8Array =>
+  Buffer.concat(
+    text.split(/\\x([\da-fA-F]{2})/).map((part, index) => Buffer.from(part, index % 2 === 0 ? "utf8" : "hex")),
+  );
+
+/** The field NAME for UTF-8, and NAMEBase64 for other bytes. */
+export const bytesField = (name: "key" | "value", bytes: Uint8Array): Record<string, string> =>
+  isUtf8(bytes)
+    ? { [name]: Buffer.from(bytes).toString() }
+    : { [`${name}Base64`]: Buffer.from(bytes).toString("base64") };

@@ -1,0 +1,45 @@
+/** Keys and their differences, one line each. Columns have fixed widths, so that lines can be printed as they come. */
+import type { KeyDifference, KeyState } from "../keys/differences.js";
+import { leaseText } from "../keys/key-set.js";
+import { bytesField, keyText } from "../keys/key-text.js";
+import { size } from "./size.js";
+import type { Style } from "./style.js";
+
+const row = (...[bytes = "", created = "", modified = "", version = "", lease = "", key = ""]: string[]): string =>
+  `${bytes.padStart(8)} ${created.padStart(10)} ${modified.padStart(10)} ${version.padStart(7)}  ${lease.padEnd(16)}  ${key}`;
+
+export const keyHeading = row("SIZE", "CREATED", "MODIFIED", "VERSION", "LEASE", "KEY");
+
+export const keyLine = (key: Uint8Array, { bytes, createRevision, modRevision, version, lease }: KeyState): string =>
+  row(
+    size(bytes),
+    ...[createRevision, modRevision, version].map(String),
+    lease === 0n ? "-" : leaseText(lease),
+    keyText(key),
+  );
+
+export function differenceLine({ key, change, before, after }: KeyDifference, style: Style): string {
+  const sign = { added: style.green("+"), removed: style.red("-"), value: style.yellow("~"), lease: style.yellow("~") };
+  const states = [before, after].flatMap((state) => (state === undefined ? [] : [stateText(state)]));
+  return `${sign[change]} ${keyText(key)}  ${style.dim(`${change === "lease" ? "same value: " : ""}${states.join(" -> ")}`)}`;
+}
+
+/** The keys of an export have no revision. */
+const stateText = ({ bytes, modRevision, lease }: KeyState): string =>
+  `${size(bytes)}${modRevision === 0n ? "" : `, revision ${modRevision}`}${lease === 0n ? "" : `, lease ${leaseText(lease)}`}`;
+
+export const stateJson = ({ bytes, createRevision, modRevision, version, lease }: KeyState): object => ({
+  bytes,
+  createRevision: String(createRevision),
+  modRevision: String(modRevision),
+  version: String(version),
+  lease: lease === 0n ? null : leaseText(lease),
+});
+
+export const differenceJson = ({ key, change, before, after }: KeyDifference): object => ({
+  type: "key-difference",
+  ...bytesField("key", key),
+  change,
+  before: before === undefined ? null : stateJson(before),
+  after: after === undefined ? null : stateJson(after),
+});
