@@ -1,0 +1,23 @@
+import type { ErrorCode } from "../errors/errors.js";
+
+/** What a writer reports, as plain JSON. Revisions are decimal. */
+export type ArchiveEvent =
+  /** It watches the changes after `revision`, and adds them to this backup's chain. */
+  | { readonly type: "archive-following"; readonly backup: string; readonly revision: string; readonly epoch: number }
+  /** It takes a backup, since it can continue none. */
+  | { readonly type: "archive-snapshot"; readonly why: string }
+  | {
+      readonly type: "archive-segment";
+      readonly first: string;
+      readonly last: string;
+      readonly vaults: readonly string[];
+    }
+  /** After each interval. Every write that is older than `lagMs` is in a vault. */
+  | { readonly type: "archive-lag"; readonly revision: string; readonly lagRevisions: number; readonly lagMs: number }
+  /** It continues, or tries again. */
+  | {
+      readonly type: "archive-problem";
+      readonly code: ErrorCode;
+      readonly message: string;
+      readonly where: string | undefined;
+    };

@@ -1,0 +1,66 @@
+/** Where a writer continues. It keeps no state of its own, so any machine can take its place. */
+import { isUsable, type Backup } from "../backup/backup.js";
+import { asFailure } from "../backup/failure.js";
+import { fingerprintAt } from "../backup/fingerprint.js";
+import { checkPart } from "../backup/parts.js";
+import type { Store } from "../backup/store.js";
+import type { Member } from "../etcd/cluster.js";
+import { chainOf, type Chain } from "./chain.js";
+import { readHeader } from "./read-segment.js";
+
+export interface Position {
+  readonly backup: Backup;
+  readonly epoch: number;
+  /** The last stored revision, and when it was received in milliseconds since the epoch. */
+  revision: bigint;
+  seenAt: number;
+  /** Of that revision; undefined when it is the backup's own. */
+  fingerprint: string | undefined;
+}
+
+/** The cluster no longer has the history that follows a position. */
+export class HistoryLost extends Error {}
+
+export const canBeContinued = (backup: Backup): boolean => backup.signed && isUsable(backup);
+
+/**
+ * The end of a chain, before any gap and before a damaged last segment, so that these are written again.
+ * @throws QuorateError E_VAULT
+ */
+export async function positionIn(store: Store, { backup, segments }: Chain): Promise<Position> {
+  const epoch = 1 + segments.reduce((most, one) => Math.max(most, one.epoch), 0);
+  for (let left = segments; ;) {
+    const { end: revision } = chainOf(backup, left);
+    const last = left.find((one) => one.last === revision);
+    if (last === undefined)
+      return { backup, epoch, revision, seenAt: Date.parse(backup.manifest.takenAt), fingerprint: undefined };
+    try {
+      const { part, seenAt, fingerprint } = await readHeader(store, last);
+      await checkPart(last.vault, part);
+      return { backup, epoch, revision, seenAt: Date.parse(seenAt), fingerprint };
+    } catch (error) {
+      if (asFailure(error).code === "E_VAULT") throw error;
+      left = left.filter((one) => one !== last);
+    }
+  }
+}
+
+/**
+ * A cluster that was recovered or created again can have the same ID, and other writes under the same revisions. So a
+ * backup is compared by its hash here, and a segment by its fingerprint when the watch begins.
+ * @throws HistoryLost, EtcdError
+ */
+export async function demandSameHistory(member: Member, { backup, revision, fingerprint }: Position): Promise<void> {
+  const { clusterId, source, compactRevision } = backup.manifest;
+  const status = await member.status(10_000);
+  if (status.clusterId !== clusterId) throw new HistoryLost(`the cluster's ID is no longer ${clusterId}`);
+  if (status.revision < revision)
+    throw new HistoryLost(`the cluster went back from revision ${revision} to ${status.revision}`);
+  if (fingerprint !== undefined) return;
+  const compacted = new HistoryLost(`history was compacted after backup ${backup.name}`);
+  // Most versions cannot hash the compact revision once there are later ones.
+  if (source.revision === compactRevision && status.revision > revision) throw compacted;
+  if (await member.isCompacted(BigInt(compactRevision === "0" ? 1 : compactRevision) + 1n, 10_000)) throw compacted;
+  if ((await fingerprintAt(member, BigInt(source.revision))).hashKv !== source.hashKv)
+    throw new HistoryLost(`the cluster has another history than backup ${backup.name}`);
+}

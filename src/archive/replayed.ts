@@ -1,0 +1,82 @@
+/** A backup with the segments after it, up to one moment. */
+import { join } from "node:path";
+import type { Backup } from "../backup/backup.js";
+import { stopIfAborted } from "../backup/failure.js";
+import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
+import type { Store } from "../backup/store.js";
+import { QuorateError } from "../errors/errors.js";
+import { openBoltFile, type BoltFile } from "../etcd/database/bolt-file.js";
+import { DamagedDatabase } from "../etcd/database/bolt-meta.js";
+import { inWorkFolder } from "../files/work-folder.js";
+import { indexedKeys } from "../keys/indexed-keys.js";
+import type { KeySet } from "../keys/key-set.js";
+import { Spool } from "../keys/spool.js";
+import { findMoment, type Found, type Moment } from "./moment.js";
+import { fromAnySegment, readContent } from "./read-segment.js";
+import { Replay } from "./replay.js";
+
+export interface Reached extends Omit<Found, "chain"> {
+  readonly backup: Backup;
+  /** When the revision was received or backed up, in ISO 8601. */
+  readonly seenAt: string;
+  /** Number of revisions that came from segments. */
+  readonly replayed: number;
+}
+
+/** @throws like `findMoment`, `fetchSnapshot` and `fromAnySegment` */
+export async function withReplay<T>(
+  store: Store,
+  moment: Moment & Transfer,
+  work: (replay: Replay, reached: Reached) => Promise<T>,
+): Promise<T> {
+  const { chain, ...found } = await findMoment(store, moment);
+  const [{ backup }, { revision }] = [chain, found];
+  const start = revision < BigInt(backup.manifest.revision) ? revision : BigInt(backup.manifest.revision);
+  return inWorkFolder(async (folder) => {
+    await fetchSnapshot(store, backup, join(folder, "snapshot.db"), moment);
+    const spool = new Spool(folder);
+    let file: BoltFile | undefined;
+    try {
+      file = openBoltFile(join(folder, "snapshot.db"));
+      const replay = new Replay(file, spool, start);
+      let seenAt = Date.parse(backup.manifest.takenAt);
+      while (replay.revision < revision) {
+        stopIfAborted(moment.signal);
+        moment.progress?.(0, undefined, `replaying revision ${replay.revision + 1n} of ${revision}`);
+        const { transactions, leases } = await fromAnySegment(chain, replay.revision + 1n, (one) =>
+          readContent(store, one),
+        );
+        for (const [id, ttl] of leases) replay.leases.set(id, ttl);
+        for (const transaction of transactions.filter(
+          (one) => one.revision > replay.revision && one.revision <= revision,
+        )) {
+          replay.apply(transaction);
+          seenAt = transaction.seenAt;
+        }
+      }
+      return await work(replay, {
+        ...found,
+        backup,
+        seenAt: new Date(seenAt).toISOString(),
+        replayed: Number(revision - start),
+      });
+    } catch (error) {
+      throw error instanceof DamagedDatabase
+        ? new QuorateError("E_BACKUP_DAMAGED", error.message, { where: backup.name })
+        : error;
+    } finally {
+      file?.close();
+      spool.close();
+    }
+  });
+}
+
+/** Call `work` with the keys of a backup or of the archive. No etcd is started. @throws like `withReplay` */
+export const withBackupKeys = <T>(
+  store: Store,
+  moment: Moment & Transfer,
+  work: (keys: KeySet, reached: Reached) => Promise<T>,
+): Promise<T> =>
+  withReplay(store, moment, ({ index, leases, revision }, reached) =>
+    work({ source: `backup ${reached.backup.name}`, revision, ...indexedKeys(index, leases) }, reached),
+  );
