@@ -126,3 +126,16 @@ export type { Step } from "./steps/kinds.js";
 export type { RunEvent, Outcome } from "./apply/events.js";
 export type { Report } from "./apply/apply.js";
 export type { World } from "./world/world.js";
+
+export { runArchive, type ArchiveOptions } from "./use-cases/archive.js";
+export { archiveLag, archiveState, verifyArchive } from "./use-cases/archive-state.js";
+export type { ArchiveEvent, ChainRow, Reached } from "./archive/events.js";
+export type { Moment } from "./archive/moment.js";
+export { withBackupKeys } from "./archive/replayed.js";
+export { snapshotAt } from "./archive/snapshot-at.js";
+export type { KeySet } from "./keys/key-set.js";
+export { keyDifferences, type KeyDifference } from "./keys/differences.js";
+export { exportKeys } from "./keys/export-keys.js";
+export { withExportedKeys } from "./keys/read-export.js";
+export { clusterKeys } from "./use-cases/cluster-keys.js";
+export { applyKeys, surveyKeys, type KeyChoice, type KeySurvey } from "./use-cases/write-keys.js";

@@ -1,3 +1,4 @@
+import type { Backup } from "../backup/backup.js";
 import type { ErrorCode } from "../errors/errors.js";
 
 /** What a writer reports, as plain JSON. Revisions are decimal. */
@@ -21,3 +22,26 @@ export type ArchiveEvent =
       readonly message: string;
       readonly where: string | undefined;
     };
+
+/** The end of a replay. */
+export interface Reached {
+  readonly revision: bigint;
+  /** See `Found`. */
+  readonly nextSeenAt?: string;
+  readonly backup: Backup;
+  /** When the revision was received or backed up, in ISO 8601. */
+  readonly seenAt: string;
+  /** Number of revisions that came from segments. */
+  readonly replayed: number;
+}
+
+/** The revisions that one backup and its segments lead to. */
+export interface ChainRow {
+  readonly backup: string;
+  readonly first: string;
+  readonly last: string;
+  /** When `last` was received or backed up, in ISO 8601; undefined when its segment cannot be read. */
+  readonly lastAt: string | undefined;
+  readonly segments: number;
+  readonly bytes: number;
+}

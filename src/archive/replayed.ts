@@ -1,6 +1,5 @@
 /** A backup with the segments after it, up to one moment. */
 import { join } from "node:path";
-import type { Backup } from "../backup/backup.js";
 import { stopIfAborted } from "../backup/failure.js";
 import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
 import type { Store } from "../backup/store.js";
@@ -11,17 +10,10 @@ import { inWorkFolder } from "../files/work-folder.js";
 import { indexedKeys } from "../keys/indexed-keys.js";
 import type { KeySet } from "../keys/key-set.js";
 import { Spool } from "../keys/spool.js";
-import { findMoment, type Found, type Moment } from "./moment.js";
+import type { Reached } from "./events.js";
+import { findMoment, type Moment } from "./moment.js";
 import { fromAnySegment, readContent } from "./read-segment.js";
 import { Replay } from "./replay.js";
-
-export interface Reached extends Omit<Found, "chain"> {
-  readonly backup: Backup;
-  /** When the revision was received or backed up, in ISO 8601. */
-  readonly seenAt: string;
-  /** Number of revisions that came from segments. */
-  readonly replayed: number;
-}
 
 /** @throws like `findMoment`, `fetchSnapshot` and `fromAnySegment` */
 export async function withReplay<T>(

@@ -5,7 +5,8 @@ import { withBoltFile } from "../etcd/database/bolt-file.js";
 import { hashKvOf } from "../etcd/database/hash-kv.js";
 import { storeState } from "../etcd/database/mvcc.js";
 import type { Moment } from "./moment.js";
-import { withReplay, type Reached } from "./replayed.js";
+import type { Reached } from "./events.js";
+import { withReplay } from "./replayed.js";
 
 export interface Replayed extends Reached {
   /** The backup's manifest with the revisions, the hash and the key count of the new file, for its proof. */

@@ -42,11 +42,11 @@ export interface Session {
 /** The option that names the cluster file in an advised command; "" for the file that is read by default. */
 export const fileOption = ({ file }: Session): string => (file === "cluster.yaml" ? "" : ` -f ${adviceWord(file)}`);
 
-/** Exit codes. Only `plan` uses `changes`. */
+/** Exit codes. Only `plan` and `backup diff` use `changes`. */
 export const exit = { done: 0, trouble: 1, changes: 2, degraded: 3, interrupted: 130 } as const;
 
 /** Version of the `--json` output. It is raised when a field is renamed, removed or changes its meaning. */
-const format = 1;
+export const format = 1;
 
 export function openSession(terminal: Terminal, options: CommonOptions, argv: readonly string[] = []): Session {
   const json = options.json === true;

@@ -28,7 +28,12 @@ export function differenceLine({ key, change, before, after }: KeyDifference, st
 const stateText = ({ bytes, modRevision, lease }: KeyState): string =>
   `${size(bytes)}${modRevision === 0n ? "" : `, revision ${modRevision}`}${lease === 0n ? "" : `, lease ${leaseText(lease)}`}`;
 
-export const stateJson = ({ bytes, createRevision, modRevision, version, lease }: KeyState): object => ({
+export const keyJson = (key: Uint8Array, state: KeyState): object => ({
+  ...bytesField("key", key),
+  ...stateJson(state),
+});
+
+const stateJson = ({ bytes, createRevision, modRevision, version, lease }: KeyState): object => ({
   bytes,
   createRevision: String(createRevision),
   modRevision: String(modRevision),

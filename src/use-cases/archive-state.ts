@@ -1,7 +1,8 @@
 /** What the archive contains, and whether it restores. */
 import { join } from "node:path";
 import { readChain } from "../archive/chain.js";
-import type { Moment } from "../archive/moment.js";
+import type { ChainRow } from "../archive/events.js";
+import { findMoment, type Moment } from "../archive/moment.js";
 import { endTime } from "../archive/read-segment.js";
 import { snapshotAt, type Replayed } from "../archive/snapshot-at.js";
 import { isUsable } from "../backup/backup.js";
@@ -10,18 +11,11 @@ import { problemIn, type VaultProblem } from "../backup/failure.js";
 import type { Transfer } from "../backup/fetch.js";
 import { compareWithManifest } from "../backup/proof.js";
 import { inWorkFolder } from "../files/work-folder.js";
-import type { BackupWorld } from "../world/world.js";
-
-/** The revisions that one backup and its segments lead to. */
-export interface ChainRow {
-  readonly backup: string;
-  readonly first: string;
-  readonly last: string;
-  /** When `last` was received or backed up, in ISO 8601; undefined when its segment cannot be read. */
-  readonly lastAt: string | undefined;
-  readonly segments: number;
-  readonly bytes: number;
-}
+import type { Spec } from "../cluster-file/spec.js";
+import { QuorateError } from "../errors/errors.js";
+import { failsAs } from "../steps/ask-cluster.js";
+import type { BackupWorld, World } from "../world/world.js";
+import { currentMember } from "./cluster-keys.js";
 
 /** The newest backup first. Of the segments, only the names and the last header are read. @throws QuorateError E_BACKUP_KEY */
 export async function archiveState(
@@ -53,6 +47,16 @@ export async function archiveState(
     });
   }
   return { chains, problems };
+}
+
+/** The number of revisions that the cluster has after the archive's. @throws like `findMoment`; E_NO_QUORUM */
+export async function archiveLag(spec: Spec, world: Pick<World, "backups" | "cluster">): Promise<number> {
+  const { chain, revision } = await findMoment(await world.backups(), { revision: "latest" });
+  const member = await currentMember(spec, world);
+  const status = await member.status(10_000).catch(failsAs("E_NO_QUORUM", "the revision is unknown", spec.name));
+  if (status.clusterId === chain.backup.manifest.clusterId && status.revision >= revision)
+    return Number(status.revision - revision);
+  throw new QuorateError("E_NOT_ARCHIVED", "the cluster has another history than the archive");
 }
 
 /** Replay to a moment, and check the result in a throw-away etcd. @throws like `snapshotAt`; QuorateError E_BACKUP_PROOF */

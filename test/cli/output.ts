@@ -1,5 +1,6 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
+import { keyAnswers, keyDifference } from "./output-keys.js";
 import { backupAnswers } from "./backup-output.js";
 
 const text = z.string();
@@ -54,6 +55,7 @@ const drill = {
 
 /** Each verb that changes nothing prints one such value. */
 export const answers = {
+  ...keyAnswers,
   plan: answer({ ...plan, versionSource: text, digest: text }),
   health: answer({
     ...{ cluster: text, healthy: z.boolean(), leader: maybe, remarks: texts },
@@ -189,6 +191,7 @@ export const events = [
   answers.health.extend({ type: z.literal("health") }),
   answers["hash-check"].extend({ type: z.literal("hashes") }),
   answer({ type: z.literal("drill"), ...drill }),
+  keyDifference,
   answer({ type: z.literal("adopted"), cluster: text, file: text }),
   answers.advise.extend({
     ...{ type: z.literal("found"), version: text.optional(), clusterId: text.optional(), file: text },

@@ -41,6 +41,16 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   "export grafana": ["exportGrafana"],
   "export etcdctl": ["etcdctlEnvironment"],
   "export env": ["tutorialEnvironment"],
+  "export keys": ["clusterKeys", "exportKeys"],
+  "import keys": ["withExportedKeys", "surveyKeys", "applyKeys"],
+  "backup ls": ["withBackupKeys"],
+  "backup cat": ["withBackupKeys"],
+  "backup diff": ["keyDifferences"],
+  archive: ["runArchive"],
+  "archive follow": ["runArchive"],
+  "archive status": ["archiveState", "archiveLag"],
+  "archive verify": ["verifyArchive", "snapshotAt"],
+  "archive schedule": ["installJob"],
   explain: ["explain"],
 };
 

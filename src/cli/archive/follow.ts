@@ -1,0 +1,43 @@
+/** `quorate archive`. */
+import type { ArchiveEvent } from "../../archive/events.js";
+import { archiveLine } from "../../render/archive-text.js";
+import { runArchive } from "../../use-cases/archive.js";
+import { onInterrupt } from "../interrupt.js";
+import { exit, type Session } from "../session.js";
+import type { VaultOptions } from "../vault-options.js";
+import { inBackups, inCluster } from "../world.js";
+
+/** Milliseconds between two lines about the lag in a log, and for storing the last segment after SIGTERM. */
+const [logEveryMs, graceMs] = [60_000, 30_000];
+
+export async function run(
+  session: Session,
+  _args: readonly string[],
+  options: VaultOptions & { readonly once?: boolean; readonly interval?: number },
+): Promise<number> {
+  const { once = false, interval } = options;
+  let [loggedAt, troubled] = [-Infinity, false];
+  const listen = (event: ArchiveEvent): void => {
+    session.event({ at: new Date().toISOString(), ...event });
+    const line = archiveLine(event);
+    if (event.type === "archive-problem") {
+      [loggedAt, troubled] = [-Infinity, true];
+      session.live([]);
+      session.note(line);
+    } else if (event.type === "archive-lag" && !once) {
+      if (session.terminal.interactive && !session.json) session.live([line]);
+      else if (performance.now() - loggedAt >= logEveryMs) {
+        loggedAt = performance.now();
+        session.print(line);
+      }
+    } else if (event.type !== "archive-segment" || session.verbose) session.print(line);
+  };
+  const { signal, release } = onInterrupt(session, undefined, graceMs);
+  await inCluster(session, (spec, api) =>
+    inBackups(session, options, (vaults) =>
+      runArchive(spec, { ...api, ...vaults }, { signal, listen, once, intervalMs: interval && interval * 1000 }),
+    ),
+  ).finally(release);
+  if (once && signal.aborted) return exit.interrupted;
+  return once && troubled ? exit.degraded : exit.done;
+}

@@ -1,0 +1,27 @@
+/** `quorate archive schedule`. */
+import { runJobVerb, type JobOptions } from "../install-job.js";
+import type { Session } from "../session.js";
+import { keyArguments, type VaultOptions } from "../vault-options.js";
+import { specOf } from "../world.js";
+
+interface Options extends JobOptions, VaultOptions {
+  /** Seconds. */
+  readonly every?: number;
+  readonly interval?: number;
+}
+
+export async function run(session: Session, _args: readonly string[], options: Options): Promise<number> {
+  const { name, file, stateDir: records } = await specOf(session);
+  const { every, interval } = options;
+  const mode = [
+    ...(every === undefined ? [] : ["--once"]),
+    ...(interval === undefined ? [] : ["--interval", `${interval}`]),
+  ];
+  const args = ["archive", ...mode, "--file", file, ...keyArguments(session, options)];
+  const description = `Archive of the etcd cluster ${name}`;
+  return runJobVerb(
+    session,
+    { name: `quorate-archive-${name}`, description, file, records, args, everyMs: every && every * 1000 },
+    options,
+  );
+}

@@ -1,0 +1,33 @@
+/** Options that choose a moment in the backups and the archive. */
+import { InvalidArgumentError, Option, type Command } from "commander";
+import type { Moment } from "../archive/moment.js";
+import { revision } from "./verb.js";
+
+export type MomentOptions = Pick<Moment, "revision" | "time">;
+
+const revisionOrLatest = (text: string): bigint | "latest" => (text === "latest" ? text : revision(text));
+
+/** The zone is required: a restore that is wrong by some hours would look like a success. */
+function time(text: string): number {
+  const [, day] = /^(\d{4}-\d\d-\d\d)[T ]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/.exec(text) ?? [];
+  const at = Date.parse(text);
+  // Date.parse takes 30 February for a day in March.
+  if (day !== undefined && !Number.isNaN(at) && new Date(day).toISOString().startsWith(day)) return at;
+  throw new InvalidArgumentError("Expected a time with its zone, for example 2026-03-14T09:30:00Z.");
+}
+
+export const declareMoment = (command: Command): Command =>
+  command
+    .option("--revision <revision>", "the keys at this revision; `latest`: at the end of the archive", revisionOrLatest)
+    .addOption(
+      new Option("--time <time>", "the keys as archived at this time, such as 2026-03-14T09:30:00Z")
+        .argParser(time)
+        .conflicts("revision"),
+    );
+
+/** NAME, NAME@REVISION or NAME@TIME; the name may be empty. */
+export function parseMoment(word: string): Moment {
+  const [name, at] = word.split("@");
+  const when = at === undefined ? {} : at.includes(":") ? { time: time(at) } : { revision: revisionOrLatest(at) };
+  return { name: name || undefined, ...when };
+}

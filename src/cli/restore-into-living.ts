@@ -1,0 +1,36 @@
+/** `quorate restore --prefix P --into-living`: put chosen keys back into the running cluster. */
+import { Option, type Command } from "commander";
+import { QuorateError } from "../errors/errors.js";
+import { withKeys } from "./keys/source.js";
+import { declareKeyChoice, writeKeys, type WriteOptions } from "./keys/write.js";
+import type { MomentOptions } from "./moment-options.js";
+import type { Session } from "./session.js";
+import type { VaultOptions } from "./vault-options.js";
+
+export interface IntoLivingOptions extends WriteOptions, MomentOptions, VaultOptions {
+  readonly intoLiving?: boolean;
+}
+
+export function declareIntoLiving(command: Command): void {
+  const option = new Option("--into-living", "write the keys of --prefix into the running cluster; nothing restarts");
+  declareKeyChoice(command.addOption(option.conflicts(["snapshot", "anew", "bumpRevision", "fence", "moveAside"])));
+}
+
+/** Any of these options must keep the whole cluster from being replaced. */
+export const choosesKeys = ({ intoLiving: chosen, prefix, deleteExtra, dropLeases }: IntoLivingOptions): boolean =>
+  (chosen ?? prefix ?? deleteExtra ?? dropLeases) !== undefined;
+
+/** @returns the exit code */
+export async function intoLiving(
+  session: Session,
+  name: string | undefined,
+  options: IntoLivingOptions,
+): Promise<number> {
+  const { revision, time } = options;
+  if (options.intoLiving !== true || options.prefix === undefined)
+    throw new QuorateError("E_USAGE", "restoring chosen keys needs both --into-living and --prefix", {
+      next: 'add the missing one; the prefix "" chooses all keys',
+    });
+  const moment = { name: name ?? ((revision ?? time) === undefined ? "proven" : undefined), revision, time };
+  return withKeys(session, options, moment, (keys) => writeKeys(session, keys, options));
+}

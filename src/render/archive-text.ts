@@ -1,0 +1,41 @@
+/** The archive, as text. */
+import type { ArchiveEvent, ChainRow, Reached } from "../archive/events.js";
+import { elapsed } from "./duration.js";
+import { count } from "./plan-text.js";
+import { size } from "./size.js";
+import type { Style } from "./style.js";
+import { titledTable } from "./table.js";
+
+export function archiveLine(event: ArchiveEvent): string {
+  if (event.type === "archive-following")
+    return `Following after revision ${event.revision}: backup ${event.backup}, epoch ${event.epoch}`;
+  if (event.type === "archive-snapshot") return `Taking a new backup: ${event.why}`;
+  if (event.type === "archive-segment")
+    return `Stored revisions ${event.first} to ${event.last} in ${event.vaults.join(", ")}`;
+  if (event.type === "archive-problem")
+    return `! ${event.code} ${event.where === undefined ? "" : `${event.where}: `}${event.message}`;
+  const lag =
+    event.lagRevisions === 0
+      ? "no lag"
+      : `lag: ${count(event.lagRevisions, "revision")}, at most ${elapsed(event.lagMs)}`;
+  return `Archived to revision ${event.revision}; ${lag}`;
+}
+
+export function reachedLines({ backup, revision, replayed, seenAt, nextSeenAt }: Reached): string[] {
+  return [
+    `Revision ${revision} of backup ${backup.name}${replayed === 0 ? "" : ` and ${count(replayed, "archived revision")}`}`,
+    ...(nextSeenAt === undefined ? [] : [`Received at ${seenAt}, and the next at ${nextSeenAt}`]),
+  ];
+}
+
+export function chainLines(chains: readonly ChainRow[], style: Style): string[] {
+  if (chains.length === 0) return ["There is no backup; `quorate archive` takes one."];
+  const rows = chains.map(({ backup, first, last, lastAt, segments, bytes }) => ({
+    BACKUP: backup,
+    REVISIONS: `${first}-${last}`,
+    UNTIL: lastAt?.replace(/\.\d+/, "") ?? "unknown",
+    SEGMENTS: `${segments}`,
+    SIZE: size(bytes),
+  }));
+  return titledTable(rows, style);
+}

@@ -1,0 +1,49 @@
+/** Shapes of the output of `--json` for keys and the archive. */
+import { z } from "zod";
+
+const [text, number] = [z.string(), z.number()];
+const line = <S extends z.ZodRawShape>(shape: S) => z.strictObject({ format: z.literal(1), ...shape });
+const key = { key: text.optional(), keyBase64: text.optional() };
+const value = { value: text.optional(), valueBase64: text.optional() };
+const state = { bytes: number, createRevision: text, modRevision: text, version: text, lease: text.nullable() };
+const side = z.strictObject(state).nullable();
+const change = z.enum(["added", "removed", "value", "lease"]);
+
+export const keyDifference = line({ type: z.literal("key-difference"), ...key, change, before: side, after: side });
+
+const ofWriter = <S extends z.ZodRawShape>(type: string, shape: S) =>
+  line({ type: z.literal(type), at: text, ...shape });
+
+export const keyAnswers = {
+  "backup ls": line({ ...key, ...state }),
+  "backup cat": line({ ...key, ...state, ...value }),
+  "backup diff": keyDifference,
+  "export keys": z.union([
+    line({ type: z.literal("keys"), source: text, revision: text, prefixBase64: text }),
+    z.strictObject({ type: z.literal("lease"), id: text, ttl: number }),
+    z.strictObject({ type: z.literal("key"), ...key, ...value, lease: text.optional() }),
+    z.strictObject({ type: z.literal("end"), keys: number }),
+  ]),
+  archive: z.union([
+    ofWriter("archive-following", { backup: text, revision: text, epoch: number }),
+    ofWriter("archive-snapshot", { why: text }),
+    ofWriter("archive-segment", { first: text, last: text, vaults: z.array(text) }),
+    ofWriter("archive-lag", { revision: text, lagRevisions: number, lagMs: number }),
+    ofWriter("archive-problem", { code: text, message: text, where: text.optional() }),
+  ]),
+  "archive status": line({
+    chains: z.array(
+      z.strictObject({
+        backup: text,
+        first: text,
+        last: text,
+        lastAt: text.optional(),
+        segments: number,
+        bytes: number,
+      }),
+    ),
+    problems: z.array(z.strictObject({ vault: text, code: text, message: text })),
+    lagRevisions: number.nullable(),
+  }),
+  "archive verify": line({ backup: text, revision: text, replayed: number, keys: number }),
+};
