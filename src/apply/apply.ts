@@ -227,5 +227,5 @@ async function sendJournal({ spec, plan }: ApplyOptions, hosts: readonly Host[],
 }
 
 /** Names sort by time; the random suffix separates runs that start at the same time. */
-const runName = (at: number): string =>
+export const runName = (at: number): string =>
   `${new Date(at).toISOString().replace(/[:.]/g, "-")}-${randomBytes(3).toString("hex")}`;

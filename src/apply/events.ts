@@ -21,6 +21,15 @@ export type RunEvent = { readonly at: string; readonly run: string } & (
       /** Text of the cluster file that the run applies; `undo` returns to it. */
       readonly file?: string;
     }
+  | {
+      /** Begins a run of `quorate serve` that has no plan, such as a backup. */
+      readonly type: "job-started";
+      readonly command: string;
+      readonly operator: string;
+      readonly machine: string;
+      readonly pid: number;
+    }
+  | { readonly type: "job-note"; readonly message: string }
   | { readonly type: "stage-started"; readonly stage: number; readonly title: string }
   | { readonly type: "step-started"; readonly step: string; readonly member: string; readonly title: string }
   | {

@@ -25,7 +25,7 @@ const shape = z.object({
   outbox: z.array(z.object({ channel: text, notification })),
   jobs: z.record(
     text,
-    z.object({ at: number, ok: z.boolean(), message: text, run: z.optional(text), failures: number }),
+    z.object({ at: number, endedAt: number, ok: z.boolean(), message: text, run: z.optional(text), failures: number }),
   ),
   leader: z.optional(text),
   leaderChanges: number,

@@ -48,6 +48,7 @@ export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
     return watched;
   };
   const loaded = (id: string): Watched | undefined => fleet.byId.get(id)?.loaded && named(id);
+  let closed: Promise<unknown> | undefined;
   return {
     list: () => all().map(stateOf),
     get: (id) => (fleet.byId.has(id) ? stateOf(named(id)) : undefined),
@@ -60,6 +61,6 @@ export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
     run: async (id, run) => loaded(id)?.observing((spec, world) => named(id).runs.view(spec, world, run)),
     prepare: async (id, action) => prepare(named(id), action),
     perform: async (id, action, digest, who) => perform(named(id), action, digest, who),
-    close: async () => void (await Promise.all([...loops.map((loop) => loop.stop()), fleet.close()])),
+    close: async () => void (await (closed ??= Promise.all([...loops.map((loop) => loop.stop()), fleet.close()]))),
   };
 }

@@ -195,7 +195,8 @@ export interface DrillState {
   readonly report: readonly string[];
 }
 
-export type Job = "backup" | "proof" | "retention" | "drill" | "renewal";
+/** A backup includes its proof and retention. */
+export type Job = "backup" | "proof" | "drill" | "renewal";
 
 export interface ScheduleState {
   readonly job: Job;

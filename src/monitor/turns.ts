@@ -4,6 +4,7 @@ import { hashCheck } from "../use-cases/health.js";
 import { claimDuty, dutyLine } from "./duty.js";
 import { addPoint } from "./history.js";
 import { observeApi, type ApiState } from "./observe/api.js";
+import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
 import { drillsOf } from "./observe/drills.js";
 import { hasDrifted } from "./state-of.js";
@@ -55,6 +56,12 @@ export async function hashesTurn(watched: Watched): Promise<void> {
   });
 }
 
+export async function backupsTurn(watched: Watched): Promise<void> {
+  await watched.backups.take(() =>
+    watched.observing((spec, world) => observeVaults(spec, world, watched.backups.value)),
+  );
+}
+
 export const journalsTurn = (watched: Watched) =>
   watched.observing((spec, world) => watched.runs.readHosts(spec, world));
 
@@ -70,7 +77,10 @@ export async function runsTurn(watched: Watched): Promise<void> {
   if (isFirst || changed.length === 0) return;
   for (const { row } of changed) watched.shared.emit({ type: "run", id: watched.id, run: row.run });
   watched.changed();
-  if (changed.some(({ row }) => row.outcome !== "running")) watched.wake("records", "hosts", "backups", "duty");
+  const ended = changed.filter(({ row }) => row.outcome !== "running");
+  if (ended.length > 0) watched.wake("backups");
+  if (ended.some(({ events }) => events[0]?.type === "run-started")) watched.wake("records", "hosts", "duty");
+  if (ended.length > 0 && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");
 }
 
 /** Follows what runs change in the operator's records: members, CAs, the client certificate, and drills. */

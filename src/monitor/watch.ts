@@ -3,7 +3,7 @@ import { repeat } from "./loop.js";
 import { deliver, raiseAlerts } from "./notify/outbox.js";
 import { messageOf } from "./problems.js";
 import { runDue } from "./schedule/run-due.js";
-import { apiTurn, dutyTurn, hashesTurn, hostsTurn, journalsTurn, recordsTurn, runsTurn } from "./turns.js";
+import { apiTurn, backupsTurn, dutyTurn, hashesTurn, hostsTurn, journalsTurn, recordsTurn, runsTurn } from "./turns.js";
 import type { Watched } from "./watched.js";
 
 const liveRunMs = 1_000;
@@ -36,7 +36,7 @@ export function watch(watched: Watched, delayMs: number): void {
     withFile(name, pauseMs, () => turn(watched).finally(() => watched.wake("alerts")));
 
   const isRunning = (): boolean => watched.runs.rows.some(({ outcome }) => outcome === "running");
-  // A finding that may have been a moment's is checked again before it becomes an alert.
+  // A problem that may be brief is checked again before it becomes an alert.
   const isUnsure = (): boolean =>
     watched.hosts.value?.transient === true ||
     Object.values(watched.hosts.value?.hosts ?? {}).some((host) => host?.reachable === false);
@@ -44,6 +44,7 @@ export function watch(watched: Watched, delayMs: number): void {
   observer("api", () => paces.api, apiTurn);
   observer("hosts", () => Math.min(paces.hosts, isUnsure() ? 4 * paces.api : Infinity), hostsTurn);
   observer("hashes", () => paces.hashes, hashesTurn);
+  observer("backups", () => paces.backups, backupsTurn);
   withFile("runs", () => Math.min(paces.api, isRunning() ? liveRunMs : Infinity), runsTurn);
   withFile("records", () => (isRunning() ? paces.api : paces.standby), recordsTurn());
   withFile("journals", () => paces.standby, journalsTurn);

@@ -13,12 +13,13 @@ import { emptyMemory, readMemory, writeMemory, type Memory } from "./memory.js";
 import type { Log, MonitorOptions } from "./monitor.js";
 import type { Channel } from "./notify/channels.js";
 import type { ApiState } from "./observe/api.js";
+import type { VaultsState } from "./observe/backups.js";
 import type { HostsState } from "./observe/hosts.js";
 import { Reading } from "./observe/reading.js";
 import { fileProblemsOf, messageOf } from "./problems.js";
 import { RunList } from "./runs/run-list.js";
 import type { Paces } from "./settings.js";
-import type { ArchiveState, BackupsState, Change, DrillState, Duty, HashState, Job, ProblemView } from "./state.js";
+import type { ArchiveState, Change, DrillState, Duty, HashState, Job, ProblemView } from "./state.js";
 
 /** What all clusters of one monitor share. */
 export interface Shared extends MonitorOptions {
@@ -36,7 +37,7 @@ export class Watched {
   readonly api: Reading<ApiState>;
   readonly hosts: Reading<HostsState>;
   readonly hashes: Reading<HashState>;
-  readonly backups: Reading<{ readonly state: BackupsState | undefined }>;
+  readonly backups: Reading<VaultsState>;
   archive: ArchiveState | undefined;
   drills: readonly DrillState[] | undefined;
   readonly runs = new RunList();

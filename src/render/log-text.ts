@@ -19,7 +19,7 @@ export interface RunSummary {
 }
 
 export function summarizeRun(run: string, events: readonly RunEvent[]): RunSummary {
-  const started = events.find((event) => event.type === "run-started");
+  const started = events.find((event) => event.type === "run-started" || event.type === "job-started");
   const finished = events.find((event) => event.type === "run-finished");
   const failure = finished?.failure === undefined ? "" : ` (${finished.failure.code})`;
   return {
@@ -55,6 +55,8 @@ export function eventText(event: RunEvent, format: (event: RunEvent) => string |
     const { command, operator, machine, plan } = event;
     return `${operator}@${machine} ran \`${command}\`: ${count(plan.stages.length, "stage")}, etcd ${plan.version}`;
   }
+  if (event.type === "job-started") return `${event.operator}@${event.machine} ran \`${event.command}\``;
+  if (event.type === "job-note") return `  ${event.message}`;
   if (event.type === "run-finished")
     return `${event.outcome} after ${elapsed(event.milliseconds)}${event.failure === undefined ? "" : `: ${event.failure.code}: ${event.failure.message}`}`;
   return format(event);

@@ -173,6 +173,8 @@ export const events = [
     ...{ command: text, operator: text, machine: text, file: text.optional() },
     plan: answer(plan),
   }),
+  ofRun("job-started", { command: text, operator: text, machine: text, pid: z.number() }),
+  ofRun("job-note", { message: text }),
   ofRun("stage-started", { stage: z.number(), title: text }),
   ofRun("step-started", { ...ofStep, title: text }),
   ofRun("step-progress", { ...ofStep, done: z.number(), total: z.number().optional(), what: text }),

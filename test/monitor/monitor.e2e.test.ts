@@ -79,7 +79,7 @@ test("a second monitor stands by; a killed leader is reported once, also after t
   receiver.accepted.length = 0;
   process.kill((await site.pids())[leader]!, "SIGKILL");
   await eventually(state).toMatchObject({ health: "degraded", quorum: { live: 2, spare: 0 } });
-  expect(state().leaderChanges).toBeGreaterThan(leaderChanges);
+  await eventually(() => state().leaderChanges).toBeGreaterThan(leaderChanges);
   await eventually(firing).toHaveLength(1);
   await monitor.close();
   monitor = second;
@@ -119,4 +119,34 @@ test("runs a drill that is due, and not again after a restart", async () => {
   await monitor.close();
   monitor = await start();
   await eventually(() => state().schedules.at(-1)?.nextAt).toBeGreaterThan(Date.now() + 6 * 86_400_000);
+});
+
+test("takes and proves a backup on request, although the file names no vault", async () => {
+  const run = await perform("backup");
+  expect(run?.lines.map(({ text }) => text.trim().split(" ")[0]).slice(1)).toEqual(["saved", "proven:", "done"]);
+  await eventually(() => state().backups?.list).toMatchObject([{ proof: "proven", rtoMs: expect.any(Number) }]);
+});
+
+test("repeats a proof on schedule", async () => {
+  const { provenAt = Infinity } = state().backups?.latest ?? {};
+  appendFileSync(site.file, "backup: { verify-every: 1s }\n");
+  await eventually(() => state().backups?.latest?.provenAt).toBeGreaterThan(provenAt);
+  expect(state().backups?.list).toHaveLength(1);
+});
+
+test("catches up a backup that was missed, and applies retention", async () => {
+  const old = state().backups?.latest?.name;
+  await monitor.close();
+  edit(/backup: .*/, "backup: { every: 2s, keep: { last: 1 } }");
+  monitor = await start();
+  await eventually(() => state().backups?.list.map(({ name }) => name === old)).toEqual([false]);
+  await eventually(() => scheduled().map(({ command, outcome }) => `${command} ${outcome}`)).toContain(
+    "quorate backup (serve: schedule) done",
+  );
+});
+
+test("reports a scheduled backup that fails, and has it in the journal", async () => {
+  edit(/backup: .*/, "backup: { every: 2s, to: [./cluster.yaml/vault] }");
+  await eventually(() => receiver.about("schedule-failed")).toContain("firing backup");
+  await eventually(() => scheduled().map(({ outcome }) => outcome)).toContain("failed");
 });

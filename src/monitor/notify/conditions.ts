@@ -101,8 +101,14 @@ export const conditions: Readonly<Record<string, Condition>> = {
       return [source, why && `the ${source} cannot be observed: ${why}`];
     }),
   ),
-  "backup-overdue": critical("quorate backups", ({ backups, observed }) =>
-    observed.backups.stale ? undefined : backups?.overdue === true && "a backup is overdue",
+  "backup-overdue": critical("quorate backups", ({ backups, observed: { backups: read } }) => {
+    if (backups?.overdue === true) return "a backup or its proof is overdue";
+    return read.stale || read.error !== undefined ? undefined : false;
+  }),
+  "backup-damaged": critical("quorate backups", ({ backups, observed: { backups: read } }) =>
+    read.stale || read.error !== undefined
+      ? undefined
+      : (backups?.vaults ?? []).map(({ name, error }) => [name, error !== undefined && `${name}: ${error}`]),
   ),
   "archive-stopped": warning("quorate archive", ({ archive }) => {
     if (archive?.error !== undefined) return `the archive is not written: ${archive.error}`;

@@ -4,15 +4,14 @@ import { QuorateError } from "../../errors/errors.js";
 import { messageOf } from "../problems.js";
 import type { Action, Prepared } from "../state.js";
 import type { Watched } from "../watched.js";
+import { backup } from "./backup-tasks.js";
 import { apply, defragment, drill } from "./goal-tasks.js";
 import { inOwnWorld, runTask, type PlannedTask, type Task } from "./task.js";
-
-const absent: Task = () => Promise.reject(new QuorateError("E_USAGE", "this action is not available"));
 
 const actions: Readonly<Record<Action, { readonly command: string; readonly task: Task }>> = {
   apply: { command: "quorate up", task: apply },
   defragment: { command: "quorate defrag", task: defragment },
-  backup: { command: "quorate backup", task: absent },
+  backup: { command: "quorate backup", task: backup },
   drill: { command: "quorate drill", task: drill },
 };
 

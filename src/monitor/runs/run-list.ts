@@ -2,6 +2,7 @@
 import type { RunEvent } from "../../apply/events.js";
 import { parseJournal } from "../../apply/journal.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { textNow } from "../../files/if-there.js";
 import { runsIndex } from "../../observe/question.js";
 import { lockHolders } from "../../use-cases/locking.js";
 import { readJournals } from "../../use-cases/log.js";
@@ -52,7 +53,7 @@ export class RunList {
       let aliveAt = before === undefined ? 0 : before.events === events.length ? before.aliveAt : Date.now();
       if (row.outcome === "running" && !this.own.has(run) && Date.now() - aliveAt > quietMs) {
         const held = await (locks ??= lockHolders(spec, world).catch(() => []));
-        if (held.some(({ holder }) => holder.run === run)) aliveAt = Date.now();
+        if (isJobOfOther(events[0]) || held.some(({ holder }) => holder.run === run)) aliveAt = Date.now();
         // It may have ended since its journal was read.
         else row = runRow(run, (await journals(spec, world, [run], local)).get(run) ?? events, false);
       }
@@ -81,6 +82,12 @@ export class RunList {
   readonly #names = (local: readonly string[]): string[] => [...new Set([...local, ...this.#onHosts])].sort().reverse();
   readonly #runs = (run: string): boolean => this.own.has(run) || this.#known.get(run)?.row.outcome === "running";
 }
+
+/** A job holds no lock. Its journal stays on its machine, where its process can be looked for. */
+const isJobOfOther = (first: RunEvent | undefined): boolean =>
+  first?.type === "job-started" &&
+  first.pid !== process.pid &&
+  ifReadable(() => textNow(`/proc/${Math.trunc(first.pid)}/cmdline`))?.includes("\0serve\0") === true;
 
 async function journals(spec: Spec, world: World, runs: readonly string[], local: readonly string[]) {
   const elsewhere = runs.filter((run) => !local.includes(run));

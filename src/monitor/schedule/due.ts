@@ -25,6 +25,7 @@ export function schedulesOf(watched: Watched, now = Date.now()): ScheduleState[]
     const due = doneAt === undefined ? undefined : dueAt(everyMs, doneAt, last, now);
     const window = maintenance?.window && `${maintenance.window} ${maintenance.zone}`;
     const nextAt = due && window ? nextOpen(maintenance, Math.max(due, now)) : due;
-    return { job, everyMs, window, nextAt, last, running: watched.job === job };
+    const isMended = last?.ok === false && (doneAt ?? 0) > last.endedAt;
+    return { job, everyMs, window, nextAt, last: isMended ? undefined : last, running: watched.job === job };
   });
 }

@@ -1,5 +1,6 @@
 /** The jobs that a cluster file can schedule, in the order in which they run when several are due. */
 import type { Spec } from "../../cluster-file/spec.js";
+import { dueBackup, dueProof } from "../runs/backup-tasks.js";
 import { drill, renewal } from "../runs/goal-tasks.js";
 import type { Task } from "../runs/task.js";
 import type { Job } from "../state.js";
@@ -21,6 +22,16 @@ export interface JobKind {
 const hourMs = 3_600_000;
 
 export const jobs: readonly JobKind[] = [
+  {
+    ...{ job: "backup", command: "quorate backup", task: dueBackup },
+    everyMs: ({ backup }) => backup?.everyMs,
+    doneAt: ({ backups }) => backups.value && (backups.value.state?.latest?.at ?? 0),
+  },
+  {
+    ...{ job: "proof", command: "quorate backup verify", task: dueProof },
+    everyMs: ({ backup }) => backup?.verifyEveryMs ?? (backup?.verify === true ? backup.everyMs : undefined),
+    doneAt: ({ backups: { value } }) => (value?.due === "proof" ? 0 : value?.state?.latestProven?.provenAt),
+  },
   {
     ...{ job: "renewal", command: "quorate certs renew", task: renewal, inWindow: true },
     everyMs: ({ maintenance, tls }) => (maintenance?.renew === true && tls !== undefined ? hourMs : undefined),

@@ -1,7 +1,7 @@
 import { QuorateError } from "../../errors/errors.js";
 import { messageOf } from "../problems.js";
 import { runTask, type Ended } from "../runs/task.js";
-import { dutyTurn } from "../turns.js";
+import { backupsTurn, dutyTurn } from "../turns.js";
 import type { Watched } from "../watched.js";
 import { schedulesOf } from "./due.js";
 import { jobs, type JobKind } from "./jobs.js";
@@ -41,7 +41,9 @@ async function runJob(watched: Watched, { job, task, command }: JobKind): Promis
   watched.job = undefined;
   if (ended === undefined || (watched.signal.aborted && !ended.ok)) return;
   const { jobs: results } = watched.memory;
-  results[job] = { at, ...ended, failures: ended.ok ? 0 : (results[job]?.failures ?? 0) + 1 };
+  results[job] = { at, endedAt: Date.now(), ...ended, failures: ended.ok ? 0 : (results[job]?.failures ?? 0) + 1 };
   await watched.save();
+  // What is due next depends on it.
+  await backupsTurn(watched).catch(() => undefined);
   watched.changed();
 }

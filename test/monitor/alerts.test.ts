@@ -1,0 +1,60 @@
+import { expect, test } from "vitest";
+import { nextAlerts, notificationOf } from "../../src/monitor/notify/alerts.js";
+import { mailText } from "../../src/monitor/notify/mail.js";
+import type { Alert, ClusterState, MemberState } from "../../src/monitor/state.js";
+
+type Part = Partial<ClusterState>;
+const fresh = { at: 0, everyMs: 5_000, stale: false };
+const member = (part: Partial<MemberState>): Part => ({
+  members: [{ name: "a", url: "", role: "leader", desired: true, healthy: true, ...part }],
+});
+const quiet: ClusterState = {
+  ...{ id: "c", name: "c", file: "", health: "healthy", leaderChanges: 0, duty: { role: "active" } },
+  ...{ fileProblems: [], members: [], runs: [], drills: [], schedules: [], alerts: [], settings: [] },
+  observed: { api: fresh, hosts: fresh, hashes: fresh, backups: fresh },
+};
+
+/** The alerts after these states, which are 20 s apart. */
+function after(...parts: readonly Part[]): Alert[] {
+  const turning = new Map<string, number>();
+  return parts.reduce<Alert[]>(
+    (alerts, part, n) => nextAlerts({ ...quiet, ...part, alerts }, turning, n * 20_000, 30_000),
+    [],
+  );
+}
+
+const [up, down, unknown] = [member({}), member({ healthy: false }), member({ healthy: undefined })];
+
+test.each<[string, Part[], number]>([
+  ["short problems raise no alert", [down, down, up, down, down], 0],
+  ["a short recovery ends no alert", [down, down, down, up, up], 1],
+  ["a lasting recovery ends it", [down, down, down, up, up, up], 0],
+  ["unknown is no recovery", [down, down, down, unknown, unknown, unknown], 1],
+  ["the alert of a removed member ends", [down, down, down, {}, {}, {}], 0],
+])("%s", (_, parts, count) => {
+  expect(after(...parts)).toHaveLength(count);
+});
+
+test.each<[string, Part]>([
+  ["member-behind", member({ lag: 6_000 })],
+  ["learner-stuck", member({ learnerSince: -4_000_000 })],
+  ["database-full", member({ dbBytes: 81, quotaBytes: 100 })],
+  ["disk-full", member({ dbBytes: 81, host: { reachable: true, diskFreeBytes: 0 } })],
+  ["bad-version", member({ versionVerdict: "refused" })],
+  ["alarm", { alarms: [{ member: "a", kind: "NOSPACE" }] }],
+  ["data-differs", { hashes: { verdict: "differ", odd: ["a"] } }],
+  ["not-observed", { observed: { ...quiet.observed, hosts: { ...fresh, stale: true } } }],
+  ["backup-overdue", { backups: { overdue: true, list: [], vaults: [] } }],
+  ["backup-damaged", { backups: { overdue: false, list: [], vaults: [{ name: "v", error: "altered" }] } }],
+  ["archive-stopped", { archive: { running: false, error: "no space" } }],
+  ["drill-violated", { drills: [{ name: "", at: 0, verdict: "violated", report: [] }] }],
+])("raises %s, and nothing else", (kind, part) => {
+  expect(after(part, part, part)).toMatchObject([{ kind }]);
+});
+
+test("text of a host adds no header to a mail", () => {
+  const hostile = member({ healthy: false, why: "x\r\nBcc: eve@example.org\n\u001b[2J" });
+  const mail = mailText(notificationOf("c", after(hostile, hostile, hostile)[0]!, "firing"), ["ops"], undefined);
+  expect(mail).not.toMatch(/^Bcc/m);
+  expect(mail).not.toContain("\u001b");
+});

@@ -1,0 +1,36 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { loadSpec } from "../../src/cluster-file/load.js";
+import type { Spec } from "../../src/cluster-file/spec.js";
+import type { World } from "../../src/world/world.js";
+import { attempt } from "../fake/attempt.js";
+import { FakeWorld } from "../fake/fake-world.js";
+
+/** Cluster files in a folder, each with a fake world. They have no TLS, since fake certificates cannot be listed. */
+export class Simulated {
+  readonly #worlds = new Map<string, FakeWorld>();
+  /** Worlds that were opened, and those of them that were not closed. */
+  opened = 0;
+  unclosed = 0;
+
+  constructor(readonly folder: string) {}
+
+  /** Writes the file, and creates the cluster. */
+  async add(name: string, file = `${name}.yaml`): Promise<FakeWorld> {
+    const path = join(this.folder, file);
+    const members = "members: { a: 10.64.3.7, b: 10.64.3.8, c: 10.64.3.9 }";
+    writeFileSync(path, `name: ${name}\ntls: off\netcd: { version: 3.5.30 }\n${members}\n`);
+    const world = new FakeWorld(await loadSpec(path));
+    this.#worlds.set(path, world);
+    const { report, error } = await attempt(world);
+    if (report?.outcome !== "done") throw new Error(`${name} was not created`, { cause: error });
+    return world;
+  }
+
+  readonly open = async (spec: Spec): Promise<World> => {
+    const session = this.#worlds.get(spec.file)!.session(undefined, spec);
+    this.opened += 1;
+    this.unclosed += 1;
+    return { ...session, close: () => session.close().finally(() => (this.unclosed -= 1)) };
+  };
+}
