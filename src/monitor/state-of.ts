@@ -6,7 +6,7 @@ import type { ClusterState, DriftState, MemberState, PlanView } from "./state.js
 import type { Watched } from "./watched.js";
 
 export function stateOf(watched: Watched): ClusterState {
-  const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, archive } = watched;
+  const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, archiver } = watched;
   const spec = watched.loaded?.spec;
   const { hosts: hostStates, certificates, advice, plan } = hosts.fresh ?? {};
   const members: readonly MemberState[] | undefined =
@@ -18,7 +18,7 @@ export function stateOf(watched: Watched): ClusterState {
     members: (members ?? []).map((one) => ({
       ...{ ...one, learnerSince: memory.learners[one.name], host: hostStates?.[one.name] },
     })),
-    ...{ certificates, advice, archive, hashes: hashes.fresh, backups: backups.fresh?.state },
+    ...{ certificates, advice, archive: archiver.state, hashes: hashes.fresh, backups: backups.fresh?.state },
     ...{ leaderChanges: memory.leaderChanges, alerts: memory.alerts },
     drift: plan && driftOf(plan, watched),
     runs: watched.runs.rows,

@@ -49,6 +49,7 @@ export function watch(watched: Watched, delayMs: number): void {
   withFile("records", () => (isRunning() ? paces.api : paces.standby), recordsTurn());
   withFile("journals", () => paces.standby, journalsTurn);
   withFile("schedules", () => paces.api, runDue);
+  withFile("archive", () => paces.api, archiveTurn);
   loop("duty", () => paces.standby, dutyTurn);
   loop("alerts", () => 2 * paces.api, alertsTurn);
   loop("save", () => saveMs, saveTurn);
@@ -56,4 +57,5 @@ export function watch(watched: Watched, delayMs: number): void {
 }
 
 const alertsTurn = (watched: Watched) => raiseAlerts(watched).finally(() => watched.changed());
+const archiveTurn = (watched: Watched) => watched.archiver.turn();
 const saveTurn = (watched: Watched) => watched.save();

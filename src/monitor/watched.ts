@@ -18,8 +18,9 @@ import type { HostsState } from "./observe/hosts.js";
 import { Reading } from "./observe/reading.js";
 import { fileProblemsOf, messageOf } from "./problems.js";
 import { RunList } from "./runs/run-list.js";
+import { Archiver } from "./schedule/archive.js";
 import type { Paces } from "./settings.js";
-import type { ArchiveState, Change, DrillState, Duty, HashState, Job, ProblemView } from "./state.js";
+import type { Change, DrillState, Duty, HashState, Job, ProblemView } from "./state.js";
 
 /** What all clusters of one monitor share. */
 export interface Shared extends MonitorOptions {
@@ -38,7 +39,7 @@ export class Watched {
   readonly hosts: Reading<HostsState>;
   readonly hashes: Reading<HashState>;
   readonly backups: Reading<VaultsState>;
-  archive: ArchiveState | undefined;
+  readonly archiver: Archiver = new Archiver(this);
   drills: readonly DrillState[] | undefined;
   readonly runs = new RunList();
   /** The run that this process is carrying out. */
@@ -147,7 +148,7 @@ export class Watched {
   async close(): Promise<void> {
     this.#closing.abort();
     // The lease is renewed until the run has ended.
-    await this.busy?.ended;
+    await Promise.all([this.busy?.ended, this.archiver.stop()]);
     await Promise.all([...[...this.loops.values()].map((loop) => loop.stop()), this.kept.close()]);
     await this.save();
   }

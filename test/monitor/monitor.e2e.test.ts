@@ -145,6 +145,15 @@ test("catches up a backup that was missed, and applies retention", async () => {
   );
 });
 
+test("archives changes when the file asks for it", async () => {
+  edit(/backup: .*/, "backup: { archive: true }");
+  await eventually(() => scheduled()[0]).toMatchObject({ command: "quorate archive (serve: schedule)" });
+  const { header } = await site.in(async ({ members }, { cluster }) =>
+    (await cluster.member(members[0]!.client.url).keys()).kv.put("key", "value"),
+  );
+  await eventually(() => state().archive).toMatchObject({ running: true, revision: String(header?.revision) });
+});
+
 test("reports a scheduled backup that fails, and has it in the journal", async () => {
   edit(/backup: .*/, "backup: { every: 2s, to: [./cluster.yaml/vault] }");
   await eventually(() => receiver.about("schedule-failed")).toContain("firing backup");

@@ -112,7 +112,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
   ),
   "archive-stopped": warning("quorate archive", ({ archive }) => {
     if (archive?.error !== undefined) return `the archive is not written: ${archive.error}`;
-    return archive === undefined || archive.running ? false : undefined;
+    return archive !== undefined && above(archive.lagMs, 300_000, "the archive is more than 5 minutes behind");
   }),
   "drill-violated": critical("quorate log", ({ drills }) => {
     const last = drills.find(({ verdict }) => verdict !== "inconclusive");
