@@ -1,6 +1,7 @@
 /** The segments that follow one backup, by their names. A name is only a claim until the segment is read. */
 import type { Backup } from "../backup/backup.js";
 import { problemIn, type VaultProblem } from "../backup/failure.js";
+import { archiveFolder } from "../backup/names.js";
 import type { Vault, VaultObject } from "../vault/vault.js";
 
 export interface Segment {
@@ -24,7 +25,6 @@ export interface Chain {
   readonly unreachable: readonly VaultProblem[];
 }
 
-export const archiveFolder = "archive/";
 export const chainFolder = (backup: string): string => `${archiveFolder}${backup}/`;
 
 /** The segments whose header and content are both listed. */

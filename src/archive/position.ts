@@ -57,10 +57,18 @@ export async function demandSameHistory(member: Member, { backup, revision, fing
   if (status.revision < revision)
     throw new HistoryLost(`the cluster went back from revision ${revision} to ${status.revision}`);
   if (fingerprint !== undefined) return;
-  const compacted = new HistoryLost(`history was compacted after backup ${backup.name}`);
-  // Most versions cannot hash the compact revision once there are later ones.
-  if (source.revision === compactRevision && status.revision > revision) throw compacted;
-  if (await member.isCompacted(BigInt(compactRevision === "0" ? 1 : compactRevision) + 1n, 10_000)) throw compacted;
-  if ((await fingerprintAt(member, BigInt(source.revision))).hashKv !== source.hashKv)
-    throw new HistoryLost(`the cluster has another history than backup ${backup.name}`);
+  const [at, compacted] = [BigInt(source.revision), BigInt(compactRevision) || 1n];
+  if (await member.isCompacted(compacted + 1n, 10_000))
+    throw new HistoryLost(`history was compacted after backup ${backup.name}`);
+  // Most versions cannot hash the compact revision once there are later ones; it and the key count must do then.
+  const isSame =
+    source.revision === compactRevision && status.revision > at
+      ? (await member.isCompacted(at, 10_000)) && (await countAt(member, at)) === source.keys
+      : (await fingerprintAt(member, at)).hashKv === source.hashKv;
+  if (!isSame) throw new HistoryLost(`the cluster has another history than backup ${backup.name}`);
+}
+
+async function countAt(member: Member, revision: bigint): Promise<number> {
+  const { kv } = await member.keys();
+  return Number((await kv.range("\0", { rangeEnd: "\0", revision, countOnly: true })).count);
 }

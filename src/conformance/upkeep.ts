@@ -20,7 +20,7 @@ export const compactionDeviations = ({ compactTo }: Expectation, { uncompacted =
       : deviates(name, `no history before revision ${compactTo ?? ""}`, "older revisions"),
   );
 
-export function keyDeviations({ unwritten = [] }: Evidence): Deviation[] {
+export function keyDeviations({ unwritten = [] }: Pick<Evidence, "unwritten">): Deviation[] {
   if (unwritten === "unknown") return [transient(notSeen(undefined, "the written keys", "no member listed them"))];
   if (unwritten.length === 0) return [];
   const found = `${unwritten.length} with another value or lease, or expired: ${unwritten.slice(0, 3).join(", ")}`;

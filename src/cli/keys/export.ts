@@ -1,4 +1,7 @@
 /** `quorate export keys`. */
+import { createWriteStream } from "node:fs";
+import { resolve } from "node:path";
+import { pipeline } from "node:stream/promises";
 import { exportKeys } from "../../keys/export-keys.js";
 import { parseKey } from "../../keys/key-text.js";
 import { jsonText } from "../../render/printable.js";
@@ -6,13 +9,19 @@ import { exit, type Session } from "../session.js";
 import { printEach } from "./output.js";
 import { living, momentOf, withKeys, type SourceOptions } from "./source.js";
 
-export const run = (session: Session, options: SourceOptions): Promise<number> =>
-  withKeys(
-    session,
-    options,
-    momentOf({ from: options.vault === undefined ? living : "latest", ...options }),
-    async (keys) => {
-      await printEach(session, exportKeys(keys, parseKey(options.prefix ?? "")), jsonText);
-      return exit.done;
-    },
-  );
+export function run(session: Session, options: SourceOptions & { readonly out?: string }): Promise<number> {
+  const { out, prefix = "", from = options.vault === undefined ? living : "latest" } = options;
+  return withKeys(session, options, momentOf({ ...options, from }), async (keys) => {
+    const lines = exportKeys(keys, parseKey(prefix));
+    async function* text(): AsyncGenerator<string> {
+      for await (const line of lines) yield `${jsonText(line)}\n`;
+    }
+    if (out === undefined) await printEach(session, lines, jsonText);
+    else
+      await pipeline(
+        text,
+        createWriteStream(resolve(session.terminal.cwd, out), { flags: "wx", mode: 0o600, flush: true }),
+      );
+    return exit.done;
+  });
+}
