@@ -8,6 +8,7 @@ import { hosts } from "./cases/hosts.js";
 import { planning } from "./cases/planning.js";
 import { renew } from "./cases/renew.js";
 import { replace } from "./cases/replace.js";
+import { restore } from "./cases/restore.js";
 import { rolling } from "./cases/rolling.js";
 import { scaling } from "./cases/scaling.js";
 
@@ -30,6 +31,7 @@ export const cases: readonly Case[] = [
   replace,
   renew,
   defragment,
+  restore,
   hosts,
   scaling,
 ];

@@ -45,6 +45,12 @@
  * // upgrade: the text of the cluster file with another version, for up to apply
  * const text = withVersion(await readFile(spec.file, "utf8"), await upgradeTarget("3.6", spec, world));
  * @example
+ * // restore: in a world that was opened with { behindFence: true }
+ * const surveyor = restoreSurveyor(world, { source: backupSource(world), folder: "/var/tmp/private" });
+ * const restoring = await settledPlan(spec, world, { goal: "restored" }, surveyor.closer);
+ * await apply({ spec, world, survey: restoring.surveyed, plan: restoring.plan, command: "my-program" });
+ * await surveyor.conclude();
+ * @example
  * // undo: apply the cluster file from before a run
  * const { past } = await wayBack(world, "2026-11-22T10");
  * const before = parseSpec(past.file, { file: spec.file });
@@ -96,6 +102,10 @@ export type { Backup, Catalogue } from "./backup/backup.js";
 export type { BackupState } from "./backup/state.js";
 export type { Store, StoreOptions } from "./backup/store.js";
 export type { Vault } from "./vault/vault.js";
+export { restoreSurveyor, type RestoreSurveyor } from "./use-cases/survey-restore.js";
+export { backupSource, momentSource, snapshotSource, type RestoreSource } from "./use-cases/restore-source.js";
+export type { PreparedRestore, RestoreChoices } from "./use-cases/prepare-restore.js";
+export { inheritCa } from "./use-cases/inherit-ca.js";
 export { revoke } from "./use-cases/revoke.js";
 export { issueClient, type ClientRequest, type IssuedClient } from "./pki/issue-client.js";
 export { makeNextCa } from "./pki/next-ca.js";

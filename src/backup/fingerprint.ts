@@ -1,5 +1,6 @@
 /** What a source and its restored copy must agree on. */
-import { asEtcdError, type Member } from "../etcd/cluster.js";
+import type { Member } from "../etcd/cluster.js";
+import { hashAt } from "../etcd/hash-at.js";
 
 export interface Fingerprint {
   readonly revision: bigint;
@@ -14,13 +15,7 @@ const deadline = 600_000;
 
 /** @throws EtcdError, also when the revision is compacted */
 export async function fingerprintAt(member: Member, revision: bigint): Promise<Fingerprint> {
-  const hashing = member.hashKv(revision, deadline).catch(async (error: unknown) => {
-    if (asEtcdError(error).kind !== "status") throw error;
-    // Most versions hash the revision of the last compaction only when they are asked for the newest one.
-    const newest = await member.hashKv(0n, deadline);
-    if ((await member.status(deadline)).revision !== revision) throw error;
-    return newest;
-  });
+  const hashing = hashAt(member, revision, deadline);
   const all = { rangeEnd: "\0", revision, countOnly: true, serializable: true };
   const counting = member.keys().then(({ kv }) => kv.range("\0", all, { deadline }));
   const [{ hash, compactRevision }, { count }] = await Promise.all([hashing, counting]);

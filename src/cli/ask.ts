@@ -59,11 +59,15 @@ export async function withQuestions<T>(
 const stopped = (): QuorateError => new QuorateError("E_INTERRUPTED", "stopped at a question; nothing was changed");
 
 /** @throws QuorateError E_NOT_CONFIRMED unless the operator answers yes, or has passed `--yes` */
-export async function demandConsent(session: Session, question: string, { yes = false } = {}): Promise<void> {
+export async function demandConsent(
+  session: Session,
+  question: string,
+  { yes = false, preview = "quorate plan" } = {},
+): Promise<void> {
   if (yes) return;
   if (!session.terminal.interactive || session.json) {
     throw new QuorateError("E_NOT_CONFIRMED", "there is no terminal to ask at; nothing was changed", {
-      next: "check `quorate plan`, then run the same command again with --yes",
+      next: `check \`${preview}\`, then run the same command again with --yes`,
     });
   }
   if (/^\s*y(es)?\s*$/i.test(await ask(session, `${question} [y/N] `))) return;

@@ -41,6 +41,7 @@ export const verbs: readonly VerbEntry[] = [
   entry("backup", "take, prove, prune or schedule backups, or read one", () => import("./verbs/backup.js")),
   entry("archive", "store every change, for a restore to any moment", () => import("./verbs/archive.js")),
   entry("backups", "list backups: age, size, proof, RTO, RPO", () => import("./verbs/backups.js")),
+  entry("restore", "restore the cluster from a backup", () => import("./verbs/restore.js")),
   entry("certs", "show, issue, renew and revoke certificates", () => import("./verbs/certs.js")),
   entry("log", "list past runs, or show one", () => import("./verbs/log.js")),
   entry("unlock", "show who holds the lock, or release it", () => import("./verbs/unlock.js")),

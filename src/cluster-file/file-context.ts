@@ -56,7 +56,7 @@ function groupName(gid: number): string | undefined {
   }
 }
 
-function inspectFile(path: string): FileState {
+export function inspectFile(path: string): FileState {
   try {
     const stat = statSync(path);
     accessSync(path, stat.isDirectory() ? constants.R_OK | constants.X_OK : constants.R_OK);

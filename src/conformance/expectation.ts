@@ -15,6 +15,8 @@ export interface Expectation {
   readonly clusterId?: string | undefined;
   /** Members and places whose hosts will not return, as the operator says. */
   readonly givenUp?: readonly string[] | undefined;
+  /** The cluster that a restore was to make, and its first revision (decimal). */
+  readonly restored?: { readonly clusterId: string; readonly bumpedTo: string } | undefined;
   /** The member whose data was to be replaced. */
   readonly rebuild?: string | undefined;
   /** Revision (decimal) up to which history was to be compacted; "" or undefined when none was. */

@@ -18,6 +18,7 @@ import {
   renewalDeviations,
   alarmDeviations,
 } from "./upkeep.js";
+import { restoreDeviations } from "./restored.js";
 import { userDeviations } from "./users.js";
 
 type Check = (expected: Expectation, evidence: Evidence) => Deviation[];
@@ -25,6 +26,13 @@ type Check = (expected: Expectation, evidence: Evidence) => Deviation[];
 const service: Check = ({ spec }, { observation }) => serviceDeviations(spec, observation);
 const membership: Check = ({ spec }, { observation }) => membershipDeviations(spec, observation);
 const alarms: Check = (_expected, { observation }) => alarmDeviations(observation);
+
+/** Users and roles are those of the backup, and the usual advice, to repeat the command, would restore again. */
+const asFileSays: Check = (expected, evidence) =>
+  deviationsFrom({ ...expected, goal: "running" }, evidence).map((deviation) => ({
+    next: "the data is restored; `quorate plan` shows what is left to do",
+    ...deviation,
+  }));
 
 /** The checks of each goal of `plan/goals`, separate from its rules. */
 export const judges: Readonly<Record<Goal, readonly Check[]>> = {
@@ -40,6 +48,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   absent: [processDeviations, remainderDeviations],
   renewed: [service, (expected, { observation }) => renewalDeviations(expected, observation)],
   drilled: [service, alarms],
+  restored: [asFileSays, restoreDeviations],
   restarted: [service],
   compacted: [service, alarms, compactionDeviations],
   defragmented: [service, alarms, (_expected, { observation }) => fragmentDeviations(observation)],

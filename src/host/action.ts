@@ -38,6 +38,17 @@ export type HostAction =
   | { readonly do: "copy-folder"; readonly path: string; readonly to: string }
   /** Replace a file, atomically, by its first `offset` bytes followed by `bytes`. */
   | { readonly do: "replace-end"; readonly path: string; readonly offset: number; readonly bytes: Uint8Array }
+  /** Run `TOOL snapshot restore FLAGS` on a file of the operator's machine, into `new` in the folders `data` and `wal`. */
+  | (Owner & {
+      readonly do: "unpack-snapshot";
+      readonly tool: string;
+      readonly flags: readonly string[];
+      readonly snapshot: { readonly file: string; readonly length: number };
+      readonly data: string;
+      readonly wal: string | undefined;
+    })
+  /** Move the content of `path` to `aside`, and what was unpacked in `staged` to `path`. */
+  | (Owner & { readonly do: "exchange-data"; readonly path: string; readonly staged: string; readonly aside: string })
   | { readonly do: "reload-units" }
   | { readonly do: "enable"; readonly unit: string }
   | { readonly do: "disable"; readonly unit: string }

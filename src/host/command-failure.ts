@@ -5,7 +5,7 @@ import type { Answer, Ending } from "./shell.js";
 
 /** System errors that programs report as text; scripts run in the C locale, so the text is always the same. */
 const systemErrors: readonly (readonly [RegExp, ErrorCode, string])[] = [
-  [/No space left on device/, "E_NO_SPACE", "the disk is full"],
+  [/No space left on device/i, "E_NO_SPACE", "the disk is full"],
   [/Disk quota exceeded/, "E_NO_SPACE", "the disk quota is used up"],
   [/Read-only file system/, "E_READ_ONLY", "the file system is read-only"],
 ];

@@ -20,6 +20,7 @@ import { killProcess, killUnit } from "./kill-commands.js";
 import { lease } from "./lease-command.js";
 import { startProcess, stopProcess } from "./process-commands.js";
 import { quotePath, quote, quoteAccount } from "./quote.js";
+import { exchangeData, unpackSnapshot } from "./restore-commands.js";
 import { disableUnit, enableUnit, reloadUnits, startUnit, stopUnit } from "./systemd-commands.js";
 import { QuorateError } from "../errors/errors.js";
 import { enterFolder } from "./enter-folder.js";
@@ -108,6 +109,10 @@ function commandFor(
       return copyFolder(action);
     case "replace-end":
       return replaceEnd(action);
+    case "unpack-snapshot":
+      return unpackSnapshot(action, local !== undefined);
+    case "exchange-data":
+      return exchangeData(action);
     case "reload-units":
       return reloadUnits();
     case "enable":

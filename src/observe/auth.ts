@@ -91,7 +91,7 @@ async function ofEach<T>(names: readonly string[], ask: (name: string) => Promis
 }
 
 /** The user name that etcd derives from the certificate; quorate's default when the certificate cannot be read. */
-function commonNameIn(cert: string | undefined): string {
+export function commonNameIn(cert: string | undefined): string {
   try {
     const { subject } = new X509Certificate(cert ?? "");
     return /^CN=(.*)$/m.exec(subject)?.[1] ?? rootCommonName;

@@ -12,6 +12,7 @@ import { awaitedMembers, listFacts, readListing, type Listing } from "./member-l
 import { reachableHost, type EndpointObservation, type Observation, servingIn, highest } from "./observation.js";
 import { includesAll, joinCas } from "./trusted-cas.js";
 import { acceptedIn, readMarker } from "./member-marker.js";
+import { afterRestore, restoreFacts } from "./restore-facts.js";
 import { authFacts } from "./auth.js";
 import { isFragmented, isBelowQuota } from "./database.js";
 import { connectedMembers } from "./connections.js";
@@ -31,7 +32,8 @@ export function factsOf(
   formed: Formed | undefined,
   saved: readonly string[] = [],
 ): Facts {
-  const clusterId = liveClusterId(observation) ?? formed?.clusterId ?? markerClusterId(observation) ?? "no";
+  const reported = liveClusterId(observation) ?? formed?.clusterId ?? markerClusterId(observation) ?? "no";
+  const clusterId = afterRestore(spec, observation, reported);
   const ours = clusterId === "no" ? plannedClusterId(spec) : clusterId;
   const listing = readListing(spec, observation);
   const context = { spec, observation, versions, clusterId: ours, isFormed: clusterId !== "no", listing };
@@ -139,6 +141,7 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
   return {
     membership: spec.members.includes(member) ? "desired" : "former",
     ...hostFacts,
+    ...restoreFacts(observation, member),
     ...endpointFacts(spec, observation.etcd, listing, member.name),
     ...listFacts(spec, listing.known, listing.entries.get(member.name)),
     corrupt: isSuspect(observation, listing.entries.get(member.name)),

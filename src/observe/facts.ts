@@ -4,6 +4,7 @@
  */
 import { invariant } from "../errors/errors.js";
 import type { CrlCheck } from "../pki/authority.js";
+import type { PhasedRecord } from "./restore-record.js";
 
 export interface Facts {
   /** Cluster ID (hex) from the members, the operator's records or a member marker; "no" when none has one. */
@@ -43,6 +44,8 @@ export interface Findings {
   readonly comparedFor?: string | undefined;
   /** The same for the second comparison, right before the first member starts that version. */
   readonly comparedAgainFor?: string | undefined;
+  /** Token of the restore whose members were checked. */
+  readonly restored?: string | undefined;
   /** Members whose data has no keys of the v2 API. */
   readonly withoutV2?: readonly string[] | undefined;
   /** Former members whose hosts will not return, according to the operator. */
@@ -124,6 +127,10 @@ export interface MemberFacts {
   readonly mount?: string | undefined;
   /** The host has the member marker: this member has had data of the cluster. */
   readonly marker: TriState;
+  /** Token of the restore whose data lies ready beside the member's; absent when there is none. */
+  readonly staged?: string | undefined;
+  /** The unfinished restore that the host records; absent when there is none. */
+  readonly restore?: Pick<PhasedRecord, "token" | "phase"> | undefined;
   /** The peer listener answers /members. */
   readonly peer: TriState;
   /** The client API serves. */

@@ -3,6 +3,7 @@
  * at the same revision and with the same history compacted, so they are requested again until both match.
  */
 import { asEtcdError, EtcdError, type Cluster, type KvHash, type MemberStatus } from "../etcd/cluster.js";
+import { hashAt } from "../etcd/hash-at.js";
 import type { Clock } from "../time/clock.js";
 import type { Endpoints } from "./health.js";
 import { quorumOf } from "./quorum.js";
@@ -82,10 +83,7 @@ async function askHash({ name, url, status }: Asked, revision: bigint | undefine
   if (status instanceof EtcdError) return { ...base, why: status.message, answer: undefined };
   const known = { ...base, memberId: status.memberId, version: status.version };
   if (status.isLearner) return { ...known, why: "learners are not compared", answer: undefined };
-  const answer = await cluster
-    .member(url)
-    .hashKv(revision ?? 0n, hashDeadline)
-    .catch(asEtcdError);
+  const answer = await hashAt(cluster.member(url), revision ?? 0n, hashDeadline).catch(asEtcdError);
   return { ...known, why: answer instanceof EtcdError ? answer.message : undefined, answer };
 }
 

@@ -5,6 +5,7 @@ import type { TrustAnchors } from "../pki/authority.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
 import type { Step } from "../steps/kinds.js";
 import type { Goal } from "./plan.js";
+import type { Restoration } from "./restoration.js";
 import type { Upkeep } from "./upkeep.js";
 
 export interface PlanRequest {
@@ -40,6 +41,8 @@ export interface PlanRequest {
   readonly only?: readonly string[] | undefined;
   /** What a drill does, to the first of `only` if that is set; "kill-leader" by default. */
   readonly fault?: Fault | undefined;
+  /** For a restore. */
+  readonly restoration?: Restoration | undefined;
   /** Suffix for the names of data that is moved aside, for example "2026-11-22T10-00-00Z". */
   readonly suffix: string;
   /** For goals that maintain the database. */

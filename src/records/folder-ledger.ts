@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { makeRecordsFolder, swapFile, syncFolder } from "../files/durable-file.js";
 import { ifThere } from "../files/if-there.js";
 import type { Formed, Ledger, SavedSnapshot } from "./ledger.js";
-import { createHash } from "node:crypto";
+import { digestBytes, endsWithDigest } from "../files/snapshot-digest.js";
 import { existsSync } from "node:fs";
 import { QuorateError } from "../errors/errors.js";
 
@@ -105,8 +105,6 @@ async function writeJson(folder: string, name: string, value: unknown): Promise<
 }
 
 const suffix = ".db";
-/** etcd appends the SHA-256 of the database to a snapshot. */
-const digestBytes = 32;
 /** The size of a database is a multiple of this number (`etcdutl snapshot restore` relies on it too). */
 const sectorBytes = 512;
 
@@ -172,11 +170,5 @@ async function demandWhole(handle: FileHandle, length: number, path: string): Pr
   const refuse = (found: string): QuorateError =>
     new QuorateError("E_SNAPSHOT", "the snapshot on disk is incomplete", { where: path, found });
   if (size !== length || size <= digestBytes) throw refuse(`${size} of ${length} bytes`);
-  const hash = createHash("sha256");
-  const end = size - digestBytes;
-  for await (const chunk of handle.createReadStream({ start: 0, end: end - 1, autoClose: false }))
-    hash.update(chunk as Buffer);
-  const trailer = Buffer.alloc(digestBytes);
-  await handle.read(trailer, 0, digestBytes, end);
-  if (!hash.digest().equals(trailer)) throw refuse("its checksum does not match its content");
+  if (!(await endsWithDigest(path))) throw refuse("its checksum does not match its content");
 }

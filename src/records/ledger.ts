@@ -45,6 +45,10 @@ export interface SavedSnapshot {
 
 export interface Formed {
   readonly clusterId: string;
+  /** Revision (decimal) at which a restored cluster began. */
+  readonly bumpedTo?: string;
+  /** The restore that made this cluster has not reported its end, so running it again must not restore again. */
+  readonly unreported?: true;
   /** Exact version that every member ran after the last successful run. */
   readonly version?: string;
   /** ISO 8601. */

@@ -4,6 +4,8 @@ import type { StepBase, StepKind } from "./step.js";
 /** Stop the process: SIGTERM, a grace period in which a leader transfers leadership, then SIGKILL. The data stays. */
 export interface StopMember extends StepBase<"stop-member"> {
   readonly unit: string;
+  /** 15 by default. */
+  readonly graceSeconds?: number;
 }
 
 export const stopMember: StepKind<StopMember> = {
@@ -14,5 +16,6 @@ export const stopMember: StepKind<StopMember> = {
   timeoutMs: 60_000,
   title: () => "stop etcd",
   effect: (step, now) => withMember(now, step.member, { process: "stopped", config: "", peer: "unknown", ...silent }),
-  run: (step, { world }) => world.host(step.member).act([{ do: "stop", unit: step.unit, graceSeconds: 15 }]),
+  run: (step, { world }) =>
+    world.host(step.member).act([{ do: "stop", unit: step.unit, graceSeconds: step.graceSeconds ?? 15 }]),
 };

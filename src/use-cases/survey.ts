@@ -21,6 +21,7 @@ import { isEmpty, refused, type Goal, type Plan, type Problem } from "../plan/pl
 import { withUpkeep, type Upkeep } from "../plan/upkeep.js";
 import { oldestFirst } from "../release/versions.js";
 import type { PlanRequest } from "../plan/request.js";
+import type { Restoration } from "../plan/restoration.js";
 import { withFormer, withPlaces } from "../cluster-file/former-members.js";
 import { findUpgradePath, type UpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
@@ -49,6 +50,8 @@ export interface Survey {
   readonly blocked: UpgradePath["blocked"];
   /** Another operator's run that is later than this operator's last. */
   readonly later?: LaterRun | undefined;
+  /** What is to be restored, for that goal. */
+  readonly restoration?: Restoration | undefined;
   /** Result of the database survey, for goals that maintain the database. */
   readonly upkeep?: Upkeep | undefined;
   /** Members to remove that the operator's journals show as earlier members. */
@@ -186,7 +189,8 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const goal = options.goal ?? "running";
   const moveAside = options.moveAside ?? [];
   const facts = withUpkeep(factsOf(spec, observation, versions, formed, saved), upkeep);
-  const clusterId = facts.formed === "no" ? plannedClusterId(spec) : facts.formed;
+  const clusterId =
+    surveyed.restoration?.record.clusterId ?? (facts.formed === "no" ? plannedClusterId(spec) : facts.formed);
   const pathWarnings: Problem[] = warnings.map((message) => ({
     ...{ code: "E_VERSION_RISKY", member: undefined, message, severity: "warn" },
   }));
@@ -199,6 +203,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...{ spec, goal, version, clusterId, hops, moveAside, upkeep, from },
     replaceData: options.replaceData ?? [],
     remove: (options.remove ?? []).map((word) => nameOf(word, listing)),
+    restoration: surveyed.restoration,
     past: surveyed.past ?? [],
     awaited: awaitedMembers(spec, listing),
     downtime: options.downtime ?? false,
@@ -237,6 +242,7 @@ export const expectationOf = (surveyed: Survey, { goal = "running", only, remove
     only,
     givenUp: remove?.map((word) => nameOf(word, readListing(surveyed.spec, surveyed.observation))),
   },
+  restored: surveyed.restoration?.record,
   clusterId: surveyed.formed?.clusterId,
   ...{ rebuild: surveyed.upkeep?.rebuild, compactTo: surveyed.upkeep?.compactTo },
 });

@@ -194,6 +194,12 @@ export const events = [
   answers["hash-check"].extend({ type: z.literal("hashes") }),
   answer({ type: z.literal("drill"), ...drill }),
   keyDifference,
+  answer({
+    ...{ type: z.literal("restore"), source: text, token: text, clusterId: text, revision: text, bumpedTo: text },
+    ...{ keys: z.number(), version: text, continues: z.boolean() },
+    ...{ measuredMs: z.number().optional(), expectedMs: z.number().optional() },
+  }),
+  answer({ type: z.literal("restore-plan"), ...plan }),
   answer({ type: z.literal("adopted"), cluster: text, file: text }),
   answers.advise.extend({
     ...{ type: z.literal("found"), version: text.optional(), clusterId: text.optional(), file: text },

@@ -27,6 +27,8 @@ export interface AttemptOptions {
   readonly downtime?: boolean;
   /** Members that are to be restarted. */
   readonly only?: readonly string[];
+  /** Adds to the survey what only this goal needs. */
+  readonly closer?: (surveyed: Survey, session: FakeSession) => Promise<Survey>;
   readonly steal?: boolean;
   readonly signal?: AbortSignal;
   /** Called between planning and applying, as if the operator took time to read the plan. */
@@ -49,6 +51,7 @@ export interface Attempt {
 }
 
 const commands: Readonly<Record<Goal, string>> = {
+  restored: "quorate restore",
   running: "quorate up",
   stopped: "quorate stop",
   absent: "quorate destroy",
@@ -87,7 +90,8 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
     ...rest,
   });
   try {
-    const surveyed = await survey(spec, session, goal);
+    const found = await survey(spec, session, goal);
+    const surveyed = (await options.closer?.(found, session)) ?? found;
     plan = planOf(surveyed, { goal, moveAside, replaceData, remove, downtime, only });
     if (refused(plan) || isEmpty(plan)) {
       if (plan.problems.every(({ severity }) => severity === "warn"))

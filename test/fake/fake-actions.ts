@@ -5,6 +5,7 @@ import type { HostAction } from "../../src/host/host.js";
 import { sha256Of } from "../../src/files/digest.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";
+import { exchangeData, unpackSnapshot } from "./fake-restore.js";
 import { Killed } from "./killed.js";
 
 /** @returns bytes sent @throws QuorateError E_HOST_COMMAND, E_HOST_DIGEST or E_HOST_IN_THE_WAY */
@@ -78,6 +79,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     machine.files.remove(place);
     if (place !== path) machine.files.makeFolder(place, "0755", "root", "root");
   },
+  "unpack-snapshot": unpackSnapshot,
+  "exchange-data": exchangeData,
   "reload-units": ({ supervisor }) => supervisor.reload(),
   enable: ({ supervisor }, { unit }) => supervisor.enable(unit),
   disable: ({ supervisor }) => supervisor.disable(),
@@ -142,6 +145,8 @@ export function describeAction(action: HostAction): string {
     case "kill":
     case "stop":
       return `${action.do} ${action.unit}`;
+    case "unpack-snapshot":
+      return `restore a snapshot in ${action.data}`;
     case "link":
       return `link ${action.path} to ${action.target}`;
     case "move-aside":

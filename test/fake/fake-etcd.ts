@@ -1,4 +1,5 @@
 /** The clusters that are formed by the etcd processes on all fake machines. */
+import { fenceAddress } from "../../src/cluster-file/fence.js";
 import type { ListedMember } from "../../src/etcd/cluster.js";
 import type { Clock } from "../../src/time/clock.js";
 import { placesIn } from "./fake-authority.js";
@@ -186,7 +187,12 @@ export class FakeEtcd {
   at(api: "client" | "peer", url: string): FakeProcess | undefined {
     this.settle();
     const running = this.#machines.filter(({ powered }) => powered).map(({ supervisor: { process } }) => process);
-    return running.find((process) => process?.listen[api].includes(url));
+    // Every session reaches fenced members.
+    const isFencedAt = ({ clientUrl, listen }: FakeProcess): boolean =>
+      clientUrl === url && listen[api].join().includes(fenceAddress);
+    return running.find(
+      (process) => process !== undefined && (process.listen[api].includes(url) || isFencedAt(process)),
+    );
   }
 
   /** Whether the certificate of a process covers the address in the URL. */

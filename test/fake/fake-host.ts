@@ -140,7 +140,6 @@ export class FakeHost implements Host {
         paths.flatMap((path) => [one(path)].flatMap((value) => (value === undefined ? [] : [[path, value]]))),
       );
     const disk = {
-      real: machine.mount,
       mount: machine.mount,
       freeBytes: machine.freeBytes,
       readOnly: machine.readOnly,
@@ -177,7 +176,10 @@ export class FakeHost implements Host {
       ],
       binaryUsers: unitsNaming(machine, question),
       closed: closedFolders(machine, question),
-      disks: look([question.data, question.state, ...question.stats, ...question.releases], () => disk),
+      disks: look([question.data, question.state, ...question.stats, ...question.releases], (path) => ({
+        ...disk,
+        real: files.place(path),
+      })),
       service: {
         ...machine.supervisor.look(ready()),
         ...(process !== undefined && openElsewhere(files, process.place, question)),

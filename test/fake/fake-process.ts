@@ -1,5 +1,6 @@
 /** Starts etcd on a fake machine, with the errors of the real one, and determines its member ID. */
 import { dirname } from "node:path";
+import { fenceAddress } from "../../src/cluster-file/fence.js";
 import { clusterIdOf, memberIdOf } from "../../src/etcd/identity.js";
 import type { FakeFiles } from "./fake-files.js";
 import { readIdentity, writeIdentity, type FakeDataPlace, type FakeIdentity, type FakeVoter } from "./fake-identity.js";
@@ -139,7 +140,7 @@ function checkFolder(files: FakeFiles, path: string, user: string): void {
 function checkAddress(url: string, { addresses }: Launch): void {
   const { hostname, host } = new URL(url);
   const address = hostname.replace(/^\[|\]$/g, "");
-  if (address !== "0.0.0.0" && address !== "::" && !addresses.includes(address))
+  if (!["0.0.0.0", "::", fenceAddress, ...addresses].includes(address))
     throw new LaunchFailure(`listen tcp ${host}: bind: cannot assign requested address`);
 }
 

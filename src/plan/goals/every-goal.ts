@@ -6,6 +6,7 @@ export { drilled } from "./drilled.js";
 export { rebuilt } from "./rebuilt.js";
 export { renewed } from "./renewed.js";
 export { restarted } from "./restarted.js";
+export { restored } from "./restored.js";
 export { running } from "./running.js";
 export { stopped } from "./stopped.js";
 export { writable } from "./writable.js";

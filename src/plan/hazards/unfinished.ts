@@ -1,10 +1,13 @@
 import { reachableHost } from "../../observe/observation.js";
+import { latestRestore } from "../../observe/restore-record.js";
 import { isFencedUnit } from "../../observe/unit-flags.js";
 import type { HazardCheck } from "../hazards.js";
 import { refuse } from "../plan.js";
 
 /** Any other change would open fenced members to clients before their data was checked. */
 export const unfinishedHazards: HazardCheck = ({ spec, observation }) => {
+  if (latestRestore(spec, observation)?.phases.some((phase) => phase !== "done") === true)
+    return [refuse("E_UNFINISHED", undefined, "a restore is unfinished", "run `quorate restore`, which continues it")];
   const names = spec.members
     .filter(({ name, paths }) => isFencedUnit(reachableHost(observation, name)?.texts[paths.unit] ?? ""))
     .map(({ name }) => name);

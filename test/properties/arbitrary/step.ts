@@ -4,6 +4,9 @@ import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/ob
 import { desiredOf, stateOwnerOf } from "../../../src/plan/desired.js";
 import { everyone, type MemberSpec, type Spec } from "../../../src/cluster-file/spec.js";
 import { homeOf } from "../../../src/cluster-file/former-members.js";
+import { restoreRecordPath, stagedPath } from "../../../src/observe/restore-record.js";
+import { restoreFolders } from "../../../src/plan/restoration.js";
+import { sampleRestore } from "../../fake/fake-restore.js";
 import { kinds, type Step } from "../../../src/steps/kinds.js";
 
 const kindNames = Object.keys(kinds) as Step["kind"][];
@@ -109,6 +112,31 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     return { version, etcdutl: `${releasePath(member, version)}/etcdutl`, data, wal: member.paths.walDir, state };
   },
   "forget-member": (_, member) => ({ home: homeOf(member) }),
+  "stage-data": (spec, member) => {
+    const [own, snapshot] = [stateOwnerOf(spec), { file: "/snapshot.db", length: 32 }];
+    return {
+      unpack: {
+        tool: "/etcdutl",
+        flags: [],
+        snapshot,
+        data: `${member.paths.data}.aside-staged`,
+        wal: undefined,
+        ...own,
+      },
+      note: { path: stagedPath(member), mode: "0644", text: sampleRestore(spec).token, ...own },
+    };
+  },
+  "note-restore": (spec, member) => ({
+    ...{ path: restoreRecordPath(member), record: { ...sampleRestore(spec), phase: "begun" }, remove: [] },
+    ...stateOwnerOf(spec),
+  }),
+  "exchange-data": (spec, member) => ({
+    ...{ path: restoreRecordPath(member), record: { ...sampleRestore(spec), phase: "replaced" }, remove: [] },
+    folders: restoreFolders(member, undefined, "1").map((folder) => ({ ...folder, ...stateOwnerOf(spec) })),
+    ...{ unit: member.unit, file: { ...desired(spec, member).unit, ...stateOwnerOf(spec) } },
+    ...{ state: member.paths.state, mount: "/", hasData: true, ...stateOwnerOf(spec) },
+  }),
+  "check-restored": (spec) => ({ members: spec.members.map(({ name }) => name), record: sampleRestore(spec) }),
   "save-snapshot": () => ({ label: "before-a-law" }),
   "allow-downgrade": (spec) => ({ line: "3.5", everyone: everyone(spec).map(({ name }) => name) }),
   "cancel-downgrade": () => ({ line: "3.5" }),

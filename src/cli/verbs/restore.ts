@@ -1,0 +1,51 @@
+/** `quorate restore`: replace the whole cluster by one with the data of a backup. */
+import { Option } from "commander";
+import { restoreCluster, type RestoreOptions } from "../restore-cluster.js";
+import { inheritRecords } from "../restore-from.js";
+import { choosesKeys, declareIntoLiving, intoLiving, type IntoLivingOptions } from "../restore-into-living.js";
+import { declareMoment } from "../moment-options.js";
+import { declareSecrets } from "../secrets.js";
+import { declareVault } from "../vault-options.js";
+import { collect, declareChange, examples, revision, type Verb } from "../verb.js";
+
+export const verb: Verb = {
+  declare(command) {
+    const snapshot = new Option("--snapshot <file>", "restore this snapshot file, not a backup");
+    command
+      .argument("[backup]", "its name or number, or `latest`; by default the latest proven one")
+      .option("--from <vault>", "read this vault; without a cluster file, write that of the backup")
+      .addOption(snapshot.conflicts(["from", "revision", "time"]))
+      .option("--dry-run", "check the backup, and print the plan with its expected time")
+      .option("--anew", "give up an unfinished restore, and begin again")
+      .option(
+        "--bump-revision <number>",
+        "add this to the revision, not the computed amount; 0 keeps the history",
+        revision,
+      )
+      .option("--no-fence", "let clients in before the members are checked")
+      .option(
+        "--move-aside <member>",
+        "rename another cluster's data that is in this member's way; repeatable",
+        collect,
+      );
+    declareMoment(command);
+    declareIntoLiving(command);
+    declareChange(command);
+    declareVault(command, { vault: false });
+    declareSecrets(command, { ca: "make" });
+    examples(command, [
+      ["quorate restore --dry-run", "the plan, and how long it takes"],
+      ["quorate restore", "the latest proven backup; or continue"],
+      ["quorate restore --revision 4711", "any moment that the archive has"],
+      ["quorate restore --snapshot a.db", "a file of `etcdctl snapshot save`"],
+      ["quorate restore --from /mnt/vault", "on a new machine, with --signing-key"],
+    ]);
+  },
+
+  async run(session, [name], flags: RestoreOptions & IntoLivingOptions) {
+    const options = { ...flags, vault: flags.from === undefined ? undefined : [flags.from] };
+    if (choosesKeys(options)) return intoLiving(session, name, options);
+    if (options.from !== undefined) await inheritRecords(session, name, options);
+    return restoreCluster(session, name, options);
+  },
+};

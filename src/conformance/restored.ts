@@ -1,0 +1,25 @@
+/** After a restore: the members, and what a reboot would start, are the new cluster at a revision that is high enough. */
+import { readMarker } from "../observe/member-marker.js";
+import { reachableHost } from "../observe/observation.js";
+import { deviates, notSeen, type Deviation } from "./deviation.js";
+import type { Evidence, Expectation } from "./expectation.js";
+
+export function restoreDeviations({ spec, restored }: Expectation, { observation }: Evidence): Deviation[] {
+  if (restored === undefined) return [notSeen(undefined, "a restored cluster", "no restore was named")];
+  return spec.members.flatMap(({ name }) => {
+    const [host, endpoint] = [reachableHost(observation, name), observation.etcd[name]];
+    const status = endpoint?.state === "serving" ? endpoint.status : undefined;
+    // Other checks report a host or a member that does not answer.
+    const ids = {
+      "a process": status?.clusterId,
+      data: host && (host.data.kind === "member" ? host.data.clusterId : "none"),
+      "a member marker": host && (readMarker(host.marker)?.clusterId ?? "none"),
+    };
+    const others = Object.entries(ids).flatMap(([what, id = restored.clusterId]) =>
+      id === restored.clusterId ? [] : [deviates(name, `${what} of cluster ${restored.clusterId}`, id)],
+    );
+    return status === undefined || status.revision >= BigInt(restored.bumpedTo)
+      ? others
+      : [...others, deviates(name, `revision ${restored.bumpedTo} or later`, `${status.revision}`)];
+  });
+}

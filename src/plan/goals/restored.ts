@@ -1,0 +1,60 @@
+import { settingsHazards } from "../etcd-settings.js";
+import { machineHazards } from "../hazards/machine.js";
+import { networkHazards } from "../hazards/network.js";
+import { closedHazards, unitHazards } from "../hazards/places.js";
+import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.js";
+import { continuationHazards, everyHostHazards, roomHazards } from "../hazards/restore.js";
+import { listHazards } from "../hazards/trust.js";
+import type { Rule } from "../request.js";
+import { isChecked } from "../restoration.js";
+import {
+  beginRestore,
+  exchangeEverywhere,
+  installCertificates,
+  retireOld,
+  stopOld,
+} from "../rules/restore-exchange.js";
+import { checkMembers, endRestore, noteChecked, openToClients, startFenced } from "../rules/restore-open.js";
+import { installTools, stageEverywhere } from "../rules/restore-stage.js";
+import { listNext } from "../rules/revoke.js";
+import type { GoalKind } from "./goal.js";
+
+/** After the check, clients may write, so nothing of this is ever done again. */
+const untilChecked = [
+  installTools,
+  stageEverywhere,
+  beginRestore,
+  stopOld,
+  retireOld,
+  installCertificates,
+  listNext,
+  exchangeEverywhere,
+  startFenced,
+  checkMembers,
+].map(
+  (rule): Rule =>
+    (request, now) =>
+      isChecked(request, now) ? undefined : rule(request, now),
+);
+
+/** The members of the file are a new cluster with the data of a snapshot. */
+export const restored: GoalKind<"restored"> = {
+  goal: "restored",
+  rules: [...untilChecked, noteChecked, openToClients, endRestore],
+  hazards: [
+    unitHazards,
+    everyHostHazards,
+    continuationHazards,
+    otherDataHazards,
+    oldClusterHazards,
+    machineHazards,
+    roomHazards,
+    networkHazards,
+    closedHazards,
+    listHazards,
+    settingsHazards,
+  ],
+  nothingToDo: (cluster, but) => `Nothing to do: the restore of ${cluster} is finished${but}.`,
+  fulfilsFile: true,
+  fences: true,
+};

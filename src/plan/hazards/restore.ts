@@ -1,0 +1,61 @@
+/** What keeps a restore from building the new cluster. */
+import { plannedClusterId } from "../../observe/facts-of.js";
+import { reachableHost, servingIn } from "../../observe/observation.js";
+import { latestRestore } from "../../observe/restore-record.js";
+import type { HazardCheck } from "../hazards.js";
+import { refuse, type Problem } from "../plan.js";
+import { membersAt, restorationOf } from "../restoration.js";
+import { reachHazards } from "./reach.js";
+
+/** The check needs every member. After it, a lost host must not keep clients from the others. */
+export const everyHostHazards: HazardCheck = (context) =>
+  reachHazards(context).map((problem): Problem => {
+    if (restorationOf(context.request).isChecked || problem.severity === "refuse") return problem;
+    const next = "a restore needs every host of the cluster file: bring this one back, or name another one there";
+    return { ...problem, severity: "refuse", next };
+  });
+
+/** Another restore has begun since this one was prepared, or an interrupted one can no longer be continued. */
+export const continuationHazards: HazardCheck = ({ spec, request, observation, facts }) => {
+  const { record, snapshot, isChecked } = restorationOf(request);
+  const latest = latestRestore(spec, observation)?.record;
+  if (latest !== undefined && latest.token !== record.token && latest.number >= record.number) {
+    const next = "see `quorate log --hosts` and `quorate status` before you restore again";
+    return [refuse("E_CHANGED", undefined, `another run has begun to restore ${latest.source} meanwhile`, next)];
+  }
+  if (isChecked) return [];
+  const replaced = membersAt(request, facts, "replaced");
+  const empty = spec.members.filter((member) => {
+    const { reachable, data, staged } = facts.members[member.name] ?? {};
+    return reachable === "yes" && (replaced.includes(member) ? data !== "ours" : staged !== record.token);
+  });
+  const isOvertaken = servingIn(observation.etcd).some(
+    ({ status }) => status.clusterId !== record.clusterId && status.revision >= BigInt(record.bumpedTo),
+  );
+  const reasons = [
+    plannedClusterId({ ...spec, token: record.token }) !== record.clusterId && "the file names other members now",
+    (spec.etcd.version ?? record.version) !== record.version && `it was begun with etcd ${record.version}`,
+    snapshot === undefined && empty.length > 0 && `its data is gone on ${empty.map(({ name }) => name).join(", ")}`,
+    isOvertaken && record.bumpedTo !== record.revision && `the old cluster is beyond revision ${record.bumpedTo}`,
+  ].filter((reason) => reason !== false);
+  const message = `the restore of ${record.source} cannot continue: ${reasons.join("; ")}`;
+  const next = "`quorate restore --anew` begins again; all data is kept";
+  return reasons.length === 0 ? [] : [refuse("E_UNFINISHED", undefined, message, next)];
+};
+
+/** Two files of the write-ahead log, which etcd allocates at once. */
+const logBytes = 128 * 2 ** 20;
+
+/** A host holds the snapshot and the data that is made of it; local members share one disk and read one snapshot. */
+export const roomHazards: HazardCheck = ({ spec, request, observation }) => {
+  const { snapshot } = restorationOf(request);
+  if (snapshot === undefined) return [];
+  return spec.members.flatMap(({ name, host, paths }): Problem[] => {
+    const needed =
+      host.kind === "local" ? spec.members.length * (snapshot.length + logBytes) : 2 * snapshot.length + logBytes;
+    const free = reachableHost(observation, name)?.disks[paths.data]?.freeBytes ?? needed;
+    const [has, needs] = [free, needed].map((bytes) => Math.round(bytes / 2 ** 20));
+    const message = `${paths.data} on ${name} has ${has} MiB free; the restore needs ${needs} MiB beside the old data`;
+    return free < needed ? [refuse("E_NO_SPACE", name, message)] : [];
+  });
+};

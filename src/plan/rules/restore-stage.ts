@@ -1,0 +1,51 @@
+/** The first part of a restore: every host gets the new data, while the old cluster is left alone. */
+import { join } from "node:path";
+import type { Facts } from "../../observe/facts.js";
+import { releasePath } from "../../observe/question.js";
+import { stagedPath } from "../../observe/restore-record.js";
+import { lineOf } from "../../release/versions.js";
+import type { Step } from "../../steps/kinds.js";
+import { stateOwnerOf } from "../desired.js";
+import type { PlanRequest, Rule } from "../request.js";
+import { membersAt, restorationOf } from "../restoration.js";
+import { prepare } from "./prepare.js";
+
+/** What `up` would install for new members: there is no upgrade path from the version that the old ones run. */
+export function preparations(request: PlanRequest, now: Facts): readonly Step[] {
+  const asNew = Object.entries(now.members).map(
+    ([name, facts]) => [name, { ...facts, version: "", adopted: undefined }] as const,
+  );
+  return prepare(request, { ...now, members: Object.fromEntries(asNew) })?.steps ?? [];
+}
+
+export const installTools: Rule = (request, now) => ({
+  title: "prepare the hosts",
+  steps: preparations(request, now).filter(({ kind }) => kind === "prepare-host" || kind === "install-release"),
+});
+
+export const stageEverywhere: Rule = (request, now) => {
+  const { spec, version } = request;
+  const { record, snapshot, folders } = restorationOf(request);
+  if (snapshot === undefined) return undefined;
+  const { file, length, bump } = snapshot;
+  const steps = membersAt(request, now, undefined)
+    .filter(({ name }) => now.members[name]?.staged !== record.token)
+    .map((member): Step => {
+      const [data = "", wal] = folders[member.name]?.map(({ staged }) => staged) ?? [];
+      const flags = [
+        `--name=${member.name}`,
+        `--initial-advertise-peer-urls=${member.peer.url}`,
+        `--initial-cluster=${spec.members.map(({ name, peer }) => `${name}=${peer.url}`).join(",")}`,
+        `--initial-cluster-token=${record.token}`,
+        ...(bump === "0" ? [] : [`--bump-revision=${bump}`, "--mark-compacted"]),
+      ];
+      const tool = join(releasePath(member, version), lineOf(version) === "3.4" ? "etcdctl" : "etcdutl");
+      const { user: owner, group } = spec.service;
+      return {
+        ...{ kind: "stage-data", member: member.name },
+        unpack: { tool, flags, snapshot: { file, length }, data, wal, owner, group },
+        note: { path: stagedPath(member), mode: "0644", text: record.token, ...stateOwnerOf(spec) },
+      };
+    });
+  return { title: "restore the snapshot on every host, beside the old data", steps };
+};

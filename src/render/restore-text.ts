@@ -1,0 +1,52 @@
+/** What a restore is about to do, and what it has done. */
+import type { Spec } from "../cluster-file/spec.js";
+import type { RestoreRecord } from "../observe/restore-record.js";
+import type { PreparedRestore } from "../use-cases/prepare-restore.js";
+import { elapsed } from "./duration.js";
+import { count } from "./plan-text.js";
+import { size } from "./size.js";
+
+/** The assumed speed of this machine's network, in bytes per millisecond: 1 Gbit/s. */
+const uploadSpeed = 110_000;
+
+/** Milliseconds. Each member restores once and starts twice; the constants are stops, elections and the final check. */
+export function expectedMs({ members, service }: Spec, { snapshot, measuredMs }: PreparedRestore): number | undefined {
+  if (snapshot === undefined || measuredMs === undefined) return undefined;
+  if (service.kind === "process") return 3_000 + members.length * measuredMs;
+  return 15_000 + 2 * measuredMs + (members.length * snapshot.length) / uploadSpeed;
+}
+
+export function restoreLines(spec: Spec, prepared: PreparedRestore): string[] {
+  const { record, snapshot, measuredMs, oldRevision } = prepared;
+  const { revision, bumpedTo } = record;
+  const expected = expectedMs(spec, prepared);
+  const network = spec.service.kind === "process" ? "" : ", with 1 Gbit/s to the hosts";
+  const rows = {
+    data: `revision ${revision}, ${count(record.keys, "key")}${snapshot ? `, ${size(snapshot.length)}` : ""}`,
+    lost: `every later write${oldRevision === undefined ? "" : `; the cluster is at revision ${oldRevision}`}`,
+    ...(prepared.hasLater === true && { note: "the vault has later data; `--revision latest` restores that" }),
+    revision:
+      bumpedTo === revision
+        ? "goes back, which watchers may not notice"
+        : `continues at ${bumpedTo}, with all history compacted`,
+    ...(measuredMs !== undefined && {
+      measured: `${elapsed(measuredMs)} to restore into a throw-away etcd ${record.version}`,
+    }),
+    ...(expected !== undefined && { expected: `about ${Math.ceil(expected / 1_000)} s for this plan${network}` }),
+  };
+  const head = `${snapshot === undefined ? "Continue to restore" : "Restore"} ${record.source}`;
+  return [head, ...Object.entries(rows).map(([label, text]) => `  ${label.padEnd(10)}${text}`), ""];
+}
+
+export const restoredLines = ({ source, revision, keys, clusterId, token }: RestoreRecord): string[] => [
+  "",
+  `Restored ${source}:`,
+  `  revision ${revision} with ${count(keys, "key")}, as cluster ${clusterId}`,
+  `  old data is kept on each host as *.aside-${token}`,
+];
+
+export function restoreJson(spec: Spec, prepared: PreparedRestore): object {
+  const { source, token, clusterId, revision, bumpedTo, keys, version } = prepared.record;
+  const times = { measuredMs: prepared.measuredMs, expectedMs: expectedMs(spec, prepared) };
+  return { source, token, clusterId, revision, bumpedTo, keys, version, continues: !prepared.snapshot, ...times };
+}

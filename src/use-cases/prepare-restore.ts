@@ -1,0 +1,90 @@
+/** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
+import { randomBytes } from "node:crypto";
+import { factsOf, plannedClusterId } from "../observe/facts-of.js";
+import { servingIn } from "../observe/observation.js";
+import { latestRestore, type RestoreRecord } from "../observe/restore-record.js";
+import type { Restoration } from "../plan/restoration.js";
+import { revisionAfter, type KnownRevision } from "../plan/revision-bump.js";
+import { compareVersions } from "../release/versions.js";
+import type { World } from "../world/world.js";
+import { contentOf, fitSnapshot } from "./fit-snapshot.js";
+import type { RestoreSource } from "./restore-source.js";
+import type { Survey } from "./survey.js";
+
+export interface RestoreChoices {
+  readonly source: RestoreSource;
+  /** A private folder on this machine, with room for the snapshot twice, which exists until the restore ends. */
+  readonly folder: string;
+  /** Give up an unfinished restore. */
+  readonly anew?: boolean | undefined;
+  /** False lets clients in before the members are checked. */
+  readonly fence?: boolean | undefined;
+  /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
+  readonly bumpRevision?: bigint | undefined;
+}
+
+export interface PreparedRestore extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot">> {
+  /** Milliseconds that the restore into a throw-away etcd took; absent when a restore continues. */
+  readonly measuredMs?: number;
+  readonly hasLater?: boolean | undefined;
+  /** The revision of the old cluster; absent when no member serves. */
+  readonly oldRevision?: bigint | undefined;
+}
+
+/** Changes nothing on a host. @throws QuorateError E_FENCE, E_RESTORE_SOURCE, and the errors of the source */
+export async function prepareRestore(
+  surveyed: Survey,
+  world: World,
+  choices: RestoreChoices,
+): Promise<PreparedRestore> {
+  const { spec, observation, formed } = surveyed;
+  const reached = spec.members.filter(({ name }) => observation.hosts[name]?.reach === "reachable");
+  if (choices.fence !== false) await Promise.all(reached.map(async ({ name }) => world.checkFence?.(name)));
+  const fetched = await choices.source.fetch(choices.folder);
+  const content = await contentOf(fetched);
+  const earlier = latestRestore(spec, observation)?.record;
+  const old = factsOf(spec, observation, [], formed).formed;
+  const { version: taken = surveyed.version } = fetched;
+  const version =
+    spec.etcd.version ?? (old === "no" || compareVersions(taken, surveyed.version) > 0 ? taken : surveyed.version);
+  const at = world.clock.now();
+  const live = servingIn(observation.etcd).map(({ status }) => ({ revision: status.revision, at: observation.at }));
+  const known = [
+    { revision: content.revision, at: fetched.at },
+    ...fetched.others,
+    ...live,
+    ...bumps(surveyed, earlier),
+  ];
+  const bumpedTo =
+    choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
+  const { snapshot, keys, measuredMs } = await fitSnapshot({
+    spec,
+    world,
+    fetched,
+    content,
+    version,
+    bumpedTo,
+    folder: choices.folder,
+  });
+  const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
+  const record = {
+    ...{ token, number: (earlier?.number ?? 0) + 1, clusterId: plannedClusterId({ ...spec, token }), replaces: old },
+    ...{ asked: choices.source.asked, source: fetched.title, version, at, keys },
+    ...{ revision: String(content.revision), bumpedTo: String(bumpedTo) },
+  };
+  const own = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId, earlier?.clusterId, earlier?.replaces];
+  return {
+    record,
+    snapshot,
+    own: own.filter((id) => id !== undefined),
+    measuredMs,
+    hasLater: fetched.hasLater,
+    oldRevision: live[0]?.revision,
+  };
+}
+
+/** The revisions at which earlier restores continued, by the hosts' records and the operator's. */
+const bumps = ({ formed }: Survey, earlier: RestoreRecord | undefined): KnownRevision[] => [
+  ...(earlier === undefined ? [] : [{ revision: BigInt(earlier.bumpedTo), at: earlier.at }]),
+  ...(formed?.bumpedTo === undefined ? [] : [{ revision: BigInt(formed.bumpedTo), at: Date.parse(formed.at) }]),
+];

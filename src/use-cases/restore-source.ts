@@ -1,0 +1,106 @@
+/** Where the snapshot of a restore comes from: a file, a backup, or a backup with its archive. */
+import { stat } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { readChain } from "../archive/chain.js";
+import type { Reached } from "../archive/events.js";
+import type { Moment } from "../archive/moment.js";
+import { snapshotAt } from "../archive/snapshot-at.js";
+import type { Manifest } from "../backup/manifest.js";
+import type { Backup, Catalogue } from "../backup/backup.js";
+import { readCatalogue } from "../backup/catalogue.js";
+import { chooseBackup } from "../backup/choose.js";
+import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
+import { compareWithManifest } from "../backup/proof.js";
+import { QuorateError } from "../errors/errors.js";
+import { endsWithDigest } from "../files/snapshot-digest.js";
+import type { KnownRevision } from "../plan/revision-bump.js";
+import type { BackupWorld } from "../world/world.js";
+
+export interface RestoreSource {
+  /** Identifies the request; "" continues any unfinished restore. */
+  readonly asked: string;
+  /** Not called when a restore continues. @param folder for the file */
+  readonly fetch: (folder: string, transfer?: Transfer) => Promise<FetchedSnapshot>;
+}
+
+export interface FetchedSnapshot {
+  readonly file: string;
+  readonly title: string;
+  /** When the cluster had this data, in milliseconds since the epoch. */
+  readonly at: number;
+  /** Revisions that the cluster had at other times. */
+  readonly others: readonly KnownRevision[];
+  /** The vaults have later data: another backup, or an archive. */
+  readonly hasLater?: boolean;
+  readonly clusterId?: string;
+  /** Exact version of the etcd that wrote it. */
+  readonly version?: string;
+  /** The number of keys that a restore must give. */
+  readonly keys?: number | undefined;
+  /** Milliseconds in which exactly these bytes were restored with that version; absent when they never were. */
+  readonly provenMs?: number;
+}
+
+/** A file that `etcdctl snapshot save` or an upgrade has saved. @param file absolute path */
+export const snapshotSource = (file: string): RestoreSource => ({
+  asked: file,
+  async fetch() {
+    const found = await stat(file).catch(() => undefined);
+    if (found?.isFile() !== true) throw new QuorateError("E_RESTORE_SOURCE", `there is no file ${file}`);
+    if (await endsWithDigest(file))
+      return { file, title: `the snapshot ${basename(file)}`, at: found.mtimeMs, others: [] };
+    throw new QuorateError(
+      "E_RESTORE_SOURCE",
+      `${file} is cut, changed or no snapshot: it does not end with its SHA-256`,
+    );
+  },
+});
+
+/** A backup without a proof is proven first. @param name as for `chooseBackup`; the latest proven backup by default */
+export const backupSource = (world: BackupWorld, name?: string): RestoreSource => ({
+  asked: name ?? "",
+  async fetch(folder, transfer) {
+    const [store, file] = [await world.backups(), join(folder, "snapshot.db")];
+    const catalogue = await readCatalogue(store);
+    const backup = chooseBackup(catalogue, name);
+    const { manifest, proof } = backup;
+    await fetchSnapshot(store, backup, file, transfer);
+    const keys = manifest.source.revision === manifest.revision ? manifest.source.keys : undefined;
+    const hasLater = catalogue.backups[0] !== backup || (await readChain(backup)).segments.length > 0;
+    const fetched = { ...described(backup, catalogue), file, keys, hasLater };
+    if (proof !== undefined) return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs };
+    return { ...fetched, provenMs: await proveFile(world, file, manifest) };
+  },
+});
+
+/** The state at a revision or a time: a backup, and its archive up to there. */
+export const momentSource = (
+  world: BackupWorld,
+  moment: Moment,
+  listen?: (reached: Reached) => void,
+): RestoreSource => ({
+  asked: `${moment.name ?? ""}@${moment.revision ?? new Date(moment.time ?? 0).toISOString()}`,
+  async fetch(folder, transfer) {
+    const [store, file] = [await world.backups(), join(folder, "snapshot.db")];
+    const { manifest, ...reached } = await snapshotAt(store, { ...moment, ...transfer }, file);
+    listen?.(reached);
+    const base = described(reached.backup, await readCatalogue(store));
+    const title = `${base.title} at revision ${manifest.revision}`;
+    return { ...base, title, file, keys: manifest.source.keys, provenMs: await proveFile(world, file, manifest) };
+  },
+});
+
+/** @returns the milliseconds until a throw-away etcd served the file */
+async function proveFile(world: BackupWorld, file: string, manifest: Manifest): Promise<number> {
+  const begun = world.clock.elapsed();
+  const scratch = await world.scratchEtcd(file, manifest.version);
+  const tookMs = world.clock.elapsed() - begun;
+  await compareWithManifest(scratch.member, manifest).finally(() => scratch.stop());
+  return tookMs;
+}
+
+const described = ({ name, manifest }: Backup, { backups }: Catalogue): Omit<FetchedSnapshot, "file"> => ({
+  ...{ title: `backup ${name} of ${manifest.cluster}`, at: Date.parse(manifest.takenAt) },
+  ...{ clusterId: manifest.clusterId, version: manifest.version },
+  others: backups.map(({ manifest: other }) => ({ revision: BigInt(other.revision), at: Date.parse(other.takenAt) })),
+});

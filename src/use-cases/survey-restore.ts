@@ -1,0 +1,90 @@
+/** Adds to a survey what a restore needs: continues the one that the hosts record, or prepares a new one. */
+import { QuorateError } from "../errors/errors.js";
+import { factsOf } from "../observe/facts-of.js";
+import { reachableHost, servingIn } from "../observe/observation.js";
+import { observe } from "../observe/observe.js";
+import { latestRestore, restoreOn, type RestoreRecord } from "../observe/restore-record.js";
+import { restoreFolders } from "../plan/restoration.js";
+import type { World } from "../world/world.js";
+import { prepareRestore, type PreparedRestore, type RestoreChoices } from "./prepare-restore.js";
+import type { Survey } from "./survey.js";
+
+export interface RestoreSurveyor {
+  /** For `settledPlan`. The restore is chosen at the first call, so planning again never begins a second one. */
+  readonly closer: (surveyed: Survey) => Promise<Survey>;
+  /** Record that the operator knows the result: from then on, the same command is a new restore. */
+  conclude(): Promise<void>;
+}
+
+/** @param chosen called once, with the restore that is to be planned */
+export function restoreSurveyor(
+  world: World,
+  choices: RestoreChoices,
+  chosen: (prepared: PreparedRestore) => void = () => undefined,
+): RestoreSurveyor {
+  let prepared: PreparedRestore | undefined;
+  return {
+    async closer(surveyed) {
+      if (prepared === undefined) {
+        const record = choices.anew === true ? undefined : toContinue(surveyed, choices.source.asked);
+        prepared = record === undefined ? await prepareRestore(surveyed, world, choices) : { record, own: [] };
+        chosen(prepared);
+      }
+      return withRestoration(surveyed, world, prepared, choices.fence ?? true);
+    },
+    async conclude() {
+      if (prepared === undefined) return;
+      const { clusterId, version, bumpedTo, at } = prepared.record;
+      await world.ledger.recordFormed({ clusterId, version, bumpedTo, at: new Date(at).toISOString() });
+    },
+  };
+}
+
+/** Milliseconds for which a run that was killed after its last step is taken for the one that the operator means. */
+const unreportedMs = 3_600_000;
+
+/** @throws QuorateError E_UNFINISHED when the operator asks for something else than the unfinished restore */
+function toContinue({ spec, observation, formed }: Survey, asked: string): RestoreRecord | undefined {
+  const { record, phases = [] } = latestRestore(spec, observation) ?? {};
+  if (record === undefined) return undefined;
+  if (phases.every((phase) => phase === "done")) {
+    const serves = servingIn(observation.etcd).some(({ status }) => status.clusterId === record.clusterId);
+    const isOwn = formed?.unreported === true && formed.clusterId === record.clusterId;
+    const isMeant = (asked === "" || asked === record.asked) && observation.at - record.at < unreportedMs;
+    return isOwn && serves && isMeant ? record : undefined;
+  }
+  if (asked === "" || asked === record.asked) return record;
+  throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
+    next: "`quorate restore` continues it; to give it up for this one, add --anew",
+  });
+}
+
+async function withRestoration(
+  surveyed: Survey,
+  world: World,
+  prepared: PreparedRestore,
+  fence: boolean,
+): Promise<Survey> {
+  const { record, snapshot, own } = prepared;
+  const { version, token } = record;
+  const { members } = factsOf(surveyed.spec, surveyed.observation, [], surveyed.formed);
+  const present = surveyed.spec.former.filter(({ name }) => members[name] !== undefined);
+  // Lost hosts are left out, or every later observation would wait for them.
+  const lost = present.filter(({ name }) => members[name]?.reachable !== "yes" && members[name]?.serving !== "yes");
+  const spec = { ...surveyed.spec, former: present.filter((member) => !lost.includes(member)) };
+  const observation = surveyed.versions.includes(version)
+    ? surveyed.observation
+    : await observe(spec, world, [version]);
+  const folders = Object.fromEntries(
+    spec.members.map((member) => [member.name, restoreFolders(member, reachableHost(observation, member.name), token)]),
+  );
+  const isChecked = spec.members
+    .map((member) => restoreOn(observation, member))
+    .some((found) => found?.token === token && (found.phase === "checked" || found.phase === "done"));
+  return {
+    ...{ ...surveyed, spec, observation, version, versions: [version], hops: [version], from: version },
+    ...{ blocked: undefined, pathWarnings: [], later: undefined },
+    ...(version !== surveyed.version && { versionSource: "that of the backup", warnings: [] }),
+    restoration: { record, snapshot, own, fence, isChecked, folders, lost: lost.map(({ name }) => name) },
+  };
+}

@@ -1,0 +1,42 @@
+/** The host actions of a restore on a fake machine. */
+import type { Spec } from "../../src/cluster-file/spec.js";
+import { clusterIdOf, memberIdOf } from "../../src/etcd/identity.js";
+import type { HostAction } from "../../src/host/host.js";
+import { plannedClusterId } from "../../src/observe/facts-of.js";
+import type { RestoreRecord } from "../../src/observe/restore-record.js";
+import { flagIn } from "../../src/observe/unit-flags.js";
+import { writeIdentity } from "./fake-identity.js";
+import type { FakeMachine } from "./fake-machine.js";
+
+export const sampleRestore = (spec: Spec, token = "restore-1"): RestoreRecord => ({
+  ...{ token, number: 1, clusterId: plannedClusterId({ ...spec, token }), replaces: plannedClusterId(spec) },
+  ...{ asked: "", source: "a sample", revision: "1", bumpedTo: "1", keys: 0, version: spec.etcd.version ?? "", at: 0 },
+});
+
+export function unpackSnapshot({ files }: FakeMachine, action: Extract<HostAction, { do: "unpack-snapshot" }>): void {
+  const flag = (name: string): string => flagIn(action.flags.join(" "), name) ?? "";
+  const idOf = (url: string): string => memberIdOf([url], flag("initial-cluster-token"));
+  const voters = flag("initial-cluster")
+    .split(",")
+    .map((entry) => entry.split("="))
+    .map(([name = "", peerUrl = ""]) => ({ id: idOf(peerUrl), name, peerUrl }));
+  const [clusterId, memberId] = [clusterIdOf(voters.map(({ id }) => id)), idOf(flag("initial-advertise-peer-urls"))];
+  const place = { data: `${action.data}/new`, wal: action.wal && `${action.wal}/new` };
+  writeIdentity(files, place, { clusterId, memberId, voters }, action);
+}
+
+export function exchangeData({ files }: FakeMachine, action: Extract<HostAction, { do: "exchange-data" }>): void {
+  const { path, staged, aside, owner, group } = action;
+  if (files.isFolder(`${staged}/moving`)) return;
+  if (!files.isFolder(`${staged}/new`)) throw new Error(`the restored data in ${staged} is gone`);
+  for (const [from, to] of [
+    [path, aside],
+    [`${staged}/new`, path],
+  ] as const) {
+    for (const name of files.isFolder(from) ? files.names(from) : []) {
+      files.makeFolder(to, "0700", owner, group);
+      files.rename(`${from}/${name}`, `${to}/${name}`);
+    }
+  }
+  files.rename(`${staged}/new`, `${staged}/moving`);
+}

@@ -1,0 +1,89 @@
+import { expect } from "vitest";
+import { disastersOf } from "../disasters/disaster.js";
+import { backUp, keptData, pids } from "../disasters/restoring.js";
+import { fillDisk, mendDisk } from "./faults.js";
+import { said } from "./operator.js";
+
+const disaster = disastersOf();
+
+disaster(
+  "All data is wiped, and every host reboots after the restore",
+  "one command restores it; the watcher is told to read again; after the reboot it is still the restored cluster",
+  async (scene) => {
+    const revision = await backUp(scene);
+    await scene.wipe();
+    await scene.must("restore", "--yes");
+    await scene.clients.write();
+    expect(scene.clients.answers.map(({ type }) => type)).toContain("compacted");
+    await Promise.all(scene.lab.hosts.map((host) => host.reboot()));
+    await scene.clients.expectKept(revision);
+  },
+);
+
+disaster(
+  "Power is lost in the middle of a restore, twice",
+  "`up` is refused; no client gets in, not even on a member's host; `restore` continues; the old data is kept",
+  async (scene) => {
+    const { lab, operator, clients } = scene;
+    const revision = await backUp(scene);
+    await lab.host("etcd-host0").must("echo old > /var/lib/etcd/member/sign");
+    const blackout = async (): Promise<void> => {
+      await Promise.all(lab.hosts.map((host) => host.powerLoss()));
+      await Promise.all(lab.hosts.map((host) => host.boot()));
+      await scene.fails("E_UNFINISHED", "up", "--yes");
+    };
+    // The old members have stopped; in the next run, the data has been exchanged.
+    expect((await operator.killedAt(18, "restore", "--yes")).code).toBe(255);
+    const acknowledged = clients.written.length;
+    await blackout();
+    expect(await pids(scene)).toEqual(["0", "0", "0"]);
+    expect((await operator.killedAt(6, "restore", "--yes")).code).toBe(255);
+    await blackout();
+    for (const host of lab.hosts) {
+      await host.must("systemctl is-active etcd");
+      for (const address of ["127.0.0.1", host.address])
+        expect((await host.exec(`bash -c ': </dev/tcp/${address}/2379'`)).stderr).toContain("refused");
+    }
+    expect(clients.written).toHaveLength(acknowledged);
+    await scene.must("restore", "--yes");
+    await clients.expectKept(revision);
+    expect(await lab.host("etcd-host0").must("cat /var/lib/etcd.aside-restore-*/member/sign")).toBe("old\n");
+  },
+);
+
+disaster("Two restores start at once", "one restores, and the other is refused", async (scene) => {
+  const [revision, before] = [await backUp(scene), await keptData(scene)];
+  const both = await Promise.all([1, 2].map(() => scene.operator.quorate(["restore", "--yes"])));
+  expect(both.filter(({ code }) => code !== 0).map(said)).toEqual([expect.stringMatching(/E_LOCKED|E_CHANGED/)]);
+  expect(await keptData(scene)).toBe(before + 1);
+  await scene.clients.expectKept(revision);
+});
+
+disaster(
+  "A disk runs full during a restore",
+  "the restore fails before any member stops, and nothing is lost",
+  async (scene) => {
+    await backUp(scene);
+    const [host, before] = [scene.lab.host("etcd-host1"), await pids(scene)];
+    await fillDisk(host, "/var/lib/etcd.aside-staged");
+    await scene.fails("E_NO_SPACE", "restore", "--yes");
+    await mendDisk(host, "/var/lib/etcd.aside-staged");
+    expect(await pids(scene)).toEqual(before);
+    await scene.clients.expectKept();
+  },
+);
+
+disaster(
+  "A new disk is mounted for the data, and sshd forwards no ports",
+  "refused before any change; with `--no-fence` the data is restored onto that disk",
+  async (scene) => {
+    const [revision, host] = [await backUp(scene), scene.lab.host("etcd-host2")];
+    await scene.wipe();
+    await host.must("mount -t tmpfs -o size=1g disk /var/lib/etcd && mkdir /var/lib/etcd/lost+found");
+    await host.must("sed -i '1i AllowTcpForwarding no' /etc/ssh/sshd_config && systemctl restart ssh");
+    await scene.fails("E_FENCE", "restore", "--yes");
+    await scene.must("restore", "--yes", "--no-fence");
+    await scene.clients.expectKept(revision);
+    expect(await host.must("ls /var/lib/etcd")).toBe("lost+found\nmember\n");
+  },
+);

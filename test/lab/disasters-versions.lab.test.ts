@@ -1,0 +1,71 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect } from "vitest";
+import { withBoltFile } from "../../src/etcd/database/bolt-file.js";
+import { newestOf } from "../changes/releases.js";
+import { disastersOf } from "../disasters/disaster.js";
+import { backUp } from "../disasters/restoring.js";
+import type { Scene } from "../disasters/scene.js";
+import { members } from "./change.js";
+
+const disaster = disastersOf(({ folder }) => {
+  writeFileSync(join(folder, "password"), "first-password", { mode: 0o600 });
+  const users = `{ app: { roles: [app], password: { file: ${folder}/password } } }`;
+  const auth = `auth: { roles: { app: [readwrite /app/*] }, users: ${users} }`;
+  return { version: "3.4.23", more: `${auth}\npaths: { wal: /var/lib/etcd-log }` };
+});
+
+async function restoreOnto(scene: Scene, version = ""): Promise<void> {
+  const revision = await backUp(scene);
+  await scene.rewrite({ version });
+  await scene.must("restore", "--yes");
+  await scene.clients.expectKept(revision);
+  expect((await members(scene.operator)).map((member) => member.version)).toEqual([version, version, version]);
+}
+
+disaster(
+  "etcd 3.4 is restored, with its log in a separate folder",
+  "the revision is bumped, and no old member stays in the database",
+  async (scene) => {
+    await restoreOnto(scene, "3.4.23");
+    const file = join(scene.lab.folder, "restored.db");
+    await scene.operator.etcdctl(["snapshot", "save", file], { ETCDCTL_ENDPOINTS: "https://10.64.3.7:2379" });
+    expect(withBoltFile(file, (database) => [...database.entries("members")])).toHaveLength(3);
+  },
+);
+
+disaster(
+  "Authentication is on, a user is deleted, and 3.4 is restored onto 3.5",
+  "users, passwords and roles are back and enforced",
+  async (scene) => {
+    const revision = await backUp(scene);
+    const put = (key: string) => scene.operator.etcdctl(["--user=app:first-password", "put", key, "1"]);
+    expect((await scene.operator.etcdctl(["user", "delete", "app"])).code).toBe(0);
+    await scene.rewrite({ version: "3.5.30" });
+    await scene.must("restore", "--yes");
+    await scene.clients.expectKept(revision);
+    expect((await put("/app/key")).stdout).toBe("OK\n");
+    expect((await put("/other")).stderr).toContain("permission denied");
+  },
+);
+
+describe.runIf(newestOf("3.6"))("with etcd 3.6", () => {
+  disaster("A backup of 3.5 is restored onto 3.6", "the members run 3.6 with its data", (scene) =>
+    restoreOnto(scene, newestOf("3.6")),
+  );
+});
+
+describe.runIf(newestOf("3.7"))("with etcd 3.7", () => {
+  disaster("A backup of 3.6 is restored onto 3.7", "the members run 3.7 with its data", (scene) =>
+    restoreOnto(scene, newestOf("3.7")),
+  );
+});
+
+disaster("A backup is to be restored onto an older minor version", "refused before any change", async (scene) => {
+  const { version = "" } = scene.options;
+  await backUp(scene);
+  await scene.rewrite({ version: "3.4.23" });
+  await scene.fails("E_RESTORE_SOURCE", "restore", "--yes");
+  await scene.rewrite({ version });
+  await scene.clients.expectKept();
+});
