@@ -5,6 +5,7 @@
 import { spawnSync } from "node:child_process";
 import {
   chmodSync,
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -61,6 +62,7 @@ export function build() {
   const onFailure = () => rmSync(fresh, { recursive: true, force: true });
   run(process.execPath, compile, { onFailure });
   bundleCommandLine(fresh, onFailure);
+  bundlePage(fresh, onFailure);
   chmodSync(join(fresh, "cli", "main.js"), 0o755);
   // Set to the start of the build, so that sources that changed during the build are newer.
   utimesSync(join(fresh, "cli", "main.js"), began, began);
@@ -73,11 +75,22 @@ export function build() {
 /** Bundles each verb and the shared code, because loading hundreds of modules takes longer than most verbs do. */
 function bundleCommandLine(dist, onFailure) {
   const [compiled, bundled] = [join(dist, "cli"), join(dist, "bundled")];
-  const rolldown = [at("node_modules", "rolldown", "bin", "cli.mjs"), "-c", at("scripts", "bundle.config.mjs")];
   const files = ["--input", join(compiled, "main.js"), "--dir", bundled];
-  run(process.execPath, [...rolldown, ...files], { onFailure, stdio: ["ignore", "ignore", "inherit"] });
+  rolldown(["-c", at("scripts", "bundle.config.mjs"), ...files], onFailure);
   rmSync(compiled, { recursive: true });
   renameSync(bundled, compiled);
+}
+
+/** The page of `quorate serve`: one script, and the files of src/page/static as they are. */
+function bundlePage(dist, onFailure) {
+  const files = ["--input", at("src", "page", "main.tsx"), "--file", join(dist, "page", "page.js")];
+  rolldown([...files, "--minify"], onFailure);
+  cpSync(at("src", "page", "static"), join(dist, "page"), { recursive: true });
+}
+
+function rolldown(args, onFailure) {
+  const program = at("node_modules", "rolldown", "bin", "cli.mjs");
+  run(process.execPath, [program, ...args], { onFailure, stdio: ["ignore", "ignore", "inherit"] });
 }
 
 function isStale() {

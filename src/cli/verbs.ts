@@ -43,6 +43,7 @@ export const verbs: readonly VerbEntry[] = [
   entry("backups", "list backups: age, size, proof, RTO, RPO", () => import("./verbs/backups.js")),
   entry("restore", "restore the cluster from a backup", () => import("./verbs/restore.js")),
   entry("certs", "show, issue, renew and revoke certificates", () => import("./verbs/certs.js")),
+  entry("serve", "monitor clusters, run their schedules, serve a web page", () => import("./verbs/serve.js")),
   entry("log", "list past runs, or show one", () => import("./verbs/log.js")),
   entry("unlock", "show who holds the lock, or release it", () => import("./verbs/unlock.js")),
   entry("state", "export, import or rebuild this machine's records", () => import("./verbs/state.js")),

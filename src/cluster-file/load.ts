@@ -84,7 +84,8 @@ const nothingHere: Problem = {
   expected: "`name` and `members`",
 };
 
-function located(problem: Problem, { document, lines }: ClusterDocument, file: string): QuorateError {
+/** The problem as an error with its file, line and column. */
+export function located(problem: Problem, { document, lines }: ClusterDocument, file: string): QuorateError {
   const { code, path, message, expected, found, next, atKey } = problem;
   return new QuorateError(code, message, {
     where: file,

@@ -14,7 +14,7 @@ interface SourceFile {
 
 function filesOf(folder: string): SourceFile[] {
   const paths = readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && /\.(ts|mjs|cjs)$/.test(entry.name))
+    .filter((entry) => entry.isFile() && /\.(tsx?|mjs|cjs)$/.test(entry.name))
     .map((entry) => relative(root, join(entry.parentPath, entry.name)));
   return paths.sort().map((path) => {
     const text = readFileSync(join(root, path), "utf8");
@@ -63,14 +63,14 @@ describe("names", () => {
     const exempt = ["src/release/tool.ts"];
     expect(
       all
-        .filter(({ path }) => vague.test(path.replace(/\.(ts|mjs|cjs)$/, "")) && !exempt.includes(path))
+        .filter(({ path }) => vague.test(path.replace(/\.(tsx?|mjs|cjs)$/, "")) && !exempt.includes(path))
         .map(({ path }) => path),
     ).toEqual([]);
   });
 
   it("of files are in lower case with dashes", () => {
     expect(
-      all.map(({ path }) => basename(path)).filter((name) => !/^[a-z0-9]+([-.][a-z0-9]+)*\.(ts|mjs|cjs)$/.test(name)),
+      all.map(({ path }) => basename(path)).filter((name) => !/^[a-z0-9]+([-.][a-z0-9]+)*\.(tsx?|mjs|cjs)$/.test(name)),
     ).toEqual([]);
   });
 

@@ -8,23 +8,27 @@ import { packageFile } from "../../files/package-file.js";
 
 type Issue = Zod.core.$ZodIssue;
 
-export type Checked = { readonly file: ClusterFile } | { readonly problems: readonly Problem[] };
+export type Checked<T> = { readonly file: T } | { readonly problems: readonly Problem[] };
 
-export function checkShape(value: unknown): Checked {
-  const result = clusterFileSchema.safeParse(value, { reportInput: true, jitless: true });
-  return result.success ? { file: result.data } : { problems: zodProblems(result.error.issues, value) };
+export const checkShape = (value: unknown): Checked<ClusterFile> =>
+  checkAgainst(clusterFileSchema, clusterJsonSchema, value);
+
+/** @param described the same schema as JSON Schema, in which the known keys are looked up */
+export function checkAgainst<T>(schema: Zod.ZodMiniType<T>, described: () => object, value: unknown): Checked<T> {
+  const result = schema.safeParse(value, { reportInput: true, jitless: true });
+  return result.success ? { file: result.data } : { problems: zodProblems(described(), result.error.issues, value) };
 }
 
-function zodProblems(issues: readonly Issue[], input: unknown, base: YamlPath = []): Problem[] {
-  return issues.flatMap((issue) => problemsOf(issue, input, [...base, ...yamlPath(issue.path)], base.length));
+function zodProblems(root: JsonSchema, issues: readonly Issue[], input: unknown, base: YamlPath = []): Problem[] {
+  return issues.flatMap((issue) => problemsOf(root, issue, input, [...base, ...yamlPath(issue.path)], base.length));
 }
 
-function problemsOf(issue: Issue, input: unknown, path: YamlPath, skip: number): Problem[] {
+function problemsOf(root: JsonSchema, issue: Issue, input: unknown, path: YamlPath, skip: number): Problem[] {
   const value = path
     .slice(skip)
     .reduce<unknown>((at, part) => (at as Record<string | number, unknown> | undefined)?.[part], input);
-  if (issue.code === "unrecognized_keys") return issue.keys.map((key) => unknownKey([...path, key]));
-  if (issue.code === "invalid_union") return unionProblems(issue, value, path);
+  if (issue.code === "unrecognized_keys") return issue.keys.map((key) => unknownKey(root, [...path, key]));
+  if (issue.code === "invalid_union") return unionProblems(root, issue, value, path);
   if (value === undefined) return [missing(path)];
   if (issue.code === "invalid_value") return [choiceProblem(issue.values.map(String), value, path)];
   const isKind = issue.code === "invalid_type" && issue.expected !== "string";
@@ -32,7 +36,7 @@ function problemsOf(issue: Issue, input: unknown, path: YamlPath, skip: number):
 }
 
 /** Reports only the branch that fits the kind of the value (text, list, mapping), as the one that was meant. */
-function unionProblems(issue: Zod.core.$ZodIssueInvalidUnion, value: unknown, path: YamlPath): Problem[] {
+function unionProblems(root: JsonSchema, issue: Zod.core.$ZodIssueInvalidUnion, value: unknown, path: YamlPath): Problem[] {
   if (value === undefined) return [missing(path)];
   const fitting = issue.errors.filter(
     (branch) => !branch.some((each) => each.path.length === 0 && each.code === "invalid_type"),
@@ -42,7 +46,7 @@ function unionProblems(issue: Zod.core.$ZodIssueInvalidUnion, value: unknown, pa
       ? fitting.filter((branch) => !branch.some((each) => each.path.length === 0 && each.code === "invalid_value"))
       : fitting;
   const deepest = [...mapping].sort((a, b) => depth(b) - depth(a))[0];
-  if (deepest !== undefined) return zodProblems(deepest, value, path);
+  if (deepest !== undefined) return zodProblems(root, deepest, value, path);
   const kinds = issue.errors.map((branch) =>
     kindName((branch[0] as { expected?: string } | undefined)?.expected ?? "string"),
   );
@@ -51,9 +55,9 @@ function unionProblems(issue: Zod.core.$ZodIssueInvalidUnion, value: unknown, pa
 
 const depth = (branch: readonly Issue[]): number => Math.max(...branch.map((issue) => issue.path.length));
 
-function unknownKey(path: YamlPath): Problem {
+function unknownKey(root: JsonSchema, path: YamlPath): Problem {
   const key = String(path.at(-1));
-  const known = knownKeys(path.slice(0, -1));
+  const known = knownKeys(root, path.slice(0, -1));
   const meant = nearest(key, known);
   const next = meant === undefined ? `known here: ${known.join(", ")}` : `did you mean \`${meant}\`?`;
   return {
@@ -122,8 +126,8 @@ export function clusterJsonSchema(): JsonSchema {
   return read;
 }
 
-export function knownKeys(path: YamlPath): string[] {
-  let here: readonly JsonSchema[] = [clusterJsonSchema()];
+function knownKeys(root: JsonSchema, path: YamlPath): string[] {
+  let here: readonly JsonSchema[] = [root];
   for (const part of path) here = here.flatMap(branches).flatMap((schema) => below(schema, part));
   return [...new Set(here.flatMap(branches).flatMap((schema) => Object.keys(schema.properties ?? {})))];
 }

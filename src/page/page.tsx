@@ -1,0 +1,44 @@
+/** The frame of every view, and the choice of the view. */
+import { useEffect } from "preact/hooks";
+import type { Refusal } from "../web/protocol.js";
+import { isSignedIn } from "./api.js";
+import { date } from "./format.js";
+import { useLive, type Live } from "./live.js";
+import { Header } from "./parts/header.js";
+import { currentRoute, pathOf } from "./route.js";
+import { Audit } from "./views/audit.js";
+import { Cluster } from "./views/cluster.js";
+import { Fleet, worstFirst } from "./views/fleet.js";
+import { SignIn } from "./views/sign-in.js";
+import { t } from "./words.js";
+
+export function Page({ refusal }: { refusal: Refusal | undefined }) {
+  const [, id, tab, item] = currentRoute();
+  const subject = [id, tab === "runs" ? item : undefined].filter((part) => part !== undefined);
+  const live = useLive(isSignedIn() ? pathOf("events", ...subject) : undefined);
+  const health = live.lost ? "unknown" : (live.cluster ?? worstFirst(live.fleet ?? [])[0])?.health;
+  const title = [id, health && t(health), "quorate"].filter(Boolean).join(" · ");
+  useEffect(() => void (document.title = title), [title]);
+  return (
+    <>
+      <Header user={live.user} />
+      {live.lost && (
+        <p class="offline" role="alert">
+          {t("No connection to quorate serve; trying again.")}{" "}
+          {live.now !== undefined && t("This is the state of {0}.", date(live.now))}
+        </p>
+      )}
+      <main tabIndex={-1} class={live.lost ? "outdated" : ""}>
+        {isSignedIn() ? <View live={live} /> : <SignIn refusal={refusal} />}
+      </main>
+    </>
+  );
+}
+
+function View({ live }: { live: Live }) {
+  const [view, id, tab, item] = currentRoute();
+  if (view === "audit") return <Audit />;
+  if (live.fleet) return <Fleet rows={live.fleet} />;
+  if (live.cluster) return <Cluster key={id} {...{ live, tab, item }} cluster={live.cluster} />;
+  return live.cluster === null ? <h1>{t("Not found")}</h1> : <p class="dim">{t("Loading…")}</p>;
+}

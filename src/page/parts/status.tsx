@@ -1,0 +1,48 @@
+/** States. Each has a word and a sign besides its colour. */
+import type { ComponentChildren } from "preact";
+import type { MemberState, ProblemView, QuorumState, Refusal } from "../../web/protocol.js";
+import { t, type Word } from "../words.js";
+import { Message } from "./layout.js";
+
+const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
+  good: ["healthy", "done", "proven", "held", "equal", "matches the file", "reachable", "valid", "no alarms"],
+  warn: ["degraded", "warning", "interrupted", "unfinished", "inconclusive", "differs from the file", "expires soon"],
+  bad: ["down", "unhealthy", "critical", "failed", "violated", "differ", "refused", "overdue", "unreachable", "expired"],
+};
+export const signs = { good: "✓", warn: "▲", bad: "✕", dim: "○" } as const;
+
+export const toneOf = (state: Word) =>
+  (["good", "warn", "bad"] as const).find((tone) => tones[tone].includes(state)) ?? "dim";
+
+export const Status = ({ is }: { is: Word }) => (
+  <span class={`status ${toneOf(is)}`}><span aria-hidden="true">{signs[toneOf(is)]} </span>{t(is)}</span>
+);
+
+export const Notice = (props: { is: Word; message: string; next?: string; children?: ComponentChildren }) => (
+  <div class={`notice ${toneOf(props.is)}`}>
+    <p><Status is={props.is} /> <Message text={props.message} /></p>
+    {props.children}
+    {props.next && <p><span class="dim">{t("Next")}:</span> <Message text={props.next} /></p>}
+  </div>
+);
+
+const severities = { refuse: "refused", degraded: "degraded", warn: "warning" } as const;
+
+export const problemNotice = ({ severity, code, member, message, next }: ProblemView) => (
+  <Notice is={severities[severity]} message={`${member ? `${member}: ` : ""}${message} (${code})`} next={next} />
+);
+
+export const failureNotice = (failure: Refusal | undefined) =>
+  failure && (
+    <div role="alert">
+      <Notice is="failed" message={`${failure.message}${failure.code && ` (${failure.code})`}`} next={failure.next} />
+    </div>
+  );
+
+export const healthOf = ({ healthy }: MemberState): Word =>
+  healthy === undefined ? "unknown" : healthy ? "healthy" : "unhealthy";
+
+export const quorumText = ({ live, voters, needed, spare }: QuorumState): string =>
+  t(spare < 0 ? "{0} of {1} voters, {2} needed" : "{0} of {1} voters, {3} to spare", live, voters, needed, spare);
+
+export const driftStatus = (drifted: boolean) => <Status is={drifted ? "differs from the file" : "matches the file"} />;

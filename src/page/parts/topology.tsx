@@ -1,0 +1,42 @@
+/** The members on a ring, each with a line to the leader that it follows. Members without a vote are dashed. */
+import type { ClusterState, MemberState } from "../../web/protocol.js";
+import { t } from "../words.js";
+import { healthOf, signs, toneOf } from "./status.js";
+
+const roleText = ({ role, voter }: MemberState): string =>
+  voter === undefined ? t(role) : `${t(role)} · ${t(voter ? "1 vote" : "no vote")}`;
+
+export function Topology({ cluster: { members } }: { cluster: ClusterState }) {
+  const radius = Math.max(70, members.length * 22);
+  const nodes = members.map((member, index) => {
+    const angle = (2 * Math.PI * index) / members.length;
+    const dash = member.voter === false ? "4 4" : "none";
+    return { member, dash, x: 1.7 * radius * Math.sin(angle), y: -radius * Math.cos(angle) };
+  });
+  const [left, top] = [-1.7 * radius - 65, -radius - 62];
+  const bottom = Math.max(0, ...nodes.map(({ y }) => y)) + 62;
+  const label = members.map((member) => `${member.name}: ${roleText(member)}, ${t(healthOf(member))}`).join("; ");
+  return (
+    <svg class="topology" viewBox={`${left} ${top} ${-2 * left} ${bottom - top}`} role="img" aria-label={label}>
+      {nodes.map(({ member, dash, x, y }) => {
+        const leader = nodes.find((other) => other.member.name === member.follows);
+        return leader && <line x1={x} y1={y} x2={leader.x} y2={leader.y} stroke-dasharray={dash} />;
+      })}
+      {nodes.map(({ member, dash, x, y }) => {
+        const tone = toneOf(healthOf(member));
+        const textY = y < 0 ? -46 : 40;
+        return (
+          <g transform={`translate(${x} ${y})`}>
+            <g class={tone}>
+              {member.role === "leader" && <circle r={23} />}
+              <circle r={18} stroke-dasharray={dash} />
+              <text y={6} font-size={17}>{member.role === "leader" && tone === "good" ? "★" : signs[tone]}</text>
+            </g>
+            <text y={textY} font-weight={600}>{member.name}</text>
+            <text y={textY + 16} class="dim">{roleText(member)}</text>
+          </g>
+        );
+      })}
+    </svg>
+  );
+}

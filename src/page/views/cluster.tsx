@@ -1,0 +1,52 @@
+/** The frame of one cluster: its health, the operator's actions and the tabs. */
+import { useState } from "preact/hooks";
+import type { Action } from "../../web/protocol.js";
+import { actionNames, Consent } from "../parts/consent.js";
+import { problemNotice, Status } from "../parts/status.js";
+import { linkTo } from "../route.js";
+import { t } from "../words.js";
+import { Advice } from "./advice.js";
+import { Backups } from "./backups.js";
+import { Certificates } from "./certificates.js";
+import { Drift } from "./drift.js";
+import { Drills } from "./drills.js";
+import { Member } from "./member.js";
+import { Overview } from "./overview.js";
+import { Run } from "./run.js";
+import { Runs } from "./runs.js";
+import { Settings } from "./settings.js";
+import type { ViewProps } from "./view.js";
+
+const tabs = { Overview, Plan: Drift, Runs, Backups, Drills, Certificates, Advice, Settings };
+const tabNames = Object.keys(tabs) as (keyof typeof tabs)[];
+
+export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined }) {
+  const { cluster, live, item } = props;
+  const [action, setAction] = useState<Action>();
+  const current = tabNames.find((name) => name.toLowerCase() === tab) ?? "Overview";
+  const View = item === undefined ? tabs[current] : current === "Runs" ? Run : Member;
+  const running = cluster.runs.filter(({ outcome, run }) => outcome === "running" && run !== item);
+  const button = (one: Action) => (
+    <button type="button" disabled={live.lost} onClick={() => setAction(one)}>{t(actionNames[one])}…</button>
+  );
+  return (
+    <>
+      <div class="row">
+        <h1>{cluster.id}</h1>
+        <span role="status"><Status is={live.lost ? "unknown" : cluster.health} /></span>
+        {live.user?.role === "operator" && <div class="row end">{(Object.keys(actionNames) as Action[]).map(button)}</div>}
+      </div>
+      <nav class="row tabs" aria-label={cluster.id}>
+        {tabNames.map((name) => (
+          <a href={linkTo(cluster.id, name.toLowerCase())} aria-current={name === current ? "page" : undefined}>{t(name)}</a>
+        ))}
+      </nav>
+      {cluster.fileProblems.map(problemNotice)}
+      {running.map(({ run, command }) => (
+        <p class="notice dim"><Status is="running" /> <a href={linkTo(cluster.id, "runs", run)}>{command}</a></p>
+      ))}
+      <View {...props} />
+      {action && <Consent cluster={cluster} action={action} closed={() => setAction(undefined)} />}
+    </>
+  );
+}

@@ -1,0 +1,48 @@
+/** All clusters, those in trouble first. */
+import { useState } from "preact/hooks";
+import type { FleetRow } from "../../web/protocol.js";
+import { ifKnown } from "../format.js";
+import { Facts, when } from "../parts/layout.js";
+import { driftStatus, quorumText, Status } from "../parts/status.js";
+import { linkTo } from "../route.js";
+import { t } from "../words.js";
+
+const healths = ["down", "degraded", "unknown", "healthy"] as const;
+const mostCards = 120;
+
+export const worstFirst = (rows: readonly FleetRow[]): FleetRow[] =>
+  rows.toSorted((a, b) => healths.indexOf(a.health) - healths.indexOf(b.health) || b.alerts - a.alerts);
+
+export function Fleet({ rows }: { rows: readonly FleetRow[] }) {
+  const [filter, setFilter] = useState("");
+  const found = worstFirst(rows.filter(({ id }) => id.toLowerCase().includes(filter.toLowerCase())));
+  const counts = healths.map((health) => [health, rows.filter((row) => row.health === health).length] as const);
+  return (
+    <>
+      <div class="row">
+        <h1>{t("Clusters")}</h1>
+        {counts.map(([health, count]) => count > 0 && <span><Status is={health} /> {count}</span>)}
+        <input class="end" type="search" aria-label={t("Filter")} placeholder={t("Filter")} onInput={(event) => setFilter(event.currentTarget.value)} />
+      </div>
+      <div class="grid fleet">{found.slice(0, mostCards).map(card)}</div>
+      {found.length > mostCards && <p>{t("{0} more; use the filter.", found.length - mostCards)}</p>}
+    </>
+  );
+}
+
+const card = (row: FleetRow) => (
+  <section class="card" key={row.id}>
+    <div class="row">
+      <h2><a href={linkTo(row.id)}>{row.id}</a></h2>
+      <span class="end"><Status is={row.health} /></span>
+    </div>
+    <Facts of={{
+      Alerts: row.alerts === 0 ? t("none") : <b class="warn">▲ {row.alerts}</b>,
+      Quorum: ifKnown(row.quorum, quorumText),
+      Leader: row.leader,
+      Version: row.versions.join(", ") || undefined,
+      Drift: ifKnown(row.drifted, driftStatus),
+      "Proven backup": when(row.provenBackupAt) ?? t("none known"),
+    }} />
+  </section>
+);

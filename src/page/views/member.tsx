@@ -1,0 +1,51 @@
+import { bytes, date, duration, ifKnown } from "../format.js";
+import { Freshness } from "../parts/freshness.js";
+import { Charts } from "../parts/history.js";
+import { Card, Facts } from "../parts/layout.js";
+import { healthOf, Notice, Status } from "../parts/status.js";
+import { t } from "../words.js";
+import { adviceNotice } from "./advice.js";
+import type { ViewProps } from "./view.js";
+
+export function Member({ cluster, live, item }: ViewProps) {
+  const member = cluster.members.find(({ name }) => name === item);
+  if (member === undefined) return <h2>{t("Not found")}</h2>;
+  const { host, learnerSince } = member;
+  return (
+    <>
+      <h2>{member.name} <Status is={healthOf(member)} /></h2>
+      {member.why && <Notice is={healthOf(member)} message={member.why} />}
+      {host?.error && <Notice is="unreachable" message={host.error} />}
+      {!member.desired && <Notice is="warning" message={t("The cluster file does not name this member.")} />}
+      <div class="grid">
+        <Card title="Member">
+          <Facts of={{
+            Role: `${t(member.role)} ${learnerSince ? t("since {0}", date(learnerSince)) : ""}`,
+            Address: member.url,
+            ID: member.memberId,
+            Version: member.version,
+            Revision: member.revision,
+            "Raft term": member.raftTerm,
+            "DB size": bytes(member.dbBytes),
+            "In use": bytes(member.dbInUseBytes),
+            Quota: bytes(member.quotaBytes),
+          }} />
+        </Card>
+        <Card title="Host">
+          <Facts of={{
+            State: host && <Status is={host.reachable ? "reachable" : "unreachable"} />,
+            Process: host?.unit && t(host.unit),
+            Restarts: host?.restarts,
+            Architecture: host?.arch,
+            Memory: bytes(host?.memoryBytes),
+            "Free disk space": bytes(host?.diskFreeBytes),
+            "Clock skew": ifKnown(host?.clockSkewMs, duration),
+          }} />
+          <Freshness cluster={cluster} source="hosts" />
+        </Card>
+      </div>
+      <Charts history={live.history} only={member.name} />
+      {cluster.advice?.filter((advice) => advice.member === member.name).map(adviceNotice)}
+    </>
+  );
+}

@@ -1,0 +1,10 @@
+import type { ClusterState } from "../../web/protocol.js";
+import type { Live } from "../live.js";
+
+/** What each view of a cluster gets. */
+export interface ViewProps {
+  readonly cluster: ClusterState;
+  readonly live: Live;
+  /** The member or the run that the address names. */
+  readonly item: string | undefined;
+}

@@ -1,0 +1,57 @@
+/** What the server and the page exchange. Types only. Times are milliseconds since the epoch. */
+import type { ClusterState, History, RunView } from "../monitor/state.js";
+
+export type * from "../monitor/state.js";
+
+/** A viewer reads. An operator also starts runs and reads the audit trail. */
+export type Role = "operator" | "viewer";
+
+export interface User {
+  readonly name: string;
+  readonly role: Role;
+}
+
+export interface FleetRow extends Pick<ClusterState, "id" | "health" | "leader" | "quorum"> {
+  readonly alerts: number;
+  readonly versions: readonly string[];
+  readonly drifted: boolean | undefined;
+  readonly provenBackupAt: number | undefined;
+}
+
+/** One server-sent event. It has only the parts that changed since the last one. null: there is no such thing. */
+export interface Update {
+  readonly now: number;
+  readonly user?: User;
+  readonly fleet?: readonly FleetRow[];
+  readonly cluster?: ClusterState | null;
+  readonly history?: History | null;
+  readonly run?: RunView | null;
+}
+
+export interface Refusal {
+  readonly code: string;
+  readonly message: string;
+  readonly next: string;
+}
+
+export interface AuditEntry {
+  /** ISO 8601. */
+  readonly at: string;
+  /** Absent: the caller was not signed in. */
+  readonly user?: string | undefined;
+  /** The address of the connection. */
+  readonly from: string;
+  /** Method and path. */
+  readonly call: string;
+  /** Digest of the plan that the operator agreed to. */
+  readonly plan?: string | undefined;
+  /** "ok", an error code, "requested" before a run, or "started RUN". */
+  readonly result: string;
+}
+
+export interface AuditView {
+  /** The newest entries, newest first. */
+  readonly entries: readonly AuditEntry[];
+  /** Numbers of the lines that do not follow the line before them. */
+  readonly breaks: readonly number[];
+}
