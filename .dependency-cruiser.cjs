@@ -28,6 +28,8 @@ const floors = [
   "use-cases",
   "render",
   "monitor",
+  "web",
+  "page",
   "cli",
 ];
 
@@ -170,6 +172,9 @@ module.exports = {
       from: { path: "^src/(render|exports)/" },
       to: { path: "^(node:)?(fs|fs/promises|child_process|http|https|http2|tls|net)$", reachable: true },
     },
+    between("the-page-stands-alone", "browser code imports only the types of the protocol", "^src/page/", "^src/", {
+      to: "^src/(page/|web/protocol\\.ts$|render/size\\.ts$)",
+    }),
     between("fakes-stay-in-tests", "the product does not import test code", "^src/", "^(test|bench|scripts)/"),
     {
       name: "no-circles",
@@ -182,7 +187,8 @@ module.exports = {
       name: "no-strangers",
       comment: "at run time, only dependencies from package.json are allowed",
       severity: "error",
-      from: { path: "^src/" },
+      // The page is bundled with its libraries.
+      from: { path: "^src/(?!page/)" },
       to: { dependencyTypes: ["npm-dev", "npm-no-pkg", "unknown"], pathNot: "^node_modules/@types/" },
     },
     {

@@ -46,7 +46,10 @@ const tsc = [process.execPath, join(project, "node_modules", "typescript-7", "bi
 ready();
 installPrograms();
 const etcd = testEtcdLacks();
-const check = await runCommands("check", [".", "src/page"].map((folder) => [...tsc, "--noEmit", "-p", folder]));
+const check = await runCommands(
+  "check",
+  [".", "src/page"].map((folder) => [...tsc, "--noEmit", "-p", folder]),
+);
 const lint = await runCommands("lint", lintCommands);
 const unit = runVitest("unit", { limit: limitOf("unit"), parallel: true });
 const noEtcd = await etcd;

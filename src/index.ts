@@ -149,3 +149,6 @@ export { exportKeys } from "./keys/export-keys.js";
 export { withExportedKeys } from "./keys/read-export.js";
 export { clusterKeys } from "./use-cases/cluster-keys.js";
 export { applyKeys, surveyKeys, type KeyChoice, type KeySurvey } from "./use-cases/write-keys.js";
+export { readConfigFile } from "./web/config-file.js";
+export { resolveConfig, type ServeConfig } from "./web/config.js";
+export { serve, type Serving } from "./web/serve.js";

@@ -24,11 +24,13 @@ export const declareJob = (command: Command, when: string): Command =>
     .addOption(new Option("--show", `${when}: only show the state of the units`).conflicts(["remove", "dryRun"]))
     .addOption(new Option("--remove", `${when}: stop and remove the units`).conflicts("dryRun"));
 
-export interface JobRequest extends Pick<Job, "name" | "description" | "file" | "everyMs"> {
+export interface JobRequest extends Pick<Job, "name" | "description" | "file" | "everyMs" | "sandbox"> {
   /** The arguments of quorate. Paths in them must be absolute. */
   readonly args: readonly string[];
   /** The folder that it writes to. A system unit runs as its owner, or as the file's while it does not exist. */
   readonly records: string;
+  /** Another account for a system unit. */
+  readonly uid?: number;
 }
 
 /** Variables that the units inherit. None of them holds a secret. */
@@ -45,7 +47,7 @@ export async function runJobVerb(session: Session, request: JobRequest, options:
     ...{ ...request, folder: dirname(file), environmentFile: join(records, "service.env") },
     command: [process.execPath, packageFile("dist", "cli", "main.js"), ...args],
     scope: (options.system ?? (options.user !== true && process.getuid?.() === 0)) ? "system" : "user",
-    uid: statSync(existsSync(records) ? records : file).uid,
+    uid: request.uid ?? statSync(existsSync(records) ? records : file).uid,
     environment: Object.fromEntries(variables) as Record<string, string>,
   };
   if (options.dryRun === true) {

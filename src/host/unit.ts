@@ -96,7 +96,7 @@ function unsetLines(names: readonly string[]): string[] {
  * unit at most 2.0, and the lab runs real clusters with it.
  * @param readWritePaths with a leading `-` where one may be missing
  */
-const hardening = (readWritePaths: readonly string[], execStart: readonly string[]): string[] => [
+export const hardening = (readWritePaths: readonly string[], execStart: readonly string[]): string[] => [
   "UMask=0077",
   // A folder that these two make read-only as a whole stays so, even if ReadWritePaths= names it.
   `ProtectSystem=${readWritePaths.some((path) => /^-?\/$/.test(path)) ? "full" : "strict"}`,

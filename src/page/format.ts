@@ -14,7 +14,12 @@ export const ifKnown = <T, R>(value: T | undefined, show: (value: T) => R): R | 
 export const bytes = (value: number | undefined): string | undefined => ifKnown(value, size);
 
 export const dayMs = 86_400_000;
-const units = [["day", dayMs], ["hour", 3_600_000], ["minute", 60_000], ["second", 1_000]] as const;
+const units = [
+  ["day", dayMs],
+  ["hour", 3_600_000],
+  ["minute", 60_000],
+  ["second", 1_000],
+] as const;
 const unitOf = (ms: number) => units.find(([, length]) => Math.abs(ms) >= length);
 
 export function duration(ms: number): string {

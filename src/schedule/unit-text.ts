@@ -19,6 +19,8 @@ export interface Job {
   readonly environmentFile: string;
   /** Time from the end of one run to the next. Absent: it runs all the time, and is restarted when it ends. */
   readonly everyMs?: number | undefined;
+  /** Further lines for a service that runs all the time. */
+  readonly sandbox?: readonly string[] | undefined;
 }
 
 export const firstLineOf = ({ file }: Job): string => `# Written by quorate for ${unitLine(file)}`;
@@ -39,7 +41,7 @@ export function unitsOf(job: Job): Record<string, string> {
   const install = (target: string): string[] => ["", "[Install]", `WantedBy=${target}.target`];
   if (everyMs === undefined) {
     // quorate gets the signal alone, so that it can finish over its ssh connections.
-    const resident = ["KillMode=mixed", "Restart=always", "RestartSec=5"];
+    const resident = ["KillMode=mixed", "Restart=always", "RestartSec=5", ...(job.sandbox ?? [])];
     return {
       [`${name}.service`]: text(...service, ...resident, ...install(scope === "system" ? "multi-user" : "default")),
     };

@@ -34,7 +34,9 @@ export function appOf(site: Site): Hono<Env> {
     app.get(path, compress(), (call) => call.body(text, 200, { "Content-Type": `${type}; charset=utf-8` }));
   }
   if (!site.config.isLocal) app.use("/metrics", atLeast("viewer"));
-  app.get("/metrics", (call) => call.body(metricsText(site.monitor.list()), 200, { "Content-Type": metricsContentType }));
+  app.get("/metrics", (call) =>
+    call.body(metricsText(site.monitor.list()), 200, { "Content-Type": metricsContentType }),
+  );
   app.route("/api", apiOf(site));
   app.onError((error, call) => (error instanceof HTTPException ? error.getResponse() : refuse(site, call, error)));
   return app;

@@ -27,7 +27,8 @@ export interface Env {
 export type Call = Context<Env>;
 
 /** The bearer token of a request; "" when it has none. */
-export const secretOf = (call: Call): string => /^Bearer (\S+)$/i.exec(call.req.header("authorization") ?? "")?.[1] ?? "";
+export const secretOf = (call: Call): string =>
+  /^Bearer (\S+)$/i.exec(call.req.header("authorization") ?? "")?.[1] ?? "";
 
 /** The query is left out, because a careless client may have put a secret there. */
 export const entryOf = (call: Call, result: string): Omit<AuditEntry, "at"> => ({

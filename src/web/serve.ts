@@ -31,7 +31,7 @@ const reloadTlsEveryMs = 3_600_000;
 
 /**
  * Serve the page and the metrics.
- * @param startMonitor called once this process has the address, and with it `config.listenerDir`
+ * @param startMonitor called once this process has the address
  * @throws QuorateError E_LISTEN, E_SERVE_TLS, E_TOKEN, and what `startMonitor` throws
  */
 export async function serve(
@@ -53,7 +53,7 @@ export async function serve(
   let monitor: Monitor | undefined;
   const close = async (): Promise<void> => {
     clearInterval(reloading);
-    // The address is released last, since a standby then takes over the monitor's files.
+    // The address is released last, since a standby then takes over.
     await monitor?.close();
     server.close().closeAllConnections();
   };

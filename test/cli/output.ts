@@ -133,6 +133,18 @@ export const answers = {
   "backup verify": answer(backupAnswers.verify),
   "backup prune": answer(backupAnswers.prune),
   "backup schedule": answer(backupAnswers.job),
+  serve: z.union([
+    answer({
+      type: z.literal("log"),
+      at: text,
+      level: z.enum(["info", "warn", "error"]),
+      cluster: text.optional(),
+      message: text,
+    }),
+    answer({ type: z.literal("serving"), url: text, tokens: text, audit: text, fingerprint: text.optional() }),
+    answer({ file: text, lines: z.number(), head: text }),
+    answer(backupAnswers.job),
+  ]),
   backups: answer(backupAnswers.list),
   logs: answer({ member: text, lines: texts }),
   unlock: answer({ locked: z.boolean(), holders: holders.optional(), ended: holders.optional() }),

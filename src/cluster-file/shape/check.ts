@@ -36,7 +36,12 @@ function problemsOf(root: JsonSchema, issue: Issue, input: unknown, path: YamlPa
 }
 
 /** Reports only the branch that fits the kind of the value (text, list, mapping), as the one that was meant. */
-function unionProblems(root: JsonSchema, issue: Zod.core.$ZodIssueInvalidUnion, value: unknown, path: YamlPath): Problem[] {
+function unionProblems(
+  root: JsonSchema,
+  issue: Zod.core.$ZodIssueInvalidUnion,
+  value: unknown,
+  path: YamlPath,
+): Problem[] {
   if (value === undefined) return [missing(path)];
   const fitting = issue.errors.filter(
     (branch) => !branch.some((each) => each.path.length === 0 && each.code === "invalid_type"),

@@ -30,15 +30,32 @@ export function Chart({ title, at, series, format }: ChartProps) {
   };
   return (
     <figure>
-      <figcaption class="row"><b>{t(title)}</b><span class="dim end">{highest}</span></figcaption>
-      <svg class="chart" viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={`${t(title)}, ${highest}`}>
-        {series.map(([, values], index) => <Line d={values.map(segment).join("")} index={index} />)}
+      <figcaption class="row">
+        <b>{t(title)}</b>
+        <span class="dim end">{highest}</span>
+      </figcaption>
+      <svg
+        class="chart"
+        viewBox="0 0 100 100"
+        preserveAspectRatio="none"
+        role="img"
+        aria-label={`${t(title)}, ${highest}`}
+      >
+        {series.map(([, values], index) => (
+          <Line d={values.map(segment).join("")} index={index} />
+        ))}
       </svg>
-      <p class="row dim">{relative(first)}<span class="end">{clock(last)}</span></p>
+      <p class="row dim">
+        {relative(first)}
+        <span class="end">{clock(last)}</span>
+      </p>
       {series.map(([name, values], index) => (
         <p class="row">
-          <svg width={26} height={6} aria-hidden="true"><Line d="M1 3h24" index={index} /></svg>
-          {name}<span class="end">{text(values.at(-1))}</span>
+          <svg width={26} height={6} aria-hidden="true">
+            <Line d="M1 3h24" index={index} />
+          </svg>
+          {name}
+          <span class="end">{text(values.at(-1))}</span>
         </p>
       ))}
     </figure>

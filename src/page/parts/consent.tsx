@@ -33,16 +33,28 @@ export function Consent({ cluster, action, closed }: { cluster: ClusterState; ac
     <dialog ref={dialog} onClose={closed} aria-labelledby="action">
       <div class="stack">
         <div class="row">
-          <h2 id="action">{t(actionNames[action])}: {cluster.id}</h2>
-          <button type="button" class="end" onClick={() => dialog.current?.close()}>{t("Close")}</button>
+          <h2 id="action">
+            {t(actionNames[action])}: {cluster.id}
+          </h2>
+          <button type="button" class="end" onClick={() => dialog.current?.close()}>
+            {t("Close")}
+          </button>
         </div>
         {failureNotice(refusal)}
         {prepared ? <Plan plan={prepared.plan} /> : !refusal && <p role="status">{t("Observing the cluster…")}</p>}
         {prepared?.plan.refused === false && prepared.plan.stages.length > 0 && (
           <form class="row" onSubmit={(event) => void start(event)}>
             <label for="name">{t("Type “{0}” to confirm", cluster.name)}</label>
-            <input id="name" autocomplete="off" autocapitalize="off" value={name} onInput={(event) => setName(event.currentTarget.value)} />
-            <button type="submit" disabled={name !== cluster.name}>{t("Start")}</button>
+            <input
+              id="name"
+              autocomplete="off"
+              autocapitalize="off"
+              value={name}
+              onInput={(event) => setName(event.currentTarget.value)}
+            />
+            <button type="submit" disabled={name !== cluster.name}>
+              {t("Start")}
+            </button>
           </form>
         )}
       </div>

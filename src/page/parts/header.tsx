@@ -4,21 +4,40 @@ import { language, t } from "../words.js";
 
 export const Header = ({ user }: { user: User | undefined }) => (
   <header class="row">
-    <a class="brand row" href="#/"><img src="icon.svg" alt="" width={24} height={24} />quorate</a>
+    <a class="brand row" href="#/">
+      <img src="icon.svg" alt="" width={24} height={24} />
+      quorate
+    </a>
     {user && <a href="#/">{t("Clusters")}</a>}
     {user?.role === "operator" && <a href="#/audit">{t("Audit trail")}</a>}
     <div class="row end">
       {user && <span class="dim">{user.name === user.role ? t(user.role) : `${user.name} (${t(user.role)})`}</span>}
-      <select aria-label={t("Language")} value={language()} onChange={(event) => store("language", event.currentTarget.value)}>
-        <option value="en" lang="en">English</option>
-        <option value="ja" lang="ja">日本語</option>
+      <select
+        aria-label={t("Language")}
+        value={language()}
+        onChange={(event) => store("language", event.currentTarget.value)}
+      >
+        <option value="en" lang="en">
+          English
+        </option>
+        <option value="ja" lang="ja">
+          日本語
+        </option>
       </select>
-      <select aria-label={t("Theme")} value={document.documentElement.dataset["theme"]} onChange={(event) => store("theme", event.currentTarget.value)}>
+      <select
+        aria-label={t("Theme")}
+        value={document.documentElement.dataset["theme"]}
+        onChange={(event) => store("theme", event.currentTarget.value)}
+      >
         <option value="auto">{t("Auto")}</option>
         <option value="light">{t("Light")}</option>
         <option value="dark">{t("Dark")}</option>
       </select>
-      {user && <button type="button" onClick={() => void signOut()}>{t("Sign out")}</button>}
+      {user && (
+        <button type="button" onClick={() => void signOut()}>
+          {t("Sign out")}
+        </button>
+      )}
     </div>
   </header>
 );

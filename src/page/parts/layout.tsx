@@ -6,13 +6,23 @@ import { t, type Word } from "../words.js";
 export const Unknown = () => <span class="dim">{t("unknown")}</span>;
 
 export const Card = ({ title, children }: { title: Word; children: ComponentChildren }) => (
-  <section class="card"><h2>{t(title)}</h2>{children}</section>
+  <section class="card">
+    <h2>{t(title)}</h2>
+    {children}
+  </section>
 );
 
 const entriesOf = <T,>(byWord: Partial<Record<Word, T>>) => Object.entries(byWord) as [Word, T][];
 
 export const Facts = ({ of }: { of: Partial<Record<Word, ComponentChildren>> }) => (
-  <dl>{entriesOf(of).map(([name, value]) => (<><dt>{t(name)}</dt><dd>{value ?? <Unknown />}</dd></>))}</dl>
+  <dl>
+    {entriesOf(of).map(([name, value]) => (
+      <>
+        <dt>{t(name)}</dt>
+        <dd>{value ?? <Unknown />}</dd>
+      </>
+    ))}
+  </dl>
 );
 
 interface TableProps<T> {
@@ -24,11 +34,25 @@ export function Table<T>({ rows, columns }: TableProps<T>) {
   if (rows === undefined) return <Unknown />;
   if (rows.length === 0) return <p class="dim">{t("none")}</p>;
   const cells = (row: T) =>
-    entriesOf(columns).map(([name, cell]) => (<td data-label={t(name)}><span>{cell(row) ?? <Unknown />}</span></td>));
+    entriesOf(columns).map(([name, cell]) => (
+      <td data-label={t(name)}>
+        <span>{cell(row) ?? <Unknown />}</span>
+      </td>
+    ));
   return (
     <table>
-      <thead><tr>{entriesOf(columns).map(([name]) => (<th scope="col">{t(name)}</th>))}</tr></thead>
-      <tbody>{rows.map((row) => (<tr>{cells(row)}</tr>))}</tbody>
+      <thead>
+        <tr>
+          {entriesOf(columns).map(([name]) => (
+            <th scope="col">{t(name)}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr>{cells(row)}</tr>
+        ))}
+      </tbody>
     </table>
   );
 }

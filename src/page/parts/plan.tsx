@@ -8,12 +8,20 @@ const tones: Readonly<Record<string, string>> = { "+": "good", "-": "bad", "!": 
 
 export const Plan = ({ plan }: { plan: PlanView }) => (
   <div class="stack">
-    <p><Message text={plan.summary} /></p>
+    <p>
+      <Message text={plan.summary} />
+    </p>
     {plan.problems.map(problemNotice)}
     {plan.stages.map(({ title, quorum, steps }, index) => (
       <div>
-        <h3 lang="en">{index + 1}. {title}</h3>
-        <ul class="steps">{steps.map((step) => <Step step={step} quorum={quorum} />)}</ul>
+        <h3 lang="en">
+          {index + 1}. {title}
+        </h3>
+        <ul class="steps">
+          {steps.map((step) => (
+            <Step step={step} quorum={quorum} />
+          ))}
+        </ul>
       </div>
     ))}
   </div>
@@ -22,16 +30,28 @@ export const Plan = ({ plan }: { plan: PlanView }) => (
 const Step = ({ step, quorum }: { step: StepView; quorum: string }) => (
   <li>
     <p class="row">
-      <span lang="en"><code class={tones[step.sign]}>{step.sign}</code> <b>{step.member}</b> {step.title}</span>
+      <span lang="en">
+        <code class={tones[step.sign]}>{step.sign}</code> <b>{step.member}</b> {step.title}
+      </span>
       {step.risk !== "none" && <span class="warn">{t("risk: {0}", t(step.risk))}</span>}
-      <span class="dim end" lang="en">{quorum}</span>
+      <span class="dim end" lang="en">
+        {quorum}
+      </span>
     </p>
     {step.final && <p class="bad">{t("Cannot be undone: {0}", step.final)}</p>}
-    {step.removes.map((path) => <p class="bad">{t("Removes {0}", path)}</p>)}
+    {step.removes.map((path) => (
+      <p class="bad">{t("Removes {0}", path)}</p>
+    ))}
     {step.diffs.map(({ path, lines }) => (
       <details open={lines.length <= 30}>
-        <summary><code>{path}</code></summary>
-        <pre>{lines.map((line) => <span class={tones[line.charAt(0)]}>{`${line}\n`}</span>)}</pre>
+        <summary>
+          <code>{path}</code>
+        </summary>
+        <pre>
+          {lines.map((line) => (
+            <span class={tones[line.charAt(0)]}>{`${line}\n`}</span>
+          ))}
+        </pre>
       </details>
     ))}
   </li>

@@ -7,7 +7,18 @@ import { Message } from "./layout.js";
 const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
   good: ["healthy", "done", "proven", "held", "equal", "matches the file", "reachable", "valid", "no alarms"],
   warn: ["degraded", "warning", "interrupted", "unfinished", "inconclusive", "differs from the file", "expires soon"],
-  bad: ["down", "unhealthy", "critical", "failed", "violated", "differ", "refused", "overdue", "unreachable", "expired"],
+  bad: [
+    "down",
+    "unhealthy",
+    "critical",
+    "failed",
+    "violated",
+    "differ",
+    "refused",
+    "overdue",
+    "unreachable",
+    "expired",
+  ],
 };
 export const signs = { good: "✓", warn: "▲", bad: "✕", dim: "○" } as const;
 
@@ -15,14 +26,23 @@ export const toneOf = (state: Word) =>
   (["good", "warn", "bad"] as const).find((tone) => tones[tone].includes(state)) ?? "dim";
 
 export const Status = ({ is }: { is: Word }) => (
-  <span class={`status ${toneOf(is)}`}><span aria-hidden="true">{signs[toneOf(is)]} </span>{t(is)}</span>
+  <span class={`status ${toneOf(is)}`}>
+    <span aria-hidden="true">{signs[toneOf(is)]} </span>
+    {t(is)}
+  </span>
 );
 
 export const Notice = (props: { is: Word; message: string; next?: string; children?: ComponentChildren }) => (
   <div class={`notice ${toneOf(props.is)}`}>
-    <p><Status is={props.is} /> <Message text={props.message} /></p>
+    <p>
+      <Status is={props.is} /> <Message text={props.message} />
+    </p>
     {props.children}
-    {props.next && <p><span class="dim">{t("Next")}:</span> <Message text={props.next} /></p>}
+    {props.next && (
+      <p>
+        <span class="dim">{t("Next")}:</span> <Message text={props.next} />
+      </p>
+    )}
   </div>
 );
 

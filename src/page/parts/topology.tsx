@@ -30,10 +30,16 @@ export function Topology({ cluster: { members } }: { cluster: ClusterState }) {
             <g class={tone}>
               {member.role === "leader" && <circle r={23} />}
               <circle r={18} stroke-dasharray={dash} />
-              <text y={6} font-size={17}>{member.role === "leader" && tone === "good" ? "★" : signs[tone]}</text>
+              <text y={6} font-size={17}>
+                {member.role === "leader" && tone === "good" ? "★" : signs[tone]}
+              </text>
             </g>
-            <text y={textY} font-weight={600}>{member.name}</text>
-            <text y={textY + 16} class="dim">{roleText(member)}</text>
+            <text y={textY} font-weight={600}>
+              {member.name}
+            </text>
+            <text y={textY + 16} class="dim">
+              {roleText(member)}
+            </text>
           </g>
         );
       })}

@@ -14,7 +14,11 @@ export const Advice = ({ cluster }: ViewProps) => (
 
 export const adviceNotice = ({ severity, member, what, why, do: next, source }: AdviceState) => (
   <Notice is={severity === "warn" ? "warning" : severity} message={member ? `${member}: ${what}` : what} next={next}>
-    <p><Message text={why} /></p>
-    <p class="dim">{t("Source")}: {/^https:\/\/\S+$/.test(source) ? <a href={source}>{source}</a> : source}</p>
+    <p>
+      <Message text={why} />
+    </p>
+    <p class="dim">
+      {t("Source")}: {/^https:\/\/\S+$/.test(source) ? <a href={source}>{source}</a> : source}
+    </p>
   </Notice>
 );

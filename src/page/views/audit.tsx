@@ -17,13 +17,16 @@ export function Audit() {
       {broken && <Notice is="critical" message={t("The trail was altered or cut at line {0}.", broken)} />}
       {value && (
         <Card title="Newest">
-          <Table rows={value.entries} columns={{
-            Time: ({ at }) => date(Date.parse(at)),
-            User: ({ user }) => user,
-            Address: ({ from }) => from,
-            Call: (entry) => <code>{entry.call}</code>,
-            Result: ({ result }) => result,
-          }} />
+          <Table
+            rows={value.entries}
+            columns={{
+              Time: ({ at }) => date(Date.parse(at)),
+              User: ({ user }) => user,
+              Address: ({ from }) => from,
+              Call: (entry) => <code>{entry.call}</code>,
+              Result: ({ result }) => result,
+            }}
+          />
         </Card>
       )}
     </>

@@ -11,25 +11,34 @@ export const Backups = ({ cluster, cluster: { backups, archive } }: ViewProps) =
       <Freshness cluster={cluster} source="backups" />
       {backups?.overdue && <Notice is="overdue" message={t("The last backup is too old.")} next="`quorate backup`" />}
       {backups?.vaults.map(({ name, error }) => error && <Notice is="unreachable" message={`${name}: ${error}`} />)}
-      <Table rows={backups?.list} columns={{
-        Name: ({ name }) => name,
-        Time: ({ at }) => when(at),
-        Size: (backup) => bytes(backup.bytes),
-        Revision: ({ revision }) => revision,
-        Proof: ({ proof, provenAt }) => <><Status is={proof} /> {when(provenAt)}</>,
-        RTO: ({ rtoMs }) => ifKnown(rtoMs, duration),
-        Vaults: ({ vaults }) => <code>{vaults.join(", ")}</code>,
-      }} />
+      <Table
+        rows={backups?.list}
+        columns={{
+          Name: ({ name }) => name,
+          Time: ({ at }) => when(at),
+          Size: (backup) => bytes(backup.bytes),
+          Revision: ({ revision }) => revision,
+          Proof: ({ proof, provenAt }) => (
+            <>
+              <Status is={proof} /> {when(provenAt)}
+            </>
+          ),
+          RTO: ({ rtoMs }) => ifKnown(rtoMs, duration),
+          Vaults: ({ vaults }) => <code>{vaults.join(", ")}</code>,
+        }}
+      />
     </Card>
     {archive && (
       <Card title="Archive">
         {archive.error && <Notice is="failed" message={archive.error} />}
-        <Facts of={{
-          State: t(archive.running ? "running" : "not written by this process"),
-          Revision: archive.revision,
-          "Revisions behind": archive.lagRevisions,
-          Lag: ifKnown(archive.lagMs, duration),
-        }} />
+        <Facts
+          of={{
+            State: t(archive.running ? "running" : "not written by this process"),
+            Revision: archive.revision,
+            "Revisions behind": archive.lagRevisions,
+            Lag: ifKnown(archive.lagMs, duration),
+          }}
+        />
       </Card>
     )}
   </>

@@ -18,12 +18,15 @@ export const Certificates = ({ cluster, cluster: { certificates } }: ViewProps) 
   <Card title="Certificates">
     <Freshness cluster={cluster} source="hosts" />
     {certificates && <Calendar ends={certificates.filter(({ revoked }) => !revoked).map(({ notAfter }) => notAfter)} />}
-    <Table rows={certificates && soonestFirst(certificates)} columns={{
-      Use: ({ use }) => use,
-      State: (certificate) => <Status is={stateOf(certificate)} />,
-      Expires: ({ notAfter }) => `${relative(notAfter)} (${date(notAfter)})`,
-      Subject: ({ subject }) => <code>{subject}</code>,
-    }} />
+    <Table
+      rows={certificates && soonestFirst(certificates)}
+      columns={{
+        Use: ({ use }) => use,
+        State: (certificate) => <Status is={stateOf(certificate)} />,
+        Expires: ({ notAfter }) => `${relative(notAfter)} (${date(notAfter)})`,
+        Subject: ({ subject }) => <code>{subject}</code>,
+      }}
+    />
   </Card>
 );
 
@@ -40,5 +43,9 @@ function Calendar({ ends }: { ends: readonly number[] }) {
       </li>
     );
   };
-  return <ol class="calendar" aria-label={t("Expiries by month")}>{Array.from({ length: 13 }, month)}</ol>;
+  return (
+    <ol class="calendar" aria-label={t("Expiries by month")}>
+      {Array.from({ length: 13 }, month)}
+    </ol>
+  );
 }

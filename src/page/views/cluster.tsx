@@ -27,23 +27,33 @@ export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined
   const View = item === undefined ? tabs[current] : current === "Runs" ? Run : Member;
   const running = cluster.runs.filter(({ outcome, run }) => outcome === "running" && run !== item);
   const button = (one: Action) => (
-    <button type="button" disabled={live.lost} onClick={() => setAction(one)}>{t(actionNames[one])}…</button>
+    <button type="button" disabled={live.lost} onClick={() => setAction(one)}>
+      {t(actionNames[one])}…
+    </button>
   );
   return (
     <>
       <div class="row">
         <h1>{cluster.id}</h1>
-        <span role="status"><Status is={live.lost ? "unknown" : cluster.health} /></span>
-        {live.user?.role === "operator" && <div class="row end">{(Object.keys(actionNames) as Action[]).map(button)}</div>}
+        <span role="status">
+          <Status is={live.lost ? "unknown" : cluster.health} />
+        </span>
+        {live.user?.role === "operator" && (
+          <div class="row end">{(Object.keys(actionNames) as Action[]).map(button)}</div>
+        )}
       </div>
       <nav class="row tabs" aria-label={cluster.id}>
         {tabNames.map((name) => (
-          <a href={linkTo(cluster.id, name.toLowerCase())} aria-current={name === current ? "page" : undefined}>{t(name)}</a>
+          <a href={linkTo(cluster.id, name.toLowerCase())} aria-current={name === current ? "page" : undefined}>
+            {t(name)}
+          </a>
         ))}
       </nav>
       {cluster.fileProblems.map(problemNotice)}
       {running.map(({ run, command }) => (
-        <p class="notice dim"><Status is="running" /> <a href={linkTo(cluster.id, "runs", run)}>{command}</a></p>
+        <p class="notice dim">
+          <Status is="running" /> <a href={linkTo(cluster.id, "runs", run)}>{command}</a>
+        </p>
       ))}
       <View {...props} />
       {action && <Consent cluster={cluster} action={action} closed={() => setAction(undefined)} />}

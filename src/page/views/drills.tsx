@@ -10,7 +10,9 @@ export const Drills = ({ cluster: { id, drills } }: ViewProps) => (
     {drills.length === 0 && <p class="dim">{t("none")}</p>}
     {drills.map(({ name, at, verdict, run, report }, index) => (
       <details key={at} open={index === 0}>
-        <summary><Status is={verdict} /> {name} <span class="dim">{date(at)}</span></summary>
+        <summary>
+          <Status is={verdict} /> {name} <span class="dim">{date(at)}</span>
+        </summary>
         <pre lang="en">{report.join("\n")}</pre>
         {run && <a href={linkTo(id, "runs", run)}>{t("Journal")}</a>}
       </details>

@@ -21,8 +21,21 @@ export function Fleet({ rows }: { rows: readonly FleetRow[] }) {
     <>
       <div class="row">
         <h1>{t("Clusters")}</h1>
-        {counts.map(([health, count]) => count > 0 && <span><Status is={health} /> {count}</span>)}
-        <input class="end" type="search" aria-label={t("Filter")} placeholder={t("Filter")} onInput={(event) => setFilter(event.currentTarget.value)} />
+        {counts.map(
+          ([health, count]) =>
+            count > 0 && (
+              <span>
+                <Status is={health} /> {count}
+              </span>
+            ),
+        )}
+        <input
+          class="end"
+          type="search"
+          aria-label={t("Filter")}
+          placeholder={t("Filter")}
+          onInput={(event) => setFilter(event.currentTarget.value)}
+        />
       </div>
       <div class="grid fleet">{found.slice(0, mostCards).map(card)}</div>
       {found.length > mostCards && <p>{t("{0} more; use the filter.", found.length - mostCards)}</p>}
@@ -33,16 +46,22 @@ export function Fleet({ rows }: { rows: readonly FleetRow[] }) {
 const card = (row: FleetRow) => (
   <section class="card" key={row.id}>
     <div class="row">
-      <h2><a href={linkTo(row.id)}>{row.id}</a></h2>
-      <span class="end"><Status is={row.health} /></span>
+      <h2>
+        <a href={linkTo(row.id)}>{row.id}</a>
+      </h2>
+      <span class="end">
+        <Status is={row.health} />
+      </span>
     </div>
-    <Facts of={{
-      Alerts: row.alerts === 0 ? t("none") : <b class="warn">▲ {row.alerts}</b>,
-      Quorum: ifKnown(row.quorum, quorumText),
-      Leader: row.leader,
-      Version: row.versions.join(", ") || undefined,
-      Drift: ifKnown(row.drifted, driftStatus),
-      "Proven backup": when(row.provenBackupAt) ?? t("none known"),
-    }} />
+    <Facts
+      of={{
+        Alerts: row.alerts === 0 ? t("none") : <b class="warn">▲ {row.alerts}</b>,
+        Quorum: ifKnown(row.quorum, quorumText),
+        Leader: row.leader,
+        Version: row.versions.join(", ") || undefined,
+        Drift: ifKnown(row.drifted, driftStatus),
+        "Proven backup": when(row.provenBackupAt) ?? t("none known"),
+      }}
+    />
   </section>
 );

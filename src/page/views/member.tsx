@@ -13,34 +13,40 @@ export function Member({ cluster, live, item }: ViewProps) {
   const { host, learnerSince } = member;
   return (
     <>
-      <h2>{member.name} <Status is={healthOf(member)} /></h2>
+      <h2>
+        {member.name} <Status is={healthOf(member)} />
+      </h2>
       {member.why && <Notice is={healthOf(member)} message={member.why} />}
       {host?.error && <Notice is="unreachable" message={host.error} />}
       {!member.desired && <Notice is="warning" message={t("The cluster file does not name this member.")} />}
       <div class="grid">
         <Card title="Member">
-          <Facts of={{
-            Role: `${t(member.role)} ${learnerSince ? t("since {0}", date(learnerSince)) : ""}`,
-            Address: member.url,
-            ID: member.memberId,
-            Version: member.version,
-            Revision: member.revision,
-            "Raft term": member.raftTerm,
-            "DB size": bytes(member.dbBytes),
-            "In use": bytes(member.dbInUseBytes),
-            Quota: bytes(member.quotaBytes),
-          }} />
+          <Facts
+            of={{
+              Role: `${t(member.role)} ${learnerSince ? t("since {0}", date(learnerSince)) : ""}`,
+              Address: member.url,
+              ID: member.memberId,
+              Version: member.version,
+              Revision: member.revision,
+              "Raft term": member.raftTerm,
+              "DB size": bytes(member.dbBytes),
+              "In use": bytes(member.dbInUseBytes),
+              Quota: bytes(member.quotaBytes),
+            }}
+          />
         </Card>
         <Card title="Host">
-          <Facts of={{
-            State: host && <Status is={host.reachable ? "reachable" : "unreachable"} />,
-            Process: host?.unit && t(host.unit),
-            Restarts: host?.restarts,
-            Architecture: host?.arch,
-            Memory: bytes(host?.memoryBytes),
-            "Free disk space": bytes(host?.diskFreeBytes),
-            "Clock skew": ifKnown(host?.clockSkewMs, duration),
-          }} />
+          <Facts
+            of={{
+              State: host && <Status is={host.reachable ? "reachable" : "unreachable"} />,
+              Process: host?.unit && t(host.unit),
+              Restarts: host?.restarts,
+              Architecture: host?.arch,
+              Memory: bytes(host?.memoryBytes),
+              "Free disk space": bytes(host?.diskFreeBytes),
+              "Clock skew": ifKnown(host?.clockSkewMs, duration),
+            }}
+          />
           <Freshness cluster={cluster} source="hosts" />
         </Card>
       </div>

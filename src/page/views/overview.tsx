@@ -13,23 +13,32 @@ import type { ViewProps } from "./view.js";
 export const Overview = ({ cluster, live }: ViewProps) => (
   <>
     {cluster.alerts.map(({ severity, message, next, since }) => (
-      <Notice is={severity} message={message} next={next}><p class="dim">{t("since {0}", date(since))}</p></Notice>
+      <Notice is={severity} message={message} next={next}>
+        <p class="dim">{t("since {0}", date(since))}</p>
+      </Notice>
     ))}
     <div class="grid">
-      <Card title="Topology"><Topology cluster={cluster} /></Card>
-      <Card title="Now"><Facts of={factsOf(cluster)} /></Card>
+      <Card title="Topology">
+        <Topology cluster={cluster} />
+      </Card>
+      <Card title="Now">
+        <Facts of={factsOf(cluster)} />
+      </Card>
     </div>
     <Card title="Members">
-      <Table rows={cluster.members} columns={{
-        Name: ({ name }) => <a href={linkTo(cluster.id, "members", name)}>{name}</a>,
-        Health: (member) => <Status is={healthOf(member)} />,
-        Role: ({ role }) => t(role),
-        Version: ({ version }) => version,
-        Latency: ({ latencyMs }) => ifKnown(latencyMs, duration),
-        Lag: ({ lag }) => lag,
-        "DB size": ({ dbBytes }) => bytes(dbBytes),
-        "In use": ({ dbInUseBytes }) => bytes(dbInUseBytes),
-      }} />
+      <Table
+        rows={cluster.members}
+        columns={{
+          Name: ({ name }) => <a href={linkTo(cluster.id, "members", name)}>{name}</a>,
+          Health: (member) => <Status is={healthOf(member)} />,
+          Role: ({ role }) => t(role),
+          Version: ({ version }) => version,
+          Latency: ({ latencyMs }) => ifKnown(latencyMs, duration),
+          Lag: ({ lag }) => lag,
+          "DB size": ({ dbBytes }) => bytes(dbBytes),
+          "In use": ({ dbInUseBytes }) => bytes(dbInUseBytes),
+        }}
+      />
     </Card>
     <Charts history={live.history} />
     <Freshness cluster={cluster} source="api" />
@@ -39,10 +48,26 @@ export const Overview = ({ cluster, live }: ViewProps) => (
 const factsOf = ({ quorum, leader, alarms, hashes, drift, backups, drills, certificates }: ClusterState) => ({
   Quorum: ifKnown(quorum, quorumText),
   Leader: leader,
-  Alarms: alarms?.length === 0 ? <Status is="no alarms" /> : alarms?.map(({ kind, member }) => <p class="bad">{`✕ ${kind}: ${member}`}</p>),
-  "Data hashes": hashes && <><Status is={hashes.verdict === "open" ? "unknown" : hashes.verdict} /> {hashes.odd.join(", ")}</>,
+  Alarms:
+    alarms?.length === 0 ? (
+      <Status is="no alarms" />
+    ) : (
+      alarms?.map(({ kind, member }) => <p class="bad">{`✕ ${kind}: ${member}`}</p>)
+    ),
+  "Data hashes": hashes && (
+    <>
+      <Status is={hashes.verdict === "open" ? "unknown" : hashes.verdict} /> {hashes.odd.join(", ")}
+    </>
+  ),
   Drift: ifKnown(drift?.drifted, driftStatus),
   "Proven backup": when(backups?.latestProven?.at) ?? t("none known"),
-  "Last drill": drills[0] ? <><Status is={drills[0].verdict} /> {when(drills[0].at)}</> : t("none"),
-  "Next certificate expiry": certificates && (when(soonestFirst(certificates).find(({ revoked }) => !revoked)?.notAfter) ?? t("none")),
+  "Last drill": drills[0] ? (
+    <>
+      <Status is={drills[0].verdict} /> {when(drills[0].at)}
+    </>
+  ) : (
+    t("none")
+  ),
+  "Next certificate expiry":
+    certificates && (when(soonestFirst(certificates).find(({ revoked }) => !revoked)?.notAfter) ?? t("none")),
 });

@@ -10,24 +10,42 @@ export function Run({ live: { run } }: ViewProps) {
   return (
     <>
       <Card title="Run">
-        <Facts of={{
-          Result: <span role="status" aria-label={t("Result")}><Status is={run.outcome} /></span>,
-          Command: <code>{run.command}</code>,
-          User: run.operator,
-          Time: date(run.at),
-          Duration: ifKnown(run.milliseconds, duration) ?? "–",
-          ID: run.run,
-        }} />
+        <Facts
+          of={{
+            Result: (
+              <span role="status" aria-label={t("Result")}>
+                <Status is={run.outcome} />
+              </span>
+            ),
+            Command: <code>{run.command}</code>,
+            User: run.operator,
+            Time: date(run.at),
+            Duration: ifKnown(run.milliseconds, duration) ?? "–",
+            ID: run.run,
+          }}
+        />
         {run.plan && <progress aria-label={t("Stages done")} value={run.stagesDone} max={run.plan.stages.length} />}
-        {run.current.map(({ member, title }) => <p lang="en"><b>{member}</b> {title}…</p>)}
+        {run.current.map(({ member, title }) => (
+          <p lang="en">
+            <b>{member}</b> {title}…
+          </p>
+        ))}
         {failureNotice(run.failure)}
       </Card>
       <Card title="Journal">
         <pre role="log" lang="en">
-          {run.lines.map(({ at, text }) => <span><span class="dim">{clock(at)}</span> {`${text}\n`}</span>)}
+          {run.lines.map(({ at, text }) => (
+            <span>
+              <span class="dim">{clock(at)}</span> {`${text}\n`}
+            </span>
+          ))}
         </pre>
       </Card>
-      {run.plan && <Card title="Plan"><Plan plan={run.plan} /></Card>}
+      {run.plan && (
+        <Card title="Plan">
+          <Plan plan={run.plan} />
+        </Card>
+      )}
     </>
   );
 }

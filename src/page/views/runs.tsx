@@ -17,16 +17,27 @@ export function Runs({ cluster }: ViewProps) {
   return (
     <Card title="Runs">
       {failureNotice(older?.refusal)}
-      <Table rows={rows} columns={{
-        Time: ({ run, at }) => <a href={linkTo(cluster.id, "runs", run)}>{date(at)}</a>,
-        Result: ({ outcome }) => <Status is={outcome} />,
-        Command: ({ command }) => <code>{command}</code>,
-        User: ({ operator }) => operator,
-        Duration: ({ milliseconds }) => ifKnown(milliseconds, duration) ?? "–",
-      }} />
+      <Table
+        rows={rows}
+        columns={{
+          Time: ({ run, at }) => <a href={linkTo(cluster.id, "runs", run)}>{date(at)}</a>,
+          Result: ({ outcome }) => <Status is={outcome} />,
+          Command: ({ command }) => <code>{command}</code>,
+          User: ({ operator }) => operator,
+          Duration: ({ milliseconds }) => ifKnown(milliseconds, duration) ?? "–",
+        }}
+      />
       <div class="row">
-        {older && <button type="button" onClick={() => setOlder(undefined)}>{t("Newest")}</button>}
-        {last && <button type="button" onClick={() => void showBefore(last)}>{t("Older")}</button>}
+        {older && (
+          <button type="button" onClick={() => setOlder(undefined)}>
+            {t("Newest")}
+          </button>
+        )}
+        {last && (
+          <button type="button" onClick={() => void showBefore(last)}>
+            {t("Older")}
+          </button>
+        )}
       </div>
     </Card>
   );

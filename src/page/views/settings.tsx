@@ -9,29 +9,46 @@ import type { ViewProps } from "./view.js";
 export const Settings = ({ cluster: { schedules, settings, observed, duty, file, clusterId } }: ViewProps) => (
   <>
     <Card title="Schedules">
-      <Facts of={{
-        "This server": t(duty.role),
-        ...(duty.holder && { "Active server": `${duty.holder.operator}@${duty.holder.machine} (${duty.holder.pid})` }),
-      }} />
-      <Table rows={schedules} columns={{
-        Name: ({ job }) => t(job),
-        Interval: ({ everyMs }) => duration(everyMs),
-        "Maintenance window": ({ window }) => window ?? "–",
-        Due: ({ running, nextAt }) => (running ? <Status is="running" /> : when(nextAt)),
-        Result: ({ last }) => last ? <><Status is={last.ok ? "done" : "failed"} /> {when(last.at)}: <Message text={last.message} /></> : "–",
-      }} />
+      <Facts
+        of={{
+          "This server": t(duty.role),
+          ...(duty.holder && {
+            "Active server": `${duty.holder.operator}@${duty.holder.machine} (${duty.holder.pid})`,
+          }),
+        }}
+      />
+      <Table
+        rows={schedules}
+        columns={{
+          Name: ({ job }) => t(job),
+          Interval: ({ everyMs }) => duration(everyMs),
+          "Maintenance window": ({ window }) => window ?? "–",
+          Due: ({ running, nextAt }) => (running ? <Status is="running" /> : when(nextAt)),
+          Result: ({ last }) =>
+            last ? (
+              <>
+                <Status is={last.ok ? "done" : "failed"} /> {when(last.at)}: <Message text={last.message} />
+              </>
+            ) : (
+              "–"
+            ),
+        }}
+      />
     </Card>
     <Card title="Cluster file">
       <Facts of={{ Name: <code>{file}</code>, ID: clusterId }} />
       <Table rows={settings} columns={{ Name: ({ name }) => name, Value: ({ value }) => <code>{value}</code> }} />
     </Card>
     <Card title="Observations">
-      <Table rows={Object.keys(sourceNames) as Source[]} columns={{
-        Name: (source) => t(sourceNames[source]),
-        Interval: (source) => duration(observed[source].everyMs),
-        Time: (source) => when(observed[source].at) ?? t("not observed yet"),
-        Error: (source) => observed[source].error ?? "–",
-      }} />
+      <Table
+        rows={Object.keys(sourceNames) as Source[]}
+        columns={{
+          Name: (source) => t(sourceNames[source]),
+          Interval: (source) => duration(observed[source].everyMs),
+          Time: (source) => when(observed[source].at) ?? t("not observed yet"),
+          Error: (source) => observed[source].error ?? "–",
+        }}
+      />
     </Card>
   </>
 );

@@ -16,9 +16,19 @@ export function SignIn(props: { refusal: Refusal | undefined }) {
   return (
     <form class="card narrow" onSubmit={submit}>
       <h1>{t("Sign in")}</h1>
-      {message && <div role="alert"><Notice is="refused" message={message} /></div>}
+      {message && (
+        <div role="alert">
+          <Notice is="refused" message={message} />
+        </div>
+      )}
       <label for="token">{t("Token")}</label>
-      <input id="token" type="password" autocomplete="current-password" required onInput={(event) => setToken(event.currentTarget.value)} />
+      <input
+        id="token"
+        type="password"
+        autocomplete="current-password"
+        required
+        onInput={(event) => setToken(event.currentTarget.value)}
+      />
       <button type="submit">{t("Sign in")}</button>
       <p class="dim">{t("Each user has a token file. quorate serve prints their folder when it starts.")}</p>
     </form>

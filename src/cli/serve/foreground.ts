@@ -1,0 +1,61 @@
+/** Runs the monitor and the page until a signal ends them. */
+import { once } from "node:events";
+import type { Log, MonitorOptions } from "../../monitor/monitor.js";
+import { openMonitor } from "../../monitor/open-monitor.js";
+import type { ServeConfig } from "../../web/config.js";
+import { auditFileOf, serve } from "../../web/serve.js";
+import { openWorld } from "../../world/open.js";
+import { onInterrupt } from "../interrupt.js";
+import { secretsOf } from "../secrets.js";
+import { exit, type Session } from "../session.js";
+import { storeOptionsOf } from "../vault-options.js";
+import { demandFitTrust } from "../world.js";
+import type { ServeOptions } from "./options.js";
+import { openBrowser, reachLines } from "./reach.js";
+
+/** For the current stage of a run, after SIGTERM. systemd kills after 90 s. */
+const graceMs = 80_000;
+
+export async function runInForeground(session: Session, config: ServeConfig, options: ServeOptions): Promise<number> {
+  const { env, interactive } = session.terminal;
+  const log = logOf(session);
+  // A question at the terminal would stop a scheduled run until somebody comes by.
+  const unattended = { ...session, terminal: { ...session.terminal, interactive: false } };
+  const open: MonitorOptions["open"] = async (spec, how) => {
+    const secrets = secretsOf(unattended, options);
+    if (!how.observing) await demandFitTrust(spec, secrets);
+    const warn = (message: string): void => log({ level: "warn", cluster: spec.name, message });
+    return openWorld(spec, { ...secrets, ...how, warn, backup: storeOptionsOf(unattended, options) });
+  };
+  const { cwd, stateDir, monitor: settings, url, tokenDir: tokens } = config;
+  const { signal, release } = onInterrupt(session, undefined, graceMs);
+  const stopped = once(signal, "abort");
+  try {
+    const serving = await serve(config, () => openMonitor({ settings, cwd, env, stateDir, open, log }), {
+      log,
+      signal,
+    });
+    const { fingerprint } = serving;
+    const link = serving.signInLink();
+    session.event({ type: "serving", url, tokens, audit: auditFileOf(config), fingerprint });
+    session.print("", ...reachLines(config), ...(fingerprint ? [`  SHA-256    ${fingerprint}`] : []), "");
+    // Only at a terminal: any other output may be a log.
+    if (interactive) session.print("This link signs you in once, within ten minutes:", `  ${link}`, "");
+    if (options.open === true) await openBrowser(session, config, link);
+    await stopped;
+    await serving.close();
+    return exit.done;
+  } finally {
+    release();
+  }
+}
+
+const logOf =
+  (session: Session): Log =>
+  ({ level, cluster, message }) => {
+    const at = new Date().toISOString();
+    session.event({ type: "log", at, level, cluster, message });
+    // A line break in the text of a host or a caller must not forge a line of the log.
+    const text = `${cluster === undefined ? "" : `${cluster}: `}${message}`.replaceAll("\n", " ");
+    session.print(`${at.slice(0, 19)}Z ${level.padEnd(5)} ${text}`);
+  };

@@ -1,0 +1,55 @@
+/** `quorate serve --install`. It is a system unit, because the sandbox of a user's unit hides root's files from ssh. */
+import { hostname } from "node:os";
+import { resolve } from "node:path";
+import { QuorateError } from "../../errors/errors.js";
+import { makeFolders, ownerOf } from "../../schedule/account.js";
+import { sandboxOf } from "../../schedule/sandbox.js";
+import { needsOf } from "../../web/needs.js";
+import { pageAnswers } from "../../web/probe.js";
+import { runJobVerb } from "../install-job.js";
+import { exit, type Session } from "../session.js";
+import { keyArguments } from "../vault-options.js";
+import type { Configured, ServeOptions } from "./options.js";
+import { reachLines } from "./reach.js";
+
+const startTimeoutMs = 60_000;
+
+export async function install(
+  session: Session,
+  { config, file, args }: Configured,
+  options: ServeOptions,
+): Promise<number> {
+  const { cwd, env } = session.terminal;
+  const { dryRun = false, show = false, remove = false } = options;
+  if (!dryRun && !show && process.getuid?.() !== 0)
+    throw new QuorateError("E_PERMISSION", "only root may change the units of the system", {
+      next: "run the same command with sudo; the service runs as the owner of the cluster's records",
+    });
+  const named = (flag: string, path: string | undefined): string[] => (path ? [flag, resolve(cwd, path)] : []);
+  const job = {
+    ...{ name: "quorate-serve", description: "quorate: monitor of etcd clusters", file, records: config.stateDir },
+    args: [
+      ...["serve", ...args, ...keyArguments(session, options)],
+      ...named("--passphrase-file", options.passphraseFile),
+      ...named("--sudo-password-file", options.sudoPasswordFile),
+    ],
+  };
+  const how = { ...options, system: true };
+  // Removing must work when the cluster files are gone.
+  if (remove) return runJobVerb(session, { ...job, uid: 0 }, how);
+  const needs = needsOf(config, env);
+  const owner = await ownerOf(needs.records, env);
+  const writable = [...needs.writable, owner.cache];
+  if (!dryRun && !show) await makeFolders(owner, writable);
+  const code = await runJobVerb(session, { ...job, uid: owner.uid, sandbox: sandboxOf({ ...needs, writable }) }, how);
+  if (dryRun || code !== exit.done) return code;
+  if (!(await pageAnswers(config, startTimeoutMs)))
+    throw new QuorateError("E_SCHEDULE", `the unit is installed, but nothing answers at ${config.url}`, {
+      next: "read `journalctl -u quorate-serve`",
+    });
+  session.print(...reachLines(config));
+  if (config.isLocal) session.print(`  tunnel     ssh -L ${config.port}:${new URL(config.url).host} ${hostname()}`);
+  if (config.monitor.notify?.mail !== undefined)
+    session.warn("! The unit forbids setuid and setgid, which the sendmail of Postfix and Exim needs; use msmtp.");
+  return exit.done;
+}

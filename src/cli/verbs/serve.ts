@@ -1,0 +1,65 @@
+/** `quorate serve`: one resident process that observes clusters, runs their schedules, notifies, and serves a page. */
+import { existsSync } from "node:fs";
+import { Option } from "commander";
+import { QuorateError } from "../../errors/errors.js";
+import { readAudit } from "../../web/audit.js";
+import { auditFileOf } from "../../web/serve.js";
+import { declareSecrets } from "../secrets.js";
+import { runInForeground } from "../serve/foreground.js";
+import { install } from "../serve/install.js";
+import { configure, type ServeOptions } from "../serve/options.js";
+import { exit, type Session } from "../session.js";
+import { declareVault } from "../vault-options.js";
+import { examples, type Verb } from "../verb.js";
+
+export const verb: Verb = {
+  declare(command) {
+    const ofUnit = (flag: string, text: string): Option => new Option(flag, text).implies({ install: true });
+    command
+      .argument("[clusters...]", "cluster files, or folders of them")
+      .option("--config <path>", "the configuration; default: serve.yaml, if it exists")
+      .option("--listen <address>", "ADDRESS:PORT or PORT; default: 127.0.0.1:9379")
+      .option("--open", "open the page in a browser, signed in")
+      .option("--audit", "check the audit trail for changed or missing lines, and exit")
+      .addOption(new Option("--install", "run it as a hardened systemd unit").conflicts(["open", "audit"]))
+      .addOption(ofUnit("--dry-run", "with --install: only print the unit"))
+      .addOption(ofUnit("--show", "with --install: only show the state of the unit").conflicts(["remove", "dryRun"]))
+      .addOption(ofUnit("--remove", "with --install: stop and remove the unit").conflicts("dryRun"));
+    declareSecrets(command, { ca: "use" });
+    declareVault(command, { vault: false });
+    examples(command, [
+      ["quorate serve --open", "the page of cluster.yaml"],
+      ["quorate serve clusters/", "every cluster file in a folder"],
+      ["sudo quorate serve --install", "keep it running, also after a reboot"],
+    ]);
+  },
+
+  async run(session, clusters, options: ServeOptions) {
+    const configured = configure(session, clusters, options);
+    if (options.install === true) return install(session, configured, options);
+    if (options.audit === true) return checkAudit(session, auditFileOf(configured.config));
+    return runInForeground(session, configured.config, options);
+  },
+};
+
+async function checkAudit(session: Session, file: string): Promise<number> {
+  if (!existsSync(file))
+    throw new QuorateError("E_NO_FILE", `there is no audit trail ${file}`, {
+      next: "use the --config and --listen of the running `quorate serve`",
+    });
+  const { lines, head, breaks } = await readAudit(file);
+  if (breaks.length > 0)
+    throw new QuorateError(
+      "E_AUDIT",
+      `the audit trail was altered or cut before line ${breaks.slice(0, 10).join(", ")}`,
+      {
+        ...{ where: file, line: breaks[0], next: "find out who changed the file" },
+      },
+    );
+  session.answer({ file, lines, head });
+  session.print(
+    file,
+    `Each of its ${lines} lines follows the one before. The last has the digest ${head.slice(0, 16)}.`,
+  );
+  return exit.done;
+}

@@ -1,0 +1,32 @@
+/** What a sandbox must allow `quorate serve` to do. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { backupOf } from "../cluster-file/backup-spec.js";
+import type { Environment } from "../cluster-file/text/document.js";
+import { packageFile } from "../files/package-file.js";
+import { clusterFilesAt, readClusterFile } from "../monitor/cluster-files.js";
+import type { Needs } from "../schedule/sandbox.js";
+import type { ServeConfig } from "./config.js";
+
+/**
+ * @returns with `records`: a path that belongs to the operator of the clusters
+ * @throws QuorateError E_NO_FILE; QuorateErrors with every problem of a cluster file
+ */
+export function needsOf({ cwd, monitor, stateDir, port }: ServeConfig, env: Environment): Needs & { records: string } {
+  const paths = (monitor.clusters ?? ["cluster.yaml"]).map((path) => resolve(cwd, path));
+  const files = paths.flatMap((path) => clusterFilesAt(path, new Set()));
+  const specs = files.map((file) => readClusterFile(file, { cwd, env }).spec);
+  const local = specs.flatMap(({ members }) => members.filter(({ host }) => host.kind === "local"));
+  const records = specs.map((spec) => spec.stateDir);
+  const folders = [
+    ...[stateDir, ...records],
+    // Clusters that are added to a folder later have their records there.
+    ...paths.filter((path) => !files.includes(path)),
+    ...specs.flatMap((spec) => backupOf(spec).to.flatMap((vault) => (vault.kind === "folder" ? [vault.path] : []))),
+  ];
+  return {
+    ...{ port, hasLocalMembers: local.length > 0, records: [...records, ...files].find(existsSync) ?? cwd },
+    writable: [...new Set(folders)].filter((folder) => !folders.some((above) => folder.startsWith(`${above}/`))),
+    readable: [process.execPath, packageFile(), cwd, ...files],
+  };
+}
