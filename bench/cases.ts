@@ -1,6 +1,7 @@
 /** All benches, in the order in which they run. */
 import type { Figure } from "./measure.js";
 import { defragment } from "./cases/defragment.js";
+import { archive } from "./cases/archive.js";
 import { formation } from "./cases/formation.js";
 import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
@@ -30,6 +31,7 @@ export const cases: readonly Case[] = [
   rolling,
   replace,
   renew,
+  archive,
   defragment,
   restore,
   hosts,

@@ -10,7 +10,7 @@ import { freePorts } from "../test/support/free-ports.js";
 import type { Identity } from "./anchors/raw-read.js";
 
 export const version = "3.5.30";
-const main = join(project, "dist", "cli", "main.js");
+export const main = join(project, "dist", "cli", "main.js");
 /** Cache for binaries, which is filled before the measurements. */
 export const cache = join(project, ".cache", "bench-cache");
 

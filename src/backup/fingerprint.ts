@@ -1,5 +1,5 @@
 /** What a source and its restored copy must agree on. */
-import type { Member } from "../etcd/cluster.js";
+import type { KvHash, Member } from "../etcd/cluster.js";
 import { hashAt } from "../etcd/hash-at.js";
 
 export interface Fingerprint {
@@ -15,9 +15,18 @@ const deadline = 600_000;
 
 /** @throws EtcdError, also when the revision is compacted */
 export async function fingerprintAt(member: Member, revision: bigint): Promise<Fingerprint> {
-  const hashing = hashAt(member, revision, deadline);
+  const hashing = currentHash(member, revision);
   const all = { rangeEnd: "\0", revision, countOnly: true, serializable: true };
   const counting = member.keys().then(({ kv }) => kv.range("\0", all, { deadline }));
   const [{ hash, compactRevision }, { count }] = await Promise.all([hashing, counting]);
   return { revision, compactRevision: compactRevision < 0n ? 0n : compactRevision, hashKv: hash, keys: Number(count) };
+}
+
+/** For the revision of its last compaction, etcd 3.5 and later returns the hash that it had before that compaction. */
+async function currentHash(member: Member, revision: bigint): Promise<KvHash> {
+  const hash = await hashAt(member, revision, deadline);
+  if (revision <= 1n || hash.compactRevision === revision || !(await member.isCompacted(revision, deadline)))
+    return hash;
+  const newest = await member.hashKv(0n, deadline);
+  return (await member.status(deadline)).revision === revision ? newest : hash;
 }

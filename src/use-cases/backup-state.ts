@@ -1,3 +1,4 @@
+import { withArchive } from "../archive/rpo.js";
 import { readCatalogue } from "../backup/catalogue.js";
 import { stateOf, type BackupState } from "../backup/state.js";
 import type { World } from "../world/world.js";
@@ -12,5 +13,9 @@ export async function backupState(
   { recent = false } = {},
 ): Promise<BackupState> {
   const store = await world.backups();
-  return stateOf(await readCatalogue(store, { recent }), store.settings, world.clock.now());
+  const catalogue = await readCatalogue(store, { recent });
+  const state = stateOf(catalogue, store.settings, world.clock.now());
+  const backups = await withArchive(store, catalogue.backups, state.backups);
+  const [latest, proven] = [state.latest, state.proven].map((row) => backups.find(({ name }) => name === row?.name));
+  return { ...state, backups, latest, proven };
 }

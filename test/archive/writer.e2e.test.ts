@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ArchiveEvent } from "../../src/archive/events.js";
 import { op } from "../../src/etcd/keys/txn.js";
 import { runArchive } from "../../src/use-cases/archive.js";
+import { backupState } from "../../src/use-cases/backup-state.js";
 import { takeBackup } from "../../src/use-cases/take-backup.js";
 import { until } from "../support/until.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
@@ -37,6 +38,8 @@ it("takes the first backup itself, and continues without another one", async () 
     chains: [{ last: "4", segments: 3 }],
   });
   expect(await cluster.operator.json("archive", "verify")).toMatchObject({ revision: "4", replayed: 3, keys: 1 });
+  const { latest } = await backupState(cluster.world);
+  expect(latest?.rpoMs).toBeLessThan(latest?.ageMs ?? 0);
   await expect(cluster.keysAt({ revision: 5n })).rejects.toMatchObject({ code: "E_NOT_ARCHIVED" });
   await cluster.once();
 });

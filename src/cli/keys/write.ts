@@ -54,7 +54,11 @@ export const writeKeys = (session: Session, source: KeySet, options: WriteOption
       goal,
       closer,
       steal: options.stealLock,
-      consent: () => demandConsent(session, `Write these keys to ${spec.name}?`, options),
+      consent: () =>
+        demandConsent(session, `Write these keys to ${spec.name}?`, {
+          ...options,
+          preview: `${session.command} --dry-run`,
+        }),
       apply(run) {
         invariant(shown !== undefined, "keys are compared before they are written");
         return applyKeys({ ...run, survey: shown });

@@ -17,6 +17,7 @@ export const verb: Verb = {
       "after",
       "\nRTO: how long the proof took from the vault to one serving member.\n" +
         "RPO: for how long writes were in no backup, until the next one or until now.\n" +
+        "For the newest backup it counts from the last archived change.\n" +
         "\nExit codes: 0 all is well, 3 something is overdue, damaged or unreachable.",
     );
   },

@@ -1,0 +1,197 @@
+import { once } from "node:events";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { setTimeout } from "node:timers/promises";
+import { afterAll, expect, onTestFinished } from "vitest";
+import type { ArchiveEvent } from "../../src/index.js";
+import { disastersOf } from "../disasters/disaster.js";
+import { pids } from "../disasters/restoring.js";
+import type { Scene } from "../disasters/scene.js";
+import { smallDisk } from "../support/small-disk.js";
+import { until } from "./execute.js";
+import { said } from "./operator.js";
+
+const diskBytes = 32 << 20;
+const disk = await smallDisk(diskBytes);
+afterAll(() => disk.unmount());
+let vault = "";
+const disaster = disastersOf(() => ({ more: `backup: { to: [${(vault = join(disk.path, `${Date.now()}`))}] }` }));
+
+/** Starts `quorate archive`, and waits until it has caught up. */
+async function writerOf({ operator, clients }: Scene) {
+  const child = operator.start(["archive", "--json", "--interval", "0.3"]);
+  const [events, ended] = [[] as ArchiveEvent[], once(child, "close")];
+  if (child.stdout) createInterface(child.stdout).on("line", (line) => events.push(JSON.parse(line) as ArchiveEvent));
+  onTestFinished(() => void child.kill("SIGKILL"));
+  /** @returns the revision of a new write, once it is archived */
+  const archived = async (): Promise<number> => {
+    const revision = await clients.write();
+    const isThere = (): boolean => events.some((one) => one.type === "archive-lag" && Number(one.revision) >= revision);
+    await until("the archive", 120_000, isThere).catch(() => expect.fail(JSON.stringify(events.slice(-9))));
+    return revision;
+  };
+  const end = async (signal: NodeJS.Signals = "SIGTERM"): Promise<void> => {
+    child.kill(signal);
+    expect((await ended)[0]).toBe(signal === "SIGTERM" ? 0 : null);
+  };
+  await archived();
+  return { events, archived, end, has: (text: string) => JSON.stringify(events).includes(text) };
+}
+
+async function etcdctl({ operator }: Scene, ...args: string[]): Promise<string> {
+  const ended = await operator.etcdctl([...args, "--command-timeout=30s"]);
+  expect(ended.code, said(ended)).toBe(0);
+  return ended.stdout;
+}
+
+async function loseAndRestore(scene: Scene, revision: number): Promise<void> {
+  await scene.wipe();
+  await scene.must("restore", "--revision", `${revision}`, "--yes");
+  await scene.clients.expectKept(revision);
+}
+
+disaster(
+  "The leader and each other member lose power in turn under the archive",
+  "the writer continues at another member without a new backup; a restore to a revision after that has exactly its writes",
+  async (scene) => {
+    const writer = await writerOf(scene);
+    writer.events.length = 0;
+    for (const host of scene.lab.hosts) {
+      await host.powerLoss();
+      await writer.archived();
+      await host.boot();
+      await until("health", 90_000, async () => (await scene.operator.quorate(["health"])).code === 0);
+    }
+    const revision = await writer.archived();
+    expect([writer.has("E_ARCHIVE_WATCH"), writer.has("archive-snapshot")]).toEqual([true, false]);
+    await writer.end();
+    await loseAndRestore(scene, revision);
+  },
+);
+
+disaster(
+  "Two archive writers overlap, both are killed, and a third takes over",
+  "each revision is replayed once, and none is missing",
+  async (scene) => {
+    for (const writer of [await writerOf(scene), await writerOf(scene)]) await writer.end("SIGKILL");
+    const revision = await scene.clients.write();
+    expect((await scene.must("archive", "--once")).stdout).toContain("epoch 3");
+    await loseAndRestore(scene, revision);
+  },
+);
+
+disaster(
+  "Compaction overtakes the archive",
+  "the writer takes a new backup; a revision in the gap is refused, and a later one is restored",
+  async (scene) => {
+    await scene.must("archive", "--once");
+    const lost = await scene.clients.write();
+    await etcdctl(scene, "compact", `${await scene.clients.write()}`);
+    const writer = await writerOf(scene);
+    expect(writer.has("compacted")).toBe(true);
+    const revision = await writer.archived();
+    await writer.end();
+    await scene.fails("E_NOT_ARCHIVED", "restore", "--revision", `${lost}`, "--yes");
+    await loseAndRestore(scene, revision);
+  },
+);
+
+disaster(
+  "The disk is full during the archive",
+  "the writer reports it, and catches up once there is space; the writes of that time are restored",
+  async (scene) => {
+    const writer = await writerOf(scene);
+    const filler = join(disk.path, "filler");
+    expect(() => writeFileSync(filler, Buffer.alloc(diskBytes))).toThrow("ENOSPC");
+    await until("the report", 90_000, () => writer.has("E_VAULT"));
+    await scene.fails("E_VAULT", "archive", "--once");
+    rmSync(filler);
+    const revision = await writer.archived();
+    await writer.end();
+    await loseAndRestore(scene, revision);
+  },
+);
+
+disaster(
+  "Leases of the backup expire before the replay ends",
+  "no write is skipped; keys have their versions and leases, and the expired key is gone",
+  async (scene) => {
+    const lease = async (ttl: string): Promise<string> =>
+      (await etcdctl(scene, "lease", "grant", ttl)).split(" ")[1] ?? "";
+    const short = await lease("10");
+    await etcdctl(scene, "put", "/leased/short", "", "--lease", short);
+    const starting = writerOf(scene);
+    while ((await Promise.race([starting, setTimeout(500)])) === undefined)
+      await etcdctl(scene, "lease", "keep-alive", "--once", short);
+    const [writer, long] = [await starting, await lease("3600")];
+    expect((await scene.must("backup", "ls", "/leased")).stdout).toContain("/leased/short");
+    for (const value of ["1", "2"]) await etcdctl(scene, "put", "/leased/long", value, "--lease", long);
+    await until("the lease to expire", 90_000, async () => (await etcdctl(scene, "get", "/leased/short")) === "");
+    const leased = async () =>
+      (await etcdctl(scene, "get", "--prefix", "/leased", "-w", "json")).replace(/^.*"kvs"/, "");
+    const [before, revision] = [await leased(), await writer.archived()];
+    await writer.end();
+    await loseAndRestore(scene, revision);
+    expect(await leased()).toBe(before);
+    expect(await etcdctl(scene, "lease", "timetolive", long)).toContain("TTL(3600s)");
+  },
+);
+
+/** Spoils two segments in the middle of the newest chain. A restore must refuse before it stops any member. */
+async function refuses(scene: Scene, code: string, ending: string, spoil: (one: string, next: string) => void) {
+  const writer = await writerOf(scene);
+  const chain = join(vault, "archive", readdirSync(join(vault, "archive")).sort().at(-1) ?? "");
+  for (let more = 0; more < 3; more += 1) await writer.archived();
+  await writer.end();
+  const [one = "", next = ""] = readdirSync(chain)
+    .filter((name) => name.endsWith(ending))
+    .sort()
+    .slice(-3)
+    .map((name) => join(chain, name));
+  const [before, originals] = [await pids(scene), [one, next].map((path) => [path, readFileSync(path)] as const)];
+  spoil(one, next);
+  const { stderr } = await scene.fails(code, "restore", "--revision", "latest", "--yes");
+  await scene.must("archive", "verify", "--revision", /--revision (\d+)/.exec(stderr)?.[1] ?? "");
+  expect(await pids(scene)).toEqual(before);
+  await scene.clients.expectKept();
+  for (const [path, bytes] of originals) writeFileSync(path, bytes);
+}
+
+disaster("A segment is missing", "the restore is refused, and names the last revision that restores", (scene) =>
+  refuses(scene, "E_NOT_ARCHIVED", ".jsonl", (one) => rmSync(one)),
+);
+
+disaster("Two segments are re-ordered", "the restore is refused, since a signature covers the name", (scene) =>
+  refuses(scene, "E_ARCHIVE_BROKEN", ".jsonl", (one, next) => {
+    const bytes = readFileSync(one);
+    writeFileSync(one, readFileSync(next));
+    writeFileSync(next, bytes);
+  }),
+);
+
+disaster("A bit of a segment is flipped", "the restore is refused before any member stops", (scene) =>
+  refuses(scene, "E_ARCHIVE_BROKEN", ".gz", (one) =>
+    writeFileSync(
+      one,
+      readFileSync(one).map((byte, at) => byte ^ Number(at === 5)),
+    ),
+  ),
+);
+
+disaster(
+  "A prefix is deleted by mistake",
+  "`restore --into-living --time` puts it back; no member restarts, and no other write is lost",
+  async (scene) => {
+    const [writer, before] = [await writerOf(scene), await pids(scene)];
+    await etcdctl(scene, "put", "/app/setting", "precious");
+    await writer.archived();
+    const time = new Date().toISOString();
+    await etcdctl(scene, "del", "--prefix", "/app");
+    await writer.archived();
+    await scene.must("restore", "--prefix", "/app", "--into-living", "--time", time, "--yes");
+    expect(await etcdctl(scene, "get", "--prefix", "/app")).toBe("/app/setting\nprecious\n");
+    expect(await pids(scene)).toEqual(before);
+    await scene.clients.expectKept();
+  },
+);
