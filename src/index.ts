@@ -106,6 +106,10 @@ export { restoreSurveyor, type RestoreSurveyor } from "./use-cases/survey-restor
 export { backupSource, momentSource, snapshotSource, type RestoreSource } from "./use-cases/restore-source.js";
 export type { PreparedRestore, RestoreChoices } from "./use-cases/prepare-restore.js";
 export { inheritCa } from "./use-cases/inherit-ca.js";
+export { planRecovery, type PlannedRecovery } from "./use-cases/recover.js";
+export type { Diagnosis } from "./recovery/diagnosis.js";
+export type { RecoveryOptions } from "./recovery/situation.js";
+export type { Survivor } from "./recovery/survivor.js";
 export { revoke } from "./use-cases/revoke.js";
 export { issueClient, type ClientRequest, type IssuedClient } from "./pki/issue-client.js";
 export { makeNextCa } from "./pki/next-ca.js";

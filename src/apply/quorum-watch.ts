@@ -75,7 +75,7 @@ export class QuorumWatch {
     const message = `the cluster has lost its quorum during this step: ${reasons.join(", ")}`;
     throw new QuorateError("E_NO_QUORUM", message, {
       where: this.#member,
-      next: "bring these members back (`quorate up` starts those that are stopped), and run the same command again",
+      next: "bring these members back (`quorate up` starts those that are stopped), and run the same command again; if they are lost, run `quorate recover`",
     });
   }
 

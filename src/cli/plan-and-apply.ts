@@ -48,8 +48,19 @@ export const planAndApply = (session: Session, spec: Spec, world: World, run: Ru
   );
 
 async function planAndApplyOnce(session: Session, spec: Spec, world: World, run: RunRequest): Promise<RunResult> {
+  const planned = await settledPlan(spec, world, { ...run.planning, goal: run.goal }, run.closer);
+  return askAndApply(session, spec, world, run, planned);
+}
+
+/** Print a plan, ask, apply it and report. @throws QuorateError E_CHANGED when it has to be made again */
+export async function askAndApply(
+  session: Session,
+  spec: Spec,
+  world: World,
+  run: Omit<RunRequest, "goal" | "closer">,
+  { surveyed, plan }: { readonly surveyed: Survey; readonly plan: Plan },
+): Promise<RunResult> {
   const planning = run.planning ?? {};
-  const { surveyed, plan } = await settledPlan(spec, world, { ...planning, goal: run.goal }, run.closer);
   if (refused(plan) || isEmpty(plan)) return { plan, report: undefined, code: printNoRun(session, plan) };
   session.print(...planLines(plan, { ...session.layout, versionSource: surveyed.versionSource }));
   await run.consent(plan);

@@ -42,6 +42,7 @@ export const verbs: readonly VerbEntry[] = [
   entry("archive", "store every change, for a restore to any moment", () => import("./verbs/archive.js")),
   entry("backups", "list backups: age, size, proof, RTO, RPO", () => import("./verbs/backups.js")),
   entry("restore", "restore the cluster from a backup", () => import("./verbs/restore.js")),
+  entry("recover", "repair a lost quorum or a damaged member", () => import("./verbs/recover.js")),
   entry("certs", "show, issue, renew and revoke certificates", () => import("./verbs/certs.js")),
   entry("serve", "monitor clusters, run their schedules, serve a web page", () => import("./verbs/serve.js")),
   entry("log", "list past runs, or show one", () => import("./verbs/log.js")),

@@ -17,6 +17,16 @@ export interface Expectation {
   readonly givenUp?: readonly string[] | undefined;
   /** The cluster that a restore was to make, and its first revision (decimal). */
   readonly restored?: { readonly clusterId: string; readonly bumpedTo: string } | undefined;
+  /** The case that a recovery was to solve, the members that it names, and its record. */
+  readonly recovered?:
+    | {
+        readonly case: string;
+        readonly members: readonly string[];
+        readonly record?: Record<"survivor" | "copy" | "revision" | "bumpTo", string> & {
+          readonly removes: readonly string[];
+        };
+      }
+    | undefined;
   /** The member whose data was to be replaced. */
   readonly rebuild?: string | undefined;
   /** Revision (decimal) up to which history was to be compacted; "" or undefined when none was. */

@@ -19,6 +19,7 @@ import {
   alarmDeviations,
 } from "./upkeep.js";
 import { restoreDeviations } from "./restored.js";
+import { recoveryDeviations } from "./recovered.js";
 import { userDeviations } from "./users.js";
 
 type Check = (expected: Expectation, evidence: Evidence) => Deviation[];
@@ -53,6 +54,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   compacted: [service, alarms, compactionDeviations],
   defragmented: [service, alarms, (_expected, { observation }) => fragmentDeviations(observation)],
   "keys-written": [service, alarms, (_expected, evidence) => keyDeviations(evidence)],
+  recovered: [recoveryDeviations],
   writable: [service, alarms],
   rebuilt: [service, membership, alarms, (_expected, evidence) => dataDeviations(evidence)],
 };

@@ -13,6 +13,7 @@ import { reachableHost, type EndpointObservation, type Observation, servingIn, h
 import { includesAll, joinCas } from "./trusted-cas.js";
 import { acceptedIn, readMarker } from "./member-marker.js";
 import { afterRestore, restoreFacts } from "./restore-facts.js";
+import { withRecovery } from "./recovery-facts.js";
 import { authFacts } from "./auth.js";
 import { isFragmented, isBelowQuota } from "./database.js";
 import { connectedMembers } from "./connections.js";
@@ -44,7 +45,7 @@ export function factsOf(
   const unexpected = [...listing.unexpectedMembers].map(
     ([name, entry]) => [name, unexpectedMemberFacts(context, name, entry)] as const,
   );
-  return {
+  return withRecovery(spec, observation, formed, {
     formed: clusterId,
     alarms: alarmsOf(spec, observation, listing),
     downgrade: downgradeOf(observation),
@@ -52,7 +53,7 @@ export function factsOf(
     saved,
     ...authFacts(spec, observation.auth, clusterId === "no"),
     members: Object.fromEntries([...known, ...places, ...unexpected]),
-  };
+  });
 }
 
 const anchorFacts = ({ trustAnchors }: Observation): Pick<Facts, "trusted" | "signing"> =>

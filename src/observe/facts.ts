@@ -5,6 +5,7 @@
 import { invariant } from "../errors/errors.js";
 import type { CrlCheck } from "../pki/authority.js";
 import type { PhasedRecord } from "./restore-record.js";
+import type { RecoveryRecord } from "./recovery-record.js";
 
 export interface Facts {
   /** Cluster ID (hex) from the members, the operator's records or a member marker; "no" when none has one. */
@@ -29,12 +30,20 @@ export interface Facts {
   readonly defragmented?: readonly string[] | undefined;
   /** Users and roles; absent when the file has no section `auth`, or they could not be read. */
   readonly auth?: AuthFacts | undefined;
+  /** The latest recovery of this cluster; absent when there was none. */
+  readonly recovery?: RecoveryRecord | undefined;
   /** By name: desired members, and members that only the operator's records or etcd's member list have. */
   readonly members: Readonly<Record<string, MemberFacts>>;
 }
 
 /** Results of steps in this run that no observation shows. */
 export interface Findings {
+  /** Steps of a recovery that this run has done. */
+  readonly copied?: true;
+  readonly othersRemoved?: true;
+  readonly survivorChecked?: true;
+  readonly bumped?: true;
+  readonly sameData?: true;
   /** CAs whose certificates all listeners accepted, and those whose certificates they showed; joined with "+". */
   readonly accepted?: string | undefined;
   readonly shown?: string | undefined;
@@ -131,6 +140,10 @@ export interface MemberFacts {
   readonly staged?: string | undefined;
   /** The unfinished restore that the host records; absent when there is none. */
   readonly restore?: Pick<PhasedRecord, "token" | "phase"> | undefined;
+  /** Progress of the recovery that the host has a record of. */
+  readonly recoveryNoted?: number | undefined;
+  /** Its data or its process is that of a member that a recovery has removed. */
+  readonly old?: true | undefined;
   /** The peer listener answers /members. */
   readonly peer: TriState;
   /** The client API serves. */

@@ -38,7 +38,7 @@ const pause = 300;
 const attempts = 10;
 const statusDeadline = 3_000;
 /** Milliseconds for one member to hash its database: about a second per gigabyte. */
-const hashDeadline = 300_000;
+export const hashDeadline = 300_000;
 
 /** Never rejects because of a member: its error is part of the result. */
 export async function compareHashes(

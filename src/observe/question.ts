@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import type { HostObservation, HostQuestion } from "../host/host.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
 import { restoreRecordPath, stagedPath } from "./restore-record.js";
+import { recoveryPath } from "./recovery-record.js";
 import { flagIn } from "./unit-flags.js";
 
 /** The cluster's own folder for certificates: the parent folder may be shared, such as /etc/kubernetes/ssl. */
@@ -67,6 +68,7 @@ export function questionFor(spec: Spec, member: MemberSpec, versions: readonly s
       paths.unit,
       restoreRecordPath(member),
       stagedPath(member),
+      recoveryPath(member),
       runsIndex(member),
       keptUnitPath(member),
       ...(member.recordedUnit === undefined ? [] : [member.recordedUnit]),

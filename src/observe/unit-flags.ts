@@ -10,3 +10,6 @@ export const versionIn = (text: string): string | undefined => /\/etcd-v(\d+\.\d
 
 /** Whether the text starts a member that clients cannot reach. */
 export const isFencedUnit = (text: string): boolean => text.includes(`//${fenceAddress}:`);
+
+/** QUORATE_CONFIG in a unit or run script; undefined in one that quorate did not write. */
+export const configIn = (text: string): string | undefined => /QUORATE_CONFIG=["']?([0-9a-z.+]+)/.exec(text)?.[1];

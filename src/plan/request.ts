@@ -1,4 +1,5 @@
 /** The input of the rules. */
+import type { Diagnosis } from "../recovery/diagnosis.js";
 import type { Fault } from "../cluster-file/drill.js";
 import type { Facts } from "../observe/facts.js";
 import type { TrustAnchors } from "../pki/authority.js";
@@ -45,6 +46,8 @@ export interface PlanRequest {
   readonly restoration?: Restoration | undefined;
   /** Suffix for the names of data that is moved aside, for example "2026-11-22T10-00-00Z". */
   readonly suffix: string;
+  /** For a recovery. */
+  readonly diagnosis?: Diagnosis | undefined;
   /** For goals that maintain the database. */
   readonly upkeep?: Upkeep | undefined;
 }

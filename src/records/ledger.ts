@@ -51,6 +51,8 @@ export interface Formed {
   readonly unreported?: true;
   /** Exact version that every member ran after the last successful run. */
   readonly version?: string;
+  /** Text of the record of the latest recovery. */
+  readonly recovery?: string;
   /** ISO 8601. */
   readonly at: string;
 }

@@ -42,6 +42,3 @@ export const installing = (unit: string, file: UnitFile): HostAction[] => [
   { do: "reload-units" },
   { do: "enable", unit },
 ];
-
-/** QUORATE_CONFIG in a unit or run script; undefined in one that quorate did not write. */
-export const configIn = (text: string): string | undefined => /QUORATE_CONFIG=["']?([0-9a-z.+]+)/.exec(text)?.[1];

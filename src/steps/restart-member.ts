@@ -2,7 +2,8 @@ import type { HostAction, HostObservation } from "../host/host.js";
 import { silent, withFindings, withMember, type Facts } from "../observe/facts.js";
 import { canSpare, isHealthy, isVoter } from "../observe/quorum.js";
 import { digestOf } from "../files/digest.js";
-import { configIn, installing, withUnit, type UnitFile } from "./install-unit.js";
+import { configIn } from "../observe/unit-flags.js";
+import { installing, withUnit, type UnitFile } from "./install-unit.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 

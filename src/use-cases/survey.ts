@@ -1,4 +1,5 @@
 /** The survey: an observation, the version to use, and what else planning needs. */
+import type { Diagnosis } from "../recovery/diagnosis.js";
 import type { Formed } from "../records/ledger.js";
 import { QuorateError } from "../errors/errors.js";
 import { laterRun, laterRunProblem, type LaterRun } from "./later-run.js";
@@ -52,6 +53,8 @@ export interface Survey {
   readonly later?: LaterRun | undefined;
   /** What is to be restored, for that goal. */
   readonly restoration?: Restoration | undefined;
+  /** The case, for a recovery. */
+  readonly diagnosis?: Diagnosis | undefined;
   /** Result of the database survey, for goals that maintain the database. */
   readonly upkeep?: Upkeep | undefined;
   /** Members to remove that the operator's journals show as earlier members. */
@@ -204,6 +207,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     replaceData: options.replaceData ?? [],
     remove: (options.remove ?? []).map((word) => nameOf(word, listing)),
     restoration: surveyed.restoration,
+    diagnosis: surveyed.diagnosis,
     past: surveyed.past ?? [],
     awaited: awaitedMembers(spec, listing),
     downtime: options.downtime ?? false,
@@ -243,6 +247,7 @@ export const expectationOf = (surveyed: Survey, { goal = "running", only, remove
     givenUp: remove?.map((word) => nameOf(word, readListing(surveyed.spec, surveyed.observation))),
   },
   restored: surveyed.restoration?.record,
+  recovered: surveyed.diagnosis,
   clusterId: surveyed.formed?.clusterId,
   ...{ rebuild: surveyed.upkeep?.rebuild, compactTo: surveyed.upkeep?.compactTo },
 });

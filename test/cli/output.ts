@@ -1,6 +1,7 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
 import { keyAnswers, keyDifference } from "./output-keys.js";
+import { diagnosis } from "../recovery/output.js";
 import { backupAnswers } from "./backup-output.js";
 
 const text = z.string();
@@ -202,6 +203,8 @@ export const events = [
     ...{ failure: failed.optional(), deviations: z.array(deviation).optional() },
   }),
   answer({ type: z.enum(["refused", "nothing-to-do"]), cluster: text, problems: z.array(problem) }),
+  answer(diagnosis),
+  answer({ type: z.literal("recovery-plan"), ...plan }),
   answers.health.extend({ type: z.literal("health") }),
   answers["hash-check"].extend({ type: z.literal("hashes") }),
   answer({ type: z.literal("drill"), ...drill }),

@@ -60,11 +60,12 @@ export class KnownClients {
   /**
    * The cluster accepts writes, no revision went back, and every member has exactly the promised writes.
    * @param promised the revision that was restored; by default, nothing may be lost
+   * @param isLost whether a recovery has announced the loss of the write with this revision
    */
-  async expectKept(promised: number | string = Infinity): Promise<void> {
+  async expectKept(promised: number | string = Infinity, isLost = (_revision: number) => false): Promise<void> {
     const { endpoints } = await this.follow();
     await this.write();
-    const { written } = this;
+    const written = this.written.filter(({ revision }) => !isLost(revision));
     expect(orderFaults(this.answers)).toEqual([]);
     expect(written[0]?.revision, "the promise covers writes").toBeLessThanOrEqual(Number(promised));
     for (const url of endpoints)

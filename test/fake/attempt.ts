@@ -57,6 +57,7 @@ const commands: Readonly<Record<Goal, string>> = {
   absent: "quorate destroy",
   renewed: "quorate certs renew",
   "keys-written": "quorate import keys",
+  recovered: "quorate recover",
   compacted: "quorate compact",
   defragmented: "quorate defrag",
   writable: "quorate recover-space",

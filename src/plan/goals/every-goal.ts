@@ -11,3 +11,4 @@ export { running } from "./running.js";
 export { stopped } from "./stopped.js";
 export { writable } from "./writable.js";
 export { keysWritten } from "./keys-written.js";
+export { recovered } from "./recovered.js";

@@ -1,4 +1,4 @@
-import { configIn } from "../../steps/install-unit.js";
+import { configIn } from "../../observe/unit-flags.js";
 import { restartMember, type RestartMember } from "../../steps/restart-member.js";
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";

@@ -3,11 +3,16 @@ import { latestRestore } from "../../observe/restore-record.js";
 import { isFencedUnit } from "../../observe/unit-flags.js";
 import type { HazardCheck } from "../hazards.js";
 import { refuse } from "../plan.js";
+import { recoveryHazards } from "./recovery.js";
 
 /** Any other change would open fenced members to clients before their data was checked. */
 export const unfinishedHazards: HazardCheck = ({ spec, observation }) => {
   if (latestRestore(spec, observation)?.phases.some((phase) => phase !== "done") === true)
     return [refuse("E_UNFINISHED", undefined, "a restore is unfinished", "run `quorate restore`, which continues it")];
+export const unfinishedHazards: HazardCheck = (context) => {
+  const { spec, observation } = context;
+  // A host that was down at the end of a recovery still has a fenced unit, which is then replaced like any other.
+  if (context.facts.recovery !== undefined) return recoveryHazards(context);
   const names = spec.members
     .filter(({ name, paths }) => isFencedUnit(reachableHost(observation, name)?.texts[paths.unit] ?? ""))
     .map(({ name }) => name);

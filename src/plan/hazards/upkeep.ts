@@ -9,6 +9,7 @@ import { type Problem, refuse } from "../plan.js";
 import { isDowntime, isOpen, isWorthIt } from "../rules/defragment.js";
 import { fitMembers, isFit, isFull } from "../rules/reliable-members.js";
 import { isBad } from "../rules/rebuild.js";
+import { isGivenUp } from "../rules/remove-members.js";
 import { noUpkeep } from "../upkeep.js";
 import { deniedHazards } from "./auth.js";
 import { isDiskMounted } from "./data.js";
@@ -98,17 +99,17 @@ export const rebuildHazards: HazardCheck = (context) => {
     ];
   if (isReturning(now)) return othersAgree(context, rebuild);
   if (!isBad(now)) return cleared.includes(rebuild) ? [] : [refuse("E_HASH_SPLIT", rebuild, unsettled(rebuild))];
-  if (now.data === "absent" && now.process !== "up")
+  if (now.data === "absent" && now.process !== "up" && !isGivenUp(context.request, rebuild))
     return [isDiskMounted(context, memberNamed(context.spec, rebuild), now)];
   return [
-    ...folderStays(context, rebuild),
+    ...(now.data === "absent" ? [] : folderStays(context, rebuild)),
     ...othersAgree(context, rebuild),
     ...(doubt === "" ? [] : [refuse("E_HASH_SPLIT", undefined, doubt)]),
   ];
 };
 
 /** Checked before the member is removed: if its data folder cannot be renamed, it could not join again. */
-function folderStays({ spec, observation }: HazardContext, name: string): Problem[] {
+export function folderStays({ spec, observation }: HazardContext, name: string): Problem[] {
   const { data, wal } = memberNamed(spec, name).paths;
   return [data, wal].flatMap((path): Problem[] => {
     const disk = path === undefined ? undefined : reachableHost(observation, name)?.disks[path];

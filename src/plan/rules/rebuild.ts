@@ -3,6 +3,7 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { Rule, RuleFor, PlanRequest } from "../request.js";
 import { renamed } from "./move-foreign-data.js";
 import { transferFirst } from "./reliable-members.js";
+import { isGivenUp } from "./remove-members.js";
 
 /**
  * A member with wrong or broken data is removed from the member list before its data is touched, and added again as a
@@ -10,8 +11,11 @@ import { transferFirst } from "./reliable-members.js";
  */
 export const removeCorruptMember: Rule = (request, now) => {
   const member = rebuilt(request, now);
-  if (member === undefined || !isBad(factsAbout(now, member))) return undefined;
+  if (member === undefined) return undefined;
   const { name } = member;
+  const facts = factsAbout(now, member);
+  const isStuck = facts.learner && facts.corrupt === true && isGivenUp(request, name);
+  if (!isBad(facts) && !isStuck) return undefined;
   const isSound = (other: MemberSpec): boolean => factsAbout(now, other).corrupt !== true;
   const step = { kind: "remove-member" as const, member: name, peerUrl: factsAbout(now, member).listedPeerUrl };
   const transfer = transferFirst(request.spec.members, now, name, "before it is removed", isSound);

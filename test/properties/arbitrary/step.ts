@@ -151,6 +151,26 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     comesWith: "password",
     what: "all",
   }),
+  "note-recovery": (spec, member) => ({
+    ...{ path: `${member.paths.state}/recovery.json`, ...stateOwnerOf(spec) },
+    record: {
+      ...{ clusterId: plannedClusterId(spec), serial: 1, phase: "begun", survivor: member.name, copy: "aside-1" },
+      ...{ removes: ["b"], removedBefore: [], revision: "7", hash: "", bumpTo: "0" },
+    },
+  }),
+  "disable-member": ({ service }, { unit, paths }) => ({
+    unit,
+    bootstrap: `${paths.state}/bootstrap.env`,
+    supervised: service.kind === "systemd",
+  }),
+  "copy-data": (_, { paths }) => ({ copies: [{ path: paths.data, to: `${paths.data}.aside-1` }] }),
+  "remove-others": (_, { paths }) => ({ folder: `${paths.data}/member/wal`, ids: ["b"], keep: "9", last: "2/9" }),
+  "check-survivor": (spec, member) => ({
+    ...{ peerUrl: member.peer.url, revision: "7", hash: "" },
+    others: spec.members.filter((other) => other !== member).map(({ name }) => name),
+  }),
+  "bump-revision": () => ({ to: "17" }),
+  "compare-data": (spec) => ({ members: spec.members.map(({ name }) => name) }),
   "drop-user": () => ({ user: "app" }),
   "drop-role": () => ({ role: "app" }),
   "enable-auth": () => ({ self: "root" }),

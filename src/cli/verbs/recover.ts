@@ -1,0 +1,115 @@
+/** `quorate recover`: find out what is broken, and repair one case after the other. */
+import { memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../errors/errors.js";
+import { isEmpty, refused } from "../../plan/plan.js";
+import { defaultBump } from "../../recovery/choose.js";
+import type { Diagnosis } from "../../recovery/diagnosis.js";
+import type { RecoveryOptions } from "../../recovery/situation.js";
+import { diagnosisJson } from "../../render/diagnosis-json.js";
+import { diagnosisLines } from "../../render/diagnosis-text.js";
+import { planLines } from "../../render/plan-text.js";
+import { planJson } from "../../render/run-json.js";
+import { planAgain } from "../../use-cases/plan-again.js";
+import { planRecovery } from "../../use-cases/recover.js";
+import type { World } from "../../world/world.js";
+import { demandConsent } from "../ask.js";
+import { askAndApply } from "../plan-and-apply.js";
+import { declareSecrets, type SecretOptions } from "../secrets.js";
+import { exit, type Session } from "../session.js";
+import { demandName, demandTypedName, type NameOptions } from "../typed-name.js";
+import { collect, declareChange, demandMembers, examples, revision, type ChangeOptions, type Verb } from "../verb.js";
+import { inWorld } from "../world.js";
+
+interface Options extends RecoveryOptions, SecretOptions, ChangeOptions, NameOptions {
+  readonly dryRun?: boolean;
+}
+
+export const verb: Verb = {
+  declare(command) {
+    command
+      .option("--dry-run", "print the survey, the possible loss and the plan; change nothing")
+      .option("--gone <member>", "its unreachable host is switched off or destroyed; repeatable", collect)
+      .option("--from <member>", "continue from this survivor, not from the most advanced one")
+      .option("--keep-uncommitted", "keep the survivor's entries beyond the commit point")
+      .option(
+        "--bump-revision <count>",
+        `revisions to skip, ${defaultBump} by default; 0 also keeps the history`,
+        revision,
+      )
+      .option("--replace-data <member>", "give up the data of this member, which does not serve; repeatable", collect)
+      .option("--start-over", "choose a survivor again instead of continuing a recovery")
+      .option("--name <cluster>", "name of the cluster; --yes needs it where writes may be lost");
+    declareSecrets(declareChange(command));
+    examples(command, [
+      ["quorate recover --dry-run", "what is broken, and what is lost"],
+      ["quorate recover --gone b --gone c", "two of three hosts are destroyed"],
+    ]);
+  },
+
+  run: (session, _args, options: Options) =>
+    inWorld(session, { ...options, behindFence: true }, async (spec, world) => {
+      demandMembers(spec, options.replaceData ?? [], "--replace-data");
+      if (options.name !== undefined) demandName(session, spec, { ...options, yes: true });
+      // Ends, because no case is repaired twice.
+      const repaired = new Set<string>();
+      for (;;) {
+        const now = { ...options, startOver: options.startOver === true && repaired.size === 0 };
+        const code = await planAgain(() => repairOne(session, spec, world, now, repaired));
+        if (code !== undefined) return code;
+      }
+    }),
+};
+
+/** @returns the exit code; undefined when there may be more to repair */
+async function repairOne(
+  session: Session,
+  spec: Spec,
+  world: World,
+  options: Options,
+  repaired: Set<string>,
+): Promise<number | undefined> {
+  const planned = await planRecovery(spec, world, options);
+  const { diagnosis, plan, planning, surveyed } = planned;
+  const { record } = diagnosis;
+  const key = [diagnosis.case, ...diagnosis.members].join(" ");
+  session.event(diagnosisJson(spec.name, planned));
+  session.print(...(repaired.size > 0 ? [""] : []), ...diagnosisLines(planned, session.layout));
+  if (repaired.has(key))
+    throw new QuorateError("E_NO_EFFECT", "the same trouble is back after its repair", {
+      found: diagnosis.summary,
+      next: "see `quorate logs MEMBER`",
+    });
+  if (options.dryRun === true && !refused(plan) && !isEmpty(plan)) {
+    session.event({ type: "recovery-plan", ...planJson(plan) });
+    session.print(
+      ...planLines(plan, { ...session.layout, versionSource: surveyed.versionSource }),
+      "Dry run: nothing was changed.",
+    );
+    return exit.done;
+  }
+  const run = { planning, steal: options.stealLock, consent: () => consent(session, spec, diagnosis, options) };
+  const { report, code } = await askAndApply(session, spec, world, run, planned);
+  repaired.add(key);
+  if (report === undefined || (code !== exit.done && code !== exit.degraded)) return code;
+  if (record === undefined) return undefined;
+  if (report.deviations.length > 0) return code;
+  const away = spec.members.map(({ name }) => name).filter((name) => plan.after.members[name]?.listed === "absent");
+  session.print(
+    `${spec.name} serves again. The earlier data of ${record.survivor} is kept on its host:`,
+    `  ${memberNamed(spec, record.survivor).paths.data}.${record.copy}`,
+    ...(away.length === 0
+      ? []
+      : [
+          `Not members yet: ${away.join(", ")}.`,
+          "When their hosts are back, or replaced in the file, run `quorate recover` again.",
+        ]),
+  );
+  return code;
+}
+
+function consent(session: Session, spec: Spec, diagnosis: Diagnosis, options: Options): Promise<void> {
+  if (diagnosis.case !== "quorum-lost" && diagnosis.case !== "old-members")
+    return demandConsent(session, `Repair ${spec.name}?`, options);
+  demandName(session, spec, options);
+  return demandTypedName(session, spec, options, `This may lose writes of ${spec.name}.`);
+}

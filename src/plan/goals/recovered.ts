@@ -1,0 +1,45 @@
+import { diagnosisHazards } from "../hazards/recovery.js";
+import { leadingTo } from "../recovery.js";
+import type { Rule } from "../request.js";
+import { join } from "../rules/add-members.js";
+import { mark } from "../rules/mark.js";
+import { prepare } from "../rules/prepare.js";
+import { checkAlone, makeAlone, prepareSurvivor, startAlone } from "../rules/recover-alone.js";
+import { compareJoined, setOthersAside, startStopped, stopOldMembers, unfence } from "../rules/recover-others.js";
+import { retire } from "../rules/remove-members.js";
+import { listNext } from "../rules/revoke.js";
+import { startRest } from "../rules/start.js";
+import type { GoalKind } from "./goal.js";
+
+const rejoin = [startRest, join, mark].map(
+  (rule): Rule =>
+    (request, now) =>
+      rule(request, now),
+);
+
+/** The cluster has a quorum again, with the data of one survivor. The request's diagnosis says which. */
+export const recovered: GoalKind<"recovered"> = {
+  goal: "recovered",
+  rules: [
+    stopOldMembers,
+    startStopped,
+    ...leadingTo("begun", "begin: from here on, the recovery has to be finished"),
+    ...leadingTo("alone", "record the cluster of one", makeAlone, prepareSurvivor),
+    ...leadingTo("checked", "record the check", startAlone, checkAlone),
+    ...leadingTo(
+      "compared",
+      "record that clients may return",
+      setOthersAside,
+      retire,
+      prepare,
+      listNext,
+      ...rejoin,
+      compareJoined,
+    ),
+    ...leadingTo("done", "end the recovery", unfence),
+  ],
+  hazards: [diagnosisHazards],
+  nothingToDo: (cluster, but) => `Nothing to do: ${cluster} needs no recovery${but}.`,
+  fulfilsFile: true,
+  fences: true,
+};

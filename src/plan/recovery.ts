@@ -1,0 +1,40 @@
+/** The phases of a recovery, as rules. */
+import { fenced } from "../cluster-file/fence.js";
+import { memberNamed, type MemberSpec } from "../cluster-file/spec.js";
+import type { Facts } from "../observe/facts.js";
+import { progressOf, recoveryPath, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
+import { stateOwnerOf } from "./desired.js";
+import type { PlanRequest, Rule } from "./request.js";
+
+export type RecoveryRule = (
+  request: PlanRequest,
+  now: Facts,
+  record: RecoveryRecord,
+  survivor: MemberSpec,
+) => ReturnType<Rule>;
+
+export const reachable = (members: readonly MemberSpec[], now: Facts): MemberSpec[] =>
+  members.filter(({ name }) => now.members[name]?.reachable === "yes");
+
+/** The rules that lead to a phase, and then the one that records it. None of them applies once it is recorded. */
+export const leadingTo = (phase: Phase, title: string, ...rules: RecoveryRule[]): Rule[] =>
+  [...rules, note(phase, title)].map((rule) => (request, now) => {
+    const record = request.diagnosis?.record;
+    if (record === undefined || (now.recovery && progressOf(now.recovery) >= progressOf({ ...record, phase })))
+      return undefined;
+    const spec = phase === "done" ? request.spec : fenced(request.spec);
+    return rule({ ...request, spec }, now, record, memberNamed(spec, record.survivor));
+  });
+
+/** Every host learns of the beginning and the end; in between, that of the survivor is enough. */
+const note =
+  (phase: Phase, title: string): RecoveryRule =>
+  ({ spec }, now, record, survivor) => {
+    const hosts = reachable(spec.members, now);
+    const isForAll = phase === "begun" || phase === "done" || !hosts.includes(survivor);
+    const steps = (isForAll ? hosts : [survivor]).map((member) => ({
+      ...{ kind: "note-recovery" as const, member: member.name, path: recoveryPath(member), ...stateOwnerOf(spec) },
+      record: { ...record, phase },
+    }));
+    return { title, steps };
+  };

@@ -1,0 +1,76 @@
+/** Which case of trouble a cluster is in, and what planning needs to know about it. */
+import type { ErrorCode } from "../errors/errors.js";
+import type { RecoveryRecord } from "../observe/recovery-record.js";
+import type { Loss } from "./loss.js";
+import { configOf, versionOf, type Situation } from "./situation.js";
+import type { Survivor } from "./survivor.js";
+
+export interface Diagnosed {
+  readonly diagnosis: Diagnosis;
+  /** Empty when the case is clear without them. */
+  readonly survivors: readonly Survivor[];
+}
+
+export interface Diagnosis {
+  /**
+   * unfinished: an earlier recovery is continued. stopped: members with sound data only need a start. old-members:
+   * members from before a recovery are back. damaged-member: one member is rebuilt from the others. member-list: the
+   * members are not those of the cluster file. unclear: nothing may be done.
+   */
+  readonly case:
+    | "healthy"
+    | "quorum-lost"
+    | "unfinished"
+    | "stopped"
+    | "old-members"
+    | "damaged-member"
+    | "member-list"
+    | "unclear";
+  /** The finding and its remedy, in sentences. */
+  readonly summary: string;
+  /** The members to start, stop, rebuild or remove. */
+  readonly members: readonly string[];
+  /** By member to start: what its unit starts. */
+  readonly units?: Readonly<Record<string, Record<"config" | "version", string | undefined>>>;
+  readonly objections?: readonly Objection[];
+  readonly choice?: Choice;
+  /** The record that is begun or continued. */
+  readonly record?: RecoveryRecord;
+}
+
+/** A reason to refuse. */
+export interface Objection {
+  readonly code: ErrorCode;
+  readonly member: string | undefined;
+  readonly message: string;
+  readonly next?: string;
+  /** It may end by itself within seconds. */
+  readonly passing?: true;
+}
+
+export interface Choice {
+  readonly survivor: string;
+  readonly why: string;
+  readonly loss: Loss;
+  /** The last entry of its log, which must be the same when the log is changed. */
+  readonly lastTerm: bigint;
+  readonly lastIndex: bigint;
+  /** IDs of the members that its log has yet to remove. */
+  readonly removes: readonly string[];
+}
+
+export const unclear = (summary: string, ...objections: Objection[]): Diagnosis => ({
+  case: "unclear",
+  summary,
+  members: [],
+  objections,
+});
+
+export const stoppedMembers = (situation: Situation, members: readonly string[]): Diagnosis => ({
+  case: "stopped",
+  summary: `No damage was found in the data of ${members.join(", ")}, where etcd does not run. It is started as it is.`,
+  members,
+  units: Object.fromEntries(
+    members.map((name) => [name, { config: configOf(situation, name), version: versionOf(situation, name) }]),
+  ),
+});

@@ -1,0 +1,65 @@
+/** The diagnosis of a cluster that has a leader: at most single members need a repair, and no write is lost. */
+import { factsAbout } from "../observe/facts.js";
+import { isVoter, quorumOf } from "../observe/quorum.js";
+import { stoppedMembers, unclear, type Diagnosis } from "./diagnosis.js";
+import { isRunning, type Situation } from "./situation.js";
+import { describeDamage, isUsable, type Damage, type Survivor } from "./survivor.js";
+
+export function withQuorum(situation: Situation, survivors: readonly Survivor[], split: boolean): Diagnosis {
+  const { spec, facts } = situation;
+  const all = Object.entries(facts.members);
+  const voters = all.filter(([, member]) => isVoter(member));
+  const silent = voters.filter(([, { serving }]) => serving !== "yes").map(([name]) => name);
+  const found = "The cluster has a quorum.";
+  if (voters.length - silent.length < quorumOf(voters.length)) {
+    const message = `a member has a leader, so the cluster works, although ${silent.join(", ")} cannot be reached from here`;
+    return unclear(found, { code: "E_QUORUM_ALIVE", member: undefined, message, passing: true });
+  }
+  if (split)
+    return unclear(found, {
+      code: "E_HASH_SPLIT",
+      member: undefined,
+      message: "the members' data differs, and no majority agrees",
+    });
+  const surplus = all.filter(
+    ([, { membership, listed, learner, serving }]) =>
+      membership !== "desired" && listed !== "absent" && (learner || membership === "former") && serving !== "yes",
+  );
+  if (surplus.length > 0) {
+    const what = surplus.map(
+      ([name, { learner }]) =>
+        `${name} is ${learner ? "a stuck learner" : "a lost member"} that the cluster file does not name.`,
+    );
+    const members = surplus.filter(([, { membership }]) => membership === "unexpected").map(([name]) => name);
+    return {
+      case: "member-list",
+      summary: `${found} ${what.join(" ")} The file is applied, as by \`quorate up\`.`,
+      members,
+    };
+  }
+  const reachable = spec.members.filter((member) => factsAbout(facts, member).reachable === "yes");
+  // etcd allows one learner at a time, so that one comes first.
+  const ordered = survivors
+    .filter(({ name }) => reachable.some((member) => member.name === name))
+    .sort((a, b) => Number(factsAbout(facts, b).learner) - Number(factsAbout(facts, a).learner));
+  for (const one of ordered) {
+    const damage = troubleOf(situation, one);
+    if (damage === undefined) continue;
+    const summary = `${found} ${describeDamage(one.name, damage)}. It gets its data from the others, as by \`quorate rebuild\`.`;
+    return { case: "damaged-member", summary, members: [one.name] };
+  }
+  const stopped = ordered.filter((one) => isUsable(one) && !isRunning(situation, one.name)).map(({ name }) => name);
+  if (stopped.length > 0) return stoppedMembers(situation, stopped);
+  const away = spec.members.filter((member) => !reachable.includes(member)).map(({ name }) => name);
+  const advice = `Bring back the host of ${away.join(", ")}, or replace it in the cluster file, and run \`quorate recover\` again.`;
+  return { case: "healthy", summary: `${found} ${away.length > 0 ? advice : "No damage was found."}`, members: [] };
+}
+
+function troubleOf({ facts }: Situation, one: Survivor): Damage | undefined {
+  const { listed, learner, serving, caughtUp } = factsAbout(facts, one);
+  if (listed === "absent") return { kind: "removed", detail: "the member list does not have it" };
+  if (!learner) return one.damage;
+  const detail =
+    serving !== "yes" ? "it does not serve" : caughtUp === "yes" ? "it was never promoted" : "it has not caught up";
+  return { kind: "stuck-learner", detail };
+}

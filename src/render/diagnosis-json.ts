@@ -1,0 +1,47 @@
+/** A diagnosis as JSON. Numbers of 64 bits are decimal texts, and what is unknown is left out. */
+import type { Diagnosed } from "../recovery/diagnosis.js";
+import { commitOf } from "../recovery/rank.js";
+import type { Survivor } from "../recovery/survivor.js";
+
+type Column =
+  | "member"
+  | "memberId"
+  | "source"
+  | "term"
+  | "lastTerm"
+  | "lastIndex"
+  | "commit"
+  | "consistentIndex"
+  | "revision";
+
+export function survivorJson(one: Survivor): Record<Column, string | undefined> & { hash: number | undefined } {
+  const { name: member, id: memberId, log, store } = one;
+  return {
+    ...{ member, memberId, source: store?.source ?? (log && "disk"), term: log?.term.toString() },
+    ...{
+      lastTerm: log?.lastTerm.toString(),
+      lastIndex: log?.lastIndex.toString(),
+      commit: (log ?? store) && String(commitOf(one)),
+    },
+    ...{
+      consistentIndex: store?.consistentIndex.toString(),
+      revision: store?.revision.toString(),
+      hash: store?.hash?.hash,
+    },
+  };
+}
+
+export function diagnosisJson(cluster: string, { diagnosis, survivors }: Diagnosed): object {
+  const { summary, members, choice, record } = diagnosis;
+  const decimal = (_key: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
+  return {
+    ...{ type: "diagnosis", cluster, case: diagnosis.case, summary, members },
+    survivors: survivors.map((one) => ({ ...survivorJson(one), damage: one.damage })),
+    choice: choice && {
+      survivor: choice.survivor,
+      why: choice.why,
+      bumpTo: record?.bumpTo,
+      ...JSON.parse(JSON.stringify(choice.loss, decimal)),
+    },
+  };
+}

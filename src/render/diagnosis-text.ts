@@ -1,0 +1,73 @@
+/** The survey of the survivors, the choice, and what it loses, as text. */
+import type { Diagnosed, Choice } from "../recovery/diagnosis.js";
+import type { Loss } from "../recovery/loss.js";
+import { describeDamage } from "../recovery/survivor.js";
+import { survivorJson } from "./diagnosis-json.js";
+import type { TextLayout } from "./error-text.js";
+import { count } from "./plan-text.js";
+import { table } from "./table.js";
+import { wrap } from "./wrap.js";
+
+const heading = ["MEMBER", "READ", "TERM", "LAST", "COMMIT", "APPLIED", "REVISION", "HASH"];
+const mostShown = 20;
+
+export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: TextLayout): string[] {
+  const { summary, choice, record } = diagnosis;
+  const rows = survivors.map(survivorJson).map((one) => {
+    const last = one.lastIndex && `${one.lastTerm}/${one.lastIndex}`;
+    return [one.member, one.source, one.term, last, one.commit, one.consistentIndex, one.revision, one.hash].map(
+      (cell) => String(cell ?? "-"),
+    );
+  });
+  const damages = survivors.flatMap(({ name, damage }) => (damage ? `${describeDamage(name, damage)}.` : []));
+  const sentences = [
+    ...damages.filter((one) => !summary.includes(one)),
+    summary,
+    ...(choice ? [`${choice.why}.`] : []),
+  ];
+  const item = (text: string): string[] =>
+    wrap(text, width - 4).map((line, at) => `${at === 0 ? "  - " : "    "}${line}`);
+  return [
+    ...(rows.length > 0 ? [...table([heading, ...rows]), ""] : []),
+    ...sentences.flatMap((sentence) => wrap(sentence, width)),
+    ...(choice
+      ? ["", `Continuing from ${choice.survivor} means:`, ...costs(choice, record?.bumpTo).flatMap(item)]
+      : []),
+    "",
+  ];
+}
+
+function costs({ loss }: Choice, bumpTo = "0"): string[] {
+  const { keep, revision, unapplied, ahead, unread } = loss;
+  const replayed = unapplied > 0n ? `, and at most ${unapplied} more from its log` : "";
+  return [
+    `Kept: all entries up to ${keep}, which is revision ${revision}${replayed}.`,
+    dropped(loss),
+    ...ahead.map(
+      (one) =>
+        `Lost: later entries on ${one.name} (${one.entries})${one.revision ? `, which is at revision ${one.revision}` : ""}.`,
+    ),
+    ...(unread.length > 0
+      ? [
+          `Possibly lost: writes after revision ${revision} that only ${unread.join(", ")} had. Their number is unknown.`,
+        ]
+      : []),
+    bumpTo === "0"
+      ? "Clients that saw a later revision will not notice the loss: restart them."
+      : `Revisions continue after ${bumpTo} and history is compacted, so that watchers read again. If a client may have seen a later revision, raise --bump-revision.`,
+  ];
+}
+
+function dropped({ dropped: entries, revision, unapplied }: Loss): string {
+  if (entries.length === 0) return "Its log has no entries beyond the commit point.";
+  const writes = entries.filter((entry) => entry.writes).length;
+  const range = writes === 0 ? "" : ` (after ${revision}, up to ${revision + unapplied + BigInt(writes)})`;
+  const shown = entries
+    .slice(0, mostShown)
+    .map(({ index, what, keys }) => [`entry ${index}:`, what, ...keys.map((key) => JSON.stringify(key))].join(" "));
+  return [
+    `Dropped: the entries beyond the commit point, at most ${count(writes, "revision")}${range}. Clients may have been told that they succeeded; --keep-uncommitted keeps them.`,
+    ...shown,
+    ...(entries.length > mostShown ? [`and ${entries.length - mostShown} more, which --json lists`] : []),
+  ].join("\n");
+}

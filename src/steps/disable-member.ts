@@ -1,0 +1,34 @@
+import { withMember } from "../observe/facts.js";
+import type { StepBase, StepKind } from "./step.js";
+import { stopMember } from "./stop-member.js";
+
+/** Stop a member so that a reboot does not start it again. */
+export interface DisableMember extends StepBase<"disable-member"> {
+  readonly unit: string;
+  /** Path of its bootstrap settings, with which it could start without data. */
+  readonly bootstrap: string;
+  /** False for a local member, which nothing starts at boot. */
+  readonly supervised: boolean;
+}
+
+export const disableMember: StepKind<DisableMember> = {
+  kind: "disable-member",
+  risk: "restart",
+  actsOn: "host",
+  process: "stops",
+  timeoutMs: 60_000,
+  title: () => "stop etcd, and disable its start at boot",
+  effect: (step, now) =>
+    withMember(
+      stopMember.effect({ ...step, kind: "stop-member" }, now),
+      step.member,
+      step.supervised ? { enabled: "no" } : {},
+    ),
+  // Without a quorum etcd waits for requests that cannot end; what it has acknowledged is on its disk.
+  run: ({ member, unit, bootstrap }, { world }) =>
+    world.host(member).act([
+      { do: "disable", unit },
+      { do: "remove", path: bootstrap },
+      { do: "stop", unit, graceSeconds: 3 },
+    ]),
+};

@@ -1,0 +1,75 @@
+/** Diagnose a cluster, and plan the change that its case needs. */
+import type { Spec } from "../cluster-file/spec.js";
+import { factsOf } from "../observe/facts-of.js";
+import { servingIn } from "../observe/observation.js";
+import { isTransient, refused, type Plan } from "../plan/plan.js";
+import { diagnose } from "../recovery/diagnose.js";
+import type { Diagnosed } from "../recovery/diagnosis.js";
+import { versionOf, type RecoveryOptions, type Situation } from "../recovery/situation.js";
+import type { World } from "../world/world.js";
+import { surveyDatabase } from "./survey-database.js";
+import { planOf, survey, type PlanOptions, type Survey } from "./survey.js";
+
+export interface PlannedRecovery extends Diagnosed {
+  readonly surveyed: Survey;
+  readonly plan: Plan;
+  /** To be passed to `applyPlan` with the plan. */
+  readonly planning: PlanOptions;
+}
+
+/** Members notice a lost leader or a lost peer within seconds; quorate waits up to four times this many milliseconds. */
+const pauseMs = 3_000;
+
+/**
+ * Changes nothing. A plan solves one case: apply it, and call this again until the case is "healthy".
+ * @param world opened with `behindFence`
+ * @throws QuorateError E_FENCE, E_SNAPSHOT, and E_HOST_* when a host fails while its files are read
+ */
+export async function planRecovery(spec: Spec, world: World, options: RecoveryOptions = {}): Promise<PlannedRecovery> {
+  const until = world.clock.elapsed() + 4 * pauseMs;
+  for (let isLast = false; ; isLast = world.clock.elapsed() >= until) {
+    const planned = await planOnce(await survey(spec, world, "recovered"), world, options);
+    if (isLast || !isTransient(planned.plan)) return planned;
+    await world.clock.sleep(pauseMs);
+  }
+}
+
+async function planOnce(found: Survey, world: World, options: RecoveryOptions): Promise<PlannedRecovery> {
+  const { spec, observation, versions, formed } = found;
+  const hasQuorum = servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");
+  const facts = factsOf(spec, observation, versions, formed);
+  const situation: Situation = { spec, observation, facts, options, hasQuorum };
+  const { diagnosis, survivors } = await diagnose(situation, world);
+  const { members, record } = diagnosis;
+  const by = (surveyed: Survey, planning: PlanOptions): PlannedRecovery => ({
+    diagnosis,
+    survivors,
+    surveyed,
+    planning,
+    plan: planOf(surveyed, planning),
+  });
+  if (diagnosis.case === "member-list") return by(found, { goal: "running", remove: members });
+  if (diagnosis.case === "damaged-member") {
+    const [rebuild = ""] = members;
+    const { listed, learner, caughtUp } = facts.members[rebuild] ?? {};
+    // A learner that has caught up is only promoted, and one that has never run is started.
+    const force = listed === "started" && !(learner === true && caughtUp === "yes");
+    return by(await surveyDatabase(found, world, { rebuild, force }), { goal: "rebuilt", replaceData: members });
+  }
+  // A recovery never changes the version, whatever the cluster file says.
+  const version = versionOf(situation, record?.survivor ?? members[0] ?? "") ?? found.from ?? found.version;
+  const pinned = {
+    version,
+    from: version,
+    hops: [version],
+    versionSource: "as before",
+    blocked: undefined,
+    pathWarnings: [],
+  };
+  const planned = by({ ...found, ...pinned, diagnosis }, { goal: "recovered", replaceData: options.replaceData ?? [] });
+  const fenced = record === undefined || refused(planned.plan) ? [] : spec.members;
+  await Promise.all(
+    fenced.map(async ({ name }) => facts.members[name]?.reachable === "yes" && world.checkFence?.(name)),
+  );
+  return planned;
+}

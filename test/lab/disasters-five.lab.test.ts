@@ -1,0 +1,28 @@
+/** Only a cluster of five can lose its quorum and have two survivors. */
+import { expect } from "vitest";
+import { disastersOf } from "../disasters/disaster.js";
+import { hostsOf, recover } from "../recovery/lab-scene.js";
+import { tutorialHosts } from "./lab.js";
+
+const hosts = [
+  ...tutorialHosts,
+  ...[3, 4].map((index) => ({ name: `etcd-host${index}`, address: `10.64.3.1${index}` })),
+];
+const disaster = disastersOf(() => ({ members: hosts.map(({ name }) => name), version: "3.4.23" }), { hosts });
+
+disaster(
+  "three of five members are lost; a stale and a fresh one survive",
+  "`recover` chooses the fresh one and explains why; nothing is lost",
+  async (scene) => {
+    const [stale, fresh, third] = hostsOf(scene);
+    await stale.must("systemctl stop etcd");
+    await scene.wipe([third]);
+    await scene.clients.write();
+    await scene.wipe(scene.lab.hosts.slice(3));
+    await scene.rewrite({ members: [stale.name, fresh.name, third.name] });
+    const { stdout } = await scene.must(...recover, "--keep-uncommitted");
+    expect(stdout).toContain("etcd-host1 is ahead of etcd-host0");
+    await scene.clients.expectKept();
+    expect(await stale.must("ls /var/lib/etcd.aside-*/member/snap")).toContain("db");
+  },
+);

@@ -1,0 +1,126 @@
+/** The quorum is lost, or seems to be. Authentication is on throughout. */
+import { expect } from "vitest";
+import { disastersOf } from "../disasters/disaster.js";
+import { damage, diagnosisOf, gone, hostsOf, inPart, recover } from "../recovery/lab-scene.js";
+import { until } from "./execute.js";
+import { heal, partition } from "./faults.js";
+
+const disaster = disastersOf(() => ({ more: "auth: { enabled: true }" }));
+const operator = [{ address: "10.64.3.1" }, { address: "10.66.3.1" }];
+
+disaster(
+  "the network separates all members",
+  "`recover` refuses; the cluster returns with the network",
+  async (scene) => {
+    const [a, b, c] = hostsOf(scene);
+    await partition(a, [b, c]);
+    await partition(b, [c]);
+    await until("the leader to step down", 60_000, async () => (await scene.operator.quorate(["health"])).code !== 0);
+    await scene.fails("E_QUORUM_ALIVE", ...recover);
+    await Promise.all([a, b].map(heal));
+    await scene.clients.expectKept();
+  },
+);
+
+disaster(
+  "the operator reaches only one member of a working cluster",
+  "`recover` refuses, even with `--gone`",
+  async (scene) => {
+    const [, b, c] = hostsOf(scene);
+    for (const host of [b, c]) await partition(host, operator);
+    await scene.fails("E_QUORUM_ALIVE", ...recover, ...gone(b, c));
+    await Promise.all([b, c].map(heal));
+    await scene.clients.expectKept();
+  },
+);
+
+disaster(
+  "two members lose their data, with authentication on",
+  "`recover` continues from the third; writes and users are kept",
+  async (scene) => {
+    const [a, b] = hostsOf(scene);
+    await scene.operator.etcdctl(["role", "add", "kept"]);
+    await scene.wipe([a]);
+    await scene.clients.write();
+    await scene.wipe([b]);
+    await scene.fails("quorate recover", "up", "--yes");
+    await scene.must(...recover, "--keep-uncommitted");
+    await scene.clients.expectKept();
+    expect((await scene.operator.etcdctl(["auth", "status"])).stdout).toContain("Status: true");
+    expect((await scene.operator.etcdctl(["role", "delete", "kept"])).code).toBe(0);
+  },
+);
+
+disaster(
+  "quorate is killed during a recovery, and then all hosts lose power",
+  "clients stay out, `up` is refused, and `recover` continues; nothing is lost",
+  async (scene) => {
+    const [a, b, c] = hostsOf(scene);
+    await damage(b, "truncate -s 12288 snap/db");
+    await scene.clients.write();
+    await damage(c, "truncate -s 12288 snap/db");
+    const args = [...recover, "--keep-uncommitted"];
+    // Right after the survivor's log is changed, and then while the others join.
+    for (const boundary of [16, 36]) {
+      expect((await scene.operator.killedAt(boundary, ...args)).code).not.toBe(0);
+      const { length } = scene.clients.written;
+      await Promise.all([a, b, c].map((host) => host.powerLoss().then(() => host.boot())));
+      await scene.fails("E_UNFINISHED", "up", "--yes");
+      expect(scene.clients.written).toHaveLength(length);
+    }
+    await scene.must(...args);
+    await a.reboot();
+    await scene.clients.expectKept();
+  },
+);
+
+disaster(
+  "only a stale member has usable data",
+  "`recover` names the later entries that are lost; no revision goes back",
+  async (scene) => {
+    const [a, b, c] = hostsOf(scene);
+    await a.must("systemctl stop etcd");
+    await scene.clients.write(30);
+    await Promise.all([b, c].map((host) => damage(host, "truncate -s 0 snap/db && echo damaged > snap/db")));
+    const { choice } = await diagnosisOf(scene);
+    expect(choice?.ahead.map(({ name }) => name)).toEqual([b.name, c.name]);
+    await scene.must(...recover);
+    // The writes that were announced as lost: after the survivor's revision, and before the recovery.
+    const isLost = (revision: number): boolean =>
+      revision > Number(choice?.revision) && revision < Number(choice?.revision) + 1_000;
+    await scene.clients.expectKept(Infinity, isLost);
+    expect(scene.clients.answers.map(({ type }) => type)).toContain("compacted");
+  },
+);
+
+disaster(
+  "two hosts are lost, and return later as a second cluster",
+  "`recover` needs `--gone`, and serves from the third; later it stops the old members and adds them again",
+  async (scene) => {
+    const [a, b, c] = hostsOf(scene);
+    await b.powerLoss();
+    await scene.clients.write();
+    await c.powerLoss();
+    await scene.fails("E_MAY_SERVE", ...recover);
+    expect(await inPart(scene, ...recover, ...gone(b, c), "--keep-uncommitted")).toContain("serves again");
+    await scene.clients.write();
+    // Clients of a second cluster do lose their writes, so these ones pause.
+    scene.clients.stop();
+    await partition(a, [b, c]);
+    await Promise.all([b.boot(), c.boot()]);
+    const second = { ETCDCTL_ENDPOINTS: `https://${b.address}:2379` };
+    await until(
+      "a second cluster",
+      120_000,
+      async () => (await scene.operator.etcdctl(["put", "astray", "1"], second)).code === 0,
+    );
+    await scene.fails("E_SECOND_CLUSTER", "up", "--yes");
+    await scene.fails("disagree about the leader", "health");
+    expect((await scene.operator.killedAt(5, ...recover)).stdout).toMatch(/second\s+cluster/);
+    await heal(a);
+    await scene.must(...recover);
+    const stored = await scene.clients.stored(second.ETCDCTL_ENDPOINTS);
+    expect(scene.clients.written.filter(({ key, revision }) => stored.get(key)?.revision !== revision)).toEqual([]);
+    expect((await scene.operator.etcdctl(["get", "astray"], second)).stdout).toBe("");
+  },
+);

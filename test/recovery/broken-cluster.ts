@@ -1,0 +1,43 @@
+/** A local cluster whose members a test can kill and wipe. */
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { readSpecFile } from "../../src/cluster-file/load.js";
+import { memberNamed } from "../../src/cluster-file/spec.js";
+import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { until } from "../support/until.js";
+import { diagnosisIn, type PrintedDiagnosis } from "./output.js";
+
+export const recover = ["recover", "--yes", "--name", "trial", "--bump-revision", "100"];
+
+export class BrokenCluster extends DatabaseCluster {
+  /** Ends these members with SIGKILL. */
+  async kill(...names: readonly string[]): Promise<void> {
+    const { spec } = await readSpecFile("cluster.yaml", { cwd: this.folder, env: {} });
+    const pids = names.map((name) =>
+      Number.parseInt(readFileSync(join(memberNamed(spec, name).paths.state, "etcd.pid"), "utf8"), 10),
+    );
+    for (const pid of pids) process.kill(pid, "SIGKILL");
+    await until(() => pids.every(hasEnded));
+  }
+
+  wipe(...names: readonly string[]): void {
+    for (const name of names) rmSync(join(this.dataOf(name), "member"), { recursive: true });
+  }
+
+  async diagnosis(...args: readonly string[]): Promise<PrintedDiagnosis> {
+    return diagnosisIn((await this.quorate("recover", "--dry-run", "--json", ...args)).stdout);
+  }
+
+  /** All keys with their values, revisions and versions, by etcdctl. */
+  async content(): Promise<unknown> {
+    return (JSON.parse(await this.etcdctl("get", "", "--prefix", "-w", "json")) as { kvs: unknown }).kvs;
+  }
+}
+
+function hasEnded(pid: number): boolean {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`).length === 0;
+  } catch {
+    return true;
+  }
+}

@@ -1,0 +1,76 @@
+import { describe, expect, it } from "vitest";
+import type { Facts, MemberFacts } from "../../src/observe/facts.js";
+import type { Diagnosis } from "../../src/recovery/diagnosis.js";
+import type { RecoveryOptions } from "../../src/recovery/situation.js";
+import type { Usable } from "../../src/recovery/survivor.js";
+import { withoutQuorum } from "../../src/recovery/without-quorum.js";
+import { sampleSpec } from "../fake/sample-spec.js";
+
+const spec = sampleSpec();
+const members = ["a", "b", "c", "d", "e"].map((id, index) => ({
+  ...{ id, name: id, isLearner: false, peerUrls: [spec.members[index]?.peer.url ?? ""], clientUrls: [] },
+}));
+
+function survivor(name: string, lastTerm: bigint, lastIndex: bigint, commit: bigint): Usable {
+  const tail = Array.from({ length: Number(lastIndex - commit) }, (_, at) => ({
+    ...{ term: lastTerm, index: commit + BigInt(at + 1), isChange: false, data: new Uint8Array() },
+  }));
+  const end = { segment: "0", offset: 0, crc: 0 };
+  return {
+    ...{ name, id: name, log: { term: 9n, lastTerm, lastIndex, commit, snapshotIndex: 0n, tail, changes: [], end } },
+    store: { source: "disk", consistentIndex: commit, commit, revision: commit, hash: undefined, members },
+  };
+}
+
+/** Of five voters, the survivors are stopped, and the others cannot be reached. */
+function diagnosed(survivors: Usable[], given: RecoveryOptions & { answers?: string; split?: true } = {}): Diagnosis {
+  const there = survivors.map(({ name }) => [name, { reachable: "yes", process: "stopped" } as MemberFacts]);
+  const facts: Facts = { formed: "f", alarms: [], downgrade: "", saved: [], members: Object.fromEntries(there) };
+  const options = { gone: ["c", "d", "e"], ...given };
+  const situation = { spec, facts, options, hasQuorum: false, observation: { at: 0, hosts: {}, etcd: {}, trust: {} } };
+  const voters = members.map((one) => ({ ...one, answers: one.id === given.answers }));
+  return withoutQuorum(situation, survivors, voters, given.split ?? false);
+}
+
+const two = [survivor("a", 2n, 12n, 12n), survivor("b", 2n, 14n, 10n)];
+
+describe("the survivor", () => {
+  it("is the one with the later term, although the other has a longer log", () => {
+    expect(diagnosed([survivor("a", 2n, 20n, 10n), survivor("b", 3n, 11n, 10n)]).choice).toMatchObject({
+      survivor: "b",
+      why: "b is ahead of a: its last entry has a later term (3 against 2)",
+    });
+  });
+
+  it("keeps what another one knows to be committed, and drops the rest", () => {
+    expect(diagnosed(two).choice).toMatchObject({
+      ...{ survivor: "b", removes: ["a", "c", "d", "e"] },
+      loss: { keep: 12n, dropped: [{ index: 13n }, { index: 14n }], ahead: [], unread: ["c", "d", "e"] },
+    });
+  });
+
+  it("keeps its whole log on request", () => {
+    expect(diagnosed(two, { keepUncommitted: true }).choice?.loss).toMatchObject({ keep: 14n, dropped: [] });
+  });
+
+  it("may be a stale one on request, and revisions continue above those of the fresh one", () => {
+    expect(diagnosed(two, { from: "a", bumpRevision: 1n })).toMatchObject({
+      choice: { survivor: "a", loss: { ahead: [{ name: "b", entries: 2n }] } },
+      record: { bumpTo: "15" },
+    });
+  });
+
+  it("is not chosen when enough stopped voters have their data", () => {
+    expect(diagnosed([...two, survivor("c", 2n, 5n, 5n)])).toMatchObject({ case: "stopped", members: ["a", "b", "c"] });
+  });
+});
+
+it.each([
+  ["a voter is unreachable and not named as gone", two, { gone: ["c", "d"] }, "E_MAY_SERVE"],
+  ["a voter that is named as gone answers", two, { answers: "d" }, "E_MAY_SERVE"],
+  ["the survivors' data differs", two, { split: true }, "E_HASH_SPLIT"],
+  ["--from names a member without data", two, { from: "c" }, "E_NO_SURVIVOR"],
+  ["nobody has data", [], {}, "E_NO_SURVIVOR"],
+] as const)("a recovery is refused when %s", (_, survivors, options, code) => {
+  expect(diagnosed([...survivors], options).objections).toMatchObject([{ code }]);
+});

@@ -1,0 +1,34 @@
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { said } from "../cli/quorate.js";
+import { BrokenCluster, recover } from "./broken-cluster.js";
+
+const cluster = new BrokenCluster("3.5.30");
+beforeAll(() => cluster.start());
+afterAll(() => cluster.leave());
+
+/** The plan as far as it shows progress. */
+async function remaining(): Promise<string> {
+  const { stdout } = await cluster.must(...recover, "--dry-run");
+  return /^\d+ steps? in.*/m.exec(stdout)?.[0] ?? "";
+}
+
+test("a recovery that is killed after each of its steps ends with all data, and `up` is refused until then", async () => {
+  await cluster.fill(16, 2);
+  const before = await cluster.content();
+  await cluster.kill("etcd-1", "etcd-2");
+  cluster.wipe("etcd-1");
+  cluster.shred("etcd-2");
+  const seen = new Set<string>();
+  // Checks are repeated by the next run, so it gets one boundary more as long as the plan is not new.
+  for (let boundary = 0, left = await remaining(); left !== ""; left = await remaining()) {
+    boundary = seen.has(left) ? boundary + 2 : 2;
+    if (!seen.has(left) && seen.size > 1) expect(said(await cluster.quorate("up", "--yes"))).toContain("E_UNFINISHED");
+    seen.add(left);
+    const ended = await cluster.killedAt(boundary, ...recover);
+    expect([0, 255], said(ended)).toContain(ended.code);
+  }
+  expect(seen.size).toBeGreaterThan(15);
+  expect(await cluster.content()).toEqual(before);
+  await cluster.must("plan");
+  await cluster.must("hash-check");
+}, 1_200_000);

@@ -1,0 +1,60 @@
+import { execFileSync } from "node:child_process";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { said } from "../cli/quorate.js";
+import { BrokenCluster, recover } from "./broken-cluster.js";
+
+const digestsIn = (folder: string): string =>
+  execFileSync("sh", ["-c", "find . -type f | sort | xargs cksum"], { cwd: folder, encoding: "utf8" });
+
+describe.each(["3.4.23", "3.5.16", "3.5.30", "3.6.16", "3.7.3"])("a lost quorum of etcd %s", (version) => {
+  const cluster = new BrokenCluster(version);
+  beforeAll(() => cluster.start());
+  afterAll(() => cluster.leave());
+
+  test("is recovered from a running leader, without the write that it could not commit", async () => {
+    await cluster.fill(16, 2);
+    if ((await cluster.nameOf("leader")) !== "etcd-0") await cluster.makeLeader("etcd-0");
+    const before = await cluster.content();
+    await cluster.withClient(async ({ kv }) => {
+      await kv.range("connect");
+      await cluster.kill("etcd-1", "etcd-2");
+      await expect(kv.put("too-late", "a secret", {}, { deadline: 1_000 })).rejects.toThrow(/no answer/);
+    });
+    cluster.wipe("etcd-1", "etcd-2");
+    const unnamed = said(await cluster.quorate("recover", "--yes"));
+    expect(unnamed).toContain("E_NOT_CONFIRMED");
+    expect(unnamed).toMatch(/entry \d+: put "too-late"/);
+    expect(unnamed).not.toContain("a secret");
+    await cluster.must(...recover);
+    expect(await cluster.content()).toEqual(before);
+    await expect(cluster.etcdctl("get", "fill/0", "--rev", "3")).rejects.toThrow(/compacted/);
+    await cluster.must("plan");
+  });
+
+  test("is recovered again, from the files of a killed member that had joined, of which a copy is kept", async () => {
+    await cluster.fill(16, 1);
+    const before = await cluster.content();
+    const { members } = await cluster.json<{ members: { hash: number }[] }>("hash-check");
+    await cluster.kill("etcd-0", "etcd-1", "etcd-2");
+    cluster.wipe("etcd-0");
+    cluster.shred("etcd-1");
+    const files = digestsIn(cluster.dataOf("etcd-2"));
+    expect((await cluster.diagnosis()).survivors).toMatchObject([
+      { damage: { kind: "lost-disk" } },
+      { damage: { kind: "damaged-database" } },
+      { source: "disk", hash: members[2]?.hash },
+    ]);
+    const { stdout } = await cluster.must(...recover);
+    expect(await cluster.content()).toEqual(before);
+    expect(digestsIn(stdout.trim().split(" ").at(-1) ?? "")).toBe(files);
+  });
+
+  test("stays recovered when all members start again", async () => {
+    await cluster.etcdctl("put", "later", "too");
+    const before = await cluster.content();
+    await cluster.kill("etcd-0", "etcd-1", "etcd-2");
+    expect((await cluster.must("recover", "--yes")).stdout).toContain("needs no recovery");
+    expect(await cluster.content()).toEqual(before);
+    await cluster.must("plan");
+  });
+});
