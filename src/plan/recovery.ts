@@ -1,10 +1,10 @@
 /** The phases of a recovery, as rules. */
-import { fenced } from "../cluster-file/fence.js";
 import { memberNamed, type MemberSpec } from "../cluster-file/spec.js";
 import type { Facts } from "../observe/facts.js";
 import { progressOf, recoveryPath, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
 import { stateOwnerOf } from "./desired.js";
 import type { PlanRequest, Rule } from "./request.js";
+import { behindFence } from "./restoration.js";
 
 export type RecoveryRule = (
   request: PlanRequest,
@@ -22,7 +22,7 @@ export const leadingTo = (phase: Phase, title: string, ...rules: RecoveryRule[])
     const record = request.diagnosis?.record;
     if (record === undefined || (now.recovery && progressOf(now.recovery) >= progressOf({ ...record, phase })))
       return undefined;
-    const spec = phase === "done" ? request.spec : fenced(request.spec);
+    const spec = phase === "done" ? request.spec : behindFence(request.spec);
     return rule({ ...request, spec }, now, record, memberNamed(spec, record.survivor));
   });
 

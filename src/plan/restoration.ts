@@ -56,9 +56,11 @@ export const isChecked = (request: PlanRequest, now: Facts): boolean =>
 export const startCheck = "experimental-initial-corrupt-check";
 
 /** The spec with which the members run until quorate has compared their hashes. */
-export function specUntilChecked(request: PlanRequest): Spec {
-  const { spec } = request;
-  if (!restorationOf(request).fence) return spec;
+export const specUntilChecked = (request: PlanRequest): Spec =>
+  restorationOf(request).fence ? behindFence(request.spec) : request.spec;
+
+/** Fenced, and without etcd's own check unless the cluster file sets it. */
+export function behindFence(spec: Spec): Spec {
   const isSet = /initial-?corrupt-?check/i.test(JSON.stringify(spec.etcd.settings));
   const settings = { ...spec.etcd.settings, ...(!isSet && { [startCheck]: "false" }) };
   return fenced({ ...spec, etcd: { ...spec.etcd, settings } });

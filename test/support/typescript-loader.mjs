@@ -1,8 +1,12 @@
 /** Enables Node to run this project's TypeScript files: `node --import ./typescript-loader.mjs file.ts`. */
-import { readFile } from "node:fs/promises";
-import { register } from "node:module";
+import { createHash, randomUUID } from "node:crypto";
+import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { createRequire, register } from "node:module";
+import { join } from "node:path";
 import { isMainThread } from "node:worker_threads";
-import ts from "typescript";
+
+/** Compiling takes seconds, and tests that kill quorate start it hundreds of times. */
+const cache = join(import.meta.dirname, "../../node_modules/.cache/typescript-loader");
 
 if (isMainThread) register(import.meta.url);
 
@@ -16,8 +20,20 @@ export async function resolve(specifier, context, next) {
 export async function load(url, context, next) {
   if (!url.endsWith(".ts")) return next(url, context);
   const source = await readFile(new URL(url), "utf8");
+  const path = join(cache, createHash("sha256").update(source).digest("hex"));
+  const compiled = await readFile(path, "utf8").catch(() => compile(source, path));
+  return { format: "module", source: compiled, shortCircuit: true };
+}
+
+async function compile(source, path) {
+  const ts = createRequire(import.meta.url)("typescript");
   const { outputText } = ts.transpileModule(source, {
     compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 },
   });
-  return { format: "module", source: outputText, shortCircuit: true };
+  const part = `${path}.${randomUUID()}`;
+  await mkdir(cache, { recursive: true })
+    .then(() => writeFile(part, outputText))
+    .then(() => rename(part, path))
+    .catch(() => undefined); // Some tests run as a user who may not write here.
+  return outputText;
 }

@@ -6,11 +6,10 @@ import { refuse } from "../plan.js";
 import { recoveryHazards } from "./recovery.js";
 
 /** Any other change would open fenced members to clients before their data was checked. */
-export const unfinishedHazards: HazardCheck = ({ spec, observation }) => {
-  if (latestRestore(spec, observation)?.phases.some((phase) => phase !== "done") === true)
-    return [refuse("E_UNFINISHED", undefined, "a restore is unfinished", "run `quorate restore`, which continues it")];
 export const unfinishedHazards: HazardCheck = (context) => {
   const { spec, observation } = context;
+  if (latestRestore(spec, observation)?.phases.some((phase) => phase !== "done") === true)
+    return [refuse("E_UNFINISHED", undefined, "a restore is unfinished", "run `quorate restore`, which continues it")];
   // A host that was down at the end of a recovery still has a fenced unit, which is then replaced like any other.
   if (context.facts.recovery !== undefined) return recoveryHazards(context);
   const names = spec.members
