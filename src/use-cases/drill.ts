@@ -1,6 +1,5 @@
 /** A drill: clients use the cluster, a plan inflicts one fault, and the history of the clients gives a verdict. */
 import type { Report } from "../apply/apply.js";
-import type { Deviation } from "../conformance/deviation.js";
 import { wasInflicted } from "../drill/inflicted.js";
 import { drillPrefix, removeDrillKeys, startLoad } from "../drill/load.js";
 import { reportOf, type DrillEvidence } from "../drill/report.js";
@@ -10,7 +9,7 @@ import { isFit } from "../plan/rules/reliable-members.js";
 import type { DrillReport } from "../records/drill-report.js";
 import type { World } from "../world/world.js";
 import { applyPlan, type ApplyPlanOptions } from "./apply-plan.js";
-import { underLoad } from "./under-load.js";
+import { endOfRun, underLoad } from "./under-load.js";
 
 export { planDrill, type DrillOptions } from "./plan-drill.js";
 
@@ -41,14 +40,11 @@ export async function applyDrill(options: ApplyPlanOptions): Promise<Report & { 
       return result;
     },
   });
-  const { run, failure, deviations } = report;
-  const troubles = failure ? [failure.message] : deviations.filter(({ unknown }) => unknown !== true).map(inWords);
-  const doubts = [...evidence.doubts, ...deviations.filter(({ unknown }) => unknown === true).map(inWords)];
+  const { run } = report;
+  const { troubles, doubts: ofRun } = endOfRun(report);
+  const doubts = [...evidence.doubts, ...ofRun];
   const version = plan.before.members[member]?.version ?? plan.version;
   const drill = reportOf({ run, cluster: spec.name, at, fault, member, version }, { ...evidence, troubles, doubts });
   await ledger.recordDrills([drill, ...(await ledger.drills())].slice(0, reportsKept));
   return { ...report, drill };
 }
-
-const inWords = ({ member = "the cluster", expected, found }: Deviation): string =>
-  `${member}: expected ${expected}, found ${found}`;

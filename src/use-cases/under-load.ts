@@ -1,9 +1,11 @@
 /** Performs the stages of a drill while clients use the cluster. */
-import type { StagesResult } from "../apply/apply.js";
+import type { Report, StagesResult } from "../apply/apply.js";
 import { failureOf } from "../apply/step-events.js";
+import type { Deviation } from "../conformance/deviation.js";
+import type { DrillEvidence } from "../drill/report.js";
 import type { Workload } from "../drill/clients/workload.js";
 import { changeName, defaultLimits, type Verdict } from "../drill/verdict.js";
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError, type ErrorCode } from "../errors/errors.js";
 import type { Clock } from "../time/clock.js";
 
 /** Milliseconds for which the clients run before the fault, and after the member is back. */
@@ -34,4 +36,18 @@ export async function underLoad(
     clients = await load?.stop();
   }
   return { ...result, clients };
+}
+
+/** Failures of the cluster. Others, such as a broken SSH connection, show nothing about it. */
+const ofCluster: readonly ErrorCode[] = ["E_MEMBER_FAILED", "E_NO_EFFECT", "E_NOT_CONNECTED", "E_NO_QUORUM"];
+
+const inWords = ({ member = "the cluster", expected, found }: Deviation): string =>
+  `${member}: expected ${expected}, found ${found}`;
+
+/** What the end of the run adds to the evidence of its drill. */
+export function endOfRun({ failure, deviations }: Pick<Report, "failure" | "deviations">): Pick<DrillEvidence, "troubles" | "doubts"> {
+  const troubles = deviations.filter(({ unknown }) => unknown !== true).map(inWords);
+  const doubts = deviations.filter(({ unknown }) => unknown === true).map(inWords);
+  if (failure !== undefined) (ofCluster.includes(failure.code) ? troubles : doubts).push(failure.message);
+  return { troubles, doubts };
 }

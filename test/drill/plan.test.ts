@@ -53,7 +53,7 @@ describe("the plan of a drill", () => {
     const world = await running();
     const { files, member } = world.machine("b");
     files.remove(member.paths[part]);
-    expect(await planned(world, { member: "b" })).toMatch(/^E_(DRILL b might not start again|NO_SPARE b)/);
+    expect(await planned(world, { member: "b" })).toMatch(`E_DRILL b might not start again: the ${part}`);
   });
 
   it.each([

@@ -3,7 +3,8 @@ import { expect, it, vi } from "vitest";
 import type { Workload } from "../../src/drill/clients/workload.js";
 import { reportOf, type DrillEvidence } from "../../src/drill/report.js";
 import type { FindingKind, Verdict } from "../../src/drill/verdict.js";
-import { underLoad } from "../../src/use-cases/under-load.js";
+import type { ErrorCode } from "../../src/errors/errors.js";
+import { endOfRun, underLoad } from "../../src/use-cases/under-load.js";
 
 const subject = { run: "1", cluster: "x", at: "", fault: "kill-leader", member: "a", version: "3.5.30" } as const;
 
@@ -23,12 +24,15 @@ function clients(...kinds: FindingKind[]): Verdict {
   };
 }
 
+const failedWith = (code: ErrorCode) => endOfRun({ failure: { code, message: code, next: "" }, deviations: [] });
+
 const good: DrillEvidence = { clients: clients(), inflicted: true, troubles: [], doubts: [] };
 
 it.each<[string, string, Partial<DrillEvidence>]>([
   ["held", "nothing was wrong", {}],
   ["violated", "a request failed", { clients: clients("failed-request") }],
-  ["violated", "the member did not return", { troubles: ["a does not serve"] }],
+  ["violated", "the member did not return", failedWith("E_MEMBER_FAILED")],
+["inconclusive", "the connection to its host broke", failedWith("E_HOST_UNREACHABLE")],
   ["violated", "a write was lost, even without a fault", { clients: clients("lost-write"), inflicted: false }],
   ["inconclusive", "the fault was not observed", { inflicted: false }],
   ["inconclusive", "a request failed without a fault", { clients: clients("failed-request"), inflicted: false }],

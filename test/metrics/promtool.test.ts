@@ -17,7 +17,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 /** @returns what it printed when it failed; otherwise "" */
 function complaints(args: readonly string[], input = ""): string {
-  const { status, stdout, stderr } = spawnSync(program, args, { input, encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync(program, args, { input, timeout: 240_000, encoding: "utf8" });
   return status === 0 ? "" : `exit ${status}\n${stdout}${stderr}`;
 }
 

@@ -9,7 +9,8 @@ const examples: Labels = { cluster: "example", member: "a", use: "a server", sou
 /** @param ruleFile path of the rule file, relative to the file of the tests */
 export const ruleTests = (ruleFile: string): object => ({
   rule_files: [ruleFile],
-  evaluation_interval: "1m",
+  // promtool evaluates all rules for each test, so few tests and evaluations keep it fast.
+  evaluation_interval: "5m",
   tests: alertRules.flatMap(testsOf),
 });
 
@@ -26,19 +27,20 @@ function testsOf(rule: AlertRule): object[] {
     eval_time: `${minute}m`,
     exp_alerts: alerts,
   });
-  const test = (name: string, series: Series, ...expected: object[]): object => ({
-    name: `${alert} ${name}`,
-    interval: "1m",
-    input_series: Object.entries(series).map(([selector, values]) => ({
-      series: withLabels(selector, { job: selector.startsWith("quorate_") ? "quorate" : "etcd", ...labels }),
+  const inputOf = (series: Series, more: Labels = {}): object[] =>
+    Object.entries(series).map(([selector, values]) => ({
+      series: withLabels(selector, { job: selector.startsWith("quorate_") ? "quorate" : "etcd", ...labels, ...more }),
       values: typeof values === "number" ? `${values}+0x90` : values,
-    })),
-    alert_rule_test: expected,
+    }));
+  const test = (claim: string, input: object[], ...expected: object[]): object => ({
+    ...{ name: `${alert} ${claim}`, interval: "1m", input_series: input, alert_rule_test: expected },
   });
-  return [
-    test(`fires, but not within ${minutes}m`, fires, at(minutes - 1), at(85, firing)),
-    ...quiet.map((changes, index) => test(`is quiet (${index + 1})`, { ...fires, ...changes }, at(85))),
-  ];
+  const others = quiet.flatMap((changes, index) => inputOf({ ...fires, ...changes }, { cluster: `quiet-${index}` }));
+  const end = 5 * Math.ceil(minutes / 5) + 15;
+  const firesLate = [at(minutes - 1), at(end, firing)];
+  return rule.ofNoCluster === true
+    ? [test("fires", inputOf(fires), ...firesLate), test("is quiet", others, at(end))]
+    : [test("fires for the cluster example, and for no other", [...inputOf(fires), ...others], ...firesLate)];
 }
 
 /** The selector's own labels take precedence. */

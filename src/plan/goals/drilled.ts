@@ -11,9 +11,10 @@ import { asItIs } from "./restarted.js";
 
 /** The drill's fault must be the only one. No option overrides this: a drill can always wait. */
 const onlyFault: HazardCheck = ({ facts }) => {
-  const unfit = Object.entries(facts.members).find(([name, member]) => isVoter(member) && !isFit(facts, name))?.[0];
+  const needed = Object.entries(facts.members).filter(([, one]) => isVoter(one) || one.membership === "desired");
+  const unfit = needed.find(([name]) => !isFit(facts, name))?.[0];
   if (unfit !== undefined) {
-    const message = `${unfit} does not serve, lags behind or is not connected; a drill needs all voters`;
+    const message = `${unfit} is not a voter that serves, has caught up and is connected; a drill needs all members`;
     return [refuse("E_NO_SPARE", unfit, message, "run `quorate up`, and then the same command again")];
   }
   if (quorum(facts).spare < 1) {

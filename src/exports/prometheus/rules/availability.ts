@@ -14,7 +14,7 @@ export const availabilityRules: readonly AlertRule[] = [
     ...{ alert: "EtcdMemberDown", severity: "warning", minutes: 3 },
     expr: perMember(`${etcd("up")} == 0`),
     fires: { up: 0 },
-    quiet: [{ up: 1 }, { up: "1+0x83 0+0x6" }],
+    quiet: [{ up: 1 }, { up: "1+0x18 0+0x1 1+0x69" }],
     summary: "Prometheus cannot scrape <member>",
     runbook:
       "Run `quorate status` and `quorate logs <member>`; `quorate up` starts a stopped member. If the member is " +

@@ -44,8 +44,8 @@ export const memberRules: readonly AlertRule[] = [
   {
     ...{ alert: "QuorateMemberRestarting", severity: "warning", minutes: 1 },
     expr: perMember(`increase(${restarts}[1h]) > 2.5`),
-    fires: { [restarts]: rising(0.1) },
-    quiet: [{ [restarts]: "7+0x59 8+0x30" }],
+    fires: { [restarts]: rising(0.5) },
+    quiet: [{ [restarts]: "7+0x9 8+0x80" }],
     summary: "systemd restarted <member> at least 3 times within an hour",
     runbook:
       "Run `quorate logs <member>`. If the log ends without an error, `journalctl -k` on the host shows whether " +

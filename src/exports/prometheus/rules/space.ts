@@ -21,7 +21,7 @@ export const spaceRules: readonly AlertRule[] = [
     ...{ alert: "EtcdDatabaseGrowing", severity: "warning", minutes: 30 },
     // Only above half of the quota: every new member grows fast at first.
     expr: perMember(`predict_linear(${size}[1h], 4 * 3600) > (${quota} > 0) and ${size} > ${quota} / 2`),
-    fires: { [size]: rising(2, 500), [quota]: 1000 },
+    fires: { [size]: rising(2, 600), [quota]: 1000 },
     quiet: [{ [size]: 800 }, { [size]: rising(5) }],
     summary: "the database of <member> will reach its quota within 4 hours at this rate",
     runbook:

@@ -50,7 +50,7 @@ export const speedRules: readonly AlertRule[] = [
     ...{ alert: "EtcdProposalsFailing", severity: "warning", minutes: 15 },
     expr: perMember(`rate(${etcd(proposals)}[5m]) > 1`),
     fires: { [proposals]: rising(120) },
-    quiet: [{ [proposals]: rising(30) }, { [proposals]: "0+0x69 9000+0x20" }],
+    quiet: [{ [proposals]: rising(30) }, { [proposals]: "0+0x27 9000+0x62" }],
     summary: "proposals of <member> keep failing",
     runbook: "A single election does not last this long. Run `quorate health` and `quorate logs <member>`.",
   },
