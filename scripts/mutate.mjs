@@ -1,7 +1,7 @@
 /**
  * `npm run mutate -- --room plan|steps|observe|apply`: mutation testing. Reports each mutation that no test detects,
  * and fails when one is not in test/mutation/accepted.json. `--room` is a folder of src. `--file PATH` takes one file
- * (may be repeated), `--every N` each n-th file of the folder.
+ * (may be repeated), `--every N` each n-th file of the folder. `--tests plan/NAME` runs only those tests.
  */
 import { spawn } from "node:child_process";
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -36,7 +36,12 @@ const testsOf = {
   ],
 };
 const { values } = parseArgs({
-  options: { room: { type: "string" }, file: { type: "string", multiple: true }, every: { type: "string" } },
+  options: {
+    room: { type: "string" },
+    file: { type: "string", multiple: true },
+    tests: { type: "string", multiple: true },
+    every: { type: "string" },
+  },
 });
 /**
  * Kinds of mutations that are excluded. The wording of messages is not behaviour; other tests check their important
@@ -96,7 +101,8 @@ const tried = () =>
  */
 async function runTests(files) {
   const rooms = new Set(files.map((file) => file.split("/")[1]));
-  const tests = [...rooms].flatMap((room) => testsOf[room] ?? [`${room}/`]).map((tests) => `test/${tests}`);
+  const chosen = values.tests ?? [...rooms].flatMap((room) => testsOf[room] ?? [`${room}/`]);
+  const tests = chosen.map((tests) => `test/${tests}`);
   const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
   for (;;) {
     const child = spawn(process.execPath, [vitest, "run", "--config", "test/mutation/vitest.config.ts", ...tests], {
