@@ -1,28 +1,32 @@
 /** Installs the programs that single test files ask for (test/support/programs.ts), or names the files without them. */
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fetchLists, install, isDebian, isHere, missingPackages } from "./apt.mjs";
 import { project } from "./ready.mjs";
+import { buildS3Server, s3Server } from "./test-s3.mjs";
 
 const programs = JSON.parse(readFileSync(join(project, "test", "support", "programs.json"), "utf8"));
 
-/** Installs the missing programs, as root on Debian. */
+/** Installs the missing programs, as root on Debian. Only a full run has the time to build the S3 server. */
 export function installPrograms() {
   const packages = missingPackages(programs);
   if (packages.length > 0 && isDebian() && process.getuid() === 0 && fetchLists()) install(packages);
+  if (process.env.QUORATE_SAMPLE === "all") buildS3Server();
 }
 
 /**
  * @param has whether this machine has a program
- * @returns {{ file: string, packages: string[] }[]} the test files of a tier that ask for a program which is missing
+ * @returns {{ file: string, command: string }[]} the test files of a tier that ask for a program which is missing
  */
 export function filesLacking(tier, has = isHere) {
   return readdirSync(join(project, "test"), { recursive: true })
     .filter((path) => path.endsWith(".test.ts") && (/\.(e2e|lab)\.test\.ts$/.exec(path)?.[1] ?? "unit") === tier)
     .sort()
     .flatMap((path) => {
-      const asked = readFileSync(join(project, "test", path), "utf8").matchAll(/\bneedProgram\("([\w-]+)"\)/g);
+      const [file, text] = [`test/${path}`, readFileSync(join(project, "test", path), "utf8")];
+      if (text.includes("startS3Server()") && !existsSync(s3Server)) return [{ file, command: "npm run build:s3" }];
+      const asked = text.matchAll(/\bneedProgram\("([\w-]+)"\)/g);
       const packages = [...new Set([...asked].flatMap(([, name]) => (has(name) ? [] : [programs[name]])))];
-      return packages.length === 0 ? [] : [{ file: `test/${path}`, packages }];
+      return packages.length === 0 ? [] : [{ file, command: `apt-get install ${packages.join(" ")}` }];
     });
 }

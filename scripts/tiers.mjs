@@ -14,7 +14,7 @@ const mostNamed = 25;
 
 /**
  * @typedef {{ tier: string, state: "passed" | "failed" | "lacking" | "left out", passed: number, failed: number,
- *   seconds: number, why: string, names: string[], leftOut?: { file: string, packages: string[] }[] }} Outcome
+ *   seconds: number, why: string, names: string[], leftOut?: { file: string, command: string }[] }} Outcome
  */
 
 /** Writes an outcome to disk. @param {Outcome} outcome */
@@ -140,8 +140,8 @@ export function summarize(outcomes) {
     console.log(`${outcome.tier.padEnd(7)} ${result}${outcome.why === "" ? "" : `: ${outcome.why}`}`);
   }
   for (const { tier, names, leftOut = [] } of outcomes) {
-    for (const { file, packages } of leftOut)
-      console.log(`LEFT OUT ${tier}: ${file} needs \`apt-get install ${packages.join(" ")}\``);
+    for (const { file, command } of leftOut)
+      console.log(`LEFT OUT ${tier}: ${file} needs \`${command}\``);
     for (const name of names.slice(0, mostNamed)) console.log(`FAILED ${tier}: ${name}`);
     if (names.length > mostNamed) console.log(`FAILED ${tier}: and ${names.length - mostNamed} more`);
   }

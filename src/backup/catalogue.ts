@@ -61,8 +61,8 @@ async function readCopy(
   objects: VaultObject[],
 ): Promise<(Found | Refused)[]> {
   try {
-    const { value: manifest, unsigned } = await readClaimed(store, vault, manifestOf(name), manifestShape);
-    if (manifest.cluster !== (store.cluster ?? manifest.cluster)) return [];
+    const { value: manifest, unsigned, isForeign } = await readClaimed(store, vault, manifestOf(name), manifestShape);
+    if (manifest.cluster !== (store.cluster ?? manifest.cluster) && (isForeign || !unsigned)) return [];
     if (unsigned !== undefined && !store.keys.allowUnsigned) throw unsigned;
     const proof = await lastProof(store, vault, name, objects);
     const lost = partsOf(manifest).find((part) => objects.find((one) => one.name === part.name)?.size !== part.size);

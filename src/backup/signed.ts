@@ -17,6 +17,8 @@ const format = 1;
 const frame = z.object({ format: z.int(), object: z.string() });
 const seal = z.object({ key: z.string().check(z.regex(/^[0-9a-f]{16}$/)), ed25519: z.string() });
 
+const unknownKey = "is signed with an unknown key";
+
 const fingerprintOf = (key: KeyObject): string => sha256Of(key.export({ type: "spki", format: "der" })).slice(0, 16);
 
 /** The document is not encrypted. @throws QuorateError E_VAULT, E_VAULT_TAKEN, E_BACKUP_KEY */
@@ -52,14 +54,15 @@ export async function readClaimed<T>({ keys }: Store, vault: Vault, name: string
   if (head === undefined || value === undefined) throw refuse("E_BACKUP_DAMAGED", "cannot be parsed");
   if (head.object !== name) throw refuse("E_BACKUP_DAMAGED", "has the content of another object");
   const fault = signatureFault(content, bytes.subarray(content.length).toString(), await keys.trusted());
-  return { value, unsigned: fault === undefined ? undefined : refuse("E_BACKUP_SIGNATURE", fault) };
+  const isForeign = fault?.startsWith(unknownKey) === true;
+  return { value, isForeign, unsigned: fault === undefined ? undefined : refuse("E_BACKUP_SIGNATURE", fault) };
 }
 
 function signatureFault(content: Buffer, line: string, trusted: readonly KeyObject[]): string | undefined {
   const { data } = seal.safeParse(jsonIn(line));
   if (data === undefined) return "is not signed";
   const key = trusted.find((one) => fingerprintOf(one) === data.key);
-  if (key === undefined) return `is signed with an unknown key (${data.key})`;
+  if (key === undefined) return `${unknownKey} (${data.key})`;
   return verify(null, content, key, Buffer.from(data.ed25519, "base64"))
     ? undefined
     : "was changed after it was signed";

@@ -33,7 +33,7 @@ export interface Ledger {
   append(run: string, lines: readonly string[]): Promise<void>;
   runs(): Promise<readonly string[]>;
   read(run: string): Promise<string>;
-  /** Delete the records of the cluster, its certificates and its keys. Journals and saved snapshots stay. */
+  /** Delete the records of the cluster, its certificates and its keys. Journals, backups and their signing key stay. */
   forget(): Promise<void>;
 }
 

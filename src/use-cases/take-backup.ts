@@ -48,7 +48,11 @@ export async function takeBackup(spec: Spec, world: Needs, options: TakeOptions 
   const tookMs = Math.round(world.clock.elapsed() - begun);
   const proves = options.verify ?? (await world.backups()).settings.verify;
   const verified = proves ? await verifyBackup(world, backup, options) : undefined;
-  return { backup: { ...backup, proof: verified?.proven[0] }, tookMs, failed, verified };
+  const copies = backup.copies.map((copy) => ({
+    ...copy,
+    proof: verified?.proven.find(({ vault }) => vault === copy.vault.url),
+  }));
+  return { backup: { ...backup, copies, proof: verified?.proven[0] }, tookMs, failed, verified };
 }
 
 async function stored(spec: Spec, world: Needs, transfer: Transfer): Promise<Pick<Taken, "backup" | "failed">> {

@@ -64,12 +64,15 @@ async function forget(spec: Spec, world: World, { before }: Plan, planning: Plan
   await world.ledger.forget();
 }
 
-/** What is kept: journals and snapshots in the operator's records, and what the plan reported as kept on the hosts. */
+/** What is kept: parts of the operator's records, and what the plan reported as kept on the hosts. */
 function keptPaths({ stateDir }: Spec, { problems }: Plan): string[] {
   const onHosts = problems.flatMap(({ code, member, found = "" }) =>
     code === "E_KEPT" ? found.split(", ").map((path) => `${member ?? ""}:${path}`) : [],
   );
-  return [`${stateDir} (journals and snapshots; \`quorate log\` prints the journals)`, ...onHosts];
+  return [
+    `${stateDir} (journals, snapshots, backups and their signing key; \`quorate log\` prints the journals)`,
+    ...onHosts,
+  ];
 }
 
 const consent = (session: Session, spec: Spec, options: DestroyOptions): Promise<void> =>

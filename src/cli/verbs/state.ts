@@ -43,7 +43,7 @@ export const verb: Verb = {
     command.addHelpText(
       "after",
       "\nThe file holds the cluster file, the CA and certificates with their keys, the journals and the other records;\n" +
-        "not data of members, saved snapshots, or files that the cluster file names elsewhere.",
+        "also the key that signs backups; not data of members, snapshots, backups, or files that are named elsewhere.",
     );
     declareSecrets(command);
   },

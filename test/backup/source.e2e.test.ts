@@ -1,0 +1,93 @@
+/** What happens at the source while a snapshot is taken. */
+import { randomBytes } from "node:crypto";
+import { readdirSync } from "node:fs";
+import { afterAll, expect, test } from "vitest";
+import { compareWithManifest } from "../../src/backup/proof.js";
+import { EtcdError, type Member } from "../../src/etcd/cluster.js";
+import { backupRound, backupState, fetchSnapshot, takeBackup, verifyBackup, type World } from "../../src/index.js";
+import { until } from "../support/until.js";
+import { BackupSite } from "./site.js";
+
+const site = await BackupSite.start("3.5.30", {
+  etcd: { version: "3.5.30", settings: { "quota-backend-bytes": "16MiB" } },
+});
+afterAll(() => site.remove());
+
+const through = (world: World, member: Member): World => ({
+  ...world,
+  cluster: { ...world.cluster, member: () => member },
+});
+
+test("a snapshot that breaks off is taken again, and leaves nothing", async () => {
+  site.configure({ to: ["broken"], compress: "none" });
+  await site.inWorld(async (spec, world, member) => {
+    let failures = 4;
+    async function* snapshot(): AsyncGenerator<Uint8Array> {
+      yield* member.snapshot();
+      if (failures-- > 0) throw new EtcdError("unreachable", "the connection was lost");
+    }
+    await expect(takeBackup(spec, through(world, { ...member, snapshot }))).rejects.toMatchObject({
+      code: "E_SNAPSHOT",
+    });
+    const { backup } = await takeBackup(spec, through(world, { ...member, snapshot }));
+    expect(readdirSync(site.at("broken/backups"))).toEqual([backup.name]);
+  });
+});
+
+test("a compaction during the transfer does not prevent the proof", () =>
+  site.inWorld(async (spec, world, member) => {
+    const { kv } = await member.keys();
+    async function* snapshot(): AsyncGenerator<Uint8Array> {
+      await kv.put("before", "");
+      yield* member.snapshot();
+      await member.compact((await kv.put("after", "")).header?.revision ?? 0n, 60_000);
+    }
+    expect((await takeBackup(spec, through(world, { ...member, snapshot }))).verified).toMatchObject({ proven: [{}] });
+  }));
+
+test("a proof fails when revision, key count or hash differ, and retention then removes nothing", async () => {
+  site.configure({ to: ["differs"], keep: { last: 1 } });
+  await site.inWorld(async (spec, world, member) => {
+    await (await member.keys()).kv.put("new", "");
+    const { backup } = await takeBackup(spec, world);
+    const { revision, source } = backup.manifest;
+    for (const change of [{ revision: `${+revision - 1}` }, { revision: "999" }, { source: { ...source, keys: 99 } }]) {
+      const claimed = { ...backup, signed: false, manifest: { ...backup.manifest, ...change } };
+      expect(await verifyBackup(world, claimed)).toMatchObject({ proven: [], problems: [{ code: "E_BACKUP_PROOF" }] });
+    }
+    const hashKv: Member["hashKv"] = async (...request) => ({ ...(await member.hashKv(...request)), hash: 1 });
+    await backupRound(spec, through(world, { ...member, hashKv }));
+    expect(await backupState(world)).toMatchObject({
+      latest: { name: backup.name },
+      problems: [{ message: expect.stringContaining("HashKV") }],
+    });
+  });
+});
+
+test("a lease that expires in the throw-away etcd does not fail the proof", () =>
+  site.inWorld(async (spec, world, member) => {
+    const { kv, lease } = await member.keys();
+    await kv.put("leased", "", { lease: (await lease.grant(900n, 5n)).ID });
+    const { backup } = await takeBackup(spec, world, { verify: false });
+    await fetchSnapshot(await world.backups(), backup, site.at("leased.db"));
+    const scratch = await world.scratchEtcd(site.at("leased.db"), "3.5.30");
+    await (await scratch.member.keys()).lease.revoke(5n);
+    await expect(
+      compareWithManifest(scratch.member, backup.manifest).finally(() => scratch.stop()),
+    ).resolves.toBeUndefined();
+  }));
+
+test("a file that is no snapshot is reported in etcd's words", () =>
+  site.inWorld((spec, world) =>
+    expect(world.scratchEtcd(spec.file, "3.5.30")).rejects.toThrow("snapshot missing hash"),
+  ));
+
+test("a cluster with a NOSPACE alarm is backed up", () =>
+  site.inWorld(async (spec, world, member) => {
+    const { kv } = await member.keys();
+    await until(async () => {
+      await kv.put("full", randomBytes(1 << 20)).catch(() => undefined);
+      return (await member.alarms(60_000)).length > 0;
+    });
+    expect((await takeBackup(spec, world)).verified).toMatchObject({ proven: [{}], problems: [] });
+  }));

@@ -1,0 +1,50 @@
+/** A backup of each line of etcd is proven in every state of its database. */
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { readContext, takeBackup } from "../../src/index.js";
+import { presentVersions, projectCache } from "../support/etcd-binaries.js";
+import { sampled } from "../support/sample.js";
+import { BackupSite } from "./site.js";
+
+const versions = [...new Set([...presentVersions, ...(existsSync(join(projectCache, "3.7.3")) ? ["3.7.3"] : [])])];
+
+test.each(sampled("backup/versions", versions))("etcd %s, with authentication", async (version) => {
+  const site = await BackupSite.start(version, {
+    auth: { roles: { app: { read: ["/app/"] } }, users: { app: { roles: ["app"] } } },
+  });
+  onTestFinished(() => site.remove());
+  await site.inWorld(async (spec, world, member) => {
+    const { kv, lease } = await member.keys();
+    const proven = async (expected: object) => {
+      const { backup, verified } = await takeBackup(spec, world);
+      expect(verified).toMatchObject({ proven: [{}], problems: [] });
+      expect(backup.manifest).toMatchObject({ version, ...expected });
+      return backup;
+    };
+    await proven({ revision: "1", source: { keys: 0 } });
+    await lease.grant(900n, 77n);
+    await kv.put("leased", "", { lease: 77n });
+    expect(await readContext(await world.backups(), await proven({ revision: "2" }))).toMatchObject({
+      auth: { enabled: true, users: [{ name: "app", roles: ["app"] }, { name: "root" }] },
+      leases: [{ id: "77", grantedSeconds: 900 }],
+      members: [{ name: "only", version }],
+      certificates: { "ca.pem": expect.stringContaining("BEGIN"), "only/peer.pem": expect.stringContaining("BEGIN") },
+    });
+    await Promise.all(Array.from({ length: 300 }, (_, index) => kv.put(`k${index}`, randomBytes(index * 50))));
+    await kv.deleteRange("k7");
+    await proven({ revision: "303", compactRevision: "0", source: { keys: 300 } });
+    await member.compact(303n, 60_000);
+    await proven({ revision: "303", compactRevision: "303" });
+    await kv.put("k8", "later");
+    await member.defragment(60_000);
+    await proven({ revision: "304", compactRevision: "303" });
+    const ended = new AbortController();
+    const writer = async (): Promise<void> => {
+      while (!ended.signal.aborted) await kv.put("busy", randomBytes(100));
+    };
+    const [, { manifest }] = await Promise.all([writer(), proven({}).finally(() => ended.abort())]);
+    expect(manifest.source.revision).toBe(manifest.revision);
+  });
+});

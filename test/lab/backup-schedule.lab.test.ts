@@ -1,0 +1,62 @@
+/** `quorate backup schedule` under a real systemd. A host of the lab is the operator's machine. */
+import { mkdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import type { BackupState } from "../../src/index.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { must, until } from "./execute.js";
+import { project } from "./folders.js";
+import { createLab, tutorialHosts } from "./lab.js";
+import { said } from "./operator.js";
+
+const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
+afterAll(() => lab.destroy());
+const host = lab.host("etcd-host0");
+const folder = "/home/ops/my 100% cluster";
+for (const path of ["/opt/quorate", folder]) await mkdir(join(host.root, path));
+const programs = [process.execPath, join(project, "dist"), join(project, "package.json"), etcdFolder("3.5.30")];
+await must(["cp", "-rL", ...programs, join(host.root, "opt/quorate")]);
+await writeFile(
+  join(host.root, folder, "cluster.yaml"),
+  `{ name: lab, hosts: local, allow-single: true, members: { only: {} }, etcd: { version: 3.5.30 },
+     release: { sources: [given], from: /opt/quorate/3.5.30 }, backup: { every: 5s } }`,
+);
+await host.must("chown -R ops: /home/ops; chmod -R a+rX /opt/quorate");
+
+const asUser = "runuser -u ops -- env XDG_RUNTIME_DIR=/run/user/$(id -u ops)";
+const quorate = (args: string, as = asUser) => host.exec(`cd '${folder}' && ${as} /opt/quorate/node /opt/quorate/dist/cli/main.js ${args}`);
+const prints = (text: string, args: string, as?: string) =>
+  expect.poll(async () => said(await quorate(args, as)), { timeout: 120_000, interval: 300 }).toContain(text);
+
+async function moreProvenBackups(count: number): Promise<void> {
+  const proven = async (): Promise<number> =>
+    (JSON.parse((await quorate("backups --json")).stdout) as BackupState).backups.filter(({ provenAt }) => provenAt).length;
+  const enough = (await proven()) + count;
+  await until("the timer's backups", 180_000, async () => (await proven()) >= enough);
+}
+
+test("a timer of the system takes backups as the owner of the records, also after a reboot and a failure", async () => {
+  await prints("is healthy", "up --yes");
+  await prints("quorate-backup-lab.timer is enabled and active", "backup schedule", "");
+  expect(await host.must("systemd-analyze verify /etc/systemd/system/quorate-backup-lab.* 2>&1")).toBe("");
+  await moreProvenBackups(2);
+  await host.reboot();
+  await prints("exit-code, exit 1", "backup schedule --show", "");
+  await prints("is healthy", "up --yes");
+  await moreProvenBackups(1);
+  await host.must(`cp '${folder}/cluster.yaml' /root`);
+  await prints("E_SCHEDULE", "backup schedule --remove -f /root/cluster.yaml", "");
+  await prints("is not installed", "backup schedule --remove", "");
+  expect(await host.must("find /home/ops -user root; find /etc/systemd -name 'quorate*'")).toBe("");
+});
+
+test("a timer of a user needs that user's systemd", async () => {
+  await prints("E_SCHEDULE", "backup schedule");
+  // The lab's hosts have no PAM module of systemd, which would start this at a login.
+  await host.must(`u=$(id -u ops); install -d -o ops -m 700 /run/user/$u
+    systemd-run --uid=ops -p Delegate=yes -p Type=notify -E XDG_RUNTIME_DIR=/run/user/$u /lib/systemd/systemd --user`);
+  await prints("enable-linger", "backup schedule");
+  await moreProvenBackups(2);
+  await prints("success, exit 0", "backup schedule --show");
+  await prints("is not installed as a user unit", "backup schedule --remove");
+});
