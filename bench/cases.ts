@@ -1,5 +1,6 @@
 /** All benches, in the order in which they run. */
 import type { Figure } from "./measure.js";
+import { backup } from "./cases/backup.js";
 import { defragment } from "./cases/defragment.js";
 import { archive } from "./cases/archive.js";
 import { formation } from "./cases/formation.js";
@@ -33,6 +34,7 @@ export const cases: readonly Case[] = [
   renew,
   archive,
   defragment,
+  backup,
   restore,
   hosts,
   scaling,

@@ -10,13 +10,16 @@ export async function createNew(vault: Vault, name: string, content: Chunks): Pr
     throw new QuorateError("E_VAULT_TAKEN", `${name} exists already and was not replaced`, { where: vault.url });
 }
 
-/** @returns the vaults that failed @throws the content's own errors; no vault has the object then */
+/**
+ * @param failures gets the vaults that fail, also when the content fails: its source may have waited too long for them
+ * @throws the content's own errors; no vault has the object then
+ */
 export async function fanOut(
   vaults: readonly Vault[],
   name: string,
   content: Chunks,
-): Promise<Map<Vault, QuorateError>> {
-  const failures = new Map<Vault, QuorateError>();
+  failures: Map<Vault, QuorateError>,
+): Promise<void> {
   let wake = (): void => undefined;
   const branches = vaults.map((vault) => {
     const pipe = new PassThrough({ objectMode: true, highWaterMark: 4 });
@@ -33,10 +36,9 @@ export async function fanOut(
     }
   } catch (error) {
     for (const { pipe } of branches) pipe.destroy(error as Error);
-    await Promise.all(branches.map(({ done }) => done));
+    for (const { vault, done } of branches) if ((await done) !== error) failures.set(vault, asFailure(await done));
     throw error;
   }
   for (const { pipe } of branches) pipe.end();
   for (const { vault, done } of branches) if ((await done) !== undefined) failures.set(vault, asFailure(await done));
-  return failures;
 }

@@ -7,7 +7,7 @@ import type { Store } from "./store.js";
 
 /**
  * Remove the objects of this machine's own attempt from the vaults in which it has no manifest. What cannot be removed
- * now is left to retention, so this never rejects because of a vault.
+ * now is left to a later run, so this never rejects because of a vault.
  */
 export async function removeAttempt(store: Store, vaults: readonly Vault[], backup: string): Promise<void> {
   const clean = async (vault: Vault): Promise<void> => {
@@ -16,6 +16,6 @@ export async function removeAttempt(store: Store, vaults: readonly Vault[], back
       for (const { name } of objects) await vault.remove(name);
     await vault.sweep(folderOf(backup), 0);
   };
-  await Promise.all(vaults.map((vault) => clean(vault).catch(asFailure)));
-  await noteEnded(store, backup);
+  const failures = await Promise.all(vaults.map((vault) => clean(vault).catch(asFailure)));
+  if (failures.every((failure) => failure === undefined)) await noteEnded(store, backup);
 }

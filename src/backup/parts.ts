@@ -20,6 +20,7 @@ export async function writePart(
   vaults: readonly Vault[],
   name: string,
   content: Chunks,
+  failures = new Map<Vault, QuorateError>(),
 ): Promise<{ part: Part; failures: Map<Vault, QuorateError> }> {
   const [envelope, hash] = [await keys.envelope(), createHash("sha256")];
   const part = { name: `${name}${settings.compress ? ".gz" : ""}${envelope ? ".age" : ""}`, size: 0, plainSize: 0 };
@@ -30,7 +31,7 @@ export async function writePart(
     hash.update(chunk);
     part.size += chunk.length;
   });
-  const failures = await fanOut(vaults, part.name, stream);
+  await fanOut(vaults, part.name, stream, failures);
   return { part: { ...part, sha256: hash.digest("hex") }, failures };
 }
 

@@ -43,7 +43,8 @@ export function reasonsToKeep(points: readonly RestorePoint[], keep: Keep | unde
     good.find(({ state }) => state === "proven"),
     "last proven",
   );
-  for (const point of points) {
+  // These may have the only copy of recent writes. There is a limit, since a timer repeats a failed backup often.
+  for (const point of points.slice(0, 3)) {
     if (point.state !== "damaged") break;
     add(point, "no later good one");
   }

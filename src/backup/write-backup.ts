@@ -39,8 +39,7 @@ export async function writeBackup(
     return store.vaults.filter((vault) => !failures.has(vault));
   };
   const write = async (file: string, content: Chunks): Promise<Part> => {
-    const written = await writePart(store, remaining(), folderOf(name) + file, content);
-    for (const [vault, error] of written.failures) failures.set(vault, error);
+    const written = await writePart(store, remaining(), folderOf(name) + file, content, failures);
     remaining();
     return written.part;
   };

@@ -95,9 +95,11 @@ export async function* checkedSnapshot(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const hash = createHash("sha256");
   // The last 32 bytes received may be the checksum, so they are hashed only when more data follows.
-  let tail: Buffer = Buffer.alloc(0);
+  let tail: Uint8Array = Buffer.alloc(0);
   for await (const { blob } of answers) {
-    const joined = Buffer.concat([tail, blob]);
+    const isLong = blob.length >= digestBytes;
+    if (isLong) hash.update(tail);
+    const joined: Uint8Array = isLong ? blob : Buffer.concat([tail, blob]);
     const rest = Math.max(0, joined.length - digestBytes);
     hash.update(joined.subarray(0, rest));
     tail = joined.subarray(rest);

@@ -18,7 +18,7 @@ export interface Round {
 }
 
 /**
- * Retention runs only after a backup, and not when its proof failed.
+ * Retention runs only after a backup was stored.
  * @param options ifDue: do only what the schedule asks for now, which may be nothing, or a proof alone
  * @throws like `takeBackup`; QuorateError E_USAGE for `ifDue` without a schedule
  */
@@ -42,7 +42,7 @@ export async function backupRound(
   }
   const taken = await takeBackup(spec, world, options);
   const { verified, failed } = taken;
-  const prunes = store.settings.keep !== undefined && verified?.proven.length !== 0;
+  const prunes = store.settings.keep !== undefined;
   const pruned = prunes ? await (await import("./prune-backups.js")).pruneBackups(world) : undefined;
   const later = pruned?.problems.filter(({ vault }) => !failed.some((one) => one.vault === vault)) ?? [];
   return { taken, verified, pruned, problems: [...failed, ...(verified?.problems ?? []), ...later] };

@@ -29,6 +29,8 @@ export interface Taken {
   readonly tookMs: number;
   /** Vaults that did not get the backup. */
   readonly failed: readonly VaultProblem[];
+  /** Vaults that did not show their last backup. The new backup hides this from later commands. */
+  readonly setBack: readonly VaultProblem[];
   readonly verified: Verified | undefined;
 }
 
@@ -44,7 +46,7 @@ const attempts = 3;
 export async function takeBackup(spec: Spec, world: Needs, options: TakeOptions = {}): Promise<Taken> {
   const begun = world.clock.elapsed();
   await demandClient(spec, world);
-  const { backup, failed } = await stored(spec, world, options);
+  const { backup, ...problems } = await stored(spec, world, options);
   const tookMs = Math.round(world.clock.elapsed() - begun);
   const proves = options.verify ?? (await world.backups()).settings.verify;
   const verified = proves ? await verifyBackup(world, backup, options) : undefined;
@@ -52,19 +54,20 @@ export async function takeBackup(spec: Spec, world: Needs, options: TakeOptions 
     ...copy,
     proof: verified?.proven.find(({ vault }) => vault === copy.vault.url),
   }));
-  return { backup: { ...backup, copies, proof: verified?.proven[0] }, tookMs, failed, verified };
+  return { backup: { ...backup, copies, proof: verified?.proven[0] }, tookMs, ...problems, verified };
 }
 
-async function stored(spec: Spec, world: Needs, transfer: Transfer): Promise<Pick<Taken, "backup" | "failed">> {
+async function stored(spec: Spec, world: Needs, transfer: Transfer): Promise<Omit<Taken, "tookMs" | "verified">> {
   const store = await world.backups();
   await store.keys.signer();
   const caKeys = store.settings.caKey ? await caKeysOf(spec) : undefined;
-  const { backups, unreachable } = await readCatalogue(store, { recent: true });
+  const { backups, unreachable, refused } = await readCatalogue(store, { recent: true });
   const failures = new Map(
     store.vaults.flatMap((vault) =>
       unreachable.filter((one) => one.vault === vault.url).map((one) => [vault, errorOf(one)] as const),
     ),
   );
+  const setBack = refused.filter(({ code }) => code === "E_BACKUP_MISSING");
   const reachable = store.vaults.filter((vault) => !failures.has(vault));
   for (const name of await abandoned(store)) await removeAttempt(store, reachable, name);
   const earlier = [backups[0]?.name, ...(await Promise.all(store.vaults.map((vault) => lastStored(store, vault))))];
@@ -88,7 +91,7 @@ async function stored(spec: Spec, world: Needs, transfer: Transfer): Promise<Pic
       for (const vault of vaults) await noteStored(store, vault, name);
       const copies = vaults.map((vault) => ({ vault, objects: [], proof: undefined, damage: undefined }));
       const failed = [...failures].map(([vault, error]) => problemIn(vault, error));
-      return { backup: { name, manifest, signed: true, copies, proof: undefined }, failed };
+      return { backup: { name, manifest, signed: true, copies, proof: undefined }, failed, setBack };
     } catch (cause) {
       stopIfAborted(transfer.signal);
       if (!(cause instanceof EtcdError || cause instanceof RangeError)) throw cause;

@@ -12,7 +12,7 @@ const versions = [...new Set([...presentVersions, ...(existsSync(join(projectCac
 
 test.each(sampled("backup/versions", versions))("etcd %s, with authentication", async (version) => {
   const site = await BackupSite.start(version, {
-    auth: { roles: { app: { read: ["/app/"] } }, users: { app: { roles: ["app"] } } },
+    auth: { roles: { app: [] }, users: { app: { roles: ["app"], certificate: true } } },
   });
   onTestFinished(() => site.remove());
   await site.inWorld(async (spec, world, member) => {

@@ -12,7 +12,11 @@ export const vaultHost = { name: "vault", address: "10.66.3.90" };
 
 /** Writes a cluster file with new, encrypted vaults. @param which the vaults that it lists */
 export async function newVaults(scene: Scene, which: readonly ("far" | "near")[] = ["far"], more: object = {}) {
-  const [host, path, identity] = [scene.lab.host(vaultHost.name), `/srv/${randomUUID()}`, await generateX25519Identity()];
+  const [host, path, identity] = [
+    scene.lab.host(vaultHost.name),
+    `/srv/${randomUUID()}`,
+    await generateX25519Identity(),
+  ];
   const urls = { far: `ssh://root@vault${path}`, near: join(scene.operator.folder, path) };
   writeFileSync(join(scene.operator.folder, "identity"), identity);
   const encrypt = { recipients: [await identityToRecipient(identity)], identity: "identity" };
@@ -53,7 +57,8 @@ export async function refusesRestore(scene: Scene, code: string, ...args: readon
 
 /** Adds 270 kB that cannot be compressed, so that a transfer has a middle. */
 export async function addBallast({ operator }: Scene): Promise<void> {
-  for (const key of ["a", "b", "c"]) expect((await operator.etcdctl(["put", key, randomBytes(90_000).toString("base64")])).code).toBe(0);
+  for (const key of ["a", "b", "c"])
+    expect((await operator.etcdctl(["put", key, randomBytes(90_000).toString("base64")])).code).toBe(0);
 }
 
 /** The environment of a quorate whose clock is wrong. The hosts of a lab share the kernel's clock. */

@@ -24,13 +24,15 @@ await writeFile(
 await host.must("chown -R ops: /home/ops; chmod -R a+rX /opt/quorate");
 
 const asUser = "runuser -u ops -- env XDG_RUNTIME_DIR=/run/user/$(id -u ops)";
-const quorate = (args: string, as = asUser) => host.exec(`cd '${folder}' && ${as} /opt/quorate/node /opt/quorate/dist/cli/main.js ${args}`);
+const quorate = (args: string, as = asUser) =>
+  host.exec(`cd '${folder}' && ${as} /opt/quorate/node /opt/quorate/dist/cli/main.js ${args}`);
 const prints = (text: string, args: string, as?: string) =>
   expect.poll(async () => said(await quorate(args, as)), { timeout: 120_000, interval: 300 }).toContain(text);
 
 async function moreProvenBackups(count: number): Promise<void> {
   const proven = async (): Promise<number> =>
-    (JSON.parse((await quorate("backups --json")).stdout) as BackupState).backups.filter(({ provenAt }) => provenAt).length;
+    (JSON.parse((await quorate("backups --json")).stdout) as BackupState).backups.filter(({ provenAt }) => provenAt)
+      .length;
   const enough = (await proven()) + count;
   await until("the timer's backups", 180_000, async () => (await proven()) >= enough);
 }

@@ -29,24 +29,32 @@ disaster("the vault returns old objects under new names", "refused; the cluster 
   }
 });
 
-disaster("the vault is set back to an earlier state", "reported; the older backup is restored only by its name", async (scene) => {
-  const { host, path } = await newVaults(scene);
-  const [older, newer] = [await backUp(scene), await backUp(scene)];
-  await host.must(`rm -r ${path}/backups/${newer.name}`);
-  await scene.fails("E_BACKUP_MISSING", "status");
-  await scene.fails("E_BACKUP_MISSING", "restore", "--yes");
-  await restoresTo(scene, older, older.name);
-});
+disaster(
+  "the vault is set back to an earlier state",
+  "reported; the older backup is restored only by its name",
+  async (scene) => {
+    const { host, path } = await newVaults(scene);
+    const [older, newer] = [await backUp(scene), await backUp(scene)];
+    await host.must(`rm -r ${path}/backups/${newer.name}`);
+    await scene.fails("E_BACKUP_MISSING", "status");
+    await scene.fails("E_BACKUP_MISSING", "restore", "--yes");
+    await restoresTo(scene, older, older.name);
+  },
+);
 
-disaster("a forged backup is planted, encrypted for the right recipient", "refused, unless it is named with `--allow-unsigned`", async (scene) => {
-  const { far } = await newVaults(scene);
-  await backUp(scene);
-  writeFileSync(join(scene.operator.folder, "forger.pem"), keyPem(generateKeyPairSync("ed25519").privateKey));
-  const forged = await backUp(scene, { args: ["--signing-key", "forger.pem", "--vault", far] });
-  await scene.fails("E_BACKUP_SIGNATURE", "restore", "--yes");
-  await refusesRestore(scene, "E_BACKUP_SIGNATURE", forged.name);
-  await restoresTo(scene, forged, forged.name, "--allow-unsigned");
-});
+disaster(
+  "a forged backup is planted, encrypted for the right recipient",
+  "refused, unless it is named with `--allow-unsigned`",
+  async (scene) => {
+    const { far } = await newVaults(scene);
+    await backUp(scene);
+    writeFileSync(join(scene.operator.folder, "forger.pem"), keyPem(generateKeyPairSync("ed25519").privateKey));
+    const forged = await backUp(scene, { args: ["--signing-key", "forger.pem", "--vault", far] });
+    await scene.fails("E_BACKUP_SIGNATURE", "restore", "--yes");
+    await refusesRestore(scene, "E_BACKUP_SIGNATURE", forged.name);
+    await restoresTo(scene, forged, forged.name, "--allow-unsigned");
+  },
+);
 
 disaster("the backup is truncated", "listed as damaged and refused; the cluster is untouched", async (scene) => {
   const { fileOf } = await newVaults(scene);
@@ -74,9 +82,13 @@ disaster("the operator has the wrong age key", "refused; the cluster is untouche
   await refusesRestore(scene, "E_BACKUP_KEY", "--identity", "wrong");
 });
 
-disaster("the backup has a newer format", "refused even with `--allow-unsigned`; the cluster is untouched", async (scene) => {
-  const { fileOf } = await newVaults(scene);
-  const file = fileOf(await backUp(scene), manifest);
-  writeFileSync(file, readFileSync(file, "utf8").replace('"format":1', '"format":2'));
-  await refusesRestore(scene, "E_BACKUP_FORMAT", "--allow-unsigned");
-});
+disaster(
+  "the backup has a newer format",
+  "refused even with `--allow-unsigned`; the cluster is untouched",
+  async (scene) => {
+    const { fileOf } = await newVaults(scene);
+    const file = fileOf(await backUp(scene), manifest);
+    writeFileSync(file, readFileSync(file, "utf8").replace('"format":1', '"format":2'));
+    await refusesRestore(scene, "E_BACKUP_FORMAT", "--allow-unsigned");
+  },
+);

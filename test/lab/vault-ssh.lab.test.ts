@@ -10,8 +10,11 @@ const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
 afterAll(() => lab.destroy());
 const host = lab.host("etcd-host0");
 await host.must("usermod -s /bin/bash ops; echo 'echo Welcome' >/home/ops/.bashrc");
-writeFileSync(join(lab.folder, "ssh"), `#!/bin/sh\nexec ${inside(lab.name, ["/usr/bin/ssh"]).join(" ")} "$@"\n`, { mode: 0o700 });
-for (const [name, value] of Object.entries({ ...lab.env, PATH: `${lab.folder}:${process.env["PATH"]}` })) vi.stubEnv(name, value);
+writeFileSync(join(lab.folder, "ssh"), `#!/bin/sh\nexec ${inside(lab.name, ["/usr/bin/ssh"]).join(" ")} "$@"\n`, {
+  mode: 0o700,
+});
+for (const [name, value] of Object.entries({ ...lab.env, PATH: `${lab.folder}:${process.env["PATH"]}` }))
+  vi.stubEnv(name, value);
 
 vaultContract(
   (name) => `ssh://ops@etcd-host0/home/ops/${name}`,

@@ -5,9 +5,9 @@
 
 export const groups = {
   e2e: [
-    ["changes/versions"],
+    ["changes/versions", "backup/source"],
     ["drill/drill", "trust/killed"],
-    ["auth/changes", "cluster-file/translate", "maintenance/data"],
+    ["auth/changes", "cluster-file/translate", "maintenance/data", "vault/s3"],
     ["maintenance/killed", "changes/look-ahead", "keys/keys"],
     ["auth/killed", "maintenance/alarm", "maintenance/start-check", "release/sources"],
     ["auth/auth", "recovery/killed", "trust/revoked", "archive/writer"],
@@ -15,11 +15,11 @@ export const groups = {
   ],
   lab: [
     ["lab/changes-upkeep", "lab/disasters-member", "lab/auth"],
-    ["lab/bad-luck", "lab/changes-addresses", "lab/not-connected"],
+    ["lab/bad-luck", "lab/disasters-vaults", "lab/changes-addresses", "lab/not-connected"],
     ["lab/drill", "lab/changes-versions"],
     ["lab/changes-tls", "lab/changes-members", "lab/disasters-archive"],
-    ["lab/drift", "lab/changes-hosts", "lab/clients"],
-    ["lab/changes-trust", "lab/changes-move", "lab/records"],
+    ["lab/drift", "lab/disasters-forgeries", "lab/changes-hosts", "lab/clients"],
+    ["lab/changes-trust", "lab/changes-move", "lab/records", "lab/backup-schedule", "lab/vault-ssh"],
     ["lab/changes-back", "lab/disasters-quorum", "lab/adopt"],
   ],
   /** Also in the lab tier. A sampled run runs one of these in addition. */

@@ -55,5 +55,7 @@ function print(session: Session, { taken, verified, pruned, problems }: Round, n
     session.print(verified === undefined ? "No backup is due." : `No backup is due, but a proof of ${verified.name}:`);
   if (verified !== undefined) session.print(...provenLines(verified, layout));
   for (const { kind, name, vault } of removed) done(`removed ${kind} ${name} from ${vault}`);
+  for (const { vault, message } of taken?.setBack ?? [])
+    session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}`, layout));
   session.note(...vaultProblemLines(problems, layout));
 }
