@@ -1,4 +1,4 @@
-/** A vault in a folder of another machine. It needs a shell and the tools of coreutils or BusyBox there, but not root. */
+/** A vault in a folder of another machine. It needs a shell, find and coreutils there, but not root. */
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
 import type { SshVaultSpec } from "../cluster-file/vault-url.js";
