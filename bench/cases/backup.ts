@@ -74,7 +74,7 @@ export const backup: Case = {
         const [from, to] = [Math.round(small[index] ?? 0), Math.round((await ours(settings)).peak)];
         figures.push({
           ...{ name: `${figures[index]?.name}-memory`, kind: "count", limit: 64, ours: [to - from], anchor: [] },
-          what: `peak memory in MB with a database of ${megabytes * 4} MB (${to}) − with ${megabytes / 10} MB (${from})`,
+          what: `peak memory in MB with ${megabytes * 4} MB (${to}) − with ${megabytes / 10} MB (${from})`,
         });
       }
       return figures;

@@ -7,7 +7,7 @@ import { newestFirst, numberOf } from "./names.js";
  * "proven" and "latest" refuse when a newer backup may exist that cannot be read. Otherwise whoever can damage or cut
  * off a vault could choose an old state for the operator.
  * @param which "proven": the newest proven backup. "latest": the newest. Otherwise a name, or the number at its start
- * @throws QuorateError E_BACKUP_ABSENT, E_BACKUP_MISSING, E_BACKUP_SIGNATURE, E_BACKUP_FORMAT, E_BACKUP_DAMAGED, E_VAULT
+ * @throws QuorateError E_BACKUP_ABSENT, or why a backup or a vault in the catalogue could not be read
  */
 export function chooseBackup({ backups, refused, unreachable }: Catalogue, which = "proven"): Backup {
   const isNamed = which !== "proven" && which !== "latest";

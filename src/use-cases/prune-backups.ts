@@ -11,7 +11,7 @@ import type { World } from "../world/world.js";
 export interface Decision {
   readonly vault: string;
   readonly name: string;
-  /** backup: together with the archive that starts at it. unfinished: the objects of a backup that never got its manifest. */
+  /** backup: together with the archive that starts at it. unfinished: objects that never got their manifest. */
   readonly kind: "backup" | "unfinished";
   readonly bytes: number;
   /** Empty: it is removed. */

@@ -1,4 +1,4 @@
-/** A vault in S3 or a compatible store. Credentials, region, retries and checksums follow the AWS SDK's own settings. */
+/** A vault in S3 or a compatible store. Credentials, region, retries and checksums follow the AWS SDK's settings. */
 import { Readable } from "node:stream";
 import { paginateListObjectsV2, S3, type S3ServiceException } from "@aws-sdk/client-s3";
 import { Upload } from "@aws-sdk/lib-storage";

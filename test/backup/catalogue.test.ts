@@ -32,7 +32,7 @@ test.each<[string, string, (path: string, older: string) => void]>([
   expect(chooseBackup(catalogue, "1").name).toBe(older);
 });
 
-test("another operator's backup counts with their public key, or as unproven when unsigned ones are allowed", async () => {
+test("another operator's backup counts with their public key, or as unproven if unsigned ones are allowed", async () => {
   const { store, vault, at } = await storeWith();
   await putBackup(store, 1);
   const seen = async (settings: object, allowUnsigned = false) =>

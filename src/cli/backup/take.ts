@@ -33,7 +33,9 @@ export const run = (session: Session, _args: readonly string[], options: Options
       return round.problems.length === 0 ? exit.done : exit.degraded;
     } finally {
       await vaults.close();
-      const advice = `A restore needs the new signing key ${key}. Keep a copy on another machine; \`quorate state export${fileOption(session)}\` includes it.`;
+      const advice =
+        `A restore needs the new signing key ${key}. Keep a copy on another machine; ` +
+        `\`quorate state export${fileOption(session)}\` includes it.`;
       if (!hadKey && existsSync(key)) session.note(...signedLines("!", advice, session.layout));
     }
   });

@@ -32,7 +32,7 @@ export const run = (session: Session, [which = "latest"]: readonly string[], opt
 export function provenLines({ proven }: Verified, layout: TextLayout): string[] {
   if (proven.length === 0) return [`${layout.style.red("✗")} not proven`];
   return proven.flatMap(({ vault, rtoMs }) => {
-    const text = `proven from ${vault}: a throw-away etcd served the same revision, HashKV and key count after ${elapsed(rtoMs)}`;
-    return signedLines(layout.style.green("✓"), text, layout);
+    const text = `a throw-away etcd served the same revision, HashKV and key count after ${elapsed(rtoMs)}`;
+    return signedLines(layout.style.green("✓"), `proven from ${vault}: ${text}`, layout);
   });
 }

@@ -20,7 +20,8 @@ export const verb: Verb = {
     ]);
     command.addHelpText(
       "after",
-      "\nExit codes: 0 there is a leader and every member serves, 1 otherwise;\n3 they serve, but a backup is overdue or a vault has a problem.",
+      "\nExit codes: 0 there is a leader and every member serves, 1 otherwise;\n" +
+        "3 they serve, but a backup is overdue or a vault has a problem.",
     );
   },
 
