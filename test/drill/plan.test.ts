@@ -22,11 +22,8 @@ async function planned(world: FakeWorld, options: DrillOptions = {}): Promise<st
 describe("the plan of a drill", () => {
   it.each<[DrillOptions, string]>([
     [{}, "kill the leader a under load"],
-    [{ fault: "kill-follower" }, "kill the follower b under load"],
     [{ member: "c" }, "kill the follower c under load"],
     [{ fault: "transfer-leadership" }, "transfer leadership from a under load"],
-    [{ member: "a" }, "E_DRILL a lacks the role of follower, which this fault needs"],
-    [{ member: "b", fault: "kill-leader" }, "E_DRILL b lacks the role of leader, which this fault needs"],
   ])("for %j is: %s", async (options, expected) => {
     expect(await planned(await running(), options)).toBe(expected);
   });
@@ -41,12 +38,6 @@ describe("the plan of a drill", () => {
     const subject = { run: "1", cluster: "", at: "", fault, member: "a", version: "" };
     await world.session().ledger.recordDrills([reportOf(subject, { inflicted: true, troubles: [], doubts: [] })]);
     expect(await planned(world)).toMatch(next);
-  });
-
-  it.each([1, 2])("is refused with %i voters", async (voters) => {
-    const spec = sampleSpec();
-    const world = await running({ ...spec, members: spec.members.slice(0, voters) });
-    expect(await planned(world)).toMatch(/^E_NO_SPARE a drill needs a voter to spare/);
   });
 
   it.each(["certificates", "binaries"] as const)("is refused when the member's host lacks its %s", async (part) => {

@@ -32,7 +32,7 @@ it.each<[string, string, Partial<DrillEvidence>]>([
   ["held", "nothing was wrong", {}],
   ["violated", "a request failed", { clients: clients("failed-request") }],
   ["violated", "the member did not return", failedWith("E_MEMBER_FAILED")],
-["inconclusive", "the connection to its host broke", failedWith("E_HOST_UNREACHABLE")],
+  ["inconclusive", "the connection to its host broke", failedWith("E_HOST_UNREACHABLE")],
   ["violated", "a write was lost, even without a fault", { clients: clients("lost-write"), inflicted: false }],
   ["inconclusive", "the fault was not observed", { inflicted: false }],
   ["inconclusive", "a request failed without a fault", { clients: clients("failed-request"), inflicted: false }],

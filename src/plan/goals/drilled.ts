@@ -47,10 +47,11 @@ export const drilled: GoalKind<"drilled"> = {
   rules: [inflictFault],
   hazards: [unitHazards, occupiedHazards, accessHazards, onlyFault, comesBack],
   unmetGoals(request, _after, begun) {
-    const who = request.only === undefined ? "no member of the cluster file has" : `${request.only.join()} lacks`;
-    return begun
-      ? []
-      : [refuse("E_DRILL", undefined, `${who} the role of ${roleFor(request)}, which this fault needs`)];
+    const message =
+      request.only === undefined
+        ? "the cluster file names no leader, or no follower"
+        : `${request.only.join()} is not a ${roleFor(request)}, which this fault needs`;
+    return begun ? [] : [refuse("E_DRILL", undefined, message)];
   },
   nothingToDo: (cluster) => `Nothing to do: no member of ${cluster} is to get a fault.`,
 };
