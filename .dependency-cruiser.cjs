@@ -116,7 +116,7 @@ module.exports = {
     between(
       "through-the-world",
       "the command line and the use cases reach hosts and etcd only through the world",
-      "^src/(cli|use-cases)/",
+      "^src/(cli|monitor|use-cases)/",
       "^src/(host|etcd|release)/",
       { to: shared },
     ),

@@ -12,6 +12,7 @@ import { renew } from "./cases/renew.js";
 import { replace } from "./cases/replace.js";
 import { restore } from "./cases/restore.js";
 import { rolling } from "./cases/rolling.js";
+import { serve } from "./cases/serve.js";
 import { scaling } from "./cases/scaling.js";
 
 export interface Case {
@@ -38,4 +39,5 @@ export const cases: readonly Case[] = [
   restore,
   hosts,
   scaling,
+  serve,
 ];

@@ -125,6 +125,8 @@ export { importRecords, type ImportOptions, type Imported } from "./records/impo
 export { rebuildRecords, type Rebuilt } from "./use-cases/rebuild-records.js";
 export { etcdctlEnvironment } from "./exports/etcdctl-environment.js";
 export { exportGrafana, exportPrometheus } from "./use-cases/export-monitoring.js";
+export { openMonitor } from "./monitor/open-monitor.js";
+export type { Monitor, MonitorOptions } from "./monitor/monitor.js";
 export { metricsText } from "./monitor/metrics/text.js";
 export { tutorialEnvironment } from "./exports/tutorial-environment.js";
 export { explain, type Explanation } from "./use-cases/explain.js";

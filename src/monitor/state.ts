@@ -232,6 +232,8 @@ export interface Alert {
 export interface Duty {
   /** undecided: too few hosts answer. It then notifies, but runs no schedules. */
   readonly role: "active" | "standby" | "undecided";
+  /** The error of a host, when undecided. */
+  readonly why?: string | undefined;
   /** The active one, for a standby. */
   readonly holder?:
     | { readonly operator: string; readonly machine: string; readonly pid: number; readonly since: string }

@@ -3,6 +3,8 @@ import { digestOf } from "../files/digest.js";
 import { hashCheck } from "../use-cases/health.js";
 import { claimDuty, dutyLine } from "./duty.js";
 import { addPoint } from "./history.js";
+import { without } from "./notify/alerts.js";
+import { messageOf } from "./problems.js";
 import { observeApi, type ApiState } from "./observe/api.js";
 import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
@@ -102,18 +104,25 @@ export function recordsTurn(): (watched: Watched) => Promise<void> {
 export async function dutyTurn(watched: Watched): Promise<void> {
   const duty = await watched
     .observing((spec, world) => claimDuty(spec, world, watched.self, watched.shared.paces.standby))
-    .catch((): Duty => ({ role: "undecided" }));
+    .catch((error: unknown): Duty => ({ role: "undecided", why: messageOf(error) }));
   if (watched.signal.aborted) return;
   const before = watched.duty;
   watched.duty = duty;
   if (duty.role !== "standby" && !watched.ownsMemory) {
     // The process that was active may have used the same folder.
     const { reported, outbox, jobs, alerts } = (before && watched.stored()) ?? watched.memory;
-    Object.assign(watched.memory, { reported, outbox, jobs, alerts });
+    Object.assign(watched.memory, {
+      reported,
+      outbox,
+      jobs,
+      alerts: [...alerts, ...without(watched.memory.alerts, alerts)],
+    });
     watched.ownsMemory = true;
   }
+  if (duty.role === "standby" && watched.memory.reported.length + watched.memory.outbox.length === 0)
+    watched.ownsMemory = false;
   if (before === undefined || dutyLine(before) !== dutyLine(duty)) {
-    watched.log(duty.role === "undecided" ? "warn" : "info", dutyLine(duty));
+    watched.log(duty.role === "undecided" ? "warn" : "info", [dutyLine(duty), duty.why ?? []].flat().join("; "));
     watched.wake("schedules", "archive");
   }
   await watched.kept.closeReplaced();

@@ -37,12 +37,15 @@ export function watch(watched: Watched, delayMs: number): void {
 
   const isRunning = (): boolean => watched.runs.rows.some(({ outcome }) => outcome === "running");
   // A problem that may be brief is checked again before it becomes an alert.
-  const isUnsure = (): boolean =>
-    watched.hosts.value?.transient === true ||
-    Object.values(watched.hosts.value?.hosts ?? {}).some((host) => host?.reachable === false);
+  let rechecks = 0;
+  function hostsPause(): number {
+    const { transient, hosts = {} } = watched.hosts.value ?? {};
+    rechecks = transient === true || Object.values(hosts).some((host) => host?.reachable === false) ? rechecks + 1 : 0;
+    return Math.min(paces.hosts, rechecks === 0 ? Infinity : paces.api * 2 ** rechecks);
+  }
 
   observer("api", () => paces.api, apiTurn);
-  observer("hosts", () => Math.min(paces.hosts, isUnsure() ? 4 * paces.api : Infinity), hostsTurn);
+  observer("hosts", hostsPause, hostsTurn);
   observer("hashes", () => paces.hashes, hashesTurn);
   observer("backups", () => paces.backups, backupsTurn);
   withFile("runs", () => Math.min(paces.api, isRunning() ? liveRunMs : Infinity), runsTurn);

@@ -49,7 +49,7 @@ export class Watched {
   /** undefined until the hosts were asked. */
   duty: Duty | undefined;
   memory: Memory = emptyMemory();
-  /** false while this process has only stood by: the active one may use the same folder. */
+  /** false on standby, once nothing is left to report: the active one may use the same folder. */
   ownsMemory = false;
   /** See `nextAlerts`. */
   readonly turning = new Map<string, number>();

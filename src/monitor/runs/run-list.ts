@@ -19,6 +19,8 @@ export class RunList {
   /** Runs that this process carries out now. */
   readonly own = new Set<string>();
   #onHosts: readonly string[] = [];
+  /** Now and then: a run may have seemed unfinished only because no host answered. */
+  #readsUnfinished = false;
   #known = new Map<string, { row: RunRow; events: number; aliveAt: number }>();
 
   get rows(): RunRow[] {
@@ -33,6 +35,7 @@ export class RunList {
       spec.members.map((one) => world.host(one.name).act([{ do: "read-file", path: runsIndex(one), answer }])),
     );
     if (names.size > 0) this.#onHosts = [...names];
+    this.#readsUnfinished = true;
   }
 
   /** Reads the journals that are new or may have grown. @returns the runs that have changed, with their events */
@@ -41,8 +44,9 @@ export class RunList {
     const names = this.#names(local).slice(0, newest);
     const open = names.filter((name) => {
       const outcome = this.#known.get(name)?.row.outcome ?? "running";
-      return outcome === "running" || (outcome === "unfinished" && name === local.at(-1));
+      return outcome === "running" || (outcome === "unfinished" && this.#readsUnfinished);
     });
+    this.#readsUnfinished = false;
     const known = new Map(this.#known);
     const changed = [];
     let locks: ReturnType<typeof lockHolders> | undefined;
@@ -94,6 +98,9 @@ async function journals(spec: Spec, world: World, runs: readonly string[], local
   const onHosts = await readJournals(spec, world, () => elsewhere);
   const found = new Map<string, RunEvent[]>();
   for (const run of runs)
-    found.set(run, parseJournal(elsewhere.includes(run) ? (onHosts.get(run) ?? "") : await world.ledger.read(run)));
+    found.set(
+      run,
+      parseJournal(elsewhere.includes(run) ? (onHosts.get(run) ?? "") : await world.ledger.read(run).catch(() => "")),
+    );
   return found;
 }
