@@ -13,7 +13,10 @@ const [clusters = 0, seconds = 0] = process.argv.slice(2).map(Number);
 const cwd = mkdtempSync(join(tmpdir(), "quorate-fleet-"));
 const site = new Simulated(cwd);
 const first = await site.add("c0");
-for (let index = 1; index < clusters; index += 1) await site.add(`c${index}`);
+// Twenty files share a fake world. The monitor observes each by itself.
+for (let [index, world] = [1, first]; index < clusters; index += 1)
+  if (index % 20 === 0) world = await site.add(`c${index}`);
+  else site.copy(world, `c${index}.yaml`);
 
 const begun = process.cpuUsage();
 const monitor = await openMonitor({

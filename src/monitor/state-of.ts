@@ -1,8 +1,9 @@
 /** Puts the state of a cluster together. Stale observations are left out, so that they are unknown and not wrong. */
 import type { Spec } from "../cluster-file/spec.js";
+import { driftOf } from "./drift.js";
 import { withoutLogins } from "./problems.js";
 import { schedulesOf } from "./schedule/due.js";
-import type { ClusterState, DriftState, MemberState, PlanView } from "./state.js";
+import type { ClusterState, MemberState } from "./state.js";
 import type { Watched } from "./watched.js";
 
 export function stateOf(watched: Watched): ClusterState {
@@ -28,14 +29,6 @@ export function stateOf(watched: Watched): ClusterState {
     duty: watched.duty ?? { role: "undecided" },
   };
 }
-
-export const hasDrifted = ({ stages, problems }: PlanView): boolean =>
-  stages.length > 0 || problems.some(({ severity }) => severity !== "warn");
-
-const driftOf = (plan: PlanView, { memory: { pendingSince }, shared }: Watched): DriftState => ({
-  ...{ plan, pendingSince, drifted: hasDrifted(plan), steps: plan.stages.flatMap(({ steps }) => steps).length },
-  overdue: pendingSince !== undefined && Date.now() - pendingSince > shared.paces.planOverdue,
-});
 
 /** Only chosen fields, since others may hold secrets. */
 const settingsOf = ({ etcd, tls, service, maintenance, stateDir }: Spec): ClusterState["settings"] =>

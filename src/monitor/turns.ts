@@ -9,7 +9,7 @@ import { observeApi, type ApiState } from "./observe/api.js";
 import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
 import { drillsOf } from "./observe/drills.js";
-import { hasDrifted } from "./state-of.js";
+import { driftLine, hasDrifted } from "./drift.js";
 import type { Duty } from "./state.js";
 import type { Watched } from "./watched.js";
 
@@ -47,7 +47,7 @@ export async function hostsTurn(watched: Watched): Promise<void> {
   const { memory } = watched;
   if (plan === undefined || watched.signal.aborted || hasDrifted(plan) === (memory.pendingSince !== undefined)) return;
   memory.pendingSince = hasDrifted(plan) ? Date.now() : undefined;
-  watched.log("info", hasDrifted(plan) ? `differs from its file: ${plan.summary}` : "is as its file says");
+  watched.log("info", hasDrifted(plan) ? `differs from its file: ${driftLine(plan)}` : "is as its file says");
   watched.wake("save");
 }
 

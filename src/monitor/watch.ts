@@ -28,7 +28,8 @@ export function watch(watched: Watched, delayMs: number): void {
     }
     const pause = (): number =>
       failures === 0 ? pauseMs() : Math.min(paces.api * 2 ** (failures - 1), longestRetryMs);
-    watched.loops.set(name, repeat(guarded, pause, delayMs));
+    // Rare turns cost more, so they are spread further.
+    watched.loops.set(name, repeat(guarded, pause, delayMs * (pauseMs() > paces.standby ? 4 : 1)));
   }
   const withFile: typeof loop = (name, pauseMs, turn) =>
     loop(name, pauseMs, async () => watched.loaded && turn(watched));
@@ -44,6 +45,8 @@ export function watch(watched: Watched, delayMs: number): void {
     return Math.min(paces.hosts, rechecks === 0 ? Infinity : paces.api * 2 ** rechecks);
   }
 
+  // First, since a host answers in order, and the lease must not wait for an observation.
+  loop("duty", () => paces.standby, dutyTurn);
   observer("api", () => paces.api, apiTurn);
   observer("hosts", hostsPause, hostsTurn);
   observer("hashes", () => paces.hashes, hashesTurn);
@@ -53,7 +56,6 @@ export function watch(watched: Watched, delayMs: number): void {
   withFile("journals", () => paces.standby, journalsTurn);
   withFile("schedules", () => paces.api, runDue);
   withFile("archive", () => paces.api, archiveTurn);
-  loop("duty", () => paces.standby, dutyTurn);
   loop("alerts", () => 2 * paces.api, alertsTurn);
   loop("save", () => saveMs, saveTurn);
   for (const channel of channels) loop(channel.key, () => paces.api, deliver.bind(undefined, watched, channel));

@@ -108,9 +108,9 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     if (file.bytes.length < offset) throw new Error("the new file is incomplete");
     files.write(path, Buffer.concat([file.bytes.subarray(0, offset), bytes]), file);
   },
-  // It has no end: the tests of taking over use real hosts.
+  // Always granted: the tests of standing by use real hosts.
   lease: (machine, { state, holder, answer }) => {
-    if (machine.files.isFolder(state)) answer((machine.lease ??= holder));
+    if (machine.files.isFolder(state)) answer(holder);
   },
   "read-file": ({ files }, { path, answer }) => answer(files.text(path) ?? ""),
   "make-key": (machine, { path, algorithm, owner, group, csr }) => {

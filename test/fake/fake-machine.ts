@@ -19,7 +19,6 @@ export class FakeMachine {
   readonly users = new Set(["root"]);
   readonly supervisor: FakeSupervisor;
   lock: HeldLock | undefined;
-  lease: HeldLock["holder"] | undefined;
   /** Boots so far. */
   boots = 1;
   /** Descriptions of all actions, in order. */

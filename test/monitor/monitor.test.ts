@@ -19,7 +19,6 @@ const at = (name: string): string => join(site.folder, name);
 
 async function start(notify: MonitorSettings["notify"] = {}): Promise<void> {
   await monitor?.close();
-  for (const machine of world.machines) machine.lease = undefined;
   monitor = await startMonitor(site.folder, site.open, {
     ...{ clusters: ["."], pace: { api: "100ms", standby: "200ms" }, "plan-overdue": "100ms" },
     notify: { webhooks: [receiver.url], after: "100ms", ...notify },

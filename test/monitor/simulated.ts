@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadSpec } from "../../src/cluster-file/load.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
@@ -25,6 +25,12 @@ export class Simulated {
     const { report, error } = await attempt(world);
     if (report?.outcome !== "done") throw new Error(`${name} was not created`, { cause: error });
     return world;
+  }
+
+  /** Another file for the same fake world, which is much faster than creating a cluster. */
+  copy(world: FakeWorld, file: string): void {
+    copyFileSync(world.spec.file, join(this.folder, file));
+    this.#worlds.set(join(this.folder, file), world);
   }
 
   readonly open = async (spec: Spec): Promise<World> => {

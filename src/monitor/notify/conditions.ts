@@ -1,4 +1,5 @@
 /** What is worth a notification. Pure. */
+import { driftLine } from "../drift.js";
 import type { Alert, CertificateState, ClusterState, MemberState } from "../state.js";
 
 /** A message: the condition holds. false: it does not. undefined: unknown, so an alert neither starts nor ends. */
@@ -88,7 +89,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
   "certificate-expiring": critical("quorate certs", ofCertificates(0.05, 7)),
   "plan-overdue": warning(
     "quorate plan",
-    ({ drift }) => drift?.overdue && `the cluster differs from its file: ${drift.plan.summary}`,
+    ({ drift }) => drift?.overdue && `the cluster differs from its file: ${driftLine(drift.plan)}`,
   ),
   "file-invalid": warning(
     "quorate plan",
@@ -101,7 +102,9 @@ export const conditions: Readonly<Record<string, Condition>> = {
       return [source, why && `the ${source} cannot be observed: ${why}`];
     }),
   ),
-  "backup-overdue": critical("quorate backups", ({ backups, observed: { backups: read } }) => {
+  "backup-overdue": critical("quorate backups", ({ backups, schedules, observed: { backups: read } }) => {
+    const isFirst = schedules.some(({ job, running, last }) => job === "backup" && running && last === undefined);
+    if (isFirst && backups?.latest === undefined) return undefined;
     if (backups?.overdue === true) return "a backup or its proof is overdue";
     return read.stale || read.error !== undefined ? undefined : false;
   }),

@@ -34,7 +34,7 @@ export function memberState(
     ...{ memberId, version, why, healthy: why === undefined },
     role: status.isLearner ? "learner" : leaderId === memberId ? "leader" : "follower",
     follows: leaderId === "0" ? undefined : nameOf(leaderId),
-    versionVerdict: isExactVersion(version) || isPrerelease(version) ? judgeVersion(version).verdict : undefined,
+    versionVerdict: verdictOn(version),
     latencyMs: read instanceof EtcdError ? undefined : read && Math.round(read.tookMilliseconds * 100) / 100,
     lag: Math.max(0, Number(newest - status.raftAppliedIndex)),
     dbBytes: Number(status.dbSize),
@@ -43,4 +43,14 @@ export function memberState(
     revision: String(status.revision),
     raftTerm: String(status.raftTerm),
   };
+}
+
+/** Remembered, since judging a version costs more than the rest of a member's state. */
+const verdicts = new Map<string, MemberState["versionVerdict"]>();
+
+function verdictOn(version: string): MemberState["versionVerdict"] {
+  if (verdicts.size > 100) verdicts.clear();
+  if (!verdicts.has(version) && (isExactVersion(version) || isPrerelease(version)))
+    verdicts.set(version, judgeVersion(version).verdict);
+  return verdicts.get(version);
 }
