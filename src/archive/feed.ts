@@ -1,4 +1,5 @@
 /** The transactions after a position, from one member, each once and without a gap. */
+import type { KeyObject } from "node:crypto";
 import { asEtcdError } from "../etcd/cluster.js";
 import { CompactedError, type KeyClient } from "../etcd/keys/api.js";
 import { isTooLarge } from "../etcd/keys/error-names.js";
@@ -14,6 +15,7 @@ import { fingerprintOf, transactionsIn, type Transaction } from "./transactions.
 export async function* feed(
   client: KeyClient,
   from: Position,
+  signer: KeyObject,
   now: () => number,
   signal: AbortSignal,
 ): AsyncGenerator<Transaction[], void> {
@@ -33,8 +35,10 @@ export async function* feed(
         seenAt = Math.max(seenAt, now());
         const batch = transactionsIn(events, seenAt);
         const stored = batch[0]?.revision === revision ? batch.shift() : undefined;
-        if (fingerprint !== undefined && fingerprint !== (stored && fingerprintOf(stored)))
-          throw new HistoryLost(`the cluster no longer has revision ${revision} as it was archived`);
+        if (fingerprint !== undefined && fingerprint !== (stored && fingerprintOf(stored, signer)))
+          throw new HistoryLost(
+            `the cluster no longer has revision ${revision} as it was archived, or the signing key is another`,
+          );
         fingerprint = undefined;
         for (const one of batch) {
           revision += 1n;

@@ -42,6 +42,7 @@ export async function follow(
 ): Promise<void> {
   const { store, clock, signal, emit } = writer;
   const client = await member.keys();
+  const signer = await store.keys.signer();
   let vaults = position.backup.copies.map(({ vault }) => vault);
   let open = new OpenSegment(client.lease);
   const elsewhere = () =>
@@ -72,7 +73,7 @@ export async function follow(
       last: `${last.revision}`,
       vaults: vaults.map(({ url }) => url),
     });
-    Object.assign(position, { revision: last.revision, seenAt: last.seenAt, fingerprint: fingerprintOf(last) });
+    Object.assign(position, { revision: last.revision, seenAt: last.seenAt, fingerprint: fingerprintOf(last, signer) });
   }
   async function report(): Promise<boolean> {
     await flush();
@@ -82,7 +83,7 @@ export async function follow(
     return newest > position.revision;
   }
   const stop = new AbortController();
-  const batches = feed(client, position, clock.now, stop.signal);
+  const batches = feed(client, position, signer, clock.now, stop.signal);
   let next = awaitedLater(batches.next());
   let compared = position.fingerprint === undefined;
   let [dueAt, waitingSince] = [clock.elapsed() + writer.intervalMs, Infinity];

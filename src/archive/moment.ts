@@ -57,7 +57,7 @@ const candidates = ({ backups }: Catalogue, latest: Backup): Backup[] =>
   backups.some(isUsable) ? backups.filter(isUsable) : [latest];
 
 /** A writer stays with an older backup for a while. A chain that ended before the newer backup is of another history. */
-export async function furthest(store: Store, own: Chain, older: readonly Backup[]): Promise<Chain> {
+async function furthest(store: Store, own: Chain, older: readonly Backup[]): Promise<Chain> {
   const { clusterId, takenAt } = own.backup.manifest;
   const other = await firstChain(older.filter(({ manifest }) => manifest.clusterId === clusterId));
   const last = other?.segments.at(-1);

@@ -2,9 +2,9 @@
  * The content of a segment, as protobuf: `repeated Transaction = 1 { int64 seen_at = 1; repeated mvccpb.Event = 2 }`
  * and `repeated Lease = 2 { int64 id = 1; int64 ttl = 2 }`.
  */
+import { createHmac, type KeyObject } from "node:crypto";
 import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
 import { Event } from "../etcd/proto/kv.js";
-import { sha256Of } from "../files/digest.js";
 
 /** All changes of one revision. */
 export interface Transaction {
@@ -61,6 +61,8 @@ export function decodeContent(bytes: Uint8Array): Content {
   return content;
 }
 
-/** The same for every writer that receives this transaction. */
-export const fingerprintOf = (transaction: Transaction): string =>
-  sha256Of(encodeContent({ transactions: [{ ...transaction, seenAt: 0 }], leases: new Map() }));
+/** The same for every writer with this signing key. It is not encrypted, so without the key it would confirm guesses. */
+export const fingerprintOf = (transaction: Transaction, signer: KeyObject): string =>
+  createHmac("sha256", signer.export({ type: "pkcs8", format: "der" }))
+    .update(encodeContent({ transactions: [{ ...transaction, seenAt: 0 }], leases: new Map() }))
+    .digest("hex");

@@ -24,7 +24,11 @@ export async function writeSegment(
   // Writers that start together have the same epoch.
   const stem = `${chainFolder(name)}e${String(epoch).padStart(4, "0")}-${revisions}-${randomBytes(4).toString("hex")}`;
   const { part, failures } = await writePart(store, vaults, `${stem}.events`, [encodeContent(content)]);
-  const header: Header = { seenAt: new Date(last.seenAt).toISOString(), fingerprint: fingerprintOf(last), part };
+  const header: Header = {
+    seenAt: new Date(last.seenAt).toISOString(),
+    fingerprint: fingerprintOf(last, await store.keys.signer()),
+    part,
+  };
   const seal = (vault: Vault) =>
     writeSigned(store, vault, `${stem}.jsonl`, header).catch((error) => failures.set(vault, asFailure(error)));
   await Promise.all(vaults.filter((vault) => !failures.has(vault)).map(seal));

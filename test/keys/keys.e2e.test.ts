@@ -125,10 +125,14 @@ it("copies keys into another version with lower limits, also after a kill", asyn
   expect((await other.operator.killedAt(1, "import", "keys", file, "--yes")).code).toBe(255);
   shell(`q export keys | q import keys --yes -f ${other.spec.file}`);
   expect(await content(other)).toEqual(await content(cluster));
+});
+
+it("deletes only within the exported prefix, and reports what etcd refuses", async () => {
+  const file = join(cluster.operator.folder, "some.jsonl");
   writeFileSync(file, await out("export", "keys", "--prefix", "/app", "--from", "1", "--json"));
-  const { stdout } = await other.operator.must("import", "keys", file, "--delete-extra", "--drop-leases", "--yes");
+  const { stdout } = await cluster.operator.must("import", "keys", file, "--delete-extra", "--drop-leases", "--yes");
   expect(stdout).toContain("create 0, overwrite 1 and delete 0 keys");
   writeFileSync(file, JSON.stringify({ type: "key", key: "k", value: "x".repeat(3 << 20) }));
-  expect(said(await other.operator.quorate("import", "keys", file, "--partial", "--yes"))).toContain("E_KEYS_WRITE");
+  expect(said(await cluster.operator.quorate("import", "keys", file, "--partial", "--yes"))).toContain("E_KEYS_WRITE");
   expect(await out("export", "keys", "--revision", "99999", "--json")).toContain("E_KEYS_READ");
 });

@@ -20,6 +20,8 @@ export const upkeepHazards: Readonly<Record<string, Situation>> = {
   "compaction while the alarms cannot be listed": asked("compacted", {}, { facts: { alarms: ["UNKNOWN"] } }),
   "compaction during a CORRUPT alarm": asked("compacted", {}, { facts: { alarms: ["CORRUPT b", "NOSPACE a"] } }),
   "compaction during a NOSPACE alarm": asked("compacted", {}, { facts: { alarms: ["NOSPACE a"] } }),
+  "keys are written without problems": asked("keys-written"),
+  "keys are written during a NOSPACE alarm": asked("keys-written", {}, { facts: { alarms: ["NOSPACE a"] } }),
   "a restart of a stopped member": asked(
     "restarted",
     {},
