@@ -92,7 +92,7 @@ function releasesOf(sections: Sections, paths: readonly string[]): Record<string
   ]);
 }
 
-/** A new file system contains lost+found. etcd accepts that folder, so it is ignored. */
+/** A new file system contains lost+found, and a restore keeps old data on it. etcd accepts both, so they are ignored. */
 function dataOf(sections: Sections, readIdentity: ReadIdentity): DataFact {
   const [denied] = sections.lines("denied");
   if (denied !== undefined) return { kind: "denied", path: denied };
@@ -102,7 +102,7 @@ function dataOf(sections: Sections, readIdentity: ReadIdentity): DataFact {
     sections
       .all(section)
       .flatMap(({ words, body }) => (words[0] === "folder" ? body.toString("utf8").split("\n") : ["not a folder"]))
-      .filter((name) => name !== "" && name !== "lost+found");
+      .filter((name) => name !== "" && name !== "lost+found" && !name.startsWith("member.aside-"));
   const [data, logs] = [namesIn("data"), namesIn("waldir")];
   if (identity !== undefined) {
     const { clusterId, memberId } = identity;

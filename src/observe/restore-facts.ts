@@ -18,5 +18,8 @@ export function afterRestore(spec: Spec, observation: Observation, clusterId: st
   const latest = latestRestore(spec, observation);
   if (latest === undefined || latest.phases.every((phase) => phase === "begun")) return clusterId;
   const isUnfinished = latest.phases.some((phase) => phase !== "done");
-  return isUnfinished || latest.record.replaces === clusterId ? latest.record.clusterId : clusterId;
+  const isInPlace = spec.members
+    .map(({ name }) => reachableHost(observation, name)?.data)
+    .some((data) => data?.kind === "member" && data.clusterId === latest.record.clusterId);
+  return isUnfinished || (isInPlace && latest.record.replaces === clusterId) ? latest.record.clusterId : clusterId;
 }

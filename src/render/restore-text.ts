@@ -26,7 +26,7 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore): string[] {
     lost: `every later write${oldRevision === undefined ? "" : `; the cluster is at revision ${oldRevision}`}`,
     ...(prepared.hasLater === true && { note: "the vault has later data; `--revision latest` restores that" }),
     revision:
-      bumpedTo === revision
+      bumpedTo === revision || BigInt(bumpedTo) < (oldRevision ?? 0n)
         ? "goes back, which watchers may not notice"
         : `continues at ${bumpedTo}, with all history compacted`,
     ...(measuredMs !== undefined && {

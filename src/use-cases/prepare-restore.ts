@@ -31,15 +31,13 @@ export interface PreparedRestore extends Pick<Restoration, "record" | "own">, Pa
   readonly oldRevision?: bigint | undefined;
 }
 
-/** Changes nothing on a host. @throws QuorateError E_FENCE, E_RESTORE_SOURCE, and the errors of the source */
+/** Changes nothing on a host. @throws QuorateError E_RESTORE_SOURCE, and the errors of the source */
 export async function prepareRestore(
   surveyed: Survey,
   world: World,
   choices: RestoreChoices,
 ): Promise<PreparedRestore> {
   const { spec, observation, formed } = surveyed;
-  const reached = spec.members.filter(({ name }) => observation.hosts[name]?.reach === "reachable");
-  if (choices.fence !== false) await Promise.all(reached.map(async ({ name }) => world.checkFence?.(name)));
   const fetched = await choices.source.fetch(choices.folder);
   const content = await contentOf(fetched);
   const earlier = latestRestore(spec, observation)?.record;
@@ -72,7 +70,10 @@ export async function prepareRestore(
     ...{ asked: choices.source.asked, source: fetched.title, version, at, keys },
     ...{ revision: String(content.revision), bumpedTo: String(bumpedTo) },
   };
-  const own = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId, earlier?.clusterId, earlier?.replaces];
+  const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
+  // A host may have the record of another cluster with the same name.
+  const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
+  const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])];
   return {
     record,
     snapshot,

@@ -1,4 +1,5 @@
 /** Adds to a survey what a restore needs: continues the one that the hosts record, or prepares a new one. */
+import { everyone } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
 import { factsOf } from "../observe/facts-of.js";
 import { reachableHost, servingIn } from "../observe/observation.js";
@@ -26,6 +27,8 @@ export function restoreSurveyor(
   return {
     async closer(surveyed) {
       if (prepared === undefined) {
+        const reached = surveyed.spec.members.filter(({ name }) => reachableHost(surveyed.observation, name));
+        if (choices.fence !== false) await Promise.all(reached.map(async ({ name }) => world.checkFence?.(name)));
         const record = choices.anew === true ? undefined : toContinue(surveyed, choices.source.asked);
         prepared = record === undefined ? await prepareRestore(surveyed, world, choices) : { record, own: [] };
         chosen(prepared);
@@ -68,7 +71,7 @@ async function withRestoration(
   const { record, snapshot, own } = prepared;
   const { version, token } = record;
   const { members } = factsOf(surveyed.spec, surveyed.observation, [], surveyed.formed);
-  const present = surveyed.spec.former.filter(({ name }) => members[name] !== undefined);
+  const present = surveyed.spec.former.filter(({ name }) => members[name] !== undefined && !members[name].occupied);
   // Lost hosts are left out, or every later observation would wait for them.
   const lost = present.filter(({ name }) => members[name]?.reachable !== "yes" && members[name]?.serving !== "yes");
   const spec = { ...surveyed.spec, former: present.filter((member) => !lost.includes(member)) };
@@ -76,7 +79,10 @@ async function withRestoration(
     ? surveyed.observation
     : await observe(spec, world, [version]);
   const folders = Object.fromEntries(
-    spec.members.map((member) => [member.name, restoreFolders(member, reachableHost(observation, member.name), token)]),
+    everyone(spec).map((member) => [
+      member.name,
+      restoreFolders(member, reachableHost(observation, member.name), token),
+    ]),
   );
   const isChecked = spec.members
     .map((member) => restoreOn(observation, member))

@@ -13,24 +13,24 @@ async function forever(work: (client: EtcdClient) => Promise<void>): Promise<nev
   for (let turn = 0; ; turn += 1) {
     const { endpoints, tls } = JSON.parse(readFileSync(target, "utf8")) as { endpoints: string[]; tls?: object };
     const client = openClient(endpoints[turn % endpoints.length] ?? "", { tls: async () => tls, deadline: 2_000 });
-    await work(client).catch(() => pause(100));
+    await work(client).catch(() => pause(500));
     await client.close();
   }
 }
 
 let written = 0;
 async function write({ kv }: EtcdClient): Promise<void> {
-  for (let left = 20; left > 0; left -= 1) {
+  for (let left = 40; left > 0; left -= 1) {
     const key = `${prefix}${(written += 1)}`;
     const { header } = await kv.put(key, valueOf(key));
     print({ type: "written", key, revision: Number(header?.revision), cluster: String(header?.clusterId) });
-    await pause(25);
+    await pause(80);
   }
 }
 
 let next = 0n;
 async function watch(client: EtcdClient): Promise<void> {
-  const options = { rangeEnd: prefixEnd(prefix), startRevision: next, signal: AbortSignal.timeout(2_000) };
+  const options = { rangeEnd: prefixEnd(prefix), startRevision: next, signal: AbortSignal.timeout(5_000) };
   try {
     for await (const { events, revision } of client.watch(prefix, options)) {
       for (const { kv } of events) print({ type: "watched", revision: Number(kv?.modRevision) });

@@ -1,65 +1,17 @@
 /** Restores on the fake world, with a fault at every step boundary. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { fenceAddress } from "../../src/cluster-file/fence.js";
 import { restoreDeviations } from "../../src/conformance/restored.js";
-import { writeBoltFile } from "../../src/etcd/database/bolt-writer.js";
-import type { KeyClient } from "../../src/etcd/keys/api.js";
 import { plannedClusterId } from "../../src/observe/facts-of.js";
-import { restoreSurveyor } from "../../src/use-cases/survey-restore.js";
 import { survey } from "../../src/use-cases/survey.js";
-import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
+import { attempt, type Attempt } from "../fake/attempt.js";
 import { placeOf, readIdentity, writeIdentity } from "../fake/fake-identity.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
+import type { FakeWorld } from "../fake/fake-world.js";
+import { CountingWorld, killedIn, restore, running } from "../fake/restoring.js";
 import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
 import { sampledPoints } from "../support/sample.js";
 
-const folder = mkdtempSync(join(tmpdir(), "quorate-restore-"));
-const file = join(folder, "empty.db");
-beforeAll(() => writeBoltFile(file, new Map([["key", []]])));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-/** Its members answer how many keys they have. */
-class CountingWorld extends FakeWorld {
-  count = 0n;
-
-  override session(...given: Parameters<FakeWorld["session"]>): FakeSession {
-    const { cluster, ...rest } = super.session(...given);
-    const keys = async () => ({ kv: { range: async () => ({ count: this.count }) } }) as unknown as KeyClient;
-    return { ...rest, cluster: { ...cluster, member: (url) => ({ ...cluster.member(url), keys }) } };
-  }
-}
-
-async function running(options: SampleSpecOptions = {}): Promise<CountingWorld> {
-  const world = new CountingWorld(sampleSpec(options));
-  await attempt(world);
-  return world;
-}
-
-function restore(world: FakeWorld, options: AttemptOptions & { asked?: string; anew?: true } = {}): Promise<Attempt> {
-  const fetched = {
-    file,
-    title: "a sample",
-    at: 0,
-    others: [],
-    version: world.spec.etcd.version ?? "",
-    keys: 0,
-    provenMs: 1,
-  };
-  const source = { asked: options.asked ?? "", fetch: async () => fetched };
-  const choices = { source, folder, bumpRevision: 0n, anew: options.anew };
-  return attempt(world, {
-    ...options,
-    goal: "restored",
-    closer: (surveyed, session) => restoreSurveyor(session, choices).closer(surveyed),
-  });
-}
-
-const killedIn = (title: string): AttemptOptions => ({
-  onEvent: (event, session) => void (event.type === "stage-started" && event.title.startsWith(title) && session.kill()),
-});
 const codes = ({ plan, error, report }: Attempt): unknown[] =>
   [...(plan?.problems ?? []), error, report?.failure].flatMap((one) => one?.code ?? []);
 const openMembers = ({ machines }: FakeWorld): string[] =>

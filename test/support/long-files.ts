@@ -5,7 +5,7 @@
 
 export const groups = {
   e2e: [
-    ["changes/versions", "backup/source"],
+    ["changes/versions", "changes/restore", "backup/source"],
     ["drill/drill", "trust/killed"],
     ["auth/changes", "cluster-file/translate", "maintenance/data", "vault/s3"],
     ["maintenance/killed", "monitor/monitor", "changes/look-ahead", "keys/keys"],
@@ -17,9 +17,9 @@ export const groups = {
     ["lab/changes-upkeep", "lab/standby", "lab/disasters-member", "lab/auth"],
     ["lab/bad-luck", "lab/disasters-vaults", "lab/changes-addresses", "lab/not-connected"],
     ["lab/drill", "lab/changes-versions"],
-    ["lab/changes-tls", "lab/changes-members", "lab/disasters-archive"],
-    ["lab/drift", "lab/disasters-forgeries", "lab/changes-hosts", "lab/clients"],
-    ["lab/changes-trust", "lab/changes-move", "lab/records", "lab/backup-schedule", "lab/vault-ssh"],
+    ["lab/changes-tls", "lab/changes-members", "lab/disasters-restore", "lab/disasters-archive"],
+    ["lab/drift", "lab/disasters-forgeries", "lab/changes-hosts", "lab/clients", "lab/disasters-versions"],
+    ["lab/changes-trust", "lab/changes-move", "lab/records", "lab/disasters-hosts", "lab/backup-schedule", "lab/vault-ssh"],
     ["lab/changes-back", "lab/disasters-quorum", "lab/adopt"],
   ],
   /** Also in the lab tier. A sampled run runs one of these in addition. */

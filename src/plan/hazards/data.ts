@@ -93,7 +93,7 @@ function leaveAlone(facts: Facts, problem: Problem): Problem {
 const mountFirst = "if its disk is not mounted, mount it; then run the same command again when the other members serve";
 
 const beginAnew =
-  "mount the disk and run the same command again; if the data is gone for good, `quorate destroy` and then `quorate up` make an empty cluster, into which a snapshot can be restored: docs/guides/restore.md";
+  "mount the disk and run the same command again; if the data is gone for good, `quorate restore` brings a backup back, or `quorate destroy` and then `quorate up` make an empty cluster";
 
 /** Enough members have their data to make a quorum, which then lists the members that have started. */
 function canServeWithout({ members }: Facts): boolean {

@@ -36,7 +36,10 @@ export const continuationHazards: HazardCheck = ({ spec, request, observation, f
     plannedClusterId({ ...spec, token: record.token }) !== record.clusterId && "the file names other members now",
     (spec.etcd.version ?? record.version) !== record.version && `it was begun with etcd ${record.version}`,
     snapshot === undefined && empty.length > 0 && `its data is gone on ${empty.map(({ name }) => name).join(", ")}`,
-    isOvertaken && record.bumpedTo !== record.revision && `the old cluster is beyond revision ${record.bumpedTo}`,
+    snapshot === undefined &&
+      isOvertaken &&
+      record.bumpedTo !== record.revision &&
+      `the old cluster is beyond revision ${record.bumpedTo}`,
   ].filter((reason) => reason !== false);
   const message = `the restore of ${record.source} cannot continue: ${reasons.join("; ")}`;
   const next = "`quorate restore --anew` begins again; all data is kept";

@@ -31,11 +31,19 @@ export const stopOld: Rule = (request, now) => {
 };
 
 /** The member list of the new cluster has none of the former members. */
-export const retireOld: Rule = (request, now) =>
-  retire(
-    request,
-    request.spec.former.reduce((facts, { name }) => withMember(facts, name, { listed: "absent" }), now),
-  );
+export const retireOld: Rule = (request, now) => {
+  const unlisted = request.spec.former.reduce((facts, { name }) => withMember(facts, name, { listed: "absent" }), now);
+  const steps = (retire(request, unlisted)?.steps ?? []).map((step) => {
+    if (step.kind !== "retire-member") return step;
+    const moves = step.moves.map((move, index) => {
+      const { path = "", aside = "" } = restorationOf(request).folders[step.member]?.[index] ?? {};
+      // A mount point cannot be renamed, and a failure here would keep the new cluster from starting.
+      return aside.includes("/member.aside-") ? { path: index === 0 ? join(path, "member") : path, to: aside } : move;
+    });
+    return { ...step, moves };
+  });
+  return { title: "clean up the hosts of former members", steps };
+};
 
 /** After the stop: certificates of a new CA would cut running members off. */
 export const installCertificates: Rule = (request, now) => ({

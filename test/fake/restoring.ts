@@ -1,0 +1,51 @@
+/** Restores in a fake world. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { writeBoltFile } from "../../src/etcd/database/bolt-writer.js";
+import type { KeyClient } from "../../src/etcd/keys/api.js";
+import type { RestoreChoices } from "../../src/use-cases/prepare-restore.js";
+import { restoreSurveyor } from "../../src/use-cases/survey-restore.js";
+import type { Survey } from "../../src/use-cases/survey.js";
+import { attempt, type Attempt, type AttemptOptions } from "./attempt.js";
+import { FakeWorld, type FakeSession } from "./fake-world.js";
+import { sampleSpec, type SampleSpecOptions } from "./sample-spec.js";
+
+/** Its members answer how many keys they have. */
+export class CountingWorld extends FakeWorld {
+  count = 0n;
+
+  override session(...given: Parameters<FakeWorld["session"]>): FakeSession {
+    const { cluster, ...rest } = super.session(...given);
+    const keys = async () => ({ kv: { range: async () => ({ count: this.count }) } }) as unknown as KeyClient;
+    return { ...rest, cluster: { ...cluster, member: (url) => ({ ...cluster.member(url), keys }) } };
+  }
+}
+
+export async function running(options: SampleSpecOptions = {}): Promise<CountingWorld> {
+  const world = new CountingWorld(sampleSpec(options));
+  await attempt(world);
+  return world;
+}
+
+type Options = AttemptOptions & Partial<Pick<RestoreChoices, "anew" | "fence" | "bumpRevision">> & { asked?: string };
+
+/** Adds the restore of an empty database to a survey. */
+export const restoring =
+  (options: Options = {}) =>
+  async (surveyed: Survey, session: FakeSession): Promise<Survey> => {
+    const folder = mkdtempSync(join(tmpdir(), "quorate-restore-"));
+    const file = join(folder, "empty.db");
+    await writeBoltFile(file, new Map([["key", []]]));
+    const fetched = { file, title: "a sample", at: 0, others: [], version: surveyed.version, keys: 0, provenMs: 1 };
+    const source = { asked: options.asked ?? "", fetch: async () => fetched };
+    const { closer } = restoreSurveyor(session, { source, folder, bumpRevision: 0n, ...options });
+    return closer(surveyed).finally(() => rmSync(folder, { recursive: true }));
+  };
+
+export const restore = (world: FakeWorld, options: Options = {}): Promise<Attempt> =>
+  attempt(world, { ...options, goal: "restored", closer: restoring(options) });
+
+export const killedIn = (title: string): AttemptOptions => ({
+  onEvent: (event, session) => void (event.type === "stage-started" && event.title.startsWith(title) && session.kill()),
+});

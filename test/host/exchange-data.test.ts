@@ -1,0 +1,41 @@
+/** The real script that exchanges a member's data, from each state in which a power loss can leave it. */
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { exchangeData } from "../../src/host/restore-commands.js";
+
+/** @returns the exit status, and the files afterwards */
+function exchanged(files: readonly string[], path = "data"): [number | null, string[]] {
+  const root = mkdtempSync(join(tmpdir(), "quorate-exchange-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const file of files) {
+    mkdirSync(dirname(join(root, file)), { recursive: true });
+    writeFileSync(join(root, file), "");
+  }
+  symlinkSync(join(root, "data"), join(root, "link"));
+  const paths = { path: join(root, path), staged: join(root, "staged"), aside: join(root, "aside") };
+  const { script } = exchangeData({ do: "exchange-data", ...paths, owner: "root", group: "root" });
+  const { status } = spawnSync("sh", ["-c", `u=$(id -u); (${script}) && (${script})`]);
+  const found = readdirSync(root, { recursive: true, encoding: "utf8" });
+  return [status, found.filter((name) => /^(?!link).*\d$/.test(name)).sort()];
+}
+
+const done = ["aside/old1", "aside/old2", "data/new1", "data/new2"];
+
+it.each([
+  ["data/old1", "data/old2", "staged/new/new1", "staged/new/new2"],
+  ["aside/old1", "data/old2", "staged/new/new1", "staged/new/new2"],
+  ["aside/old1", "aside/old2", "data/new1", "staged/moving/new2"],
+])("ends with the old data aside and the new in place, from %s %s %s %s", (...files) => {
+  for (const path of ["data", "link"]) expect(exchanged(files, path)).toEqual([0, done]);
+});
+
+it.each([
+  ["the new data is gone", ["data/old1"]],
+  ["other data has the new name", ["aside/old1", "data/old1", "staged/new/new1"]],
+])("fails and moves nothing when %s", (_, files) => {
+  const [status, after] = exchanged(files);
+  expect([status === 0, after]).toEqual([false, files]);
+});
