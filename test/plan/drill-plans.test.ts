@@ -29,7 +29,7 @@ it.each<[string, Situation, string]>([
   ["a follower is named", { request: { ...follower, only: ["a"] } }, "kill-member a"],
   ["leadership is to be transferred", { request: transfer, of: { b: { trust: "wrong" } } }, "move-leader b c"],
   ["only another member lacks its unit", { hosts: { a: { texts: {} } } }, "kill-member b"],
-  ["there is no TLS", { spec: { tls: undefined }, of: { all: { trust: "none" } } }, "kill-member b"],
+  ["there is no TLS", { spec: { tls: undefined }, of: { all: { trust: "none", listedPeerUrl: "" } } }, "kill-member b"],
   ["the member was adopted with its own files", { of: { b: adopted } }, "kill-member b"],
   ["a former member is left", { change: "remove 1", members: "level; level (leads); level; removed" }, "kill-member b"],
 ])("a drill is planned when %s", (_, situation, step) => expect(planned(situation)).toBe(step));
@@ -52,6 +52,11 @@ it.each<[string, Situation, RegExp]>([
   ["the unit has changed", { hosts: { b: { texts: {} } } }, /^E_NOT_AS_WANTED b runs with another unit/],
   ["the host is not observed", { of: { b: { process: "unknown", data: "unknown" } } }, /^E_NOT_SERVING b [^;]*$/],
   ["the certificates are wrong", { of: { b: { trust: "wrong" } } }, /^E_DRILL b .* certificates/],
+  [
+    "besides, the file has new settings",
+    { change: "settings", of: { b: { trust: "wrong", config: "old" } } },
+    /^E_DRILL b/,
+  ],
   ["the binaries are missing", { of: { b: { releases: {} } } }, /^E_DRILL b .* binaries/],
   ["the data is missing", { of: { b: { ...adopted, data: "absent" } } }, /^E_DRILL b .* data files/],
   ["another cluster uses a member's paths", { of: { c: { occupied: true } } }, /^E_FOREIGN_ETCD/],
