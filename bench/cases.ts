@@ -8,6 +8,7 @@ import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
 import { hosts } from "./cases/hosts.js";
 import { planning } from "./cases/planning.js";
+import { recover } from "./cases/recover.js";
 import { renew } from "./cases/renew.js";
 import { replace } from "./cases/replace.js";
 import { restore } from "./cases/restore.js";
@@ -32,6 +33,7 @@ export const cases: readonly Case[] = [
   planning,
   rolling,
   replace,
+  recover,
   renew,
   archive,
   defragment,

@@ -69,7 +69,11 @@ export class BareCluster {
   }
 
   /** Starts a process, and does not wait until it serves. */
-  exec({ name, peer, client, data }: BareMember, state: "new" | "existing" = "new"): void {
+  exec(
+    { name, peer, client, data }: BareMember,
+    state: "new" | "existing" = "new",
+    more: readonly string[] = [],
+  ): void {
     const cluster = this.members.map((member) => `${member.name}=${member.peer}`).join(",");
     const { ca, cert, key } = this.files;
     const files = { "cert-file": cert, "key-file": key, "trusted-ca-file": ca, "client-cert-auth": "true" };
@@ -78,7 +82,7 @@ export class BareCluster {
     const args = [
       `--name=${name}`, `--data-dir=${data}`, `--listen-peer-urls=${peer}`, `--listen-client-urls=${client}`,
       `--initial-advertise-peer-urls=${peer}`, `--advertise-client-urls=${client}`, `--initial-cluster=${cluster}`,
-      `--initial-cluster-state=${state}`, "--initial-cluster-token=bench", ...secure,
+      `--initial-cluster-state=${state}`, "--initial-cluster-token=bench", ...secure, ...more,
     ]; // prettier-ignore
     this.#children.set(name, spawn(this.#etcd, args, { stdio: ["ignore", log, log] }));
     closeSync(log);

@@ -27,8 +27,12 @@ export function doubtsAbout(
   survivors: readonly Survivor[],
   voters: readonly Voter[],
 ): Objection[] {
-  const { facts, observation, options } = situation;
-  return voters.flatMap(({ id, name, answers }): Objection[] => {
+  const { spec, facts, observation, options } = situation;
+  // A stale survivor does not know the members that have joined since.
+  const later = spec.members
+    .filter(({ name }) => facts.members[name]?.reachable !== "yes" && !voters.some((one) => one.name === name))
+    .map(({ name }) => ({ id: "", name, answers: false }));
+  return [...voters, ...later].flatMap(({ id, name, answers }): Objection[] => {
     const { reachable, serving } = facts.members[name] ?? {};
     const doubt = { code: "E_MAY_SERVE", member: name } as const;
     if (reachable === "yes") {

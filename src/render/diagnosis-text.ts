@@ -52,6 +52,7 @@ function costs({ loss }: Choice, bumpTo = "0"): string[] {
           `Possibly lost: writes after revision ${revision} that only ${unread.join(", ")} had. Their number is unknown.`,
         ]
       : []),
+    "Clients are kept out until all members agree. Leases may expire meanwhile.",
     bumpTo === "0"
       ? "Clients that saw a later revision will not notice the loss: restart them."
       : `Revisions continue after ${bumpTo} and history is compacted, so that watchers read again. If a client may have seen a later revision, raise --bump-revision.`,

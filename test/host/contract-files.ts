@@ -1,4 +1,6 @@
 /** The part of the host contract about observations and files. */
+import { buffer } from "node:stream/consumers";
+import { filesIn, streamFile } from "../../src/host/stream-file.js";
 import { expect, it } from "vitest";
 import type { HostAction } from "../../src/host/host.js";
 import { sha256, toolsFor, type Trial } from "./trial.js";
@@ -225,6 +227,19 @@ export function fileContract(current: () => Trial): void {
       { do: "read-file", path: at("absent"), answer },
     ]);
     expect(answers).toEqual(["one\n'two' $HOME\n", ""]);
+  });
+
+  it("keeps the first copy of a folder while the end of a file in it is replaced", async () => {
+    const { host } = current();
+    const [path, long] = [at("data/log"), Buffer.alloc(9 << 20, "0123456789\0")];
+    const copy = { do: "copy-folder", path: at("data"), to: at("copy") } as const;
+    await host.act([
+      folder(at("data")),
+      { do: "append", path, text: "one two" },
+      ...[copy, { do: "replace-end", path, offset: 3, bytes: long } as const, copy],
+    ]);
+    expect([...(await filesIn(host, at("copy")))]).toEqual([["log", 7]]);
+    expect((await buffer(streamFile(host, path))).equals(Buffer.concat([Buffer.from("one"), long]))).toBe(true);
   });
 
   it("appends lines to a file", async () => {

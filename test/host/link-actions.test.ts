@@ -29,6 +29,10 @@ const actionsIn = (place: string): Readonly<Record<string, HostAction>> => {
     remove: { do: "remove", path },
     append: { do: "append", path, text: "line\n" },
     "read-file": { do: "read-file", path, answer: nothing },
+    "list-files": { do: "list-files", path: place, answer: nothing },
+    "read-part": { do: "read-part", path, offset: 0, length: 9, answer: nothing },
+    "copy-folder": { do: "copy-folder", path: place, to: join(place, "copy") },
+    "replace-end": { do: "replace-end", path, offset: 0, bytes: Buffer.from("x") },
     "make-key": { do: "make-key", path: join(place, "key"), algorithm: "ecdsa-p256", ...me, csr: nothing },
     "check-v2-store": { do: "check-v2-store", etcdutl: "/bin/true", data: "/none", wal: place, state, answer: nothing },
     "check-v2-store, its folder": {

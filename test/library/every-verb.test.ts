@@ -23,6 +23,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   defrag: ["surveyDatabase"],
   compact: ["surveyDatabase"],
   "recover-space": ["surveyDatabase"],
+  recover: ["planRecovery", "apply"],
   rebuild: ["surveyDatabase"],
   drill: ["planDrill", "applyDrill"],
   drills: ["listDrills"],

@@ -71,7 +71,8 @@ function absent(cluster: AdvisedCluster): Advice[] {
     const why =
       spare < 0 ? `${state}: there is no quorum` : spare === 0 ? `${state}: one more loss stops all writes` : state;
     const what = [`does not serve`, silence, unreachable].filter((part) => part !== undefined).join("; ");
-    const aid = "see `quorate status`, then `quorate up`; replace it if its host is gone for good";
+    const lost = spare < 0 ? "run `quorate recover`" : "replace it";
+    const aid = `see \`quorate status\`, then \`quorate up\`; ${lost} if its host is gone for good`;
     return {
       id: "member-down",
       severity: spare <= 0 ? "critical" : "warn",

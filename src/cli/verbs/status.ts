@@ -36,7 +36,10 @@ export const verb: Verb = {
       session.print(...unexpectedLines(unexpected));
       const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
       if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
-      const led = rows.some(({ role }) => role === "leader");
+      const leaders = rows.filter(({ role }) => role === "leader").map(({ member }) => member);
+      const led = leaders.length === 1;
+      if (leaders.length > 1)
+        session.print(`${leaders.join(" and ")} lead separate clusters: run \`quorate recover\`.`);
       const all = rows.every(({ role }) => role !== "silent" && role !== "unknown");
       if (!led || !all) return exit.trouble;
       return trouble.length === 0 ? exit.done : exit.degraded;

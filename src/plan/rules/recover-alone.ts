@@ -1,6 +1,6 @@
 /** The first part of a recovery: all members stop, and the survivor becomes a cluster of one. */
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
+import { factsAbout, withMember, type Facts } from "../../observe/facts.js";
 import { bootstrapPath } from "../../observe/question.js";
 import { logFolder } from "../../recovery/host-log.js";
 import type { Step } from "../../steps/kinds.js";
@@ -53,8 +53,15 @@ export const prepareSurvivor: RecoveryRule = (request, now, _record, { name }) =
   steps: prepare(request, now)?.steps.filter(({ member }) => member === name) ?? [],
 });
 
+/** The survivor may be a member that an earlier recovery had removed. */
 export const startAlone: RecoveryRule = (request, now, _record, survivor) =>
-  runAs(request.spec, request, now, [survivor], `start ${survivor.name} behind the fence`);
+  runAs(
+    request.spec,
+    request,
+    withMember(now, survivor.name, { data: "ours" }),
+    [survivor],
+    `start ${survivor.name} behind the fence`,
+  );
 
 export const checkAlone: RecoveryRule = (_request, now, { revision, hash, bumpTo }, { name: member, peer }) => {
   const others = Object.keys(now.members).filter((name) => name !== member);

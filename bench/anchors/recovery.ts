@@ -1,0 +1,27 @@
+/** The anchor for a lost quorum: etcd's `--force-new-cluster`, and then one learner after the other. */
+import { rmSync } from "node:fs";
+import { openClient } from "../../test/etcd-client/client.js";
+import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
+import { timed } from "../measure.js";
+import type { BareCluster } from "./bare-cluster.js";
+
+/** All members but the first lose their data. @returns milliseconds from a cluster of one until all serve as voters */
+export async function recoverBare(cluster: BareCluster): Promise<number> {
+  const [first, ...rest] = cluster.members;
+  if (first === undefined) throw new Error("a cluster has at least one member");
+  await Promise.all(rest.map((member) => cluster.exit(member, "SIGKILL")));
+  await cluster.exit(first, "SIGTERM");
+  for (const { data } of rest) rmSync(data, { recursive: true });
+  cluster.exec(first, "existing", ["--force-new-cluster"]);
+  await cluster.serving(first);
+  const client = openClient(first.client, { tls: async () => cluster.identity, deadline: 20_000 });
+  return timed(async () => {
+    for (const [index, member] of rest.entries()) {
+      const added = await asSoonAsAllowed(() => client.cluster.addLearner([member.peer]));
+      const listed = cluster.members.slice(0, index + 2).map(({ name, peer }) => `${name}=${peer}`);
+      cluster.exec(member, "existing", [`--initial-cluster=${listed.join(",")}`]);
+      await asSoonAsAllowed(() => client.cluster.promote(added.member?.ID ?? 0n));
+      await cluster.serving(member);
+    }
+  }).finally(() => client.close());
+}
