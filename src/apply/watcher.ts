@@ -143,7 +143,8 @@ export class Watcher {
       observeEndpoint(this.#world.cluster.member(client.url), observationDeadline),
     );
     const observation = await withPublished(this.spec, this.#world, { ...this.#observation, etcd });
-    this.#observation = { ...observation, etcd: keepLinks(observation.etcd, this.#observation.etcd) };
+    // Hosts may have been observed in the meantime.
+    this.#observation = { ...this.#observation, etcd: keepLinks(observation.etcd, this.#observation.etcd) };
     this.#facts = undefined;
   }
 
@@ -151,7 +152,7 @@ export class Watcher {
   async observeConnections(relied = false): Promise<void> {
     const observation = await withLinks(this.spec, this.#world, this.#observation);
     const etcd = this.#restarts.proven(observation.etcd, this.#world.clock.elapsed(), relied);
-    this.#observation = { ...observation, etcd };
+    this.#observation = { ...this.#observation, etcd };
     this.#facts = undefined;
   }
 

@@ -111,7 +111,8 @@ function dataOf(sections: Sections, readIdentity: ReadIdentity): DataFact {
     return { kind: "member", clusterId, memberId, ...(beside.length > 0 && { beside }) };
   }
   if (sections.all("data").length + sections.all("waldir").length === 0) return { kind: "absent" };
-  const names = [...data, ...logs];
+  // Data that is set aside stays inside a folder that is a mount point.
+  const names = [...data.filter((name) => !name.startsWith("member.aside-")), ...logs];
   return names.length === 0
     ? { kind: "empty" }
     : { kind: "foreign", found: names.slice(0, 20).map((name) => name.slice(0, 255)) };

@@ -5,7 +5,7 @@ import { everyone, type MemberSpec, type Spec } from "../cluster-file/spec.js";
 import { digestOf } from "../files/digest.js";
 import { clusterIdOf, memberIdOf } from "../etcd/identity.js";
 import type { Facts, MemberFacts, silent, TriState } from "./facts.js";
-import { directoriesOn, placeFacts, releasesOf, unknownHost } from "./host-facts.js";
+import { directoriesOn, mountPointsOn, placeFacts, releasesOf, unknownHost } from "./host-facts.js";
 import type { ListedMember, MemberStatus } from "../etcd/cluster.js";
 import { isOccupied, otherUsers } from "./leftovers.js";
 import { awaitedMembers, listFacts, readListing, type Listing } from "./member-list.js";
@@ -155,6 +155,7 @@ type HostFacts = Pick<
   | "sharedWith"
   | "occupied"
   | "mount"
+  | "mountPoints"
   | "setAside"
   | "adopted"
   | "trustedCas"
@@ -190,6 +191,7 @@ function reachableFacts(
     data: dataFact(host, up, clusterId, listing),
     ...(isOccupied(member, host, clusterId, isFormed) && { occupied: true }),
     mount: host.disks[member.paths.data]?.mount,
+    ...mountPointsOn(member, host),
     marker: readMarker(host.marker) === undefined ? "no" : "yes",
   };
 }

@@ -134,6 +134,8 @@ export interface MemberFacts {
   readonly occupied?: true | undefined;
   /** Mount point of the disk with the data folder; absent when unknown. */
   readonly mount?: string | undefined;
+  /** Its data folders that are mount points, and cannot be renamed; absent when there are none. */
+  readonly mountPoints?: readonly string[] | undefined;
   /** The host has the member marker: this member has had data of the cluster. */
   readonly marker: TriState;
   /** Token of the restore whose data lies ready beside the member's; absent when there is none. */

@@ -27,6 +27,14 @@ export const directoriesOn = (member: MemberSpec, host: Reachable): Record<strin
     ),
   );
 
+export function mountPointsOn(member: MemberSpec, { stats, disks }: Reachable): Pick<MemberFacts, "mountPoints"> {
+  const mountPoints = dataFolders(member).filter((path) => {
+    const { real = "/", mount } = disks[path] ?? {};
+    return stats[path] !== undefined && real !== "/" && real === mount;
+  });
+  return mountPoints.length === 0 ? {} : { mountPoints };
+}
+
 export function releasesOf(member: MemberSpec, host: Reachable): MemberFacts["releases"] {
   const prefix = releasePath(member, "");
   return Object.fromEntries(

@@ -1,4 +1,5 @@
 /** What follows from the choice of a survivor: the loss, and the record with which the recovery begins. */
+import { highest } from "../observe/observation.js";
 import { removedBy, type RecoveryRecord } from "../observe/recovery-record.js";
 import type { Choice } from "./diagnosis.js";
 import { highestRevision, lossOf } from "./loss.js";
@@ -11,7 +12,7 @@ import type { Voter } from "./voters.js";
 export const defaultBump = 10_000n;
 
 export function choose(
-  { facts, observation, options }: Situation,
+  { facts, observation, options, saved = 0n }: Situation,
   chosen: Usable,
   why: string,
   survivors: readonly Survivor[],
@@ -27,7 +28,7 @@ export function choose(
     keepUncommitted,
   );
   const removes = others(membersOf(chosen, loss.keep).map(({ id }) => id));
-  const choice = { survivor, why, loss, removes, lastTerm: log.lastTerm, lastIndex: log.lastIndex };
+  const choice = { survivor, why, loss, saved, removes, lastTerm: log.lastTerm, lastIndex: log.lastIndex };
   const before = facts.recovery;
   const begun = before?.phase === "begun" && before.survivor === survivor ? before : undefined;
   // An interrupted run has changed the log already.
@@ -36,6 +37,7 @@ export function choose(
   const stamp = new Date(observation.at).toISOString().replace(/[:.]/g, "-");
   // Releases differ in what they hash of compacted history, so a hash from the file may not be the one that etcd gives.
   const hash = store.source === "api" || store.hash?.compactRevision === 0n ? store.hash : undefined;
+  const known = highest([highestRevision(chosen, survivors), saved === "unknown" ? 0n : saved]);
   const record: RecoveryRecord = {
     ...{ clusterId: facts.formed, serial: (before?.serial ?? 0) + 1, phase: "begun", survivor },
     copy: begun?.copy.endsWith(position) === true ? begun.copy : `aside-${stamp}${position}`,
@@ -43,7 +45,7 @@ export function choose(
     removedBefore: others(before === undefined ? [] : removedBy(before)),
     revision: String(store.revision),
     hash: hash === undefined ? "" : hashText(hash),
-    bumpTo: String(bumpRevision === 0n ? 0n : highestRevision(chosen, survivors) + bumpRevision),
+    bumpTo: String(bumpRevision === 0n ? 0n : known + bumpRevision),
   };
   return { choice, record };
 }

@@ -6,6 +6,7 @@ import type { World } from "../world/world.js";
 import { unclear, type Diagnosed, type Diagnosis } from "./diagnosis.js";
 import { obstacles } from "./obstacles.js";
 import { membersOf, ranked } from "./rank.js";
+import { savedRevision } from "./saved-revision.js";
 import type { Situation } from "./situation.js";
 import { surveySurvivors } from "./survey-survivors.js";
 import { isUsable } from "./survivor.js";
@@ -23,6 +24,7 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
   if (plain !== undefined) return { diagnosis: plain, survivors: [] };
   const { survivors, split } = await surveySurvivors(situation, world);
   if (situation.hasQuorum) return { survivors, diagnosis: withQuorum(situation, survivors, split) };
+  const saved = await savedRevision(world, situation.facts.formed);
   const [first] = ranked(survivors.filter(isUsable));
   const voters = (first === undefined ? [] : membersOf(first))
     .filter(({ isLearner }) => !isLearner)
@@ -31,7 +33,7 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
       name: nameOfEntry(situation, survivors, entry),
       answers: await world.cluster.peerServes(entry.peerUrls[0] ?? "", healthDeadline),
     }));
-  return { survivors, diagnosis: withoutQuorum(situation, survivors, await Promise.all(voters), split) };
+  return { survivors, diagnosis: withoutQuorum({ ...situation, saved }, survivors, await Promise.all(voters), split) };
 }
 
 function oldMembers({ facts, observation }: Situation): Diagnosis | undefined {

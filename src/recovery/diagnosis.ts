@@ -52,6 +52,7 @@ export interface Choice {
   readonly survivor: string;
   readonly why: string;
   readonly loss: Loss;
+  readonly saved?: Situation["saved"];
   /** The last entry of its log, which must be the same when the log is changed. */
   readonly lastTerm: bigint;
   readonly lastIndex: bigint;

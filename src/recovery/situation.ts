@@ -24,6 +24,8 @@ export interface Situation {
   readonly observation: Observation;
   readonly facts: Facts;
   readonly options: RecoveryOptions;
+  /** The last revision in the vaults. */
+  readonly saved?: bigint | "unknown";
   /** A member knows a leader. */
   readonly hasQuorum: boolean;
 }

@@ -40,6 +40,7 @@ export function diagnosisJson(cluster: string, { diagnosis, survivors }: Diagnos
     choice: choice && {
       survivor: choice.survivor,
       why: choice.why,
+      saved: choice.saved?.toString(),
       bumpTo: record?.bumpTo,
       ...JSON.parse(JSON.stringify(choice.loss, decimal)),
     },

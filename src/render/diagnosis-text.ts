@@ -37,7 +37,7 @@ export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: T
   ];
 }
 
-function costs({ loss }: Choice, bumpTo = "0"): string[] {
+function costs({ loss, saved = 0n }: Choice, bumpTo = "0"): string[] {
   const { keep, revision, unapplied, ahead, unread } = loss;
   const replayed = unapplied > 0n ? `, and at most ${unapplied} more from its log` : "";
   return [
@@ -52,15 +52,19 @@ function costs({ loss }: Choice, bumpTo = "0"): string[] {
           `Possibly lost: writes after revision ${revision} that only ${unread.join(", ")} had. Their number is unknown.`,
         ]
       : []),
+    ...(saved === "unknown" ? ["The vaults could not be read; a backup may have later revisions."] : []),
+    ...(saved !== "unknown" && saved > revision + unapplied
+      ? [`The backups reach revision ${saved}: \`quorate restore --revision latest\` loses less.`]
+      : []),
     "Clients are kept out until all members agree. Leases may expire meanwhile.",
     bumpTo === "0"
       ? "Clients that saw a later revision will not notice the loss: restart them."
-      : `Revisions continue after ${bumpTo} and history is compacted, so that watchers read again. If a client may have seen a later revision, raise --bump-revision.`,
+      : `Revisions continue after ${bumpTo} and history is compacted, so that watchers read again. If the lost members got further than that, revisions go back for their clients: raise --bump-revision if the survivor was down for long.`,
   ];
 }
 
 function dropped({ dropped: entries, revision, unapplied }: Loss): string {
-  if (entries.length === 0) return "Its log has no entries beyond the commit point.";
+  if (entries.length === 0) return "No entry of its log is dropped.";
   const writes = entries.filter((entry) => entry.writes).length;
   const range = writes === 0 ? "" : ` (after ${revision}, up to ${revision + unapplied + BigInt(writes)})`;
   const shown = entries

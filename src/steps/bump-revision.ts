@@ -39,7 +39,7 @@ async function advance(member: Member, to: bigint): Promise<void> {
   const { kv } = await member.keys();
   const total = Number(to - (await member.status(deadline)).revision);
   for (let done = 0; done < total; done += batch) {
-    await Promise.all(Array.from({ length: Math.min(batch, total - done) }, () => kv.put(key, "")));
+    await Promise.all(Array.from({ length: Math.min(batch, total - done) }, () => kv.put(key, "", {}, { deadline })));
   }
   await kv.deleteRange(key);
   if (!(await member.isCompacted(to, deadline))) await member.compact(to, deadline);

@@ -15,6 +15,8 @@ disaster(
   "`recover` chooses the fresh one and explains why; nothing is lost",
   async (scene) => {
     const [stale, fresh, third] = hostsOf(scene);
+    // Their data folders are mount points, as on hosts with a disk for etcd.
+    for (const host of [fresh, stale]) await host.must("mount --bind /var/lib/etcd /var/lib/etcd");
     await stale.must("systemctl stop etcd");
     await scene.wipe([third]);
     await scene.clients.write();
@@ -23,6 +25,6 @@ disaster(
     const { stdout } = await scene.must(...recover, "--keep-uncommitted");
     expect(stdout).toContain("etcd-host1 is ahead of etcd-host0");
     await scene.clients.expectKept();
-    expect(await stale.must("ls /var/lib/etcd.aside-*/member/snap")).toContain("db");
+    expect(await stale.must("ls /var/lib/etcd/member.aside-*/snap")).toContain("db");
   },
 );

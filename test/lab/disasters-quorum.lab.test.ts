@@ -81,13 +81,15 @@ disaster(
     const [a, b, c] = hostsOf(scene);
     await a.must("systemctl stop etcd");
     await scene.clients.write(30);
+    await scene.must("backup", "--no-verify");
     await Promise.all([b, c].map((host) => damage(host, "truncate -s 0 snap/db && echo damaged > snap/db")));
     const { choice } = await diagnosisOf(scene);
     expect(choice?.ahead.map(({ name }) => name)).toEqual([b.name, c.name]);
-    await scene.must(...recover);
+    expect(Number(choice?.saved)).toBeGreaterThan(Number(choice?.revision));
+    expect((await scene.must(...recover)).stdout).toContain("loses less");
     // The writes that were announced as lost: after the survivor's revision, and before the recovery.
     const isLost = (revision: number): boolean =>
-      revision > Number(choice?.revision) && revision < Number(choice?.revision) + 1_000;
+      revision > Number(choice?.revision) && revision < Number(choice?.bumpTo) - 9_000;
     await scene.clients.expectKept(Infinity, isLost);
     expect(scene.clients.answers.map(({ type }) => type)).toContain("compacted");
   },

@@ -26,7 +26,16 @@ export const diagnosis = {
   ),
   choice: z
     .strictObject({
-      ...{ survivor: text, why: text, bumpTo: text, keep: text, revision: text, unapplied: text, unread: texts },
+      ...{
+        survivor: text,
+        why: text,
+        saved: text,
+        bumpTo: text,
+        keep: text,
+        revision: text,
+        unapplied: text,
+        unread: texts,
+      },
       dropped: z.array(z.strictObject({ index: text, what: text, keys: texts, writes: z.boolean() })),
       ahead: z.array(z.strictObject({ name: text, entries: text, revision: known })),
     })

@@ -2,6 +2,7 @@
 import { memberNamed, type Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../errors/errors.js";
 import { isEmpty, refused } from "../../plan/plan.js";
+import { keptOnDisk } from "../../plan/rules/move-foreign-data.js";
 import { defaultBump } from "../../recovery/choose.js";
 import type { Diagnosis } from "../../recovery/diagnosis.js";
 import type { RecoveryOptions } from "../../recovery/situation.js";
@@ -96,7 +97,7 @@ async function repairOne(
   const away = spec.members.map(({ name }) => name).filter((name) => plan.after.members[name]?.listed === "absent");
   session.print(
     `${spec.name} serves again. The earlier data of ${record.survivor} is kept on its host:`,
-    `  ${memberNamed(spec, record.survivor).paths.data}.${record.copy}`,
+    ...keptOnDisk(memberNamed(spec, record.survivor), plan.before, record.copy).map(({ to }) => `  ${to}`),
     ...(away.length === 0
       ? []
       : [

@@ -8,7 +8,7 @@ import { machineHazards } from "./machine.js";
 import { networkHazards } from "./network.js";
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.js";
 import { listHazards, trustHazards } from "./trust.js";
-import { accessHazards, folderStays } from "./upkeep.js";
+import { accessHazards } from "./upkeep.js";
 
 const forStarts = [
   unitHazards,
@@ -44,13 +44,7 @@ export const diagnosisHazards: HazardCheck = (context) => {
         "put it back until the recovery is complete",
       ),
     ];
-  const moved = spec.members.filter(({ name }) => {
-    const { data, listed } = facts.members[name] ?? {};
-    return name !== record.survivor && data !== "absent" && (choice !== undefined || listed === "absent");
-  });
-  const next = "stop its etcd, move the content of that folder elsewhere, and run the same command again";
-  const mounted = moved.flatMap(({ name }) => folderStays(context, name)).map((problem) => ({ ...problem, next }));
-  return [...problems, ...mounted, ...forStarts.flatMap((check) => check(context))];
+  return [...problems, ...forStarts.flatMap((check) => check(context))];
 };
 
 /** Old members have the cluster's ID and a member list of their own, so a plan could take them for the cluster. */

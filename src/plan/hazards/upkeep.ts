@@ -102,14 +102,14 @@ export const rebuildHazards: HazardCheck = (context) => {
   if (now.data === "absent" && now.process !== "up" && !isGivenUp(context.request, rebuild))
     return [isDiskMounted(context, memberNamed(context.spec, rebuild), now)];
   return [
-    ...(now.data === "absent" ? [] : folderStays(context, rebuild)),
+    ...(isGivenUp(context.request, rebuild) ? [] : folderStays(context, rebuild)),
     ...othersAgree(context, rebuild),
     ...(doubt === "" ? [] : [refuse("E_HASH_SPLIT", undefined, doubt)]),
   ];
 };
 
 /** Checked before the member is removed: if its data folder cannot be renamed, it could not join again. */
-export function folderStays({ spec, observation }: HazardContext, name: string): Problem[] {
+function folderStays({ spec, observation }: HazardContext, name: string): Problem[] {
   const { data, wal } = memberNamed(spec, name).paths;
   return [data, wal].flatMap((path): Problem[] => {
     const disk = path === undefined ? undefined : reachableHost(observation, name)?.disks[path];

@@ -1,3 +1,5 @@
+import { factsAbout, type Facts } from "../../observe/facts.js";
+import { logFolder } from "../../recovery/host-log.js";
 import { dataFolders } from "../../observe/question.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { Rule } from "../request.js";
@@ -13,3 +15,11 @@ export const moveForeignData: Rule = ({ spec, moveAside, suffix }, now) => {
 /** A member's data folders, and the same paths with a suffix, to which they are renamed. */
 export const renamed = (member: MemberSpec, ending: string): { path: string; to: string }[] =>
   dataFolders(member).map((path) => ({ path, to: `${path}.${ending}` }));
+
+/** The same, but of a folder that is a mount point, etcd's own folder in it: the data stays on its disk. */
+export const keptOnDisk = (member: MemberSpec, now: Facts, ending: string): ReturnType<typeof renamed> =>
+  dataFolders(member).map((folder) => {
+    const inner = folder === member.paths.data ? `${folder}/member` : logFolder(member);
+    const path = factsAbout(now, member).mountPoints?.includes(folder) === true ? inner : folder;
+    return { path, to: `${path}.${ending}` };
+  });

@@ -1,7 +1,7 @@
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { Rule, RuleFor, PlanRequest } from "../request.js";
-import { renamed } from "./move-foreign-data.js";
+import { keptOnDisk } from "./move-foreign-data.js";
 import { transferFirst } from "./reliable-members.js";
 import { isGivenUp } from "./remove-members.js";
 
@@ -30,7 +30,7 @@ export const setAside: Rule = (request, now) => {
   const { listed, process, data } = factsAbout(now, member);
   if (listed !== "absent") return undefined;
   const stop = { kind: "stop-member" as const, member: name, unit: member.unit };
-  const move = { kind: "move-aside" as const, member: name, moves: renamed(member, `aside-${request.suffix}`) };
+  const move = { kind: "move-aside" as const, member: name, moves: keptOnDisk(member, now, `aside-${request.suffix}`) };
   return {
     title: `stop ${name}, and keep its data under another name`,
     steps: [...(process === "stopped" ? [] : [stop]), ...(data === "absent" ? [] : [move])],

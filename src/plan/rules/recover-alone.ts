@@ -6,7 +6,7 @@ import { logFolder } from "../../recovery/host-log.js";
 import type { Step } from "../../steps/kinds.js";
 import { reachable, type RecoveryRule } from "../recovery.js";
 import type { PlanRequest } from "../request.js";
-import { renamed } from "./move-foreign-data.js";
+import { keptOnDisk } from "./move-foreign-data.js";
 import { prepare } from "./prepare.js";
 import { runAs } from "./restore-open.js";
 
@@ -36,7 +36,7 @@ export const makeAlone: RecoveryRule = (request, now, record, survivor) => {
     if (steps.length > 0) return { title: "stop and fence all members", steps };
     return {
       title: `keep a full copy of the data of ${member}`,
-      steps: [{ kind: "copy-data", member, copies: renamed(survivor, record.copy) }],
+      steps: [{ kind: "copy-data", member, copies: keptOnDisk(survivor, now, record.copy) }],
     };
   }
   const { removes: ids, loss, lastTerm, lastIndex } = choice;

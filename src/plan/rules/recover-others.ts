@@ -4,7 +4,7 @@ import { factsAbout, type Facts } from "../../observe/facts.js";
 import type { Step } from "../../steps/kinds.js";
 import { reachable } from "../recovery.js";
 import type { PlanRequest, Rule } from "../request.js";
-import { renamed } from "./move-foreign-data.js";
+import { keptOnDisk } from "./move-foreign-data.js";
 import { disabling } from "./recover-alone.js";
 import { runAs } from "./restore-open.js";
 
@@ -19,7 +19,7 @@ export const setOthersAside: Rule = (request, now) => {
   const steps = others.map((member): Step => ({
     kind: "move-aside",
     member: member.name,
-    moves: renamed(member, `aside-${request.suffix}`),
+    moves: keptOnDisk(member, now, `aside-${request.suffix}`),
   }));
   return { title: "keep the data of the other members under another name", steps };
 };

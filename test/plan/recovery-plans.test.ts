@@ -1,0 +1,125 @@
+/** Plans of a recovery from a, and what refuses them. */
+import { expect, it } from "vitest";
+import { silent } from "../../src/observe/facts.js";
+import type { EndpointObservation } from "../../src/observe/observation.js";
+import type { RecoveryRecord } from "../../src/observe/recovery-record.js";
+import { converge } from "../../src/plan/converge.js";
+import type { Choice, Diagnosis } from "../../src/recovery/diagnosis.js";
+import { problemsIn, type Situation } from "./observed.js";
+import { pageOf } from "./outline.js";
+import { killedAfter, otherwise } from "./world-of.js";
+
+const record: RecoveryRecord = {
+  ...{ clusterId: "f", serial: 2, phase: "begun", survivor: "a", copy: "aside-1" },
+  ...{ removes: ["b", "c"], removedBefore: [], revision: "7", hash: "", bumpTo: "17" },
+};
+const loss = { keep: 9n, revision: 7n, unapplied: 0n, dropped: [], ahead: [], unread: [] };
+const choice: Choice = { survivor: "a", why: "", loss, lastTerm: 2n, lastIndex: 9n, removes: ["b", "c"] };
+const down = { ...silent, process: "stopped", config: "", peer: "unknown" } as const;
+const away = { ...down, reachable: "no", process: "unknown", data: "unknown" } as const;
+const resumed = { case: "unfinished", choice: undefined } as const;
+
+const lost = (diagnosis: Partial<Diagnosis> = {}, { of, ...rest }: Situation = {}): Situation => ({
+  request: {
+    goal: "recovered",
+    diagnosis: { case: "quorum-lost", summary: "", members: [], choice, record, ...diagnosis },
+  },
+  ...{ of: { b: down, c: { ...down, data: "absent" }, ...of }, ...rest },
+});
+const at = (phase: RecoveryRecord["phase"], serial = 2): Situation => ({
+  facts: { recovery: { ...record, phase, serial } },
+});
+const only = (which: Diagnosis["case"]): Partial<Diagnosis> => ({
+  case: which,
+  members: ["b", "c"],
+  record: undefined,
+  choice: undefined,
+});
+const { spec } = otherwise({}).request;
+const data = spec.members[0]?.paths.data ?? "";
+
+it("the plans of a recovery", async () => {
+  const bothAway = { b: away, c: away };
+  const situations = {
+    "b is damaged, and c is empty": lost(),
+    "the hosts of b and c are down, without a bump": lost({ record: { ...record, bumpTo: "0" } }, { of: bothAway }),
+    "data folders are mount points": lost({}, { of: { all: { mountPoints: [data] }, c: away } }),
+    "the log of a is changed already": lost(
+      { choice: { ...choice, removes: [] } },
+      { ...at("begun"), of: { ...bothAway, a: { ...down, enabled: "no", data: "foreign" } } },
+    ),
+    "a runs alone, but that is not recorded": lost(resumed, { ...at("begun"), of: bothAway }),
+    "b has returned meanwhile": lost(resumed, {
+      ...at("checked"),
+      of: { b: { ...down, listed: "absent" }, c: { ...away, listed: "absent" } },
+    }),
+    "the host of a is down at the end": lost(resumed, { ...at("checked"), of: { a: away, b: {}, c: {} } }),
+    "b and c are stopped": lost(only("stopped"), { of: { a: down, c: down } }),
+    "b and c are old members": lost(only("old-members"), { of: { b: { enabled: "no" } } }),
+    "old local members": lost(only("old-members"), {
+      of: { b: {} },
+      spec: { service: { ...spec.service, kind: "process" } },
+    }),
+    "there is no diagnosis": { request: { goal: "recovered" } } satisfies Situation,
+  };
+  const page = pageOf(Object.entries(situations).map(([title, one]) => [title, otherwise(one)]));
+  await expect(page).toMatchFileSnapshot("__golden__/recovery.txt");
+});
+
+it("a run that is killed after any stage is continued to the same end", () => {
+  const start = otherwise(lost());
+  const { stages, after } = converge(start.request, start.facts, []);
+  for (const count of stages.keys()) {
+    const { request, facts } = killedAfter(count, start);
+    expect(converge(request, facts, []).after.members).toEqual(after.members);
+  }
+});
+
+it("units are fenced until the data is compared", () => {
+  const { request, facts } = otherwise(lost());
+  const steps = converge(request, facts, []).stages.flatMap((stage) => stage.steps);
+  const order = steps.flatMap((step) => {
+    if (step.kind === "install-unit") return step.text.includes("127.113.0.1") ? "fenced" : "open";
+    return step.kind === "compare-data" ? "compared" : [];
+  });
+  expect(order.join(" ")).toBe("fenced fenced fenced compared open open open");
+  expect(steps.find(({ kind }) => kind === "remove-others")).toMatchObject({ ids: ["b", "c"], keep: "9", last: "2/9" });
+  expect(steps.find(({ kind }) => kind === "check-survivor")).toMatchObject({ others: ["b", "c"] });
+});
+
+it("a stopped member starts with the unit that it has", () => {
+  const { request, facts } = otherwise(lost({ ...only("stopped"), units: { b: { config: "own", version: "3.4.1" } } }));
+  expect(converge(request, facts, []).stages[0]?.steps).toMatchObject([{ config: "own", version: "3.4.1" }]);
+});
+
+const led = (...leaders: string[]): Situation => ({
+  observation: {
+    etcd: Object.fromEntries(
+      leaders.map((leaderId) => [leaderId, { state: "serving", status: { leaderId } } as EndpointObservation]),
+    ),
+  },
+});
+const objections = [{ code: "E_MAY_SERVE", member: "b", message: "" }] as const;
+
+it.each<[string, Situation, string[]]>([
+  ["nothing is in the way", lost({}, led("0")), []],
+  ["there is no diagnosis", { request: { goal: "recovered" } }, []],
+  ["the diagnosis objects", lost({ objections }, led("a")), ["E_MAY_SERVE"]],
+  ["a leader has appeared", lost({}, led("0", "a")), ["E_CHANGED"]],
+  ["the cluster of one has a leader", lost(resumed, { ...at("alone"), ...led("a") }), []],
+  ["an earlier recovery is done", lost({}, at("done", 1)), []],
+  ["this recovery has begun", lost({}, at("begun")), []],
+  ["another run has gone further", lost({}, at("alone")), ["E_CHANGED"]],
+  ["a later recovery has begun", lost(resumed, at("begun", 3)), ["E_CHANGED"]],
+  ["the file lacks the survivor", lost({ record: { ...record, survivor: "x" } }), ["E_NO_SURVIVOR"]],
+  [
+    "a port is taken",
+    lost({}, { hosts: { b: { listeners: [{ port: 2379, pid: 9, command: "nc" }] } } }),
+    ["E_PORT_TAKEN"],
+  ],
+  ["`up` comes in between", at("checked"), ["E_UNFINISHED"]],
+  ["`up` meets a running old member", { ...at("done"), of: { b: { old: true } } }, ["E_SECOND_CLUSTER"]],
+  ["`up` meets a stopped old member", { ...at("done"), of: { b: { ...down, old: true } } }, []],
+])("refusals when %s", (_, situation, codes) => {
+  expect(problemsIn(situation).flatMap(({ severity, code }) => (severity === "refuse" ? code : []))).toEqual(codes);
+});
