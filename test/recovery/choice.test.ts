@@ -61,7 +61,7 @@ describe("the survivor", () => {
   });
 
   it("is not chosen when enough stopped voters have their data", () => {
-    expect(diagnosed([...two, survivor("c", 2n, 5n, 5n)])).toMatchObject({ case: "stopped", members: ["a", "b", "c"] });
+    expect(diagnosed([...two, survivor("c", 2n, 5n, 5n)])).toMatchObject({ case: "stopped", members: ["b", "a", "c"] });
   });
 });
 
