@@ -16,6 +16,6 @@ export const mailText = (notification: Notification, to: readonly string[], send
     `Since: ${notification.since}`,
     notification.status === "firing" ? `Next:  ${notification.next}` : `Until: ${notification.at}`,
     "",
-    `Sent by quorate serve on ${notification.from}.`,
+    `Sent from ${notification.from}.`,
     "",
   ].join("\n");
