@@ -86,6 +86,7 @@ function bundlePage(dist, onFailure) {
   const files = ["--input", at("src", "page", "main.tsx"), "--file", join(dist, "page", "page.js")];
   rolldown([...files, "--minify"], onFailure);
   cpSync(at("src", "page", "static"), join(dist, "page"), { recursive: true });
+  cpSync(at("node_modules", "preact", "LICENSE"), join(dist, "page", "preact.LICENSE"));
 }
 
 function rolldown(args, onFailure) {

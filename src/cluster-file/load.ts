@@ -95,7 +95,8 @@ export function located(problem: Problem, { document, lines }: ClusterDocument, 
   });
 }
 
-const sorted = (errors: readonly QuorateError[]): QuorateError[] =>
+/** In the order of the file. */
+export const sorted = (errors: readonly QuorateError[]): QuorateError[] =>
   [...errors].sort(
     (a, b) => (a.details.line ?? 0) - (b.details.line ?? 0) || (a.details.column ?? 0) - (b.details.column ?? 0),
   );

@@ -11,7 +11,10 @@ export const now = (): number => Date.now() + skewMs;
 export const ifKnown = <T, R>(value: T | undefined, show: (value: T) => R): R | undefined =>
   value === undefined ? undefined : show(value);
 
-export const bytes = (value: number | undefined): string | undefined => ifKnown(value, size);
+/** Keeps a number and its unit on one line. */
+const unbroken = (text: string): string => text.replace(" ", "\u00a0");
+
+export const bytes = (value: number | undefined): string | undefined => ifKnown(ifKnown(value, size), unbroken);
 
 export const dayMs = 86_400_000;
 const units = [
@@ -24,7 +27,7 @@ const unitOf = (ms: number) => units.find(([, length]) => Math.abs(ms) >= length
 
 export function duration(ms: number): string {
   const [unit, length] = unitOf(ms) ?? ["millisecond", 1];
-  return (ms / length).toLocaleString(language(), { style: "unit", unit, maximumFractionDigits: 1 });
+  return unbroken((ms / length).toLocaleString(language(), { style: "unit", unit, maximumFractionDigits: 1 }));
 }
 
 /** "5 minutes ago", "in 3 days". */

@@ -8,4 +8,6 @@ export const language = (): "en" | "ja" =>
 
 /** @param values replace {0}, {1} and so on */
 export const t = (word: Word, ...values: readonly (string | number)[]): string =>
-  (language() === "ja" ? japanese[word] : word).replaceAll(/\{(\d)\}/g, (_, index) => String(values[Number(index)]));
+  ((language() === "ja" && japanese[word]) || word).replaceAll(/\{(\d)\}/g, (_, index) =>
+    String(values[Number(index)]),
+  );

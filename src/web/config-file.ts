@@ -1,6 +1,6 @@
 /** Reads `serve.yaml` with the reader of cluster files, so that its problems are reported in the same way. */
 import * as z from "zod/mini";
-import { located, readNamed } from "../cluster-file/load.js";
+import { located, readNamed, sorted } from "../cluster-file/load.js";
 import { checkAgainst } from "../cluster-file/shape/check.js";
 import { decodeText, plainValue, readDocument, type Environment } from "../cluster-file/text/document.js";
 import { QuorateErrors } from "../errors/errors.js";
@@ -15,5 +15,5 @@ export function readConfigFile(cwd: string, file: string, env: Environment): Con
   if ("file" in checked && problems.length === 0) return checked.file;
   const all = [...problems, ...("problems" in checked ? checked.problems : [])];
   const next = "correct it; docs/guides/serve.md lists every field";
-  throw new QuorateErrors(all.map((problem) => located({ next, ...problem }, document, file)));
+  throw new QuorateErrors(sorted(all.map((problem) => located({ next, ...problem }, document, file))));
 }

@@ -12,6 +12,8 @@ type Parts = Omit<Update, "now">;
 
 /** @param id the cluster whose changes matter; undefined for all */
 export function updates(site: Site, call: Call, id: string | undefined, view: () => Promise<Parts>): Response {
+  // Nobody would read or cancel the body.
+  if (call.req.method === "HEAD") return call.body(null);
   call.header("X-Accel-Buffering", "no");
   return streamSSE(call, async (stream) => {
     const sent = new Map<string, string>();

@@ -10,7 +10,6 @@ const work = join(root, ".cache", "mutation");
 /** The tests that detect most mutations come first, so that the others have fewer mutations to test. */
 const mostEffective = [
   ...[
-    "conversation",
     "waiting",
     "restore-member",
     "records",
@@ -24,6 +23,8 @@ const mostEffective = [
     "outcome",
     "final-observation",
   ],
+  // Whole runs take a hundred times as long, so they come after the tests of their parts.
+  ...["restarts", "lock", "journal", "guards", "executor", "conversation"],
   ...["situations", "life-plans", "trust-plans", "upkeep-plans", "auth-plans", "hazard-pages"],
 ];
 

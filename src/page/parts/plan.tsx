@@ -34,9 +34,7 @@ const Step = ({ step, quorum }: { step: StepView; quorum: string }) => (
         <code class={tones[step.sign]}>{step.sign}</code> <b>{step.member}</b> {step.title}
       </span>
       {step.risk !== "none" && <span class="warn">{t("risk: {0}", t(step.risk))}</span>}
-      <span class="dim end" lang="en">
-        {quorum}
-      </span>
+      <span class="dim end">{t("then: {0}", quorum)}</span>
     </p>
     {step.final && <p class="bad">{t("Cannot be undone: {0}", step.final)}</p>}
     {step.removes.map((path) => (

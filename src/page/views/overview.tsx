@@ -6,15 +6,17 @@ import { Card, Facts, Table, when } from "../parts/layout.js";
 import { driftStatus, healthOf, Notice, quorumText, Status } from "../parts/status.js";
 import { Topology } from "../parts/topology.js";
 import { linkTo } from "../route.js";
-import { t } from "../words.js";
+import { t, type Word } from "../words.js";
 import { soonestFirst } from "./certificates.js";
 import type { ViewProps } from "./view.js";
 
 export const Overview = ({ cluster, live }: ViewProps) => (
   <>
-    {cluster.alerts.map(({ severity, message, next, since }) => (
-      <Notice is={severity} message={message} next={next}>
-        <p class="dim">{t("since {0}", date(since))}</p>
+    {cluster.alerts.map(({ kind, severity, message, next, since }) => (
+      <Notice is={severity} message={message} next={`\`${next}\``}>
+        <p class="dim">
+          {t(kind as Word)} · {t("since {0}", date(since))}
+        </p>
       </Notice>
     ))}
     <div class="grid">

@@ -1,0 +1,120 @@
+/** The page in a real browser, with states and neighbours that a real cluster does not readily produce. */
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { freePorts } from "../support/free-ports.js";
+import { needProgram } from "../support/programs.js";
+import { expectText, launch, newPage, signIn } from "./browser.js";
+import { startSite, unobserved } from "./site.js";
+
+const browser = await launch(needProgram("chromium"));
+afterAll(() => browser.close());
+
+async function signedIn() {
+  const site = await startSite();
+  const page = await newPage(browser, site.url);
+  await signIn(page, site.url, site.operator);
+  return { site, page, open: (tab: string) => page.goto(`${site.url}/#/clusters/prod/${tab}`) };
+}
+
+it("shows markup from hosts as text", async () => {
+  const { site, page, open } = await signedIn();
+  const bad = '"><img src=x onerror=alert(1)><script>alert(2)</script>';
+  site.states[0] = {
+    ...unobserved,
+    members: [{ name: bad, url: bad, why: bad, version: bad, role: "silent", desired: false }],
+    advice: [{ id: "a", severity: "warn", what: bad, why: bad, do: `\`${bad}\``, source: "javascript:alert(3)" }],
+    settings: [{ name: bad, value: bad }],
+  };
+  const views = {
+    overview: "Topology",
+    advice: "Source",
+    settings: "Schedules",
+    [`members/${encodeURIComponent(bad)}`]: "Quota",
+  };
+  for (const [tab, word] of Object.entries(views)) {
+    await open(tab);
+    for (const text of [word, bad]) await expectText(page, text);
+    expect(await page.locator("main :is(img, script, a:not([href^='#/']))").count()).toBe(0);
+  }
+});
+
+it("shows what is unknown as unknown, never as good", async () => {
+  const { page, open } = await signedIn();
+  await open("overview");
+  await expectText(page, /Quorum\s+unknown\s+Leader\s+unknown\s+Alarms\s+unknown/);
+  expect(await page.locator("main .good").count()).toBe(0);
+});
+
+it("puts the one cluster in trouble first of a thousand, and keeps the chosen language and theme", async () => {
+  const { site, page } = await signedIn();
+  for (let n = 1; n < 1_000; n += 1)
+    site.states.push({ ...unobserved, id: `c${n}`, health: n === 777 ? "down" : "healthy" });
+  await page.getByLabel("Theme").selectOption("dark");
+  await page.getByLabel("Language").selectOption("ja");
+  await page.reload();
+  await expectText(page, /^c777\s+✕ ダウン/, ".card:first-child");
+  expect(await page.evaluate("getComputedStyle(document.documentElement).backgroundColor")).toBe("rgb(15, 19, 24)");
+  await page.getByRole("searchbox").fill("c998");
+  await expectText(page, /^c998$/, "h2");
+});
+
+it("cannot be used, read or framed by another site in the browser of an operator", async () => {
+  const [site, [port], page] = [await startSite(), await freePorts(1), await browser.newPage()];
+  const action = `${site.url}/api/clusters/prod/apply`;
+  const form = `<form method=post enctype=text/plain action=${action}><input name='{"digest":"abc","name":"prod","x":"' value='"}'><button>`;
+  const cookies: unknown[] = [];
+  const evil = createServer((request, response) => {
+    cookies.push(request.headers.cookie);
+    response.setHeader("content-type", "text/html").end(`<iframe src=${site.url}></iframe>${form}`);
+  });
+  await once(evil.listen(port, "127.0.0.1"), "listening");
+  onTestFinished(() => page.close().then(() => void evil.close()));
+  page.setDefaultTimeout(120_000);
+  await signIn(page, site.url, site.operator);
+  await page.goto(`http://127.0.0.1:${port}`);
+  expect(page.frames()[1]?.url()).toMatch(/^chrome-error:/);
+  expect(await page.evaluate(`fetch("${site.url}/metrics").then(() => "read", () => "blocked")`)).toBe("blocked");
+  await Promise.all([page.waitForURL(action), page.getByRole("button").click()]);
+  await expectText(page, "E_FORBIDDEN", "body");
+  expect((await page.goto(site.url.replace("127.0.0.1", "evil.example")))?.status()).toBe(403);
+  expect([site.performed, cookies.filter(Boolean)]).toEqual([[], []]);
+  await expect(startSite({ listen: String(port) })).rejects.toMatchObject({ code: "E_LISTEN" });
+});
+
+it("does not grow with the 720 updates of an hour", async () => {
+  const { page, open } = await signedIn();
+  // The events are made in the page, since the server sends no more than two per second.
+  await page.evaluate(`{
+    let stream, n = 0;
+    window.fetch = async () => new Response(new ReadableStream({ start: (controller) => (stream = controller) }));
+    window.send = async (count) => {
+      // Painting each update would take most of the time.
+      document.body.hidden = true;
+      for (const end = n + count; n < end; await new Promise((done) => setTimeout(done))) {
+        n += 1;
+        const at = Array.from({ length: 120 }, (_, index) => n + index);
+        const history = { at, leaderChanges: at, members: { a: { latencyMs: at, dbBytes: at, lag: at } } };
+        const cluster = { ...${JSON.stringify(unobserved)}, leader: "update-" + n };
+        stream.enqueue(new TextEncoder().encode("data: " + JSON.stringify({ now: n, cluster, history }) + "\\n\\n"));
+      }
+      document.body.hidden = false;
+    };
+    window.isConnected = () => stream !== undefined;
+    undefined;
+  }`);
+  await open("overview");
+  await expect.poll(() => page.evaluate("isConnected()"), { timeout: 60_000 }).toBe(true);
+  const tools = await page.context().newCDPSession(page);
+  async function sizeAfter(count: number, total: number) {
+    await page.evaluate(`send(${count})`);
+    await expectText(page, `update-${total}`);
+    await tools.send("HeapProfiler.collectGarbage");
+    return { ...(await tools.send("Memory.getDOMCounters")), ...(await tools.send("Runtime.getHeapUsage")) };
+  }
+  const [before, after] = [await sizeAfter(200, 200), await sizeAfter(720, 920)];
+  expect(after.nodes).toBeLessThanOrEqual(before.nodes);
+  expect(after.jsEventListeners).toBeLessThanOrEqual(before.jsEventListeners);
+  // Keeping the updates would take 2 MB.
+  expect(after.usedSize - before.usedSize).toBeLessThan(400_000);
+});

@@ -1,0 +1,11 @@
+import { expect, it } from "vitest";
+import { conditions } from "../../src/monitor/notify/conditions.js";
+import { japanese } from "../../src/page/japanese.js";
+
+it("has Japanese for every kind of alert", () =>
+  expect(Object.keys(conditions).filter((kind) => !(kind in japanese))).toEqual([]));
+
+it("has the same values in both languages", () => {
+  const places = (text: string): string => (text.match(/\{\d\}/g) ?? []).toSorted().join();
+  expect(Object.entries(japanese).filter(([english, text]) => places(english) !== places(text))).toEqual([]);
+});
