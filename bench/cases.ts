@@ -7,6 +7,7 @@ import { formation } from "./cases/formation.js";
 import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
 import { hosts } from "./cases/hosts.js";
+import { page } from "./cases/page.js";
 import { planning } from "./cases/planning.js";
 import { recover } from "./cases/recover.js";
 import { renew } from "./cases/renew.js";
@@ -30,6 +31,7 @@ export const cases: readonly Case[] = [
   help,
   formation,
   health,
+  page,
   planning,
   rolling,
   replace,

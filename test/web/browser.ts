@@ -1,15 +1,8 @@
-/** Chromium, and what every view of the page must pass. */
+/** What every view of the page must pass. */
 import { join } from "node:path";
 import axe from "axe-core";
-import { chromium, type Browser, type BrowserContextOptions, type Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { expect, onTestFinished } from "vitest";
-
-export const launch = (executablePath: string): Promise<Browser> =>
-  chromium.launch({
-    executablePath,
-    // No name is looked up, so nothing leaves this machine. evil.example stands for a name that an attacker rebinds.
-    args: ["--disable-gpu", "--host-resolver-rules=MAP evil.example 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
-  });
 
 /** A page in a new profile. Its test fails when it throws, breaks its CSP, or asks another origin than `url`. */
 export async function newPage(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<Page> {
@@ -24,13 +17,6 @@ export async function newPage(browser: Browser, url: string, options: BrowserCon
     expect(problems).toEqual([]);
   });
   return page;
-}
-
-export async function signIn(page: Page, url: string, token: string): Promise<void> {
-  await page.goto(url);
-  await page.locator("#token").fill(token);
-  await page.keyboard.press("Enter");
-  await page.locator("header button").waitFor();
 }
 
 export const expectText = (page: Page, text: string | RegExp, inside = "main"): Promise<void> =>

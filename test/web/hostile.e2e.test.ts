@@ -4,7 +4,8 @@ import { createServer } from "node:http";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { freePorts } from "../support/free-ports.js";
 import { needProgram } from "../support/programs.js";
-import { expectText, launch, newPage, signIn } from "./browser.js";
+import { expectText, newPage } from "./browser.js";
+import { launch, signIn } from "./chromium.js";
 import { startSite, unobserved } from "./site.js";
 
 const browser = await launch(needProgram("chromium"));

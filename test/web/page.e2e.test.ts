@@ -8,7 +8,8 @@ import { LocalOperator, said } from "../cli/quorate.js";
 import { freePorts } from "../support/free-ports.js";
 import { needProgram } from "../support/programs.js";
 import { until } from "../support/until.js";
-import { expectText, expectUsable, launch, newPage, signIn } from "./browser.js";
+import { expectText, expectUsable, newPage } from "./browser.js";
+import { launch, signIn } from "./chromium.js";
 import { ask, startServe, tokenIn } from "./served.js";
 
 const operator = new LocalOperator();

@@ -9,7 +9,11 @@ import { text } from "node:stream/consumers";
 import type { LocalOperator } from "../cli/quorate.js";
 import { until } from "../support/until.js";
 
-export function startServe({ main, folder, env }: LocalOperator, args: readonly string[], more: object = {}) {
+export function startServe(
+  { main, folder, env }: Pick<LocalOperator, "main" | "folder" | "env">,
+  args: readonly string[],
+  more: object = {},
+) {
   const child = spawn(process.execPath, [main, "serve", ...args], { cwd: folder, env: { ...env, ...more } });
   const ended = once(child, "close");
   let output = "";
