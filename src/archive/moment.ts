@@ -56,7 +56,7 @@ export async function findMoment(store: Store, { name, revision, time }: Moment)
 const candidates = ({ backups }: Catalogue, latest: Backup): Backup[] =>
   backups.some(isUsable) ? backups.filter(isUsable) : [latest];
 
-/** A writer stays with an older backup for a while. A chain that ended before the newer backup is of another history. */
+/** A writer stays with an older backup for a while. A chain that ended before the newer one is of another history. */
 async function furthest(store: Store, own: Chain, older: readonly Backup[]): Promise<Chain> {
   const { clusterId, takenAt } = own.backup.manifest;
   const other = await firstChain(older.filter(({ manifest }) => manifest.clusterId === clusterId));
@@ -76,7 +76,10 @@ async function atTime(store: Store, backups: readonly Backup[], time: number): P
   const [own, other] = [await revisionAt(store, chain, time), before && (await revisionAt(store, before, time))];
   const base = { chain, revision: BigInt(backup.manifest.revision) };
   if (other !== undefined && other.revision >= (own ?? base).revision) return other;
-  if (own !== undefined) return own;
+  if (own !== undefined) {
+    const earlier = other === undefined && (await furthest(store, chainOf(backup, []), backups.slice(index + 1)));
+    return earlier && earlier.end > own.revision ? { chain: earlier, revision: earlier.end } : own;
+  }
   if (later?.manifest.revision === `${chain.end}`) return { chain, revision: chain.end };
   const last = await furthest(store, chain, backups.slice(index + 1));
   throw notArchived(new Date(time).toISOString(), last, ` of ${await endTime(store, last)}`);

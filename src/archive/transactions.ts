@@ -61,7 +61,7 @@ export function decodeContent(bytes: Uint8Array): Content {
   return content;
 }
 
-/** The same for every writer with this signing key. It is not encrypted, so without the key it would confirm guesses. */
+/** The same for every writer with this signing key. A plain hash in the header would confirm guessed values. */
 export const fingerprintOf = (transaction: Transaction, signer: KeyObject): string =>
   createHmac("sha256", signer.export({ type: "pkcs8", format: "der" }))
     .update(encodeContent({ transactions: [{ ...transaction, seenAt: 0 }], leases: new Map() }))

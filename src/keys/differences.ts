@@ -16,7 +16,13 @@ export interface KeyDifference {
   readonly after: KeyState | undefined;
 }
 
-export const stateOf = ({ key: _, value, ...rest }: KeyValue): KeyState => ({ ...rest, bytes: value.length });
+export const stateOf = ({ value, createRevision, modRevision, version, lease }: KeyValue): KeyState => ({
+  createRevision,
+  modRevision,
+  version,
+  lease,
+  bytes: value.length,
+});
 
 /** The keys whose value or lease differs, in order. Revisions are not compared: they differ between clusters. */
 export async function* keyDifferences(

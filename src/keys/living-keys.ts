@@ -24,8 +24,8 @@ export async function livingKeys(member: Member, source: string, at?: bigint): P
     source,
     revision,
     async *list(prefix) {
-      let { key, rangeEnd } = prefixRange(prefix);
-      for (let limit = firstPageKeys; ;) {
+      const { key: first, rangeEnd } = prefixRange(prefix);
+      for (let [key, limit] = [first, firstPageKeys]; ;) {
         const page = await kv.range(key, { rangeEnd, revision, limit: BigInt(limit) }).catch(asEtcdError);
         if (page instanceof EtcdError) {
           limit = isTooLarge(page) && limit > 1 ? 1 : failed(page);

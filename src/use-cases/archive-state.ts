@@ -17,13 +17,13 @@ import { failsAs } from "../steps/ask-cluster.js";
 import type { BackupWorld, World } from "../world/world.js";
 import { currentMember } from "./cluster-keys.js";
 
-/** The newest backup first. Of the segments, only the names and the last header are read. @throws QuorateError E_BACKUP_KEY */
+/** The newest backup first. Of the segments, only the names and the last header are read. */
 export async function archiveState(
   world: Pick<BackupWorld, "backups">,
 ): Promise<{ chains: ChainRow[]; problems: VaultProblem[] }> {
   const store = await world.backups();
   const { backups, unreachable, refused } = await readCatalogue(store);
-  const problems = [...unreachable, ...refused.map(({ name: _, ...problem }) => problem)];
+  const problems = [...unreachable, ...refused.map(({ vault, code, message }) => ({ vault, code, message }))];
   const chains: ChainRow[] = [];
   for (const backup of backups.filter(isUsable)) {
     const chain = await readChain(backup);
@@ -59,7 +59,7 @@ export async function archiveLag(spec: Spec, world: Pick<World, "backups" | "clu
   throw new QuorateError("E_NOT_ARCHIVED", "the cluster has another history than the archive");
 }
 
-/** Replay to a moment, and check the result in a throw-away etcd. @throws like `snapshotAt`; QuorateError E_BACKUP_PROOF */
+/** Replay to a moment, and check the result in a throw-away etcd. @throws like `snapshotAt`; E_BACKUP_PROOF */
 export const verifyArchive = (world: BackupWorld, moment: Moment & Transfer): Promise<Replayed> =>
   inWorkFolder(async (folder) => {
     const file = join(folder, "replayed.db");

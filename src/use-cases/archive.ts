@@ -37,7 +37,8 @@ const mostSnapshots = 3;
 
 /**
  * Runs until the signal aborts. Failures of members and vaults are reported as events.
- * @throws QuorateError E_BACKUP_KEY at the start; with `once` also E_NO_QUORUM, E_ARCHIVE_WATCH, E_VAULT, and like `takeBackup`
+ * @throws QuorateError E_BACKUP_KEY at the start; with `once` also E_NO_QUORUM, E_ARCHIVE_WATCH, E_VAULT, and
+ * like `takeBackup`
  */
 export async function runArchive(spec: Spec, world: Needs, options: ArchiveOptions = {}): Promise<void> {
   const { signal, once = false, intervalMs = 5_000, listen: emit = () => undefined } = options;

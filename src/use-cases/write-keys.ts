@@ -28,7 +28,7 @@ export interface KeySurvey extends Survey {
   readonly extra: number;
 }
 
-/** Compares the cluster with the source, and changes nothing. @throws QuorateError E_NO_KEY, E_KEYS_READ, E_NO_QUORUM */
+/** Compares the cluster with the source. @throws QuorateError E_NO_KEY, E_KEYS_READ, E_NO_QUORUM */
 export async function surveyKeys(
   surveyed: Survey,
   world: World,

@@ -98,7 +98,7 @@ it("never records a time that goes back", async () => {
 
 it("is not harmed by two writers", async () => {
   await cluster.following(() => cluster.following(() => Promise.all(Array.from({ length: 200 }, () => write()))));
-  await cluster.expectComplete();
+  expect(await cluster.keysAt({ revision: "latest" })).toEqual(await rangeAt(cluster.kv));
 });
 
 it("continues without a vault, and gives it the missing segments later", async () => {
@@ -124,6 +124,18 @@ it("moves to a newer backup, after which retention removes the older chain", asy
   await cluster.operator.must("backup", "prune");
   expect(await cluster.operator.json("archive", "status")).toMatchObject({ chains: [{ segments: 1 }] });
   await cluster.expectComplete();
+});
+
+it("keeps the time of a revision that it receives again for a newer backup", async () => {
+  await takeBackup(cluster.spec, cluster.world);
+  const modRevision = await write();
+  const times: number[] = [];
+  await runArchive(cluster.spec, cluster.world, {
+    once: true,
+    listen: (one) => "last" in one && times.push(Date.now()),
+  });
+  expect(times).toHaveLength(2);
+  expect(await cluster.keysAt({ time: times[0] })).toMatchObject([{ modRevision }]);
 });
 
 it("ends a segment at its limit, but never inside a transaction", async () => {
@@ -170,5 +182,5 @@ it("does not continue in a new cluster with the same ID and revisions", async ()
     `no longer has revision ${revision} as it was archived`,
   );
   expect(await cluster.keysAt({ revision: "latest" })).toMatchObject([{ key: "new" }]);
-  expect(await cluster.keysAt({ name: "3", revision })).toEqual(old);
+  expect(await cluster.keysAt({ name: "4", revision })).toEqual(old);
 });

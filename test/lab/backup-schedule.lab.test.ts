@@ -62,3 +62,19 @@ test("a timer of a user needs that user's systemd", async () => {
   await prints("success, exit 0", "backup schedule --show");
   await prints("is not installed as a user unit", "backup schedule --remove");
 });
+
+test("the archive runs as a service that survives a kill, and as a timer", async () => {
+  await prints("is healthy", "up --yes");
+  const archives = async (key: string): Promise<void> => {
+    await host.must(`echo '{"type":"key","key":"${key}","value":"its value"}' > /opt/quorate/key.jsonl`);
+    await prints("create 1", "import keys /opt/quorate/key.jsonl --partial --yes");
+    await prints("its value", `backup cat ${key} --revision latest`);
+  };
+  await prints("no lag", "archive --once");
+  await prints("quorate-archive-lab.service is enabled and active", "archive schedule --interval 1", "");
+  await host.must("systemctl kill -s KILL quorate-archive-lab");
+  await archives("service");
+  await prints("quorate-archive-lab.timer is enabled and active", "archive schedule --every 2", "");
+  await archives("timer");
+  expect(said(await quorate("archive schedule --remove", ""))).toContain("is not installed");
+});

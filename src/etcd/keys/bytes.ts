@@ -22,7 +22,7 @@ export function prefixEnd(prefix: Bytes): Uint8Array {
   return Uint8Array.of(0);
 }
 
-/** The key and rangeEnd that select all keys with this prefix. etcd refuses an empty key, so "" starts at a zero byte. */
+/** The key and rangeEnd for all keys with this prefix. etcd refuses an empty key, so "" starts at a zero byte. */
 export const prefixRange = (prefix: Bytes): { key: Uint8Array; rangeEnd: Uint8Array } => ({
   key: prefix.length === 0 ? Uint8Array.of(0) : bytesOf(prefix),
   rangeEnd: prefixEnd(prefix),
