@@ -72,8 +72,10 @@ export function judgePromise(request: PlanRequest, goal: UpkeepGoal, { before, a
   const isKnown = goal !== "rebuilt" || [...cleared, ...condemned].includes(rebuild);
   const differs = goal !== "rebuilt" && before.alarms.some((alarm) => alarm.startsWith("CORRUPT"));
   const members = Object.values(before.members);
-  const mayNotStart = goal === "drilled" && members.some(({ trust }) => trust === "wrong");
-  const isHealthy = isKnown && !mayNotStart && !differs && members.length >= 3 && members.every(isSettled);
+  // A drill also needs a leader, and members that can start again.
+  const isReady =
+    goal !== "drilled" || (members.some(({ leader }) => leader) && members.every(({ trust }) => trust !== "wrong"));
+  const isHealthy = isKnown && isReady && !differs && members.length >= 3 && members.every(isSettled);
   return isHealthy ? [`reports a problem in a healthy cluster: ${reason.code}`] : [];
 }
 
