@@ -3,8 +3,8 @@ import { op, openClient } from "../test/etcd-client/client.js";
 import { asSoonAsAllowed } from "./as-soon-as-allowed.js";
 import type { Identity } from "./anchors/raw-read.js";
 
-/** Number of keys; with values of 2 kB, the database has 494 MB. */
-const keys = 120_000;
+/** Number of keys; with values of 2 kB, the database has 494 MB. QUORATE_BENCH_MB sets another size. */
+const keys = 240 * Number(process.env["QUORATE_BENCH_MB"] ?? 500);
 const valueBytes = 2_000;
 /** Keys per transaction (etcd accepts 128), and concurrent transactions. */
 const together = 120;

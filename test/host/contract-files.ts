@@ -234,7 +234,7 @@ export function fileContract(current: () => Trial): void {
     const [path, long] = [at("data/log"), Buffer.alloc(9 << 20, "0123456789\0")];
     const copy = { do: "copy-folder", path: at("data"), to: at("copy") } as const;
     await host.act([
-      folder(at("data")),
+      folder("data"),
       { do: "append", path, text: "one two" },
       ...[copy, { do: "replace-end", path, offset: 3, bytes: long } as const, copy],
     ]);

@@ -29,7 +29,7 @@ const lost = (diagnosis: Partial<Diagnosis> = {}, { of, ...rest }: Situation = {
 const at = (phase: RecoveryRecord["phase"], serial = 2): Situation => ({
   facts: { recovery: { ...record, phase, serial } },
 });
-const only = (which: Diagnosis["case"]): Partial<Diagnosis> => ({
+const caseOf = (which: Diagnosis["case"]): Partial<Diagnosis> => ({
   case: which,
   members: ["b", "c"],
   record: undefined,
@@ -54,9 +54,9 @@ it("the plans of a recovery", async () => {
       of: { b: { ...down, listed: "absent" }, c: { ...away, listed: "absent" } },
     }),
     "the host of a is down at the end": lost(resumed, { ...at("checked"), of: { a: away, b: {}, c: {} } }),
-    "b and c are stopped": lost(only("stopped"), { of: { a: down, c: down } }),
-    "b and c are old members": lost(only("old-members"), { of: { b: { enabled: "no" } } }),
-    "old local members": lost(only("old-members"), {
+    "b and c are stopped": lost(caseOf("stopped"), { of: { a: down, c: down } }),
+    "b and c are old members": lost(caseOf("old-members"), { of: { b: { enabled: "no" } } }),
+    "old local members": lost(caseOf("old-members"), {
       of: { b: {} },
       spec: { service: { ...spec.service, kind: "process" } },
     }),
@@ -88,7 +88,9 @@ it("units are fenced until the data is compared", () => {
 });
 
 it("a stopped member starts with the unit that it has", () => {
-  const { request, facts } = otherwise(lost({ ...only("stopped"), units: { b: { config: "own", version: "3.4.1" } } }));
+  const { request, facts } = otherwise(
+    lost({ ...caseOf("stopped"), units: { b: { config: "own", version: "3.4.1" } } }),
+  );
   expect(converge(request, facts, []).stages[0]?.steps).toMatchObject([{ config: "own", version: "3.4.1" }]);
 });
 

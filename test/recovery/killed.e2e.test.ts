@@ -1,10 +1,14 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
+import { runsEverything, sampleOffset } from "../support/sample.js";
 import { BrokenCluster, recover } from "./broken-cluster.js";
 
 const cluster = new BrokenCluster("3.5.30");
 beforeAll(() => cluster.start());
 afterAll(() => cluster.leave());
+
+/** Each step has two boundaries. A sample skips some. */
+const stride = runsEverything ? 2 : 11 + sampleOffset("recovery/killed", 6);
 
 /** The plan as far as it shows progress. */
 async function remaining(): Promise<string> {
@@ -19,15 +23,15 @@ test("a recovery that is killed after each of its steps ends with all data, and 
   cluster.wipe("etcd-1");
   cluster.shred("etcd-2");
   const seen = new Set<string>();
-  // Checks are repeated by the next run, so it gets one boundary more as long as the plan is not new.
+  // Checks are repeated by the next run, so it gets further as long as the plan is not new.
   for (let boundary = 0, left = await remaining(); left !== ""; left = await remaining()) {
-    boundary = seen.has(left) ? boundary + 2 : 2;
+    boundary = seen.has(left) ? boundary + stride : stride;
     if (!seen.has(left) && seen.size > 1) expect(said(await cluster.quorate("up", "--yes"))).toContain("E_UNFINISHED");
     seen.add(left);
     const ended = await cluster.killedAt(boundary, ...recover);
     expect([0, 255], said(ended)).toContain(ended.code);
   }
-  expect(seen.size).toBeGreaterThan(15);
+  expect(seen.size).toBeGreaterThan(30 / stride);
   expect(await cluster.content()).toEqual(before);
   await cluster.must("plan");
   await cluster.must("hash-check");
