@@ -37,7 +37,8 @@ async function install(home: string, cluster: string): Promise<void> {
   expect(await machine.must(`cd ${home}; ${quorate} serve --install --listen 0.0.0.0:9379`)).toMatch(/page +https:/);
   expect(await machine.must("systemd-analyze verify /etc/systemd/system/quorate-serve.service 2>&1")).toBe("");
   console.log((await machine.must("systemd-analyze security --threshold=20 quorate-serve")).trim().split("\n").at(-1));
-  await output("journalctl -u quorate-serve").toMatch(new RegExp(`${cluster}: .*backup.*proven`));
+  await output("journalctl -u quorate-serve").toMatch(new RegExp(`${cluster}: run .* ended: `));
+  expect(await machine.must(`cd ${home}; ${quorate} backups --json`)).toContain("provenAt");
 }
 
 test("the unit backs up over SSH as the owner of the records, with the agent of the guide, and comes back", async () => {
