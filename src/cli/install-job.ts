@@ -69,7 +69,7 @@ export async function runJobVerb(session: Session, request: JobRequest, options:
     ...files.map((path) => `  unit       ${path}`),
     `  variables  ${job.environmentFile} (optional)`,
     ...(lastRun === undefined ? [] : [`  last run   ${lastRun.at}: ${lastRun.result}, exit ${lastRun.exitCode}`]),
-    `  log        journalctl ${job.scope === "user" ? "--user " : ""}-u ${name}`,
+    `  log        journalctl -u ${name}` + (job.scope === "user" ? " --user" : ""),
   );
   if (state.needsLogin) session.note("! It runs only while you are logged in; `loginctl enable-linger` changes that.");
   return enabled && active && (lastRun?.result ?? "success") === "success" ? exit.done : exit.degraded;

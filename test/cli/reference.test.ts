@@ -18,6 +18,8 @@ ${commonOptions.map(([flags, text]) => `* \`${flags}\`: ${text}`).join("\n")}
 | \`QUORATE_CACHE\` | folder for binaries that were fetched; default: \`quorate\` in \`XDG_CACHE_HOME\`, or \`~/.cache/quorate\` |
 | \`QUORATE_SUDO_PASSWORD_FILE\` | file with the password for sudo on the hosts |
 | \`QUORATE_PASSPHRASE_FILE\` | file with the passphrase of the CA's key |
+| \`QUORATE_SIGNING_KEY_FILE\` | file with the Ed25519 key that signs backups |
+| \`QUORATE_BACKUP_PASSPHRASE_FILE\` | file with the passphrase of backups |
 | \`QUORATE_SSH_CONFIG\` | an OpenSSH configuration file to use instead of \`~/.ssh/config\` |
 | \`NO_COLOR\`, \`FORCE_COLOR\` | never, or always, use colour; without them it is used on terminals |
 
@@ -26,7 +28,7 @@ ${commonOptions.map(([flags, text]) => `* \`${flags}\`: ${text}`).join("\n")}
 | 0 | done, or nothing to do |
 | 1 | failed; the reason is on standard error, or on standard output with \`--json\` |
 | 2 | \`plan\` only: there are changes |
-| 3 | \`up\`, \`upgrade\`, \`undo\`, \`restart\`, \`stop\`, \`destroy\`, \`compact\`, \`defrag\`, \`recover-space\`, \`rebuild\` and \`certs\`: done in part, for example because a host was unreachable; \`hash-check\`: the members' data differs; \`state rebuild\`: a host could not be read; \`advise\`: there is something to do |
+| 3 | \`up\`, \`upgrade\`, \`undo\`, \`restart\`, \`stop\`, \`destroy\`, \`compact\`, \`defrag\`, \`recover-space\`, \`rebuild\` and \`certs\`: done in part, for example because a host was unreachable; \`hash-check\`: the members' data differs; \`state rebuild\`: a host could not be read; \`advise\`: there is something to do; \`backup\`: not in every vault; \`status\`, \`backups\`: a backup is overdue or a vault has a problem |
 | 130 | interrupted by Ctrl-C; the next run continues |
 
 Programs read standard output. With \`--json\`, a verb prints one JSON value. Verbs that change the cluster (\`up\`,

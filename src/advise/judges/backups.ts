@@ -1,4 +1,5 @@
 /** Backups that are overdue, damaged or out of reach. */
+import { adviceWord } from "../../errors/advice.js";
 import type { Advice, Check } from "../advice.js";
 
 const source = "etcd.io/docs, op-guide/recovery";
@@ -12,6 +13,6 @@ export const backups: Check = ({ backup: { overdue, problems } = { overdue: [], 
   ...problems.map(({ vault, code, message }): Advice => ({
     ...{ id: "vault-problem", severity: "warn", what: `${vault}: ${message}`, source },
     why: "a restore may not get the newest backup from this vault",
-    do: `see \`quorate backups\` and \`quorate explain ${code}\``,
+    do: `see \`quorate backups\` and \`quorate explain ${adviceWord(code)}\``,
   })),
 ];

@@ -7,7 +7,7 @@ import { elapsed } from "../../render/duration.js";
 import { size } from "../../render/size.js";
 import { backupRound, type Round } from "../../use-cases/backup-round.js";
 import { openBackups } from "../../world/open.js";
-import { exit, fileOption, type Session } from "../session.js";
+import { exit, type Session } from "../session.js";
 import { storeOptionsOf, type VaultOptions } from "../vault-options.js";
 import { inCluster } from "../world.js";
 import { withProgress } from "./progress.js";
@@ -35,7 +35,7 @@ export const run = (session: Session, _args: readonly string[], options: Options
       await vaults.close();
       const advice =
         `A restore needs the new signing key ${key}. Keep a copy on another machine; ` +
-        `\`quorate state export${fileOption(session)}\` includes it.`;
+        "`quorate state export` includes it.";
       if (!hadKey && existsSync(key)) session.note(...signedLines("!", advice, session.layout));
     }
   });
