@@ -11,8 +11,10 @@ const partSize = 8 << 20;
 /** For `catch`: returns `answer` when the store has responded with this HTTP status. */
 const ifStatus =
   <const T>(status: number, answer: T) =>
-  (error: Partial<S3ServiceException>): Promise<T> =>
-    error.$metadata?.httpStatusCode === status ? Promise.resolve(answer) : Promise.reject(error);
+  (error: Partial<S3ServiceException>): T => {
+    if (error.$metadata?.httpStatusCode !== status) throw error;
+    return answer;
+  };
 
 export function s3Vault(spec: S3VaultSpec): Vault {
   const { bucket: Bucket, endpoint, region, profile, lockMs } = spec;

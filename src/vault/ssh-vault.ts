@@ -8,8 +8,10 @@ import type { Chunks, Vault } from "./vault.js";
 import { wholeOf } from "./whole.js";
 
 /** Ends the script when the folder $1 is certainly absent: its nearest existing parent can be searched. */
-const enter =
-  `p=$1; until [ -e "$p" ] || [ -L "$p" ]; do p=$(dirname "$p"); done; ` + `cd "$p" || exit; [ "$p" = "$1" ] || exit 0`;
+const enter = [
+  `p=$1; until [ -e "$p" ] || [ -L "$p" ]; do p=$(dirname "$p"); done`,
+  `cd "$p" || exit; [ "$p" = "$1" ] || exit 0`,
+].join("; ");
 const remove = `rm -f "$1" && { rmdir "$(dirname "$1")" 2>/dev/null; true; }`;
 /** A cut connection looks like the end of the input, so a second command checks the upload and gives it its name. */
 const publish = [

@@ -41,6 +41,7 @@ test("what is overdue is in status, advise and the exit code, and --if-due catch
   await site.ends(3, "is proven", "backups");
   await site.ends(0, "No backup is due, but a proof", "backup", "--if-due");
   await site.ends(0, "No backup is due.", "backup", "--if-due");
+  expect((await site.list()).backups).toHaveLength(1);
   await site.ends(0, "provenAt", "status", "--json");
   await site.ends(0, "OnUnitInactiveSec=300s", "backup", "schedule", "--dry-run", "--json");
   await site.ends(0, "last proven", "backup", "prune", "--json");
