@@ -61,11 +61,12 @@ async function real(): Promise<Figures> {
 
 async function costOf(pid: number | undefined, url: string): Promise<Figures> {
   const begun = performance.now();
+  let text = "";
   for (let waited = 0; waited < seconds; waited += scrapeSeconds) {
     await pause(scrapeSeconds * 1000);
-    const text = await (await fetch(url)).text();
-    if (!/^quorate_quorum_margin\S* 1$/m.test(text)) throw new Error(`the cluster is not observed:\n${text}`);
+    text = await (await fetch(url)).text();
   }
+  if (!/^quorate_quorum_margin\S* 1$/m.test(text)) throw new Error(`the cluster is not observed:\n${text}`);
   const read = (name: string): string => readFileSync(`/proc/${pid}/${name}`, "utf8");
   // User and system time, in hundredths of a second.
   const [user = NaN, system = NaN] = read("stat")

@@ -20,7 +20,11 @@ const healthLine = ({ health, quorum, leader = "none" }: ApiState): string =>
 
 export async function apiTurn(watched: Watched): Promise<void> {
   const before = watched.api.value;
-  const now = await watched.api.take(() => watched.observing(observeApi));
+  const now = await watched.api.take(async () => {
+    const first = await watched.observing(observeApi);
+    // Bad news is confirmed first: requests also time out when this process was stalled.
+    return first.health === "healthy" || first.health === before?.health ? first : watched.observing(observeApi);
+  });
   // Closed connections say nothing about the cluster.
   if (watched.signal.aborted) return;
   const [{ memory }, at] = [watched, Date.now()];
