@@ -41,7 +41,7 @@ export const restore: Case = {
           what: "`quorate restore` of three local members ÷ `etcdutl snapshot restore` three times in parallel, and a start",
         },
         {
-          ...{ name: "restore-hosts", kind: "time", limit: Infinity, ours: await onHosts(snapshot, runs), anchor: [] },
+          ...{ name: "restore-hosts", kind: "time", limit: 120_000, ours: await onHosts(snapshot, runs), anchor: [] },
           what: "`quorate restore` on three hosts that have lost all data, until their health is checked",
         },
       ];

@@ -1,6 +1,5 @@
 /** What a source and its restored copy must agree on. */
-import type { KvHash, Member } from "../etcd/cluster.js";
-import { hashAt } from "../etcd/hash-at.js";
+import { hashAt, type KvHash, type Member } from "../etcd/cluster.js";
 
 export interface Fingerprint {
   readonly revision: bigint;

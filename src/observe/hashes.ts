@@ -2,8 +2,7 @@
  * Checks whether all members have the same data, by the hash of all keys up to one revision. Hashes are comparable only
  * at the same revision and with the same history compacted, so they are requested again until both match.
  */
-import { asEtcdError, EtcdError, type Cluster, type KvHash, type MemberStatus } from "../etcd/cluster.js";
-import { hashAt } from "../etcd/hash-at.js";
+import { asEtcdError, EtcdError, hashAt, type Cluster, type KvHash, type MemberStatus } from "../etcd/cluster.js";
 import type { Clock } from "../time/clock.js";
 import type { Endpoints } from "./health.js";
 import { quorumOf } from "./quorum.js";

@@ -25,6 +25,14 @@ export interface Restoration {
   readonly lost: readonly string[];
 }
 
+export interface PreparedRestore extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot">> {
+  /** Milliseconds that the restore into a throw-away etcd took; absent when a restore continues. */
+  readonly measuredMs?: number;
+  readonly hasLater?: boolean | undefined;
+  /** The revision of the old cluster; absent when no member serves. */
+  readonly oldRevision?: bigint | undefined;
+}
+
 export type RestoreFolder = Readonly<Record<"path" | "staged" | "aside", string>>;
 
 /** New and old data stay on the disk of the data: beside its real folder, or inside if that is a mount point. */

@@ -3,7 +3,7 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Spec } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
-import { snapshotContent, writeCleanSnapshot, type SnapshotContent } from "../etcd/database/restore-edits.js";
+import { snapshotContent, writeCleanSnapshot, type SnapshotContent } from "../backup/restore-edits.js";
 import { commonNameIn } from "../observe/auth.js";
 import { quotaOf } from "../observe/database.js";
 import type { Restoration } from "../plan/restoration.js";

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { factsOf, plannedClusterId } from "../observe/facts-of.js";
 import { servingIn } from "../observe/observation.js";
 import { latestRestore, type RestoreRecord } from "../observe/restore-record.js";
-import type { Restoration } from "../plan/restoration.js";
+import type { PreparedRestore } from "../plan/restoration.js";
 import { revisionAfter, type KnownRevision } from "../plan/revision-bump.js";
 import { compareVersions } from "../release/versions.js";
 import type { World } from "../world/world.js";
@@ -21,14 +21,6 @@ export interface RestoreChoices {
   readonly fence?: boolean | undefined;
   /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
   readonly bumpRevision?: bigint | undefined;
-}
-
-export interface PreparedRestore extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot">> {
-  /** Milliseconds that the restore into a throw-away etcd took; absent when a restore continues. */
-  readonly measuredMs?: number;
-  readonly hasLater?: boolean | undefined;
-  /** The revision of the old cluster; absent when no member serves. */
-  readonly oldRevision?: bigint | undefined;
 }
 
 /** Changes nothing on a host. @throws QuorateError E_RESTORE_SOURCE, and the errors of the source */

@@ -5,9 +5,9 @@ import { factsOf } from "../observe/facts-of.js";
 import { reachableHost, servingIn } from "../observe/observation.js";
 import { observe } from "../observe/observe.js";
 import { latestRestore, restoreOn, type RestoreRecord } from "../observe/restore-record.js";
-import { restoreFolders } from "../plan/restoration.js";
+import { restoreFolders, type PreparedRestore } from "../plan/restoration.js";
 import type { World } from "../world/world.js";
-import { prepareRestore, type PreparedRestore, type RestoreChoices } from "./prepare-restore.js";
+import { prepareRestore, type RestoreChoices } from "./prepare-restore.js";
 import type { Survey } from "./survey.js";
 
 export interface RestoreSurveyor {

@@ -66,7 +66,7 @@ describe("quorate restore", () => {
   });
 
   test("goes back to 3.4 with the snapshot of the upgrade, onto other members, which can be changed", async () => {
-    site.write({ version: "3.4.23", members: ["m3"] });
+    site.write({ version: "3.4.23", members: ["m3"], more: "allow-single: true" });
     expect(said(await site.quorate("restore", "--yes"))).toContain("it is of etcd 3.5");
     await site.must("restore", "--snapshot", saved(), "--yes");
     expect(site.process("m0")).toBeUndefined();

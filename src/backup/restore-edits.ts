@@ -1,9 +1,9 @@
 /** What a restore must know of a snapshot, and the changes to it that etcd's own tools do not make. */
-import { User } from "../proto/auth.js";
-import { openBoltFile, withBoltFile, type BoltFile } from "./bolt-file.js";
-import type { Pair } from "./bolt-writer.js";
-import { revisionKey, storeState } from "./mvcc.js";
-import { sortedByKey, writeSnapshot } from "./snapshot-writer.js";
+import { User } from "../etcd/proto/auth.js";
+import { openBoltFile, withBoltFile, type BoltFile } from "../etcd/database/bolt-file.js";
+import type { Pair } from "../etcd/database/bolt-writer.js";
+import { revisionKey, storeState } from "../etcd/database/mvcc.js";
+import { sortedByKey, writeSnapshot } from "../etcd/database/snapshot-writer.js";
 
 export interface SnapshotContent {
   readonly revision: bigint;
