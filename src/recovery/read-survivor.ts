@@ -34,10 +34,13 @@ export async function readSurvivor(
   // With a quorum, the files of a running member change while they are read.
   if (data === undefined || (hasQuorum && isRunning(situation, name))) return { ...known, store: await byApi };
   const host = world.host(name);
-  const [log, store] = await Promise.all([
-    logOn(host, logFolder(member)),
-    byApi ?? storeOnDisk(host, paths.data, copy),
-  ]);
+  const mayWrite = byApi === undefined && facts.members[name]?.process === "up";
+  const lastIndex = async (): Promise<bigint> => (mayWrite ? (await logOn(host, logFolder(member), 2)).lastIndex : 0n);
+  const before = await lastIndex();
+  const log = await logOn(host, logFolder(member));
+  const store = await (byApi ?? storeOnDisk(host, paths.data, copy));
+  // Files that change while they are read look damaged, and a working cluster would look lost.
+  if ((await lastIndex()) !== before) return { ...known, writing: true };
   return "kind" in store ? { ...known, log, damage: store } : { ...known, log, store, damage: damageOf(log, store) };
 }
 

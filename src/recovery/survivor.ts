@@ -8,6 +8,8 @@ export interface Survivor {
   readonly id: string | undefined;
   readonly log?: RaftLog | undefined;
   readonly store?: Store | undefined;
+  /** Its log grew while it was read, so it has a leader. */
+  readonly writing?: true;
   readonly damage?: Damage | undefined;
 }
 

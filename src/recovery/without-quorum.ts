@@ -23,6 +23,11 @@ export function withoutQuorum(
     message,
     next,
   });
+  const writing = survivors.filter((one) => one.writing).map(({ name }) => name);
+  if (writing.length > 0) {
+    const message = `the log of ${writing.join(", ")} grows, so there is a leader, although no member reports one to this machine`;
+    return unclear("The cluster has a leader.", { ...objection("E_QUORUM_ALIVE", message), passing: true });
+  }
   if (first === undefined)
     return unclear(
       "No member reports a leader.",
@@ -52,7 +57,8 @@ export function withoutQuorum(
       ),
     );
   const objections = doubtsAbout(situation, survivors, voters);
-  const summary = `${objections.length > 0 ? "The quorum may be lost." : "The quorum is lost."} ${counted}`;
+  const lost = objections.length > 0 ? "The quorum may be lost." : "The quorum is lost.";
+  const summary = `${isDecided ? "A recovery is unfinished." : lost} ${counted}`;
   const { peerUrls = [] } = voters.find(({ id }) => id === chosen.id) ?? {};
   if (!spec.members.some(({ name, peer }) => name === chosen.name && peerUrls.includes(peer.url))) {
     const message = `the cluster file does not have the survivor ${chosen.name} at ${peerUrls.join(", ")}`;

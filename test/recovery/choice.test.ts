@@ -70,6 +70,7 @@ it.each([
   ["a voter that is named as gone answers", two, { answers: "d" }, "E_MAY_SERVE"],
   ["the survivors' data differs", two, { split: true }, "E_HASH_SPLIT"],
   ["--from names a member without data", two, { from: "c" }, "E_NO_SURVIVOR"],
+  ["a log grows", [{ ...survivor("a", 2n, 5n, 5n), writing: true }], {}, "E_QUORUM_ALIVE"],
   ["nobody has data", [], {}, "E_NO_SURVIVOR"],
 ] as const)("a recovery is refused when %s", (_, survivors, options, code) => {
   expect(diagnosed([...survivors], options).objections).toMatchObject([{ code }]);
