@@ -5,6 +5,7 @@ import { partShape } from "../backup/manifest.js";
 import { readPart } from "../backup/parts.js";
 import { readSigned } from "../backup/signed.js";
 import type { Store } from "../backup/store.js";
+import { adviceWord } from "../errors/advice.js";
 import { QuorateError } from "../errors/errors.js";
 import { wholeOf } from "../vault/whole.js";
 import type { Chain, Segment } from "./chain.js";
@@ -42,7 +43,7 @@ export async function fromAnySegment<T>(
     if (!(result instanceof QuorateError)) return result;
     const details = {
       where: segment.vault.url,
-      next: `choose \`--revision ${segment.first - 1n}\` or an earlier one, or a later backup`,
+      next: `choose \`--revision ${adviceWord(String(segment.first - 1n))}\` or an earlier one, or a later backup`,
     };
     const isBroken = result.code === "E_BACKUP_DAMAGED" || result.code === "E_BACKUP_SIGNATURE";
     failure ??= isBroken ? new QuorateError("E_ARCHIVE_BROKEN", result.message, details) : result;

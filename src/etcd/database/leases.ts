@@ -8,9 +8,9 @@ export function leasesIn(file: BoltFile): Map<bigint, bigint> {
   const leases = new Map<bigint, bigint>();
   for (const { key, value } of file.entries("lease"))
     for (const reader = new BinaryReader(value); reader.pos < reader.len;) {
-      const [field, type] = reader.tag();
-      if (field === 2) leases.set(key.readBigInt64BE(), BigInt(reader.int64()));
-      else reader.skip(type);
+      // Every field is an integer.
+      const [[field], number] = [reader.tag(), BigInt(reader.int64())];
+      if (field === 2) leases.set(key.readBigInt64BE(), number);
     }
   return leases;
 }
