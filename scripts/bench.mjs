@@ -1,6 +1,6 @@
 /** `npm run bench`: compiles and runs the benches. Options: --only NAME, --runs N, --list. */
 import { spawnSync } from "node:child_process";
-import { rmSync } from "node:fs";
+import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { labLacks } from "./lab-needs.mjs";
 import { project, ready, run } from "./ready.mjs";
@@ -16,6 +16,7 @@ const lacks = labLacks();
 const compiled = join(project, ".cache", "bench");
 rmSync(compiled, { recursive: true, force: true });
 run(process.execPath, [join(project, "node_modules", "typescript-7", "bin", "tsc"), "-p", "bench/tsconfig.json"]);
+copyFileSync(join(project, "test/support/programs.json"), join(compiled, "test/support/programs.json"));
 const env = { ...process.env, QUORATE_TEST_ETCD: process.env.QUORATE_TEST_ETCD ?? join(project, ".cache", "etcd") };
 // Node would need 80 ms per process to read extra CA certificates, which neither quorate nor the anchors use.
 delete env.NODE_EXTRA_CA_CERTS;

@@ -17,6 +17,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   destroy: ["plan", "apply"],
   health: ["health"],
   status: ["observe"],
+  serve: ["openMonitor", "metricsText"],
   logs: ["memberLog"],
   advise: ["advise"],
   "hash-check": ["hashCheck"],
