@@ -134,6 +134,7 @@ export const answers = {
   "backup verify": answer(backupAnswers.verify),
   "backup prune": answer(backupAnswers.prune),
   "backup schedule": answer(backupAnswers.job),
+  "archive schedule": answer(backupAnswers.job),
   serve: z.union([
     answer({
       type: z.literal("log"),
