@@ -1,10 +1,10 @@
 /** Restrictions for a unit that runs quorate: those of a member, less what Node and ssh cannot work with. Pure. */
-import { hardening } from "../host/unit.js";
+import { hardening, unitPath } from "../host/unit.js";
 
 export interface Needs {
   /** The only folders that it may write to. */
   readonly writable: readonly string[];
-  /** Files that it reads, which a private /tmp must not hide. */
+  /** Folders that it reads, which a private /tmp must not hide. */
   readonly readable: readonly string[];
   readonly port: number;
   /** Some members are processes of this machine. */
@@ -13,20 +13,35 @@ export interface Needs {
 
 /**
  * V8 compiles code at run time. ssh checks that root owns its configuration. Observations read /proc/meminfo. The IPC
- * objects of the account may be those of a person.
+ * objects of the account may be those of a person. /tmp is always private here.
  */
-const leftOut = /^(MemoryDenyWriteExecute|PrivateUsers|ProcSubset|RemoveIPC)=/;
+const leftOut = /^(MemoryDenyWriteExecute|PrivateUsers|ProcSubset|RemoveIPC|PrivateTmp)=/;
 
 /** Lines of the [Service] section. `systemd-analyze security` rates the unit at most 2.0. */
 export function sandboxOf({ writable, readable, port, hasLocalMembers }: Needs): string[] {
-  const lines = hardening(writable, readable).filter((line) => !leftOut.test(line));
+  const bound = (setting: string, paths: readonly string[]): string[] =>
+    [...new Set(paths)].filter((path) => /^\/(var\/)?tmp\//.test(path)).map((path) => `${setting}=${unitPath(path)}`);
   return [
-    ...lines,
-    ...(lines.includes("PrivateTmp=no") ? ["ReadWritePaths=/tmp /var/tmp"] : []),
+    ...hardening(writable, []).filter((line) => !leftOut.test(line)),
+    ...["PrivateTmp=yes", ...bound("BindPaths", writable)],
+    ...bound(
+      "BindReadOnlyPaths",
+      readable.filter((path) => !writable.includes(path)),
+    ),
     // Netlink lists the addresses of this machine.
     ...["RestrictAddressFamilies=AF_NETLINK", "LimitCORE=0"],
     ...(port < 1024 ? ["CapabilityBoundingSet=CAP_NET_BIND_SERVICE", "AmbientCapabilities=CAP_NET_BIND_SERVICE"] : []),
-    // Members that it has restarted must outlive it, and root needs the capability to read the state of the others.
-    ...(hasLocalMembers ? ["KillMode=process", "CapabilityBoundingSet=CAP_SYS_PTRACE", "SystemCallFilter=@chown"] : []),
+    ...(hasLocalMembers ? forLocalMembers : []),
   ];
 }
+
+const forLocalMembers = [
+  // Members that it has restarted must outlive it.
+  "KillMode=process",
+  // Without this, root cannot read the state of members that were started outside of the unit.
+  "CapabilityBoundingSet=CAP_SYS_PTRACE",
+  // Their files belong to the account already, so root's chown may report success without being carried out.
+  "SystemCallFilter=~@chown:0",
+  // A process is identified with the boot ID, and in a container the unit's own /proc would have another one.
+  "BindReadOnlyPaths=/proc/sys/kernel/random/boot_id",
+];

@@ -1,6 +1,6 @@
 /** What a sandbox must allow `quorate serve` to do. */
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { backupOf } from "../cluster-file/backup-spec.js";
 import type { Environment } from "../cluster-file/text/document.js";
 import { packageFile } from "../files/package-file.js";
@@ -27,6 +27,6 @@ export function needsOf({ cwd, monitor, stateDir, port }: ServeConfig, env: Envi
   return {
     ...{ port, hasLocalMembers: local.length > 0, records: [...records, ...files].find(existsSync) ?? cwd },
     writable: [...new Set(folders)].filter((folder) => !folders.some((above) => folder.startsWith(`${above}/`))),
-    readable: [process.execPath, packageFile(), cwd, ...files],
+    readable: [packageFile(), cwd, ...[process.execPath, ...files].map(dirname)],
   };
 }

@@ -63,16 +63,20 @@ test("the unit backs up over SSH as the owner of the records, with the agent of 
   expect(await machine.must("find /home/ops -user root; find /etc/systemd -name 'quorate-serve*'")).toBe("");
 });
 
-test("local members that the unit has restarted outlive it", async () => {
+test("local members that the unit has restarted outlive it, also as root and below /var/tmp", async () => {
+  const home = "/var/tmp/own";
+  await machine.must(`mkdir ${home}`);
   const file = `name: own\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n${release}`;
-  await writeFile(join(machine.root, "root/cluster.yaml"), file);
-  await machine.must(`cd /root; ${quorate} up --yes`);
-  await install("/root", "own");
-  expect(JSON.parse(await call("/root", "api/clusters/own/apply/plan", {}))).toMatchObject({ plan: { stages: [] } });
-  await writeFile(join(machine.root, "root/cluster.yaml"), `${file}etcd: { settings: { snapshot-count: 20000 } }\n`);
-  const { digest } = JSON.parse(await call("/root", "api/clusters/own/apply/plan", {})) as { digest: string };
-  expect(await call("/root", "api/clusters/own/apply", { digest, name: "own" })).toContain('"run"');
-  await eventually(() => call("/root", "api/clusters/own/runs")).toMatch(/quorate up \(serve[^}]*"outcome":"done"/);
-  await machine.must(`cd /root; ${quorate} serve --install --remove`);
-  expect(await machine.must(`cd /root; ${quorate} plan`)).toContain("Nothing to do");
+  await writeFile(join(machine.root, home, "cluster.yaml"), file);
+  await machine.must(`cd ${home}; ${quorate} up --yes`);
+  await install(home, "own");
+  expect(JSON.parse(await call(home, "api/clusters/own/apply/plan", {}))).toMatchObject({
+    plan: { stages: [], refused: false },
+  });
+  await writeFile(join(machine.root, home, "cluster.yaml"), `${file}etcd: { settings: { snapshot-count: 20000 } }\n`);
+  const { digest } = JSON.parse(await call(home, "api/clusters/own/apply/plan", {})) as { digest: string };
+  expect(await call(home, "api/clusters/own/apply", { digest, name: "own" })).toContain('"run"');
+  await eventually(() => call(home, "api/clusters/own/runs")).toMatch(/quorate up \(serve[^}]*"outcome":"done"/);
+  await machine.must(`cd ${home}; ${quorate} serve --install --remove`);
+  expect(await machine.must(`cd ${home}; ${quorate} plan`)).toContain("Nothing to do");
 });

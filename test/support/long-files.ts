@@ -16,7 +16,7 @@ export const groups = {
   lab: [
     ["lab/changes-upkeep", "lab/standby", "lab/disasters-member", "lab/auth"],
     ["lab/bad-luck", "lab/disasters-vaults", "lab/changes-addresses", "lab/not-connected"],
-    ["lab/drill", "lab/changes-versions", "lab/disasters-five"],
+    ["lab/drill", "lab/changes-versions", "lab/disasters-five", "lab/serve-unit"],
     ["lab/changes-tls", "lab/changes-members", "lab/disasters-restore", "lab/disasters-archive"],
     ["lab/drift", "lab/disasters-forgeries", "lab/changes-hosts", "lab/clients", "lab/disasters-versions"],
     ["lab/changes-trust", "lab/changes-move", "lab/records", "lab/disasters-hosts", "lab/backup-schedule", "lab/vault-ssh"],
