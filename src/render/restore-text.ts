@@ -42,7 +42,7 @@ export const restoredLines = ({ source, revision, keys, clusterId, token }: Rest
   "",
   `Restored ${source}:`,
   `  revision ${revision} with ${count(keys, "key")}, as cluster ${clusterId}`,
-  `  old data is kept on each host as *.aside-${token}`,
+  `  any old data is kept on its host as *.aside-${token}`,
 ];
 
 export function restoreJson(spec: Spec, prepared: PreparedRestore): object {
