@@ -42,6 +42,4 @@ const forLocalMembers = [
   "CapabilityBoundingSet=CAP_SYS_PTRACE",
   // Their files belong to the account already, so root's chown may report success without being carried out.
   "SystemCallFilter=~@chown:0",
-  // A process is identified with the boot ID, and in a container the unit's own /proc would have another one.
-  "BindReadOnlyPaths=/proc/sys/kernel/random/boot_id",
 ];

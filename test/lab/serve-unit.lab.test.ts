@@ -65,7 +65,8 @@ test("the unit backs up over SSH as the owner of the records, with the agent of 
 
 test("local members that the unit has restarted outlive it, also as root and below /var/tmp", async () => {
   const home = "/var/tmp/own";
-  await machine.must(`mkdir ${home}`);
+  // On a real machine, the unit's own /proc has the same boot ID as that of the machine.
+  await machine.must(`umount /proc/sys/kernel/random/boot_id; mkdir ${home}`);
   const file = `name: own\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n${release}`;
   await writeFile(join(machine.root, home, "cluster.yaml"), file);
   await machine.must(`cd ${home}; ${quorate} up --yes`);
@@ -76,7 +77,7 @@ test("local members that the unit has restarted outlive it, also as root and bel
   await writeFile(join(machine.root, home, "cluster.yaml"), `${file}etcd: { settings: { snapshot-count: 20000 } }\n`);
   const { digest } = JSON.parse(await call(home, "api/clusters/own/apply/plan", {})) as { digest: string };
   expect(await call(home, "api/clusters/own/apply", { digest, name: "own" })).toContain('"run"');
-  await eventually(() => call(home, "api/clusters/own/runs")).toMatch(/quorate up \(serve[^}]*"outcome":"done"/);
+  await eventually(() => call(home, "api/clusters/own/runs")).toMatch(/"outcome":"done"[^}]*quorate up \(serve/);
   await machine.must(`cd ${home}; ${quorate} serve --install --remove`);
   expect(await machine.must(`cd ${home}; ${quorate} plan`)).toContain("Nothing to do");
 });
