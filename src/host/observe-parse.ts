@@ -102,7 +102,7 @@ function dataOf(sections: Sections, readIdentity: ReadIdentity): DataFact {
     sections
       .all(section)
       .flatMap(({ words, body }) => (words[0] === "folder" ? body.toString("utf8").split("\n") : ["not a folder"]))
-      .filter((name) => name !== "" && name !== "lost+found" && !name.startsWith("member.aside-"));
+      .filter((name) => name !== "" && name !== "lost+found");
   const [data, logs] = [namesIn("data"), namesIn("waldir")];
   if (identity !== undefined) {
     const { clusterId, memberId } = identity;

@@ -87,6 +87,13 @@ it("units are fenced until the data is compared", () => {
   expect(steps.find(({ kind }) => kind === "check-survivor")).toMatchObject({ others: ["b", "c"] });
 });
 
+it("a member that cannot join while a lost learner is listed is not compared", () => {
+  const of = { b: { ...away, learner: true }, c: { ...down, data: "absent", listed: "absent" } } as const;
+  const { request, facts } = otherwise(lost(resumed, { ...at("checked"), of }));
+  const steps = converge(request, facts, []).stages.flatMap((stage) => stage.steps);
+  expect(steps.find(({ kind }) => kind === "compare-data")).toMatchObject({ members: ["a"] });
+});
+
 it("a stopped member starts with the unit that it has", () => {
   const { request, facts } = otherwise(
     lost({ ...caseOf("stopped"), units: { b: { config: "own", version: "3.4.1" } } }),

@@ -1,4 +1,5 @@
 /** What keeps a recovery from being planned, and what a recovery keeps other goals from. */
+import { invariant } from "../../errors/errors.js";
 import { servingIn } from "../../observe/observation.js";
 import { isLive } from "../../observe/quorum.js";
 import { settingsHazards } from "../etcd-settings.js";
@@ -49,7 +50,7 @@ export const diagnosisHazards: HazardCheck = (context) => {
 
 /** Old members have the cluster's ID and a member list of their own, so a plan could take them for the cluster. */
 export const recoveryHazards: HazardCheck = ({ facts }) => {
-  if (facts.recovery === undefined) return [];
+  invariant(facts.recovery !== undefined, "no recovery is recorded");
   if (facts.recovery.phase !== "done")
     return [refuse("E_UNFINISHED", undefined, "a recovery is unfinished", "run `quorate recover`, which continues it")];
   return Object.entries(facts.members)
