@@ -21,7 +21,7 @@ export function installPrograms() {
 export function filesLacking(tier, has = isHere) {
   return readdirSync(join(project, "test"), { recursive: true })
     .filter((path) => path.endsWith(".test.ts") && (/\.(e2e|lab)\.test\.ts$/.exec(path)?.[1] ?? "unit") === tier)
-    .sort()
+    .sort((a, b) => a.localeCompare(b))
     .flatMap((path) => {
       const [file, text] = [`test/${path}`, readFileSync(join(project, "test", path), "utf8")];
       if (text.includes("startS3Server()") && !existsSync(s3Server)) return [{ file, command: "npm run build:s3" }];

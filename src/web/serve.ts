@@ -46,7 +46,7 @@ export async function serve(
   const server = secure ?? http.createServer(limits);
   const reloading = setInterval(() => {
     tlsOf(config).then(
-      (next) => next && secure?.setSecureContext(next),
+      (renewed) => renewed && secure?.setSecureContext(renewed),
       (error: Error) => log({ level: "error", message: `${error.message}; the earlier ones stay in use` }),
     );
   }, reloadTlsEveryMs);
