@@ -20,7 +20,9 @@ export function s3Vault(spec: S3VaultSpec): Vault {
   const { bucket: Bucket, endpoint, region, profile, lockMs } = spec;
   // The SDK's version is pinned, so its notice about the Node versions of later releases would only mislead.
   process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
-  const client = new S3({ endpoint, region, profile, forcePathStyle: spec.pathStyle });
+  // Downloads are checked against signed digests. The SDK's check would report damage as a vault that cannot be read.
+  const responseChecksumValidation = "WHEN_REQUIRED";
+  const client = new S3({ endpoint, region, profile, forcePathStyle: spec.pathStyle, responseChecksumValidation });
   const root = spec.path === "" ? "" : `${spec.path}/`;
   const at = (name: string) => ({ Bucket, Key: root + name });
   const head = (name: string, abortSignal?: AbortSignal) =>
