@@ -45,7 +45,10 @@ const inWords = ({ member = "the cluster", expected, found }: Deviation): string
   `${member}: expected ${expected}, found ${found}`;
 
 /** What the end of the run adds to the evidence of its drill. */
-export function endOfRun({ failure, deviations }: Pick<Report, "failure" | "deviations">): Pick<DrillEvidence, "troubles" | "doubts"> {
+export function endOfRun({
+  failure,
+  deviations,
+}: Pick<Report, "failure" | "deviations">): Pick<DrillEvidence, "troubles" | "doubts"> {
   const troubles = deviations.filter(({ unknown }) => unknown !== true).map(inWords);
   const doubts = deviations.filter(({ unknown }) => unknown === true).map(inWords);
   if (failure !== undefined) (ofCluster.includes(failure.code) ? troubles : doubts).push(failure.message);

@@ -5,6 +5,7 @@ import { Watcher } from "../../src/apply/watcher.js";
 import type { Deviation } from "../../src/conformance/deviation.js";
 import type { Expectation } from "../../src/conformance/expectation.js";
 import { EtcdError, type Member } from "../../src/etcd/cluster.js";
+import { QuorateError } from "../../src/errors/errors.js";
 import type { Observation } from "../../src/observe/observation.js";
 import { expectationOf, survey } from "../../src/use-cases/survey.js";
 import { attempt } from "../fake/attempt.js";
@@ -79,6 +80,20 @@ describe("the final observation", () => {
     const silent = await finalObservation(compacted, failing(new EtcdError("unreachable", "gone")));
     expect(silent.deviations).toEqual(["a", "b", "c"].map((name) => `${name}: unknown: it did not answer`));
     await expect(finalObservation(compacted, failing(new TypeError("a bug")))).rejects.toThrow("a bug");
+  });
+
+  it("reads written keys from one serving member after the other, and throws errors of quorate's code", async () => {
+    const unwritten = vi.fn<() => Promise<string[]>>().mockResolvedValue(["/key"]);
+    const observe = (stopped = false) =>
+      finalObservation({ goal: "keys-written" }, ({ world, session }) => {
+        if (stopped) for (const { supervisor } of world.machines) supervisor.stop();
+        Object.assign(session, { keyWriter: { unwritten } });
+      });
+    expect((await observe(true)).deviations).toContainEqual(expect.stringContaining("no member listed them"));
+    unwritten.mockRejectedValueOnce(new QuorateError("E_NO_QUORUM", "gone"));
+    expect((await observe()).deviations).toEqual([expect.stringContaining("/key")]);
+    unwritten.mockRejectedValue(new TypeError("a bug"));
+    await expect(observe()).rejects.toThrow("a bug");
   });
 
   it("asks members that are only in the member list, at each client URL until one answers", async () => {

@@ -40,6 +40,18 @@ describe("a watcher", () => {
     expect(observed()).toEqual(["no", "no", "no"]);
   });
 
+  it("keeps what it observed of a host while it waited for the connections", async () => {
+    const session = world.session();
+    watcher = new Watcher({ ...(await survey(world.spec, session)), world: session });
+    const hostObserved = Promise.resolve().then(() => {
+      world.machine("b").powerOff();
+      return watcher.look("b", "host");
+    });
+    vi.spyOn(session.cluster, "peerLinks").mockImplementation(() => hostObserved.then(() => undefined));
+    await watcher.observeConnections();
+    expect(member("b").reachable).toBe("no");
+  });
+
   it("keeps an open peer listener until the member is restarted", async () => {
     vi.spyOn(world.etcd, "serves").mockReturnValue(false);
     await watcher.observeCluster();

@@ -380,8 +380,13 @@ describe("hashes", () => {
     const later = (): object => ({ ...same, compactRevision: (asked += 1) === 1 ? 2n : 3n });
     expect(await compared(later)).toEqual(["equal at 7", [], 1, none]);
     let refusals = 0;
-    const gone = (): unknown => ((refusals += 1) < 3 ? refused(11, "required revision has been compacted") : same);
+    const compacted = refused(11, "required revision has been compacted");
+    const gone = (_url: string, revision: bigint): unknown =>
+      revision === 0n || (refusals += 1) < 3 ? compacted : same;
     expect(await compared(gone)).toEqual(["equal at 7", [], 1, none]);
+    // After a restore the newest revision is the compacted one, and is hashed only as "the newest".
+    const restored = (_url: string, revision: bigint): unknown => (revision === 0n ? same : compacted);
+    expect(await compared(restored)).toEqual(["equal at 7", [], 0, none]);
     const never = (url: string): object => ({
       ...same,
       compactRevision: at(url) === "b" ? 2n : 3n,

@@ -19,7 +19,14 @@ export const groups = {
     ["lab/drill", "lab/changes-versions", "lab/disasters-five", "lab/serve-unit"],
     ["lab/changes-tls", "lab/changes-members", "lab/disasters-restore", "lab/disasters-archive"],
     ["lab/drift", "lab/disasters-forgeries", "lab/changes-hosts", "lab/clients", "lab/disasters-versions"],
-    ["lab/changes-trust", "lab/changes-move", "lab/records", "lab/disasters-hosts", "lab/backup-schedule", "lab/vault-ssh"],
+    [
+      "lab/changes-trust",
+      "lab/changes-move",
+      "lab/records",
+      "lab/disasters-hosts",
+      "lab/backup-schedule",
+      "lab/vault-ssh",
+    ],
     ["lab/changes-back", "lab/disasters-quorum", "lab/adopt"],
   ],
   /** Also in the lab tier. A sampled run runs one of these in addition. */

@@ -27,7 +27,10 @@ export const verb: Verb = {
       ["quorate drill kill-leader", "asks for the cluster's name"],
       ["quorate drill --yes --name etcd-cluster", "the next fault, for scripts"],
     ]);
-    command.addHelpText("after", "\nIts clients write keys below quorate-drill/, and remove them at the end.\nExit code: 0 held, 1 violated or refused, 3 inconclusive.");
+    command.addHelpText(
+      "after",
+      "\nIts clients write keys below quorate-drill/, and remove them at the end.\nExit code: 0 held, 1 violated or refused, 3 inconclusive.",
+    );
   },
 
   async run(session, [named], options: DrillOptions) {

@@ -37,4 +37,7 @@ function stepView(step: Step, hosts: Hosts | undefined): StepView {
 
 /** Whoever may read the page need not have access to the hosts, and variables of a unit often hold credentials. */
 const redacted = (line: string): string =>
-  withoutLogins(line).replace(/(?<=Environment=|[\s'"])(?!QUORATE_CONFIG=|GO[A-Z]+=|IFS=|PATH=)(\w+)=.*/, "$1=[redacted]");
+  withoutLogins(line).replace(
+    /(?<=Environment=|[\s'"])(?!QUORATE_CONFIG=|GO[A-Z]+=|IFS=|PATH=)(\w+)=.*/,
+    "$1=[redacted]",
+  );
