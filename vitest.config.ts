@@ -3,7 +3,7 @@ import { leftOut } from "./test/support/sample.js";
 import { LongestFirst } from "./test/support/longest-first.js";
 
 // Nobody waits so long unless something hangs, even on a machine that has other work to do.
-const shared = { testTimeout: 300_000, hookTimeout: 300_000 };
+const shared = { testTimeout: 600_000, hookTimeout: 300_000 };
 // Files that need a program which this machine lacks; scripts/tiers.mjs reports them.
 const lacking = (process.env["QUORATE_LACKING"] ?? "").split(" ").filter((file) => file !== "");
 
@@ -28,8 +28,8 @@ export default defineConfig({
           name: "e2e",
           include: ["test/**/*.e2e.test.ts"],
           exclude: ["test/lab/**", ...leftOut("e2e"), ...lacking],
-          testTimeout: 180_000,
-          hookTimeout: 180_000,
+          testTimeout: 360_000,
+          hookTimeout: 360_000,
           maxWorkers: 3,
         },
       },

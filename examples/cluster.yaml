@@ -165,6 +165,37 @@ members:
   #mirror: https://github.com/etcd-io/etcd/releases/download
   #suites: [trixie]
 
+# Without this, `quorate backup` writes to the state folder, unencrypted, and keeps everything.
+#backup:
+  #to: [/srv/backups, "ssh://backup@vault.example/etcd", "s3://backups/etcd"]
+  #every: 1h
+  #verify: true
+  #verify-every: 1d
+  # `quorate serve` also keeps every change between backups.
+  #archive: true
+  #keep:
+    #last: 3
+    #hourly: 24
+    #daily: 7
+    #weekly: 4
+    #monthly: 12
+  #compress: gzip
+  #encrypt:
+    #passphrase-file: /run/secrets/backup
+    # Instead of a passphrase: public keys, as `age-keygen -y` prints them, and a file that decrypts.
+    #recipients: [age1…]
+    #identity: age.key
+  #ca-key: true
+  # Signing keys of other operators.
+  #trust: [ann.pub]
+  #timeout: 2m
+
+# When `quorate serve` may start drills, and whether it renews certificates then.
+#maintenance:
+  #window: Sat,Sun 02:00-04:00
+  #zone: Asia/Tokyo
+  #renew: true
+
 # Drills that `quorate serve` starts without asking: one fault each, in turn, while clients check the answers.
 #drill:
   #every: 30d

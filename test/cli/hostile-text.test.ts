@@ -73,8 +73,9 @@ describe("text with control characters", () => {
         readFileSync(join(folder, name), "utf8"),
       ),
     );
-    // program.ts makes help printable itself; the other two print files for other programs.
+    // The first two make their text printable themselves; the last two print files for other programs.
     expect(writers.toSorted()).toEqual([
+      "cli/keys/output.ts",
       "cli/program.ts",
       "cli/session.ts",
       "cli/verbs/export.ts",

@@ -76,11 +76,11 @@ describe("a member with a new address", () => {
 });
 
 /** The plan for one of the cases of a goal. */
-function planForCase(goal: UpkeepGoal, what: string, change: string, members: string): Plan {
+function planForCase(goal: UpkeepGoal, what: string, change: string, members: string, asked = {}): Plan {
   const found = [...casesOf(worldOf(change, members), goal)].find((one) => one.label().startsWith(`${goal}, ${what}`));
   if (found === undefined) throw new Error(`no such case: ${what}`);
   const tally = newTally();
-  const plan = prove(found, tally, carefulPlanner());
+  const plan = prove({ ...found, request: { ...found.request, ...asked } }, tally, carefulPlanner());
   expect(tally.violations).toEqual({});
   return plan;
 }
@@ -96,8 +96,16 @@ describe("a member that is rebuilt", () => {
   });
 
   it("is not reported as rebuilt while the member list has its old address", () => {
-    const { problems } = planForCase("rebuilt", "b has other data", "readdress 1", "level (leads); announced");
+    const { problems } = planForCase("rebuilt", "b has other data", "readdress 1", "level (leads); announced", {
+      replaceData: [],
+    });
     expect(problems).toMatchObject([{ code: "E_NOT_JOINED", member: "b" }]);
+  });
+
+  it("is removed at its old address and added again when its data is given up", () => {
+    const { stages } = planForCase("rebuilt", "b has other data", "readdress 1", "level (leads); announced");
+    const kinds = stages.flatMap(({ steps }) => steps.map(({ kind }) => kind));
+    expect(kinds.join(" ")).toMatch(/remove-member .*add-member .*promote-member/);
   });
 });
 

@@ -3,8 +3,9 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Files that take a minute or more on an idle machine, the slowest first. */
 const long = [
-  ...["scenarios/faults", "proof/proof"],
+  ...["scenarios/faults", "proof/proof", "properties/small-worlds"],
   ...[
+    "web/page",
     "changes/versions",
     "trust/revoked",
     "trust/killed",
@@ -19,7 +20,16 @@ const long = [
     "maintenance/alarm",
   ],
   ...["maintenance/killed", "cluster-file/translate"],
-  ...["lab/changes-upkeep", "lab/crash", "lab/changes-", "lab/adopt", "lab/bad-luck", "lab/up-root", "lab/drift"],
+  ...[
+    "lab/disasters-",
+    "lab/changes-upkeep",
+    "lab/crash",
+    "lab/changes-",
+    "lab/adopt",
+    "lab/bad-luck",
+    "lab/up-root",
+    "lab/drift",
+  ],
 ];
 
 const place = ({ moduleId }: TestSpecification): number => {

@@ -118,37 +118,33 @@ it("defragments after a compaction", async () => {
 it.each([
   ["light", "operator", { colorScheme: "light" }],
   ["dark-phone-ja", "viewer", { colorScheme: "dark", locale: "ja-JP", viewport: { width: 360, height: 740 } }],
-] as const)(
-  "shows every view (%s, %s)",
-  async (look, user, options) => {
-    setSnapshotCount(40_000);
-    const page = await visit(user, options);
-    const isOperator = user === "operator";
-    const views = [
-      ["clusters/trial/plan", "snapshot-count=40000", "ファイルと差異あり"],
-      ["", "3 of 3 voters", "3 台中 3 台"],
-      ["audit", "POST /api/clusters/trial/apply", "E_FORBIDDEN"],
-      ["clusters/trial/overview", "leader · 1 vote", "リーダー · 1 票"],
-      ["clusters/trial/members/etcd-1", /Free disk space\s+\d/, /ディスク空き容量\s+\d/],
-      ["clusters/trial/backups", "✓ proven", "✓ 検証済み"],
-      ["clusters/trial/drills", "✓ held", "✓ 合格"],
-      ["clusters/trial/certificates", "✓ valid", "✓ 有効"],
-      ["clusters/trial/advice", "Source:", "出典:"],
-      ["clusters/trial/settings", "snapshot-count", "スケジュール"],
-      ["clusters/trial/runs", "quorate up --yes", "所要時間"],
-    ] as const;
-    for (const [route, english, japanese] of views) {
-      await page.goto(`${url}/#/${route}`);
-      await expectText(page, isOperator ? english : japanese);
-      await expectUsable(page, `${look}-${route.split("/").at(-1) || "fleet"}`);
-    }
-    await page.locator("td a").first().click();
-    await page.getByRole("log").waitFor();
-    await expectUsable(page, `${look}-run`);
-    expect(await page.locator("main button").count()).toBe(isOperator ? 4 : 0);
-  },
-  400_000,
-);
+] as const)("shows every view (%s, %s)", async (look, user, options) => {
+  setSnapshotCount(40_000);
+  const page = await visit(user, options);
+  const isOperator = user === "operator";
+  const views = [
+    ["clusters/trial/plan", "snapshot-count=40000", "ファイルと差異あり"],
+    ["", "3 of 3 voters", "3 台中 3 台"],
+    ["audit", "POST /api/clusters/trial/apply", "E_FORBIDDEN"],
+    ["clusters/trial/overview", "leader · 1 vote", "リーダー · 1 票"],
+    ["clusters/trial/members/etcd-1", /Free disk space\s+\d/, /ディスク空き容量\s+\d/],
+    ["clusters/trial/backups", "✓ proven", "✓ 検証済み"],
+    ["clusters/trial/drills", "✓ held", "✓ 合格"],
+    ["clusters/trial/certificates", "✓ valid", "✓ 有効"],
+    ["clusters/trial/advice", "Source:", "出典:"],
+    ["clusters/trial/settings", "snapshot-count", "スケジュール"],
+    ["clusters/trial/runs", "quorate up --yes", "所要時間"],
+  ] as const;
+  for (const [route, english, japanese] of views) {
+    await page.goto(`${url}/#/${route}`);
+    await expectText(page, isOperator ? english : japanese);
+    await expectUsable(page, `${look}-${route.split("/").at(-1) || "fleet"}`);
+  }
+  await page.locator("td a").first().click();
+  await page.getByRole("log").waitFor();
+  await expectUsable(page, `${look}-run`);
+  expect(await page.locator("main button").count()).toBe(isOperator ? 4 : 0);
+});
 
 it.each(["SIGSTOP", "SIGKILL"] as const)("reports a connection lost by %s, and returns signed in", async (signal) => {
   const page = await visit("viewer", { colorScheme: "dark" });

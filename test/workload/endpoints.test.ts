@@ -178,15 +178,12 @@ describe("a request", () => {
     await persist(
       over(() => abc),
       { attempt: 50, overall: 120 },
-      clock,
+      () => deadlines.reduce((sum, one) => sum + one, 0),
       async (_, { deadline = 0 }) => {
         deadlines.push(deadline);
-        await new Promise((resolve) => setTimeout(resolve, deadline));
         throw new EtcdError("deadline", "no answer");
       },
     );
-    expect(deadlines[0]).toBe(50);
-    expect(Math.max(...deadlines)).toBe(50);
-    expect(deadlines.at(-1)).toBeLessThan(50);
+    expect(deadlines).toEqual([50, 50, 20]);
   });
 });

@@ -8,7 +8,7 @@ import { format, type Session } from "../session.js";
 export const written = ({ terminal }: Session, data: string | Uint8Array): Promise<boolean> =>
   new Promise((resolve) => terminal.out.write(data, (error) => resolve(!error)));
 
-/** @param lineOf must return text that is safe for a terminal @returns the number of items */
+/** Control characters are made visible. @returns the number of items */
 export async function printEach<T>(
   session: Session,
   items: AsyncIterable<T> | Iterable<T>,
@@ -16,7 +16,7 @@ export async function printEach<T>(
 ): Promise<number> {
   let [text, count] = ["", 0];
   for await (const item of items) {
-    text += `${lineOf(item)}\n`;
+    text += `${printable(lineOf(item))}\n`;
     count += 1;
     if (text.length < 1 << 16) continue;
     if (!(await written(session, text))) return count;
@@ -31,5 +31,5 @@ export const printDifferences = (
   differences: AsyncIterable<KeyDifference> | Iterable<KeyDifference>,
 ): Promise<number> =>
   printEach(session, differences, (one) =>
-    session.json ? jsonText({ format, ...differenceJson(one) }) : printable(differenceLine(one, session.layout.style)),
+    session.json ? jsonText({ format, ...differenceJson(one) }) : differenceLine(one, session.layout.style),
   );
