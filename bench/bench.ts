@@ -12,7 +12,7 @@ import { evaluate, type EvaluatedFigure } from "./measure.js";
 import { table } from "./report.js";
 
 function exitWithUsage(problem: string): never {
-  console.error(`${problem}\nnpm run bench -- [--list] [--only NAME] [--runs N]`);
+  console.error(`${problem}\nnpm run bench -- [--list] [--only NAME,…] [--runs N]`);
   process.exit(2);
 }
 
@@ -30,9 +30,11 @@ const values = parseOptions();
 const runs = values.runs === undefined ? undefined : Number(values.runs);
 if (runs !== undefined && !(Number.isInteger(runs) && runs > 0))
   exitWithUsage("--runs requires a whole number above zero");
-const chosen = cases.filter((entry) => values.only === undefined || entry.name.includes(values.only));
-if (chosen.length === 0)
-  exitWithUsage(`there is no bench ${values.only}; available: ${cases.map((entry) => entry.name).join(", ")}`);
+const words = (values.only ?? "").split(",");
+const chosen = cases.filter(({ name }) => words.some((word) => name.includes(word)));
+const unknown = words.find((word) => !cases.some(({ name }) => name.includes(word)));
+if (unknown !== undefined)
+  exitWithUsage(`there is no bench ${unknown}; available: ${cases.map((entry) => entry.name).join(", ")}`);
 
 if (values.list) for (const entry of cases) console.log(`${entry.name.padEnd(12)} ${entry.title}`);
 else {

@@ -6,7 +6,7 @@
 export const groups = {
   e2e: [
     ["changes/versions", "changes/restore", "backup/source"],
-    ["drill/drill", "trust/killed"],
+    ["drill/drill", "web/page", "trust/killed"],
     ["auth/changes", "cluster-file/translate", "maintenance/data", "vault/s3"],
     ["maintenance/killed", "monitor/monitor", "changes/look-ahead", "keys/keys"],
     ["auth/killed", "maintenance/alarm", "maintenance/start-check", "release/sources"],
