@@ -47,7 +47,7 @@ export const Overview = ({ cluster, live }: ViewProps) => (
   </>
 );
 
-const factsOf = ({ quorum, leader, alarms, hashes, drift, backups, drills, certificates }: ClusterState) => ({
+const factsOf = ({ observed, quorum, leader, alarms, hashes, drift, backups, drills, certificates }: ClusterState) => ({
   Quorum: ifKnown(quorum, quorumText),
   Leader: leader,
   Alarms:
@@ -58,7 +58,8 @@ const factsOf = ({ quorum, leader, alarms, hashes, drift, backups, drills, certi
     ),
   "Data hashes": hashes && (
     <>
-      <Status is={hashes.verdict === "open" ? "unknown" : hashes.verdict} /> {hashes.odd.join(", ")}
+      <Status is={hashes.verdict === "open" ? "unknown" : hashes.verdict} /> {hashes.odd.join(", ")}{" "}
+      {when(observed.hashes.at)}
     </>
   ),
   Drift: ifKnown(drift?.drifted, driftStatus),
