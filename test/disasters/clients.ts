@@ -74,10 +74,12 @@ export class KnownClients {
 
   /** These clients' keys at one member, read by etcdctl. */
   async stored(url: string): Promise<Stored> {
-    const got = await this.operator().etcdctl(["get", "--prefix", this.prefix, "-w", "json"], {
-      ETCDCTL_ENDPOINTS: url,
-    });
-    expect(got.code, said(got)).toBe(0);
+    const read = () =>
+      this.operator().etcdctl(["get", "--prefix", this.prefix, "-w", "json"], { ETCDCTL_ENDPOINTS: url });
+    let got = await read();
+    // Writes succeed as soon as a majority is back, when this member may still be connecting to its peers.
+    const answers = async (): Promise<boolean> => got.code === 0 || (got = await read()).code === 0;
+    await until(`a read from ${url}`, 90_000, answers).catch(() => expect.fail(said(got)));
     const { kvs = [] } = JSON.parse(got.stdout) as { kvs?: { key: string; value: string; mod_revision: number }[] };
     return new Map(kvs.map(({ key, value, mod_revision: revision }) => [atob(key), { value: atob(value), revision }]));
   }

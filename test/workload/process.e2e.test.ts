@@ -2,6 +2,7 @@
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, describe, expect, it } from "vitest";
 import type { History } from "../../src/drill/history.js";
 import { judge } from "../../src/drill/oracle/judge.js";
@@ -17,6 +18,17 @@ afterEach(async () => {
 
 const start = ([command, ...args]: readonly [string, ...string[]]) => spawn(command, args, { stdio: "pipe" });
 
+async function revision(): Promise<number> {
+  const got = await etcd?.etcdctl("get", "none", "-w", "json");
+  return Number(/"revision":(\d+)/.exec(got?.stdout ?? "")?.[1]);
+}
+
+/** Waits for enough writes for a verdict, however slow the machine is. */
+async function manyWrites(): Promise<void> {
+  const before = await revision();
+  await expect.poll(revision, { timeout: 120_000, interval: 500 }).toBeGreaterThan(before + 80);
+}
+
 describe("the workload as a process", () => {
   it("works with certificate files, and writes a history that gets the same verdict again", async () => {
     etcd = await realEtcd({ version: "3.5.30", size: 3 });
@@ -26,10 +38,13 @@ describe("the workload as a process", () => {
     const [first = "", ...others] = etcd.members.map(({ clientUrl }) => clientUrl);
     clients = await startClients(start, { endpoints: [first], files: { ca, cert, key }, history, sync: "never" });
     clients.endpoints(others);
-    await clients.during("change", () => new Promise((resolve) => setTimeout(resolve, 700)));
-    await clients.control(800);
+    const begun = performance.now();
+    await clients.during("change", manyWrites);
+    const changeMs = performance.now() - begun;
+    // The comparison needs a control interval that is no shorter than the change.
+    await clients.during("control", () => sleep(changeMs).then(manyWrites));
     const verdict = await clients.stop();
-    expect(verdict).toMatchObject({ outcome: "held", failed: 0, lost: 0 });
+    expect(verdict, JSON.stringify(verdict.findings)).toMatchObject({ outcome: "held", failed: 0, lost: 0 });
     expect(verdict.intervals.map(({ name }) => name)).toEqual(["change", "control"]);
     expect(verdict.comparison).toBeDefined();
     const recorded = JSON.parse(readFileSync(history, "utf8")) as History;

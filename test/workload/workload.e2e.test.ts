@@ -58,7 +58,7 @@ describe.each(sampled("workload/workload", testedVersions))("clients of etcd %s"
   }
 
   it("lose no write in an undisturbed cluster, and delete their keys", async () => {
-    const verdict = await under((load) => load.control(2_000));
+    const verdict = await under((load) => load.during("control", () => until(() => load.acknowledged > 150)));
     expect(verdict).toMatchObject({ outcome: "held", failed: 0, lost: 0, findings: [] });
     expect(verdict.watchEvents).toBeGreaterThanOrEqual(verdict.writes);
     const { stdout } = await etcd.etcdctl("get", "", "--prefix", "--keys-only");
