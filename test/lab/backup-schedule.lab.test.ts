@@ -3,29 +3,26 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { BackupState } from "../../src/index.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { must, until } from "./execute.js";
-import { project } from "./folders.js";
+import { until } from "./execute.js";
 import { createLab, tutorialHosts } from "./lab.js";
+import { installQuorate } from "./operator-machine.js";
 import { said } from "./operator.js";
 
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
 afterAll(() => lab.destroy());
 const host = lab.host("etcd-host0");
 const folder = "/home/ops/my 100% cluster";
-for (const path of ["/opt/quorate", folder]) await mkdir(join(host.root, path));
-const programs = [process.execPath, join(project, "dist"), join(project, "package.json"), etcdFolder("3.5.30")];
-await must(["cp", "-rL", ...programs, join(host.root, "opt/quorate")]);
+const program = await installQuorate(host);
+await mkdir(join(host.root, folder));
 await writeFile(
   join(host.root, folder, "cluster.yaml"),
   `{ name: lab, hosts: local, allow-single: true, members: { only: {} }, etcd: { version: 3.5.30 },
      release: { sources: [given], from: /opt/quorate/3.5.30 }, backup: { every: 5s } }`,
 );
-await host.must("chown -R ops: /home/ops; chmod -R a+rX /opt/quorate");
+await host.must("chown -R ops: /home/ops");
 
 const asUser = "runuser -u ops -- env XDG_RUNTIME_DIR=/run/user/$(id -u ops)";
-const quorate = (args: string, as = asUser) =>
-  host.exec(`cd '${folder}' && ${as} /opt/quorate/node /opt/quorate/dist/cli/main.js ${args}`);
+const quorate = (args: string, as = asUser) => host.exec(`cd '${folder}' && ${as} ${program} ${args}`);
 const prints = (text: string, args: string, as?: string) =>
   expect.poll(async () => said(await quorate(args, as)), { timeout: 120_000, interval: 300 }).toContain(text);
 

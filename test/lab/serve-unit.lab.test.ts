@@ -1,22 +1,17 @@
 /** `quorate serve --install` under a real systemd. One host of the lab is the operator's machine, one has a member. */
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { must } from "./execute.js";
 import { project } from "./folders.js";
 import { createLab, tutorialHosts } from "./lab.js";
+import { installQuorate } from "./operator-machine.js";
 import { said } from "./operator.js";
 
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 2) });
 afterAll(() => lab.destroy());
 const [machine, member] = [lab.host("etcd-host0"), lab.host("etcd-host1")];
-await mkdir(join(machine.root, "opt/quorate"));
-const programs = [process.execPath, join(project, "dist"), join(project, "package.json"), etcdFolder("3.5.30")];
-await must(["cp", "-rL", ...programs, join(machine.root, "opt/quorate")]);
-await machine.must("chmod -R a+rX /opt/quorate");
+const quorate = await installQuorate(machine);
 
-const quorate = "/opt/quorate/node /opt/quorate/dist/cli/main.js";
 const release = "release: { sources: [given], from: /opt/quorate/3.5.30 }\nbackup: { every: 1h }\n";
 const eventually = (read: () => Promise<string>) => expect.poll(read, { timeout: 180_000, interval: 1_000 });
 const output = (command: string) => eventually(async () => said(await machine.exec(command)));

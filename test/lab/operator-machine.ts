@@ -1,0 +1,17 @@
+/** Makes a host of the lab the operator's machine. */
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { must } from "./execute.js";
+import { project } from "./folders.js";
+import type { LabHost } from "./host.js";
+
+/** Copies Node, quorate and etcd 3.5.30 to /opt/quorate. @returns the command that runs quorate there */
+export async function installQuorate(host: LabHost): Promise<string> {
+  const folder = join(host.root, "opt/quorate");
+  await mkdir(folder);
+  const programs = [process.execPath, join(project, "dist"), join(project, "package.json"), etcdFolder("3.5.30")];
+  await must(["cp", "-rL", ...programs, folder]);
+  await host.must("chmod -R a+rX /opt/quorate");
+  return "/opt/quorate/node /opt/quorate/dist/cli/main.js";
+}
