@@ -34,7 +34,7 @@ async function survives(at: number): Promise<boolean> {
 
 describe("a second `up`", () => {
   test("completes the cluster, at whichever step boundary the first one was killed", async () => {
-    const some = sampled("lab/crash", boundaries, 7);
+    const some = sampled("lab/crash", boundaries, 4);
     // Always include the last boundary and the one after it, which must not exist. This checks their number.
     const taken = boundaries.filter((at) => some.includes(at) || at === boundaries.length);
     const queue = [...taken, boundaries.length + 1];

@@ -1,9 +1,10 @@
 import fc from "fast-check";
+import { runsEverything } from "../support/sample.js";
 
 /**
  * Number of runs of each property. QUORATE_LAW_RUNS changes it. QUORATE_LAW_SEED repeats a run with its printed seed.
  */
-const runs = Number(process.env["QUORATE_LAW_RUNS"] ?? 300);
+const runs = Number(process.env["QUORATE_LAW_RUNS"] ?? (runsEverything ? 300 : 100));
 const seed = process.env["QUORATE_LAW_SEED"];
 
 const parameters = <T>(share: number, examples: readonly T[]): fc.Parameters<[T]> => ({

@@ -108,7 +108,8 @@ describe("runs in small worlds", () => {
     { timeout: 300_000 },
     async () => {
       const outcomes: Record<string, number> = {};
-      for (const [index, states] of combinations.entries()) {
+      const taken = sampled("properties/small-runs", [...combinations.entries()], Math.ceil(combinations.length / 6));
+      for (const [index, states] of taken) {
         const known = index % 2 === 0;
         const label = `${states.join(", ")}${known ? ", known" : ""}`;
         const world = await arrange(formed, states, known);
@@ -157,7 +158,7 @@ describe("runs in small worlds", () => {
             label,
           ).toBe(true);
       }
-      console.log(`${combinations.length} worlds; outcomes: ${sorted(outcomes)}`);
+      console.log(`${taken.length} worlds; outcomes: ${sorted(outcomes)}`);
     },
   );
 });

@@ -5,6 +5,10 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 const long = [
   ...["scenarios/faults", "proof/proof", "properties/small-worlds"],
   ...[
+    "recovery/quorum.e2e",
+    "recovery/killed",
+    "changes/restore",
+    "archive/replay",
     "web/page",
     "changes/versions",
     "trust/revoked",
