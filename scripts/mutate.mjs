@@ -51,7 +51,8 @@ const { values } = parseArgs({
 const excludedMutations = [
   ...["StringLiteral", "BlockStatement", "ArrowFunction", "ObjectLiteral", "ArrayDeclaration", "OptionalChaining"],
 ];
-const work = join(project, ".cache", "mutation");
+/** One folder per run, so that several rooms can be tested at once. */
+const work = join(project, ".cache", "mutation", values.room ?? String(process.pid));
 const trials = join(work, "trials");
 /** Milliseconds without a new result after which the current trial is considered to hang and is killed. */
 const timeoutMs = 60_000;
@@ -98,6 +99,7 @@ const tried = () =>
 /**
  * Runs the tests. A mutation that makes them hang or ends their process counts as detected, and a new process continues
  * with the next one.
+ * @returns their output if they fail without a mutation
  */
 async function runTests(files) {
   const rooms = new Set(files.map((file) => file.split("/")[1]));
@@ -106,7 +108,8 @@ async function runTests(files) {
   const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
   for (;;) {
     const child = spawn(process.execPath, [vitest, "run", "--config", "test/mutation/vitest.config.ts", ...tests], {
-      ...{ cwd: project, env: { ...process.env, CI: "true" }, stdio: ["ignore", "pipe", "pipe"] },
+      ...{ cwd: project, env: { ...process.env, CI: "true", QUORATE_MUTATIONS: work } },
+      stdio: ["ignore", "pipe", "pipe"],
     });
     const output = [];
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (part) => output.push(part));
@@ -116,9 +119,9 @@ async function runTests(files) {
     }, 1_000);
     const code = await new Promise((done) => child.on("close", done));
     clearInterval(watch);
-    if (code === 0) return;
+    if (code === 0) return undefined;
     const last = tried().at(-1);
-    if (last?.status !== "begun") throw new Error(`tests fail without a mutation:\n${Buffer.concat(output)}`);
+    if (last?.status !== "begun") return Buffer.concat(output);
     appendFileSync(trials, `${JSON.stringify({ id: last.id, status: "fatal" })}\n`);
   }
 }
@@ -130,7 +133,7 @@ install();
 const files = filesOfRoom();
 const changes = await instrument(files);
 const began = Date.now();
-await runTests(files);
+const broken = await runTests(files);
 const fate = new Map();
 for (const { id, status } of tried())
   if (status !== "begun" && fate.get(id) !== "noticed" && !(status === "imported" && fate.has(id)))
@@ -156,4 +159,5 @@ console.log(
   `${changes.length} mutations in ${Math.round((Date.now() - began) / 1_000)} s: ${count("noticed")} detected, ` +
     `${count("imported")} skipped, ${survivors.length - open.length} accepted, ${open.length} open`,
 );
+if (broken !== undefined) throw new Error(`these counts are not valid: tests fail without a mutation\n${broken}`);
 process.exitCode = open.length === 0 && outdated.length === 0 && changes.length > 0 ? 0 : 1;

@@ -3,7 +3,7 @@
  * has detected yet. Modules are imported only once, so a mutation costs only the time of its tests.
  */
 import { appendFileSync, readFileSync } from "node:fs";
-import { inject, type RunnerTestCase } from "vitest";
+import { inject, vi, type RunnerTestCase, type RunnerTestSuite } from "vitest";
 import { VitestTestRunner } from "vitest/runners";
 
 /** A line in the file of trials. imported: the code runs only at the import. fatal: the test process hung or exited. */
@@ -25,6 +25,18 @@ interface Switch {
 }
 
 const product: Switch = ((globalThis as { __stryker__?: Switch }).__stryker__ ??= {});
+
+/** Runs the hooks that vitest runs between two tests, and removes the spies of the last repetition. */
+async function prepareAgain(test: RunnerTestCase): Promise<void> {
+  const suites: RunnerTestSuite[] = [];
+  for (let suite = test.suite; suite !== undefined; suite = suite.suite) suites.push(suite);
+  suites.push(test.file);
+  for (const suite of suites)
+    for (const hook of VitestTestRunner.getSuiteHooks(suite).afterEach) await hook(test.context, suite);
+  vi.restoreAllMocks();
+  for (const suite of suites.toReversed())
+    for (const hook of VitestTestRunner.getSuiteHooks(suite).beforeEach) await hook(test.context, suite);
+}
 
 export default class MutationRunner extends VitestTestRunner {
   private readonly trials = inject("trials");
@@ -51,11 +63,17 @@ export default class MutationRunner extends VitestTestRunner {
     }
     const { user, system } = process.cpuUsage(begun);
     if (user + system > longest * 1_000) return;
-    for (const [id, hits] of Object.entries(product.mutantCoverage?.perTest[test.id] ?? {}))
-      if (!this.settled.has(id)) await this.tryOut(test, id, hits);
+    const open = Object.entries(product.mutantCoverage?.perTest[test.id] ?? {}).filter(([id]) => !this.settled.has(id));
+    for (const [id, hits] of open) await this.tryOut(test, id, hits);
+    // A test that fails whenever it is repeated would seem to detect every mutation.
+    if (open.some(([id]) => this.settled.has(id))) {
+      await prepareAgain(test);
+      await VitestTestRunner.getTestFn(test)();
+    }
   }
 
   private async tryOut(test: RunnerTestCase, id: string, hits: number): Promise<void> {
+    await prepareAgain(test);
     this.note({ id, status: "begun" });
     // Ends infinite loops: the product throws when it reaches the mutation more often than this.
     Object.assign(product, { activeMutant: id, hitCount: 0, hitLimit: 100 * hits + 1_000 });

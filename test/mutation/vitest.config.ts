@@ -5,7 +5,8 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
-const work = join(root, ".cache", "mutation");
+/** The folder into which scripts/mutate.mjs has written the mutated product. */
+const work = process.env["QUORATE_MUTATIONS"] ?? "";
 
 /** The tests that detect most mutations come first, so that the others have fewer mutations to test. */
 const mostEffective = [
