@@ -1,4 +1,5 @@
 /** Checks whether a member's peer listener serves. Cheap enough for every few milliseconds while a cluster forms. */
+import { X509Certificate } from "node:crypto";
 import { within } from "../time/within.js";
 import { EtcdError, type Cluster } from "./cluster.js";
 import type { ConnectionOptions } from "./transport/connection.js";
@@ -9,6 +10,21 @@ export type PeerProbe = Pick<Cluster, "peerServes" | "peerTlsError">;
 /** Milliseconds after which a probe without a response is closed, so that the next one opens a new connection. */
 const timeoutMs = 1500;
 
+function wasClosed(error: unknown): boolean {
+  const { code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
+  return code === "ECONNRESET" || code === "EPIPE";
+}
+
+/**
+ * A peer listener closes the connection after the handshake when the client's certificate names other hosts
+ * (checkCertSAN in etcd's transport package). For an operator who has only a member's certificate, as in the tutorial,
+ * that is its answer.
+ */
+async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolean> {
+  const cert = (await tls())?.cert;
+  return cert !== undefined && new X509Certificate(cert).subjectAltName !== undefined;
+}
+
 /**
  * A member accepts connections on its peer listener before it serves them, and responds once it does. So a probe
  * without a response stays open, and later calls for the same URL share it instead of opening more connections.
@@ -18,14 +34,15 @@ export function openPeerProbe(options: Pick<ConnectionOptions, "tls" | "through"
   const tlsErrors = new Map<string, string>();
 
   async function probe(peerUrl: string): Promise<boolean> {
+    let isSecured = false;
     try {
-      await httpGet(peerUrl, "/members", options, timeoutMs);
-      tlsErrors.delete(peerUrl);
-      return true;
+      await httpGet(peerUrl, "/members", options, timeoutMs, () => (isSecured = true));
     } catch (error) {
       if (error instanceof EtcdError && error.kind === "tls") tlsErrors.set(peerUrl, error.message);
-      return false;
+      if (!isSecured || !wasClosed(error) || !(await hasNames(options).catch(() => false))) return false;
     }
+    tlsErrors.delete(peerUrl);
+    return true;
   }
 
   return {

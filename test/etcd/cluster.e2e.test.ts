@@ -59,6 +59,14 @@ describe.each(testedVersions)("three members of etcd %s over mutual TLS", (versi
     expect(await cluster.peerServes(etcd.members[0]?.clientUrl ?? "", deadline)).toBe(false);
   });
 
+  it("show their peer listener to an operator who has only a certificate of other hosts", async () => {
+    const pair = etcd.authority?.issue("elsewhere", ["IP:127.9.9.9"]);
+    const client = openCluster({ tls: async () => ({ ...etcd.tls, ...pair }) });
+    expect(await client.peerServes(etcd.members[0]?.peerUrl ?? "", deadline)).toBe(true);
+    expect(await client.peerServes("https://127.0.0.1:1", deadline)).toBe(false);
+    await client.close();
+  });
+
   it("refuse a client without a certificate, and are refused by a client without their CA", async () => {
     const url = etcd.members[0]?.clientUrl ?? "";
     const clients = [

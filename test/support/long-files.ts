@@ -31,7 +31,13 @@ export const groups = {
     ["lab/changes-move", "lab/disasters-member", "lab/not-connected"],
   ],
   /** Also in the lab tier. A sampled run runs one of these in addition. */
-  layouts: [["lab/adopt-places"], ["lab/adopt-starts"], ["lab/adopt-layouts"], ["lab/adopt-containers"]],
+  layouts: [
+    ["lab/adopt-places"],
+    ["lab/adopt-starts"],
+    ["lab/adopt-layouts"],
+    ["lab/adopt-containers"],
+    ["lab/adopt-disasters"],
+  ],
 } as const;
 
 export type Tier = keyof typeof groups;

@@ -10,6 +10,7 @@ const longest = 8_000_000;
 /**
  * The request does not keep the process alive, so the caller needs a timer of its own while it waits.
  * @param deadline milliseconds after which the connection is closed
+ * @param secured called when the TLS handshake is complete on this side
  * @returns the text of a response with status 200
  * @throws EtcdError when the connection fails; another Error for any other failure
  */
@@ -18,6 +19,7 @@ export async function httpGet(
   path: string,
   { tls, through }: Pick<ConnectionOptions, "tls" | "through">,
   deadline: number,
+  secured: () => void = () => undefined,
 ): Promise<string> {
   const address = parseAddress(url);
   const socketPath = await through?.(address);
@@ -28,7 +30,7 @@ export async function httpGet(
     const asked = request({
       ...{ path, headers: { host: new URL(address.origin).host, connection: "close" } },
       createConnection() {
-        const socket = dial(address, material, "http/1.1", socketPath).unref();
+        const socket = dial(address, material, "http/1.1", socketPath).unref().once("secureConnect", secured);
         return socket.once("error", (error) => reject(connectFailure(address.origin, error)));
       },
     });

@@ -1,0 +1,57 @@
+/** A disaster comes before quorate has changed anything: the members still have the units that they were built with. */
+import { appendFile, rm } from "node:fs/promises";
+import { expect, onTestFinished, test } from "vitest";
+import { debian } from "../adopt/layouts.js";
+import { Scene } from "../disasters/scene.js";
+import { backUp } from "../disasters/restoring.js";
+import { recover } from "../recovery/lab-scene.js";
+import { sampled } from "../support/sample.js";
+import { trust } from "./adopt-each.js";
+import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
+import { buildByLayout } from "./by-layout.js";
+import { createLab } from "./lab.js";
+import { Operator } from "./operator.js";
+
+/** Each builds a cluster, and returns the flags that `adopt` needs for it. */
+const builders = {
+  async "the tutorial's steps"({ lab, folder }: Operator) {
+    const addresses = lab.hosts.map(({ address }) => address);
+    await buildByTutorial(lab, await tutorialCertificates(folder, addresses), "3.5.30");
+    return trust;
+  },
+  async "Debian's package"({ lab }: Operator) {
+    const certificates = async () => ({ ca: "", cert: "", key: "" });
+    await buildByLayout(lab, { hosts: debian, certificates, version: "3.5.30" });
+    return [];
+  },
+};
+
+const cells = Object.entries(builders).flatMap((builder) =>
+  ["restore", "recover"].map((verb) => [verb, ...builder] as const),
+);
+
+test.each(sampled("lab/adopt-disasters", cells, 2))("%s after adopting a cluster of %s", async (verb, _, build) => {
+  const lab = await createLab();
+  const scene = new Scene(lab, await Operator.of(lab), {});
+  onTestFinished(() => {
+    scene.clients.stop();
+    return lab.destroy();
+  });
+  const { operator, clients } = scene;
+  await rm(operator.file);
+  await scene.must("adopt", "10.64.3.7", "--ssh-user", "root", "--name", "lab", ...(await build(operator)), "--yes");
+  await appendFile(operator.file, `release: { sources: [given], from: ${operator.etcd} }\n`);
+  await clients.start();
+  const promised = verb === "restore" ? await backUp(scene) : Infinity;
+  await scene.wipe([lab.host("etcd-host1")]);
+  await clients.write();
+  await scene.wipe([lab.host("etcd-host2")]);
+  await scene.must(...(verb === "restore" ? ["restore", "--yes"] : [...recover, "--keep-uncommitted"]));
+  await lab.host("etcd-host0").reboot();
+  await clients.write();
+  // Without a quorum, only its peer port shows that the first member has started.
+  await Promise.all(lab.hosts.map((host) => host.must("systemctl stop etcd")));
+  await scene.must("up", "--yes");
+  await clients.expectKept(promised);
+  expect((await scene.must("plan")).stdout).toContain("Nothing to do");
+});
