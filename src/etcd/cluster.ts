@@ -12,8 +12,8 @@ export interface Cluster {
   /** The same member without TLS, for a cluster that is changing to TLS and may still serve plaintext. */
   plaintext?(clientUrl: string): Member | undefined;
   /**
-   * Whether the peer listener serves: GET /members answers 200 (etcdhttp/peer.go), or the listener rejects a valid
-   * certificate of other hosts. Never throws.
+   * Whether the peer listener serves: GET /members answers 200 (etcdhttp/peer.go), or, when the operator's
+   * certificate names hosts, the TLS handshake succeeds. Never throws.
    */
   peerServes(peerUrl: string, deadline: number): Promise<boolean>;
   /** Why the last TLS handshake with this peer listener failed; undefined when none did. */

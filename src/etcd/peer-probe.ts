@@ -10,15 +10,16 @@ export type PeerProbe = Pick<Cluster, "peerServes" | "peerTlsError">;
 /** Milliseconds after which a probe without a response is closed, so that the next one opens a new connection. */
 const timeoutMs = 1500;
 
-function wasClosed(error: unknown): boolean {
-  const { code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-  return code === "ECONNRESET" || code === "EPIPE";
+/** Neither an HTTP response nor a TLS alert. */
+function isUnanswered(error: unknown): boolean {
+  const { code = "" } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
+  return ["ECONNRESET", "EPIPE", "ETIMEDOUT"].includes(code);
 }
 
 /**
  * A peer listener closes the connection after the handshake when the client's certificate names other hosts
- * (checkCertSAN in etcd's transport package). For an operator who has only a member's certificate, as in the tutorial,
- * that is its answer.
+ * (checkCertSAN in etcd's transport package), and may first look these up for long. For an operator who has only a
+ * member's certificate, as in the tutorial, the handshake is its only answer.
  */
 async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolean> {
   const cert = (await tls())?.cert;
@@ -39,7 +40,7 @@ export function openPeerProbe(options: Pick<ConnectionOptions, "tls" | "through"
       await httpGet(peerUrl, "/members", options, timeoutMs, () => (isSecured = true));
     } catch (error) {
       if (error instanceof EtcdError && error.kind === "tls") tlsErrors.set(peerUrl, error.message);
-      if (!isSecured || !wasClosed(error) || !(await hasNames(options).catch(() => false))) return false;
+      if (!isSecured || !isUnanswered(error) || !(await hasNames(options).catch(() => false))) return false;
     }
     tlsErrors.delete(peerUrl);
     return true;

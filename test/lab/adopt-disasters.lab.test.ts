@@ -9,8 +9,17 @@ import { sampled } from "../support/sample.js";
 import { trust } from "./adopt-each.js";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
 import { buildByLayout } from "./by-layout.js";
+import { buildByRow, type Row } from "./by-row.js";
 import { createLab } from "./lab.js";
 import { Operator } from "./operator.js";
+
+const byRow =
+  (row: Row) =>
+  async ({ lab, folder }: Operator) => {
+    const names = lab.hosts.flatMap(({ name, address, ipv6 }) => (row.dials === "names" ? [name] : [address, ipv6]));
+    await buildByRow(lab, row, await tutorialCertificates(folder, names, row.intermediate), "3.5.30");
+    return trust;
+  };
 
 /** Each builds a cluster, and returns the flags that `adopt` needs for it. */
 const builders = {
@@ -24,14 +33,24 @@ const builders = {
     await buildByLayout(lab, { hosts: debian, certificates, version: "3.5.30" });
     return [];
   },
+  "host names, a drop-in, a linked data directory and listeners on every address": byRow({
+    ...{ dials: "names", flagsIn: "variables", units: "/usr/lib/systemd/system", saidBy: [] },
+    flags: ["--listen-client-urls=https://0.0.0.0:2379", "--listen-peer-urls=https://0.0.0.0:2380"],
+    prepare: `rmdir /var/lib/etcd; mkdir /data /etc/systemd/system/etcd.service.d; ln -s /data /var/lib/etcd
+printf '[Service]\\nEnvironment=ETCD_HEARTBEAT_INTERVAL=150\\n' > /etc/systemd/system/etcd.service.d/pace.conf`,
+  }),
+  "IPv6, a configuration file, an intermediate CA and a separate log": byRow({
+    ...{ dials: "IPv6 addresses", flagsIn: "configuration file", intermediate: true, saidBy: [] },
+    ...{ prepare: "mkdir /wal", flags: ["--wal-dir=/wal/etcd"] },
+  }),
 };
 
 const cells = Object.entries(builders).flatMap((builder) =>
   ["restore", "recover"].map((verb) => [verb, ...builder] as const),
 );
 
-test.each(sampled("lab/adopt-disasters", cells, 2))("%s after adopting a cluster of %s", async (verb, _, build) => {
-  const lab = await createLab();
+test.each(sampled("lab/adopt-disasters", cells, 2))("%s after adopting a cluster with %s", async (verb, _, build) => {
+  const lab = await createLab({ resolves: true });
   const scene = new Scene(lab, await Operator.of(lab), {});
   onTestFinished(() => {
     scene.clients.stop();

@@ -7,6 +7,8 @@ import { connectFailure } from "./failure.js";
 /** Maximum length of a response in characters; etcd sends no response this long. */
 const longest = 8_000_000;
 
+const timedOut = (): Error => Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" });
+
 /**
  * The request does not keep the process alive, so the caller needs a timer of its own while it waits.
  * @param deadline milliseconds after which the connection is closed
@@ -34,7 +36,7 @@ export async function httpGet(
         return socket.once("error", (error) => reject(connectFailure(address.origin, error)));
       },
     });
-    const timer = setTimeout(() => asked.destroy(new Error("no answer in time")), deadline).unref();
+    const timer = setTimeout(() => asked.destroy(timedOut()), deadline).unref();
     asked.once("close", () => clearTimeout(timer));
     asked.once("error", reject);
     asked.once("response", (response) => {
