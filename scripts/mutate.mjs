@@ -54,8 +54,6 @@ const excludedMutations = [
 /** One folder per run, so that several rooms can be tested at once. */
 const work = join(project, ".cache", "mutation", values.room ?? String(process.pid));
 const trials = join(work, "trials");
-/** Milliseconds without a new result after which the current trial is considered to hang and is killed. */
-const timeoutMs = 60_000;
 
 function filesOfRoom() {
   if (values.file !== undefined) return values.file.map((file) => relative(project, resolve(file)));
@@ -114,9 +112,9 @@ async function runTests(files) {
     const output = [];
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (part) => output.push(part));
     const watch = setInterval(() => {
-      if (tried().at(-1)?.status !== "begun" || Date.now() - statSync(trials).mtimeMs < timeoutMs) return;
-      child.kill("SIGKILL");
-    }, 1_000);
+      const { timeoutMs = Infinity } = tried().at(-1) ?? {};
+      if (Date.now() - statSync(trials).mtimeMs > timeoutMs) child.kill("SIGKILL");
+    }, 3_000);
     const code = await new Promise((done) => child.on("close", done));
     clearInterval(watch);
     if (code === 0) return undefined;

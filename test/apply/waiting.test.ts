@@ -14,8 +14,10 @@ import { stubs, type Lookup, type Stubs } from "./stub-watcher.js";
 const spec = sampleSpec();
 const [, b] = spec.members;
 if (b === undefined) throw new Error("the sample has three members");
+/** A wait asks for the same facts thousands of times. */
+const built: Record<string, Facts> = {};
 const facts = (of: Otherwise["of"] = {}, more: Partial<Facts> = {}): Facts =>
-  otherwise({ members: "level (leads); level; level", of, facts: more }).facts;
+  (built[JSON.stringify([of, more])] ??= otherwise({ members: "level (leads); level; level", of, facts: more }).facts);
 const gone = { process: "stopped", serving: "no" } as const;
 
 describe("a quorum", () => {

@@ -6,10 +6,16 @@ import { appendFileSync, readFileSync } from "node:fs";
 import { inject, vi, type RunnerTestCase, type RunnerTestSuite } from "vitest";
 import { VitestTestRunner } from "vitest/runners";
 
-/** A line in the file of trials. imported: the code runs only at the import. fatal: the test process hung or exited. */
+/**
+ * A line in the file of trials. imported: the code runs only at the import. fatal: the test process hung or exited.
+ * finished: the ID is that of a test, which has tried all of its mutations.
+ */
 interface Trial {
   readonly id: string;
-  readonly status: "imported" | "begun" | "noticed" | "survived" | "fatal";
+  readonly status: "imported" | "begun" | "noticed" | "survived" | "fatal" | "finished";
+  readonly test?: string;
+  /** Milliseconds after which a trial that has begun is considered to hang. */
+  readonly timeoutMs?: number;
 }
 
 /** Maximum CPU time, in milliseconds, of a test that is repeated for mutations. */
@@ -40,11 +46,12 @@ async function prepareAgain(test: RunnerTestCase): Promise<void> {
 
 export default class MutationRunner extends VitestTestRunner {
   private readonly trials = inject("trials");
+  /** Trials of the processes before this one. */
+  private readonly earlier = readFileSync(this.trials, "utf8")
+    .split("\n")
+    .flatMap((line) => (line === "" ? [] : [JSON.parse(line) as Trial]));
   private readonly settled = new Set(
-    readFileSync(this.trials, "utf8")
-      .split("\n")
-      .flatMap((line) => (line === "" ? [] : [JSON.parse(line) as Trial]))
-      .flatMap(({ id, status }) => (status === "noticed" || status === "fatal" ? [id] : [])),
+    this.earlier.flatMap(({ id, status }) => (["noticed", "fatal", "finished"].includes(status) ? [id] : [])),
   );
 
   override async importFile(...given: Parameters<VitestTestRunner["importFile"]>): Promise<void> {
@@ -54,27 +61,33 @@ export default class MutationRunner extends VitestTestRunner {
   }
 
   async runTask(test: RunnerTestCase): Promise<void> {
+    if (this.settled.has(test.id)) return;
     product.currentTestId = test.id;
-    const begun = process.cpuUsage();
+    const [begun, begunAt] = [process.cpuUsage(), performance.now()];
     try {
       await VitestTestRunner.getTestFn(test)();
     } finally {
       product.currentTestId = undefined;
     }
     const { user, system } = process.cpuUsage(begun);
-    if (user + system > longest * 1_000) return;
-    const open = Object.entries(product.mutantCoverage?.perTest[test.id] ?? {}).filter(([id]) => !this.settled.has(id));
-    for (const [id, hits] of open) await this.tryOut(test, id, hits);
-    // A test that fails whenever it is repeated would seem to detect every mutation.
-    if (open.some(([id]) => this.settled.has(id))) {
+    if (user + system <= longest * 1_000) await this.tryAll(test, 10_000 + 10 * (performance.now() - begunAt));
+    this.note({ id: test.id, status: "finished" });
+  }
+
+  private async tryAll(test: RunnerTestCase, timeoutMs: number): Promise<void> {
+    const tried = new Set(this.earlier.filter((trial) => trial.test === test.id).map(({ id }) => id));
+    for (const [id, hits] of Object.entries(product.mutantCoverage?.perTest[test.id] ?? {})) {
+      if (this.settled.has(id) || tried.has(id)) continue;
+      tried.add(id);
       await prepareAgain(test);
-      await VitestTestRunner.getTestFn(test)();
+      this.note({ id, status: "begun", test: test.id, timeoutMs });
+      await this.tryOut(test, id, hits);
     }
+    // A test that fails whenever it is repeated would seem to detect every mutation.
+    if ([...tried].some((id) => this.settled.has(id))) await prepareAgain(test).then(VitestTestRunner.getTestFn(test));
   }
 
   private async tryOut(test: RunnerTestCase, id: string, hits: number): Promise<void> {
-    await prepareAgain(test);
-    this.note({ id, status: "begun" });
     // Ends infinite loops: the product throws when it reaches the mutation more often than this.
     Object.assign(product, { activeMutant: id, hitCount: 0, hitLimit: 100 * hits + 1_000 });
     let noticed = false;
