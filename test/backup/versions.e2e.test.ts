@@ -1,4 +1,4 @@
-/** A backup of each line of etcd is proven in every state of its database. */
+/** A backup of each line of etcd is proven in every state of its database, and an archive continues it. */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -46,5 +46,9 @@ test.each(sampled("backup/versions", versions))("etcd %s, with authentication", 
     };
     const [, { manifest }] = await Promise.all([writer(), proven({}).finally(() => ended.abort())]);
     expect(manifest.source.revision).toBe(manifest.revision);
+    await kv.put("leased", "only in the archive", { lease: 77n });
+    await site.must("archive", "--once");
+    await site.ends(0, "only in the archive", "backup", "cat", "leased", "--revision", "latest");
+    await site.must("archive", "verify", "--revision", "latest");
   });
 });

@@ -87,3 +87,13 @@ test("backups in S3 are proven and pruned, except the locked ones, and a flipped
   flipByte(join(server.data, `locking/free/backups/${backups[0]?.name}/snapshot.db.gz`));
   await site.ends(3, "E_BACKUP_DAMAGED", "backup", "verify");
 });
+
+test("an archive in S3 is replayed", async () => {
+  const site = await BackupSite.start();
+  onTestFinished(() => site.remove());
+  site.configure({ to: [server.url("plain/archived")] });
+  await site.must("backup");
+  await site.inWorld(async (_spec, _world, member) => (await member.keys()).kv.put("key", "only in the archive"));
+  await site.must("archive", "--once");
+  await site.ends(0, "only in the archive", "backup", "cat", "key", "--revision", "latest");
+});
