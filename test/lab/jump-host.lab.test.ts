@@ -1,7 +1,11 @@
 /** The operator can reach only the jump host: neither the members' hosts nor etcd's ports. */
-import { readdir } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { Scene } from "../disasters/scene.js";
+import { recover } from "../recovery/lab-scene.js";
+import { sampled } from "../support/sample.js";
 import { partition } from "./faults.js";
 import { createLab, tutorialHosts, type Lab } from "./lab.js";
 import { healthLine, Operator, said } from "./operator.js";
@@ -46,6 +50,21 @@ describe("three hosts behind a jump host", () => {
       expect(certs.stdout).toContain(`https://${address}:2380`);
     }
   });
+
+  test.each(sampled("lab/jump-host", [["restore", "--yes"], recover]))(
+    "get their data back with `%s`, also for a login that needs sudo",
+    async (...verb) => {
+      const options = { members, jump: "root@gate", user: "ops", folder: operator.folder };
+      const scene = new Scene(lab, await Operator.of(lab, options), options);
+      await writeFile(join(operator.folder, "keys.jsonl"), `{"type":"key","key":"kept","value":"by ${verb[0]}"}\n`);
+      await scene.must("import", "keys", "keys.jsonl", "--partial", "--yes");
+      await scene.must("backup");
+      await scene.wipe(members.slice(1).map((name) => lab.host(name)));
+      await scene.must(...verb);
+      expect((await scene.must("export", "keys")).stdout).toContain(`by ${verb[0]}`);
+      await scene.must("plan");
+    },
+  );
 
   test("cannot be reached when the jump host rejects the login", async () => {
     const rejected = await Operator.of(lab, { members, jump: "nobody@gate" });

@@ -26,7 +26,7 @@ export const groups = {
     ["lab/changes-trust", "lab/records", "lab/disasters-hosts"],
     ["lab/disasters-quorum", "lab/vault-ssh"],
     ["lab/changes-back", "lab/disasters-versions", "lab/backup-schedule"],
-    ["lab/adopt", "lab/disasters-five"],
+    ["lab/adopt", "lab/disasters-five", "lab/jump-host"],
     ["lab/changes-members", "lab/disasters-archive", "lab/ssh-host"],
     ["lab/changes-move", "lab/disasters-member", "lab/not-connected"],
   ],
