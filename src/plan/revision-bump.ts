@@ -1,4 +1,5 @@
 /** The revision at which a restored cluster continues: above any that a client can have seen. */
+import { highest } from "../observe/observation.js";
 
 /** A revision that the cluster had, and when, in milliseconds since the epoch. */
 export interface KnownRevision {
@@ -13,6 +14,4 @@ const margin = 1_000_000_000n;
 
 /** The result grows with time faster than a cluster can, so a second restore of one backup continues above the first. */
 export const revisionAfter = (known: readonly KnownRevision[], now: number): bigint =>
-  known
-    .map(({ revision, at }) => revision + BigInt(Math.ceil(Math.max(0, now - at))) * writesPerMs + margin)
-    .reduce((most, one) => (one > most ? one : most));
+  highest(known.map(({ revision, at }) => revision + BigInt(Math.ceil(Math.max(0, now - at))) * writesPerMs + margin));

@@ -1,9 +1,14 @@
 /** Plans of a recovery from a, and what refuses them. */
 import { expect, it } from "vitest";
+import { memberNamed } from "../../src/cluster-file/spec.js";
 import { silent } from "../../src/observe/facts.js";
 import type { EndpointObservation } from "../../src/observe/observation.js";
 import type { RecoveryRecord } from "../../src/observe/recovery-record.js";
 import { converge } from "../../src/plan/converge.js";
+import { behindFence, startCheck } from "../../src/plan/restoration.js";
+import { keptOnDisk } from "../../src/plan/rules/move-foreign-data.js";
+import { removeCorruptMember } from "../../src/plan/rules/rebuild.js";
+import { noUpkeep } from "../../src/plan/upkeep.js";
 import type { Choice, Diagnosis } from "../../src/recovery/diagnosis.js";
 import { problemsIn, type Situation } from "./observed.js";
 import { pageOf } from "./outline.js";
@@ -131,4 +136,25 @@ it.each<[string, Situation, string[]]>([
   ["`up` meets a stopped old member", { ...at("done"), of: { b: { ...down, old: true } } }, []],
 ])("refusals when %s", (_, situation, codes) => {
   expect(problemsIn(situation).flatMap(({ severity, code }) => (severity === "refuse" ? code : []))).toEqual(codes);
+});
+
+it.each([
+  [{ learner: true, corrupt: true }, ["c"], true],
+  [{ learner: true, corrupt: true }, [], false],
+  [{ learner: true }, ["c"], false],
+] as const)("a rebuilt member with %j, given up %j, is removed: %s", (c, replaceData, isRemoved) => {
+  const { request, facts } = otherwise({ of: { c }, request: { replaceData, upkeep: { ...noUpkeep, rebuild: "c" } } });
+  expect(removeCorruptMember(request, facts) !== undefined).toBe(isRemoved);
+});
+
+it("a log on a disk of its own is kept on that disk", () => {
+  const a = memberNamed(spec, "a");
+  const member = { ...a, paths: { ...a.paths, wal: "/log", walDir: "/log/wal" } };
+  const { facts } = otherwise({ of: { a: { mountPoints: ["/log"] } } });
+  expect(keptOnDisk(member, facts, "old").map(({ to }) => to)).toEqual([`${data}.old`, "/log/wal.old"]);
+});
+
+it("the fence keeps a start check that is set as a feature gate", () => {
+  const settings = { "feature-gates": "InitialCorruptCheck=true" };
+  expect(behindFence({ ...spec, etcd: { ...spec.etcd, settings } }).etcd.settings).not.toHaveProperty(startCheck);
 });

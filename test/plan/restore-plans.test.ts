@@ -141,6 +141,17 @@ const cases: Record<string, [Base, ...Change[]]> = {
     onB(({ service }) => ({ service: { ...service, enabled: false } })),
   ],
   "continued after the exchange, with b wiped": ["start the members behind", wiped],
+  "continued after the check, with another version": ["stop the fenced", record({ version: "3.5.1" })],
+  "continued with another version, while no old member serves": [
+    "stop the old",
+    silent,
+    record({ revision: "0", version: "3.5.1" }),
+  ],
+  "continued with another version, while the new members serve": [
+    "write the units",
+    choose({ isChecked: false }),
+    record({ revision: "0", version: "3.5.1" }),
+  ],
   "continued after the check, with b down": ["write the units", away("E_SSH_TIMEOUT")],
   "continued with the new units, with b wiped": ["stop the fenced", stopped, wiped],
   "up, when only b has ended the restore": [
