@@ -12,7 +12,7 @@ import { install, project } from "./ready.mjs";
 
 /**
  * The tests for each folder of src. Each takes milliseconds, because they run again for every mutation. The tests in
- * properties, most scenarios and proof would take days.
+ * properties, scenarios and proof would take days.
  */
 const testsOf = {
   plan: ["plan/"],
@@ -26,14 +26,7 @@ const testsOf = {
     "apply/restarts",
     "render/health-lines",
   ],
-  apply: [
-    "apply/",
-    "use-cases/",
-    "scenarios/changes",
-    "scenarios/during-a-roll",
-    "scenarios/not-connected",
-    "scenarios/bad-luck",
-  ],
+  apply: ["apply/"],
 };
 const { values } = parseArgs({
   options: {

@@ -4,6 +4,7 @@
  */
 import { hostname, userInfo } from "node:os";
 import { QuorateError } from "../errors/errors.js";
+import { awaitedLater } from "../files/write-stream.js";
 import type { Host, LockHolder } from "../host/host.js";
 
 export interface Lock {
@@ -29,8 +30,7 @@ export async function takeLock(
   };
   const take = async (host: Host): Promise<void> => {
     const asked = host.lock(holder, options.steal);
-    if (options.alongside !== undefined) lookups.push(options.alongside(host));
-    lookups.at(-1)?.catch(() => undefined); // Reported to the caller that waits for all of them.
+    if (options.alongside !== undefined) lookups.push(awaitedLater(options.alongside(host)));
     const other = await asked;
     // The run has the lock already: two members may be on one host, such as before and after a change of paths.
     if (other?.run === holder.run) return;

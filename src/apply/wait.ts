@@ -62,7 +62,7 @@ export async function waitForEffect(step: Step, sources: readonly FactSource[], 
   const { timeoutMs, risk, process, initialDelayMs } = kindOf(step);
   const started = world.clock.elapsed();
   const initialDelay = initialDelayMs?.(step) ?? 0;
-  if (initialDelay > 0 && missing(step, watcher.facts()).length > 0) await world.clock.sleep(initialDelay);
+  if (initialDelay > 0) await world.clock.sleep(initialDelay);
   let hostSeenAt = sources.includes("host") ? Number.NEGATIVE_INFINITY : started;
   const quorumWatch = new QuorumWatch(step.member, waiting);
   const connecting = new Connecting(step.member, world, watcher);

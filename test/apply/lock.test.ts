@@ -36,3 +36,12 @@ it("a run that steals the lock does not end its own connection to the same host"
     await host.act([{ do: "make-directory", path: "/srv/x", mode: "0755", owner: "root", group: "root" }]);
   await expect(other?.act([{ do: "remove", path: "/srv/x" }])).rejects.toMatchObject({ code: "E_LOCK_LOST" });
 });
+
+it("a lock on any host refuses the run, which releases the others", async () => {
+  const world = new FakeWorld(sampleSpec());
+  await world.session().host("c").lock(holder("other"));
+  const session = world.session();
+  const hosts = ["a", "b", "c"].map((name) => session.host(name));
+  await expect(takeLock(hosts, holder("one"))).rejects.toMatchObject({ code: "E_LOCKED" });
+  expect(world.machines.map(({ lock }) => lock !== undefined)).toEqual([false, false, true]);
+});

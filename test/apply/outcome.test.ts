@@ -1,15 +1,16 @@
 /** The result of a run: its outcome, its records, and the cases in which it does not start. */
-import { beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { apply, type ApplyOptions, type Report } from "../../src/apply/apply.js";
 import type { RunEvent } from "../../src/apply/events.js";
 import { QuorateError } from "../../src/errors/errors.js";
 import { EtcdError } from "../../src/etcd/cluster.js";
-import type { Problem } from "../../src/plan/plan.js";
+import type { Goal, Problem } from "../../src/plan/plan.js";
 import { kindOf, type Step } from "../../src/steps/kinds.js";
 import { expectationOf, planOf, survey } from "../../src/use-cases/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
+import { changing, madeUp, refusing, removeMadeUp, type MadeUpKind } from "./made-up-step.js";
 
 let world: FakeWorld;
 let events: RunEvent[];
@@ -33,6 +34,16 @@ async function run(change: (options: ApplyOptions) => Partial<ApplyOptions> = ()
   }
 }
 
+/** Replaces the stages of the plan with one step of this kind. */
+const onlyStep =
+  (kind: MadeUpKind, goal: Goal = "running") =>
+  (options: ApplyOptions): Partial<ApplyOptions> => {
+    const stages = [{ title: "", steps: [madeUp(kind)], quorum: "" }];
+    const plan = { ...options.plan, goal, stages };
+    return { plan, replan: async () => plan };
+  };
+
+afterEach(removeMadeUp);
 beforeEach(() => {
   world = new FakeWorld(sampleSpec());
   events = [];
@@ -105,6 +116,37 @@ describe("a run", () => {
     const about = (member: string): Problem => ({ ...problem("warn"), member, message: `about ${member}` });
     expect(await why(about("b"), about("c"))).toBe("about c");
     expect(await why(about("b"))).toBe("the host of c was unreachable when the plan was made");
+  });
+
+  it("takes another run's lock only when it is told to", async () => {
+    await world.session().host("a").lock({ operator: "ann", machine: "m", pid: 1, command: "c", since: "s", run: "r" });
+    await expect(run()).rejects.toMatchObject({ code: "E_LOCKED" });
+    expect((await run(() => ({ steal: true }))).outcome).toBe("done");
+  });
+
+  it("is done when its plan has only warnings", async () => {
+    expect((await run(({ plan }) => ({ plan: { ...plan, problems: [problem("warn")] } }))).outcome).toBe("done");
+  });
+
+  it("keeps the records when it fails to destroy the cluster", async () => {
+    const forget = vi.spyOn(world.operator.ledger, "forget");
+    expect((await run(onlyStep(refusing, "absent"))).outcome).toBe("failed");
+    expect(forget).not.toHaveBeenCalled();
+  });
+
+  it("confirms the steps of its last stage", async () => {
+    const report = await run(onlyStep({ ...changing({ enabled: "yes" }), confirmLater: true, timeoutMs: 100 }));
+    expect(report.failure?.code).toBe("E_NO_EFFECT");
+  });
+
+  it("reports a lost quorum, unless its goal stops all members on purpose", async () => {
+    const stopAll = async (): Promise<void> => world.machines.forEach(({ supervisor }) => supervisor.stop());
+    const reportsLoss = async (goal: Goal): Promise<boolean> => {
+      await run();
+      await run(onlyStep({ ...changing({ enabled: "no" }), run: stopAll, timeoutMs: 1_500 }, goal));
+      return events.some(({ type }) => type === "quorum-lost");
+    };
+    expect([await reportsLoss("restored"), await reportsLoss("running")]).toEqual([false, true]);
   });
 
   it("fails with the error of etcd or a host, and throws errors of quorate's code", async () => {

@@ -37,6 +37,7 @@ export function stubs({ facts, hosts = {}, etcd = {}, tlsError, refusal }: Looku
     service: (name: string) => hosts[name]?.service,
     look: (name: string, source: string) => note(`${name} ${source}`),
     ...{ observeCluster: () => note("around"), observeConnections: () => note("connections") },
+    expectStart: (name: string) => void note(`${name} starts`),
     readLog: async (name: string) => hosts[name],
   };
   const world = {

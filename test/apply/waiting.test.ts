@@ -99,8 +99,9 @@ describe("a started member", () => {
 
   it("is not asked about its connections unless a step waits for them", async () => {
     const { watcher, world, clock, notes } = stubs({ facts: () => facts() });
+    const connecting = new Connecting("b", world, watcher);
     clock.now = 5_000;
-    await new Connecting("b", world, watcher).look(["client"]);
+    await connecting.look(["client"]);
     expect(notes).toEqual([]);
   });
 

@@ -1,7 +1,8 @@
 /** Which facts a watcher observes again, and which earlier ones it keeps. */
-import { beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { changedSources, Watcher } from "../../src/apply/watcher.js";
 import type { MemberFacts } from "../../src/observe/facts.js";
+import type { Observation } from "../../src/observe/observation.js";
 import { survey } from "../../src/use-cases/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeHost } from "../fake/fake-host.js";
@@ -19,12 +20,25 @@ const restart = (name: string): void => {
   world.clock.advance(5_000);
 };
 
+/** These members stop, and are started as a run would start them. */
+async function startAfter(names: readonly string[]): Promise<void> {
+  for (const name of names) world.machine(name).supervisor.stop();
+  for (const name of names) await watcher.look(name, "host");
+  await watcher.observeCluster();
+  for (const name of names) watcher.expectStart(name);
+  for (const name of names) restart(name);
+  for (const name of names) watcher.forget(name);
+  await watcher.observeCluster();
+}
+
 beforeEach(async () => {
   world = new FakeWorld(sampleSpec());
   await attempt(world);
   const session = world.session();
   watcher = new Watcher({ ...(await survey(world.spec, session)), world: session });
 });
+
+afterEach(() => vi.restoreAllMocks());
 
 describe("a watcher", () => {
   it("reports a change after it has observed the source that shows it", async () => {
@@ -94,6 +108,58 @@ describe("a watcher", () => {
     world.clock.advance(8_000);
     await watcher.look("b", "cluster");
     expect(member("b").connected).toBe("yes");
+  });
+
+  it.each(["cluster", "connections"] as const)(
+    "does not trust a new connection that a step relies on, even if the member started without a quorum: %s",
+    async (source) => {
+      await startAfter(["b", "c"]);
+      await watcher.observeConnections();
+      expect(member("b").connected).toBe("yes");
+      await watcher.look("b", source);
+      expect(member("b").connected).toBe("no");
+    },
+  );
+
+  it("does not trust a new connection of a member that joins a quorum without a voter to spare", async () => {
+    await startAfter(["b"]);
+    await watcher.observeConnections();
+    expect(member("b").connected).toBe("no");
+  });
+
+  it.each(["systemd", "process"] as const)("waits for new connections at the end only on hosts: %s", async (kind) => {
+    const session = world.session();
+    const surveyed = await survey(world.spec, session);
+    const spec = { ...world.spec, service: { ...world.spec.service, kind } };
+    watcher = new Watcher({ ...surveyed, spec, world: session });
+    await startAfter(["b", "c"]);
+    const { b } = watcher.proven(surveyed.observation.etcd);
+    expect(b?.state === "serving" && b.links?.every(({ active }) => active)).toBe(kind === "process");
+    expect(watcher.untilProven()).toBe(kind === "process" ? 0 : 8_000);
+  });
+
+  it("does not keep the connections of another member at the same address", async () => {
+    const { b } = watcher.observation().etcd;
+    if (b?.state === "serving") Object.assign(b, { status: { ...b.status, memberId: "0" } });
+    await watcher.look("b", "client");
+    expect(watcher.observation().etcd["b"]).not.toHaveProperty("links");
+  });
+
+  it("has no connections of a member whose metrics cannot be read", () => {
+    const etcd = { b: { ...watcher.observation().etcd["b"], links: undefined } } as Observation["etcd"];
+    expect(watcher.proven(etcd)).toEqual(etcd);
+  });
+
+  it("reports a service whose supervisor does not tell its starts apart", () => {
+    Object.assign(watcher.service("b") ?? {}, { invocation: undefined });
+    watcher.expectStart("b");
+    expect(watcher.service("b")?.state).toBe("running");
+  });
+
+  it("observes users and roles again", async () => {
+    Object.assign(watcher.observation(), { auth: "outdated" });
+    await watcher.look("b", "auth");
+    expect(watcher.observation().auth).not.toBe("outdated");
   });
 
   it("does not observe unknown members", async () => {
