@@ -34,11 +34,11 @@ async function run(change: (options: ApplyOptions) => Partial<ApplyOptions> = ()
   }
 }
 
-/** Replaces the stages of the plan with one step of this kind. */
-const onlyStep =
-  (kind: MadeUpKind, goal: Goal = "running") =>
+/** Replaces the stages of the plan with one for each of these kinds. */
+const planning =
+  (kind: MadeUpKind, goal: Goal = "running", ...later: MadeUpKind[]) =>
   (options: ApplyOptions): Partial<ApplyOptions> => {
-    const stages = [{ title: "", steps: [madeUp(kind)], quorum: "" }];
+    const stages = [kind, ...later].map((one) => ({ title: "", steps: [madeUp(one)], quorum: "" }));
     const plan = { ...options.plan, goal, stages };
     return { plan, replan: async () => plan };
   };
@@ -130,20 +130,24 @@ describe("a run", () => {
 
   it("keeps the records when it fails to destroy the cluster", async () => {
     const forget = vi.spyOn(world.operator.ledger, "forget");
-    expect((await run(onlyStep(refusing, "absent"))).outcome).toBe("failed");
+    expect((await run(planning(refusing, "absent"))).outcome).toBe("failed");
     expect(forget).not.toHaveBeenCalled();
   });
 
-  it("confirms the steps of its last stage", async () => {
-    const report = await run(onlyStep({ ...changing({ enabled: "yes" }), confirmLater: true, timeoutMs: 100 }));
-    expect(report.failure?.code).toBe("E_NO_EFFECT");
+  it("confirms the steps of a stage at the end of the next one, or of the run", async () => {
+    const [vain, failure] = [
+      { ...changing({ enabled: "yes" }), confirmLater: true, timeoutMs: 100 },
+      { code: "E_NO_EFFECT" },
+    ];
+    expect(await run(planning(vain))).toMatchObject({ failure, stagesDone: 0 });
+    expect(await run(planning(vain, "running", {}, {}))).toMatchObject({ failure, stagesDone: 1 });
   });
 
   it("reports a lost quorum, unless its goal stops all members on purpose", async () => {
     const stopAll = async (): Promise<void> => world.machines.forEach(({ supervisor }) => supervisor.stop());
     const reportsLoss = async (goal: Goal): Promise<boolean> => {
       await run();
-      await run(onlyStep({ ...changing({ enabled: "no" }), run: stopAll, timeoutMs: 1_500 }, goal));
+      await run(planning({ ...changing({ enabled: "no" }), run: stopAll, timeoutMs: 1_500 }, goal));
       return events.some(({ type }) => type === "quorum-lost");
     };
     expect([await reportsLoss("restored"), await reportsLoss("running")]).toEqual([false, true]);

@@ -1,5 +1,5 @@
 /** The records of places and of unexpected members, from which `destroy` knows where to look. */
-import { expect, it } from "vitest";
+import { beforeAll, expect, it } from "vitest";
 import { recordKnownMembers, recordUnexpectedMembers } from "../../src/apply/known-members.js";
 import { memberNamed } from "../../src/cluster-file/spec.js";
 import type { Observation } from "../../src/observe/observation.js";
@@ -12,7 +12,10 @@ import { otherwise } from "../plan/world-of.js";
 import { stepOf } from "../properties/arbitrary/step.js";
 
 const spec = sampleSpec();
-const { observation } = await survey(spec, (await running()).session());
+let observation: Observation;
+beforeAll(async () => {
+  ({ observation } = await survey(spec, (await running()).session()));
+});
 
 it("a place is kept, unless its member has left it with its data", async () => {
   const [world, five] = [new FakeWorld(spec).session(), sampleSpec({ members: 5 })];

@@ -10,8 +10,8 @@ const work = process.env["QUORATE_MUTATIONS"] ?? "";
 
 /** The tests that detect most mutations come first, so that the others have fewer mutations to test. */
 const mostEffective = [
-  ...["stage", "wait-limits", "places"],
-  ...["waiting", "restore-member", "records", "every-kind", "actions", "every-fact", "answers", "values", "quorum"],
+  ...["restoring", "recovering", "phase-records", "stage", "wait-limits", "places"],
+  ...["waiting", "restore-member", "records", "actions", "every-kind", "every-fact", "answers", "values", "quorum"],
   // Whole runs take a hundred times as long, so they come after the tests of their parts.
   ...["restarts", "lock", "journal", "guards", "outcome", "watcher", "conversation", "final-observation", "executor"],
   ...["situations", "life-plans", "trust-plans", "upkeep-plans", "auth-plans", "hazard-pages"],

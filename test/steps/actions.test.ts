@@ -1,8 +1,7 @@
 /** The requests that each step sends to hosts, members and records, and its errors: one page, in __golden__. */
 import { expect, it } from "vitest";
-import { kindOf, type Step } from "../../src/steps/kinds.js";
-import { stepOf } from "../properties/arbitrary/step.js";
-import { recordingWorld, refused, spec, type Answers } from "../support/recording-world.js";
+import { refused, spec, type Answers } from "../support/recording-world.js";
+import { performed, type Case } from "./performed.js";
 
 const [a, b, c] = spec.members;
 if (a === undefined || b === undefined || c === undefined) throw new Error("the sample has three members");
@@ -50,9 +49,8 @@ const authenticated = (...answers: unknown[]): Answers => {
 const running = { reach: "reachable", texts: { [b.paths.unit]: "QUORATE_CONFIG=old" } };
 const before = { config: "old", version: "3.5.30", listedPeerUrl: b.peer.url, kept: "/kept" };
 
-type Case = readonly [title: string, kind: Step["kind"], answers?: Answers, change?: object];
-
-const cases: readonly Case[] = [
+/** A function, since some answers count their calls. */
+const cases = (): readonly Case[] => [
   ["a new member", "add-member", listed(entry("a", a.peer.url))],
   ["a member that is already in the member list", "add-member", listed(...all)],
   ["a follower applies the change later", "add-member", delayedOnFollower()],
@@ -338,24 +336,8 @@ async function drained(stream: AsyncIterable<unknown>): Promise<void> {
   for await (const _part of stream);
 }
 
-async function performed([title, kind, answers, change]: Case): Promise<string> {
-  const step = { ...stepOf(kind, spec, b as typeof a & {}), ...change } as Step;
-  const { context, notes } = recordingWorld(answers);
-  const { run, prefetch } = kindOf(step);
-  const failure = await run(step, context, await prefetch?.(step, context)).then(
-    () => [],
-    (error: Error & { code?: string; details?: { found?: string } }) => [
-      `${error.code ?? error.name}: ${error.message}${error.details?.found === undefined ? "" : ` (${error.details.found})`}`,
-    ],
-  );
-  const times = new Map<string, number>();
-  for (const note of [...notes, ...failure]) times.set(note, (times.get(note) ?? 0) + 1);
-  const lines = [...times].map(([note, count]) => `  ${note}${count > 1 ? ` (${count} times)` : ""}`);
-  return [`${kind}${title === "" ? "" : `: ${title}`}`, ...(lines.length === 0 ? ["  nothing"] : lines), ""].join("\n");
-}
-
 it("each step sends the expected requests", async () => {
   const pages = [];
-  for (const one of cases) pages.push(await performed(one));
+  for (const one of cases()) pages.push(await performed(one));
   await expect(pages.join("\n")).toMatchFileSnapshot("__golden__/actions.txt");
 });

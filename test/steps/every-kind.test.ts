@@ -131,6 +131,7 @@ const withDropIns = { path: "/unit", text: "unit", dropIns: ["/unit.d/limits.con
 const variants: Readonly<Partial<Record<Step["kind"], readonly object[]>>> = {
   "restart-member": [{ downtime: true }, { file: withDropIns }],
   "install-unit": [withDropIns],
+  "kill-member": [{ role: "leader" }],
   "allow-downgrade": [{ everyone: [c] }],
   "cancel-downgrade": [{ line: "3.4" }],
   "move-leader": [{ to: "nobody" }],

@@ -1,0 +1,80 @@
+/** What the steps of a recovery send, and what their checks refuse. */
+import { afterEach, expect, it, vi } from "vitest";
+import { memberNamed } from "../../src/cluster-file/spec.js";
+import * as hostLog from "../../src/recovery/host-log.js";
+import { effectOf } from "../../src/steps/kinds.js";
+import type { NoteRecovery } from "../../src/steps/note-recovery.js";
+import { otherwise } from "../plan/world-of.js";
+import { stepOf } from "../properties/arbitrary/step.js";
+import { read, three } from "../recovery/sample-log.js";
+import { refused, spec } from "../support/recording-world.js";
+import { performed } from "./performed.js";
+
+afterEach(() => vi.restoreAllMocks());
+
+const b = memberNamed(spec, "b");
+
+it.each([
+  ["is as surveyed", three(), { last: "2/3", keep: "1" }, true],
+  ["has the torn end that was surveyed", three().subarray(0, -50), { last: "2/2", keep: "2" }, true],
+  ["has grown", three(), { last: "2/2", keep: "1" }, false],
+  ["has committed an entry that would be dropped", three(), { last: "2/3", keep: "0" }, false],
+  ["is damaged in its middle", three().fill("y", 3_000, 3_001), { last: "2/1", keep: "1" }, false],
+])("the removal of the others, from a log that %s", async (_, segment, surveyed, isWritten) => {
+  vi.spyOn(hostLog, "logOn").mockResolvedValue(await read([segment]));
+  const page = await performed(["", "remove-others", {}, surveyed]);
+  expect([page.includes("replace-end"), page.includes("E_CHANGED")]).toEqual([isWritten, !isWritten]);
+});
+
+it.each<[string, object, string | undefined]>([
+  ["has the surveyed data", {}, undefined],
+  ["has later revisions", { revision: 9n }, undefined],
+  ["has compacted further", { hash: 2, compactRevision: 3n }, undefined],
+  ["is compacted up to the surveyed revision", { hash: 2, compactRevision: 7n, surveyed: "1/7" }, undefined],
+  ["is not alone", { ids: ["b", "c"] }, "b, c"],
+  ["has an earlier revision", { revision: 6n }, "revision 6"],
+  ["has other data", { hash: 2 }, "2/0"],
+])("the check of a survivor that %s", async (_, change, found) => {
+  const now = { ids: ["b"], revision: 7n, hash: 1, compactRevision: 0n, surveyed: "1/0", ...change };
+  const memberList = (_url: string, _deadline: number, linearizable: boolean) => ({
+    members: linearizable ? now.ids.map((id) => ({ id })) : [],
+  });
+  const answers = { "member.memberList": memberList, "member.status": now, "member.hashKv": now };
+  const page = await performed(["", "check-survivor", answers, { hash: now.surveyed }]);
+  expect(page).not.toContain("Error");
+  expect(/E_RECOVERY_CHECK.*\((.*)\)/.exec(page)?.[1]).toBe(found);
+});
+
+it("the comparison ends at once with equal or different hashes, and waits a while for a missing one", async () => {
+  const same = { hash: 1, compactRevision: 0n };
+  const compared = (ofB: object): Promise<string> => {
+    const hashKv = (url: string) => (url === b.client.url ? ofB : same);
+    return performed(["", "compare-data", { "member.status": { revision: 7n }, "member.hashKv": hashKv }]);
+  };
+  expect(await compared(same)).not.toMatch(/E_|waits/);
+  expect(await compared({ ...same, hash: 2 })).toMatch(/hashKv 7\n {2}E_RECOVERY_CHECK.*\(a: 1\nb: 2/);
+  expect(await compared(refused())).toMatch(/waits \(10 times\)\n {2}E_RECOVERY_CHECK.*\nb: etcdserver: no/);
+});
+
+it.each([
+  [7n, 700, false],
+  [708n, 0, true],
+])("the bump from revision %s to 707 needs %i writes, and compacts once", async (revision, writes, isCompacted) => {
+  const kv = { put: vi.fn(), deleteRange: vi.fn() };
+  const answers = { "member.keys": { kv }, "member.status": { revision }, "member.isCompacted": isCompacted };
+  const page = await performed(["", "bump-revision", answers, { to: "707" }]);
+  expect([kv.put.mock.calls.length, kv.deleteRange.mock.calls.length]).toEqual([writes, 1]);
+  expect(page.includes("compact 707")).toBe(!isCompacted);
+});
+
+it("the survivor's note is added to the operator's records", async () => {
+  const answers = { "ledger.formed": { at: "earlier" } };
+  expect(await performed(["", "note-recovery", answers])).toContain("recordFormed earlier");
+  expect(await performed(["", "note-recovery", answers, { member: "a" }])).not.toContain("recordFormed");
+});
+
+it("a note does not take back a later phase", () => {
+  const note = stepOf("note-recovery", spec, b) as NoteRecovery;
+  const { facts } = otherwise({ facts: { recovery: { ...note.record, phase: "checked" } } });
+  expect(effectOf(note, facts).recovery?.phase).toBe("checked");
+});
