@@ -11,7 +11,7 @@ export function table(figures: readonly EvaluatedFigure[]): string {
     figure.anchor.length === 0 ? "-" : amount(figure, median(figure.anchor)),
     compared(figure, figure.value),
     compared(figure, figure.worstPair),
-    compared(figure, figure.limit),
+    figure.limit === Infinity ? "-" : compared(figure, figure.limit),
     String(figure.ours.length),
     figure.passed ? "ok" : "TOO SLOW",
   ]);
