@@ -49,7 +49,7 @@ export const progressOf = ({ serial, phase }: RecoveryRecord): number => serial 
 export function latestRecovery({ hosts }: Observation, clusterId: string, formed?: Formed): RecoveryRecord | undefined {
   const texts = Object.values(hosts).flatMap((host) => (host.reach === "reachable" ? Object.entries(host.texts) : []));
   return [formed?.recovery, ...texts.filter(([path]) => path.endsWith("/recovery.json")).map(([, text]) => text)]
-    .flatMap((text) => (text === undefined ? [] : (readRecovery(text, clusterId) ?? [])))
+    .flatMap((text) => readRecovery(text, clusterId) ?? [])
     .sort((a, b) => progressOf(b) - progressOf(a))[0];
 }
 

@@ -31,7 +31,7 @@ export const markMember: StepKind<MarkMember> = {
   },
   async run(step, { world }) {
     const { member, clusterId, mount, adopted } = step;
-    const text = markerText({ member, clusterId, mount, ...(adopted !== undefined && { adopted }) });
+    const text = markerText({ member, clusterId, mount, adopted });
     const noted = world.host(step.member).act([putText({ ...step, path: markerPath(step.state), mode: "0644", text })]);
     await Promise.all([noted, record(world, clusterId)]);
   },

@@ -10,7 +10,7 @@ const work = process.env["QUORATE_MUTATIONS"] ?? "";
 
 /** The tests that detect most mutations come first, so that the others have fewer mutations to test. */
 const mostEffective = [
-  ...["restoring", "recovering", "phase-records", "stage", "wait-limits", "places"],
+  ...["rare-answers", "restoring", "recovering", "phase-records", "stage", "wait-limits", "places"],
   ...["waiting", "restore-member", "records", "actions", "every-kind", "every-fact", "answers", "values", "quorum"],
   // Whole runs take a hundred times as long, so they come after the tests of their parts.
   ...["restarts", "lock", "journal", "guards", "outcome", "watcher", "conversation", "final-observation", "executor"],
@@ -52,6 +52,8 @@ export default defineConfig({
     // One thread imports everything once. When it hangs, its process is killed.
     pool: "threads",
     isolate: false,
+    // A mutation may leave a rejected promise behind.
+    dangerouslyIgnoreUnhandledErrors: true,
     fileParallelism: false,
     // On a busy machine, a test may take ten times as long. The parent process kills tests that hang.
     testTimeout: 300_000,
