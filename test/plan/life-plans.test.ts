@@ -72,7 +72,7 @@ const starts: Readonly<Record<string, Otherwise>> = {
   },
   "a learner that does not run": { members: "level; level (leads); foreign data", of: { c: { learner: true } } },
   "a new host while an unexpected member is a learner": {
-    ...{ change: "a stranger is there", members: "level; level (leads); stopped; cut off, serving" },
+    ...{ change: "an unexpected member is listed", members: "level; level (leads); stopped; cut off, serving" },
     of: { c: { ...left, data: "absent", marker: "no" }, d: { learner: true } },
   },
   "a new host on which etcd already runs": {

@@ -4,8 +4,8 @@
  */
 export const situations: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   unexpected: {
-    "a stranger is there": ["foreign data; level; level; announced", "failed; level; level; cut off, dead"],
-    "a stranger is to go": [
+    "an unexpected member is listed": ["foreign data; level; level; announced", "failed; level; level; cut off, dead"],
+    "an unexpected member is removed": [
       "level; cut off, dead; cut off, dead; announced",
       "level; level; cut off, serving; announced",
       "stopped; learner; level; cut off, dead",

@@ -33,7 +33,7 @@ describe("a learner", () => {
       ["announced", "stopped", "cut off, serving"],
       ["stopped", "announced", "cut off, serving"],
     ] as const) {
-      const found = world("a stranger is to go", ...states);
+      const found = world("an unexpected member is removed", ...states);
       expect(stepsOf(found)[0]).toBe(`start-member ${states[0] === "stopped" ? "a" : "b"}`);
       expect(violations(found)).toEqual({});
     }
@@ -49,7 +49,7 @@ describe("a learner", () => {
 
 describe("a member that was started while there was no quorum", () => {
   it("counts for the quorum once the others are started, so that an unexpected member can be removed", () => {
-    const found = world("a stranger is to go", "stopped", "failed", "cut off, dead", "lagging");
+    const found = world("an unexpected member is removed", "stopped", "failed", "cut off, dead", "lagging");
     expect(stepsOf(found)).toContain("remove-member d");
     expect(violations(found, proveAgain)).toEqual({});
   });

@@ -7,30 +7,33 @@ const twoLess = { change: "remove 2", members: "stopped; stopped; stopped" } as 
 
 /** Members that are not in the file, and members that were taken out of it while no member serves the list. */
 export const memberHazards: Readonly<Record<string, Situation>> = {
-  "an unexpected member": { change: "a stranger is there", members: "level; level; level (leads); cut off, serving" },
+  "an unexpected member": {
+    change: "an unexpected member is listed",
+    members: "level; level; level (leads); cut off, serving",
+  },
   "an unexpected member that is to be removed": {
-    ...{ change: "a stranger is to go", members: "level; level; level (leads); cut off, serving" },
+    ...{ change: "an unexpected member is removed", members: "level; level; level (leads); cut off, serving" },
   },
   "an unexpected member that was never started": {
-    ...{ change: "a stranger is there", members: "level; level; level (leads); announced" },
+    ...{ change: "an unexpected member is listed", members: "level; level; level (leads); announced" },
   },
   "an unexpected member when the cluster is to be stopped": {
-    ...{ change: "a stranger is there", members: "level; level; level (leads); cut off, serving" },
+    ...{ change: "an unexpected member is listed", members: "level; level; level (leads); cut off, serving" },
     request: { goal: "stopped" },
   },
   "an unexpected member that was never started when the cluster is to be stopped": {
     ...{
-      change: "a stranger is there",
+      change: "an unexpected member is listed",
       members: "level; level; level (leads); announced",
       request: { goal: "stopped" },
     },
   },
   "an unexpected member when the cluster is to be destroyed": {
-    ...{ change: "a stranger is there", members: "level; level; level (leads); cut off, serving" },
+    ...{ change: "an unexpected member is listed", members: "level; level; level (leads); cut off, serving" },
     request: { goal: "absent" },
   },
   "an unexpected member that --remove names when the cluster is to be destroyed": {
-    ...{ change: "a stranger is there", members: "level; level; level (leads); cut off, serving" },
+    ...{ change: "an unexpected member is listed", members: "level; level; level (leads); cut off, serving" },
     request: { goal: "absent", remove: ["d"] },
   },
   "--remove names a member that is in the file": { request: { remove: ["c"] } },
