@@ -32,7 +32,7 @@ it.each<[string, MadeUpKind, MadeUpKind]>([
   ["a failed request to the cluster", { actsOn: "cluster", run: fail }, {}],
   ["a failed command, if it asks the cluster", { run: fail }, { actsOn: "cluster" }],
 ])("the next step is not performed after %s", async (_, first, second) => {
-  const run = vi.fn(async () => undefined);
+  const run = vi.fn<() => Promise<void>>(async () => undefined);
   await expect(perform(madeUp(first), madeUp({ ...second, run }))).rejects.toMatchObject({ code: "E_REFUSED" });
   expect(run).not.toHaveBeenCalled();
 });

@@ -10,7 +10,9 @@ import { performed } from "./performed.js";
 const b = memberNamed(spec, "b");
 
 it("a leader that only the member list names is found at its first client URL", async () => {
-  const status = vi.fn((url: string) => (url === "https://x" ? { memberId: "x", leaderId: "x" } : refused()));
+  const status = vi.fn<(url: string) => object>((url) =>
+    url === "https://x" ? { memberId: "x", leaderId: "x" } : refused(),
+  );
   const members = [{ clientUrls: ["https://x", "https://second"] }];
   const { context } = recordingWorld({ "member.status": status, "member.memberList": { members } });
   expect((await leaderOf(context)).id).toBe("x");
@@ -20,21 +22,21 @@ it("a leader that only the member list names is found at its first client URL", 
 it("waits count from their own beginning, late in a run too", async () => {
   const { context, notes } = recordingWorld();
   await context.world.clock.sleep(3_600_000);
-  const change = vi.fn().mockRejectedValueOnce(refused());
+  const change = vi.fn<() => Promise<void>>().mockRejectedValueOnce(refused());
   await changeCluster(context, async () => false, change);
   await waitUntilListed(context, "https://never");
   expect([change.mock.calls.length, notes.length]).toEqual([2, 53]);
 });
 
 it("a member is not removed again when it leaves the member list between two requests", async () => {
-  const current = vi.fn(() => ({ members: [] as object[] }));
+  const current = vi.fn<() => object>(() => ({ members: [] }));
   current.mockReturnValueOnce({ members: [{ peerUrls: [b.peer.url] }] });
   const list = (_url: string, _deadline: number, linearizable?: boolean) => (linearizable ? current() : undefined);
   expect(await performed(["", "remove-member", { "member.memberList": list }])).toContain("nothing");
 });
 
 it("a member's store is compared with the current member list", async () => {
-  const list = vi.fn((..._asked: unknown[]) => ({ members: [] }));
+  const list = vi.fn<(...asked: unknown[]) => object>(() => ({ members: [] }));
   await performed(["", "compare-members", { "member.memberList": list }]);
   expect(list.mock.calls[0]?.[2]).toBe(true);
 });
@@ -74,7 +76,7 @@ it.each([
 });
 
 it("a member has 15 s to stop by default", async () => {
-  const act = vi.fn();
+  const act = vi.fn<() => void>();
   await performed(["", "stop-member", { "host.act": act }]);
   expect(act).toHaveBeenCalledWith("b", [{ do: "stop", unit: "etcd", graceSeconds: 15 }]);
 });

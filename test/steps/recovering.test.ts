@@ -60,7 +60,7 @@ it.each([
   [7n, 700, false],
   [708n, 0, true],
 ])("the bump from revision %s to 707 needs %i writes, and compacts once", async (revision, writes, isCompacted) => {
-  const kv = { put: vi.fn(), deleteRange: vi.fn() };
+  const kv = { put: vi.fn<() => void>(), deleteRange: vi.fn<() => void>() };
   const answers = { "member.keys": { kv }, "member.status": { revision }, "member.isCompacted": isCompacted };
   const page = await performed(["", "bump-revision", answers, { to: "707" }]);
   expect([kv.put.mock.calls.length, kv.deleteRange.mock.calls.length]).toEqual([writes, 1]);

@@ -80,7 +80,7 @@ describe("the exchange of the data", () => {
       clusterId: "f",
       adopted: { process: "", unit: "", config: "", dropIns: ["/old"] },
     });
-    const [act, recordFormed] = [vi.fn(), vi.fn()];
+    const [act, recordFormed] = [vi.fn<(...asked: unknown[]) => void>(), vi.fn<() => void>()];
     await performed(["", "exchange-data", { hostOf: () => ({ reach: "reachable", marker }), "host.act": act }]);
     const [, actions] = act.mock.calls[0] as [string, { path?: string; bytes(): Promise<Uint8Array> }[]];
     const written = await actions.find(({ path }) => path?.endsWith("member.json"))?.bytes();
@@ -101,7 +101,7 @@ it("a note disables the unit only when it names one, and the last one clears the
 });
 
 it("keys are written by the world's writer", async () => {
-  const [{ context }, write, keys] = [recordingWorld(), vi.fn(), step("write-keys")];
+  const [{ context }, write, keys] = [recordingWorld(), vi.fn<() => void>(), step("write-keys")];
   Object.assign(context.world, { keyWriter: { write } });
   await kindOf(keys).run(keys, context, undefined);
   expect(write).toHaveBeenCalledOnce();
