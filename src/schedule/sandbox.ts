@@ -17,10 +17,12 @@ export interface Needs {
  */
 const leftOut = /^(MemoryDenyWriteExecute|PrivateUsers|ProcSubset|RemoveIPC|PrivateTmp)=/;
 
+export const isTemporary = (path: string): boolean => /^\/(var\/)?tmp\//.test(path);
+
 /** Lines of the [Service] section. `systemd-analyze security` rates the unit at most 2.0. */
 export function sandboxOf({ writable, readable, port, hasLocalMembers }: Needs): string[] {
   const bound = (setting: string, paths: readonly string[]): string[] =>
-    [...new Set(paths)].filter((path) => /^\/(var\/)?tmp\//.test(path)).map((path) => `${setting}=${unitPath(path)}`);
+    [...new Set(paths)].filter(isTemporary).map((path) => `${setting}=${unitPath(path)}`);
   return [
     ...hardening(writable, []).filter((line) => !leftOut.test(line)),
     ...["PrivateTmp=yes", ...bound("BindPaths", writable)],

@@ -12,7 +12,8 @@ afterAll(() => lab.destroy());
 const [machine, member] = [lab.host("etcd-host0"), lab.host("etcd-host1")];
 const quorate = await installQuorate(machine);
 
-const release = "release: { sources: [given], from: /opt/quorate/3.5.30 }\nbackup: { every: 1h }\n";
+const release = (name: string): string =>
+  `release: { sources: [given], from: /opt/quorate/3.5.30 }\nbackup: { every: 1h, to: [/var/tmp/vault-${name}] }\n`;
 const eventually = (read: () => Promise<string>) => expect.poll(read, { timeout: 180_000, interval: 1_000 });
 const output = (command: string) => eventually(async () => said(await machine.exec(command)));
 
@@ -40,7 +41,7 @@ test("the unit backs up over SSH as the owner of the records, with the agent of 
   const guide = await readFile(join(project, "docs/guides/serve.md"), "utf8");
   const agent = /```ini\n([^`]*)/.exec(guide)![1]!.replace("User=ann", "User=ops");
   await writeFile(join(machine.root, "etc/systemd/system/quorate-agent.service"), agent);
-  const file = `name: lab\nallow-single: true\nmembers: { only: ${member.address} }\nssh: { user: root }\n${release}`;
+  const file = `name: lab\nallow-single: true\nmembers: { only: ${member.address} }\nssh: { user: root }\n${release("lab")}`;
   await writeFile(join(machine.root, "home/ops/cluster.yaml"), file);
   const socket = "SSH_AUTH_SOCK=/run/quorate-agent/socket";
   const asUser = (script: string) => machine.must(`cd /home/ops; runuser -u ops -- env ${socket} sh -ec '${script}'`);
@@ -58,12 +59,14 @@ test("the unit backs up over SSH as the owner of the records, with the agent of 
   expect(await machine.must("find /home/ops -user root; find /etc/systemd -name 'quorate-serve*'")).toBe("");
 });
 
-test("local members that the unit has restarted outlive it, also as root and below /var/tmp", async () => {
-  const home = "/var/tmp/own";
+test("local members that the unit has restarted outlive it, also as root; below /var/tmp they are refused", async () => {
+  const home = "/root/own";
   // On a real machine, the unit's own /proc has the same boot ID as that of the machine.
   await machine.must(`umount /proc/sys/kernel/random/boot_id; mkdir ${home}`);
-  const file = `name: own\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n${release}`;
+  const file = `name: own\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n${release("own")}`;
   await writeFile(join(machine.root, home, "cluster.yaml"), file);
+  const temporary = await machine.exec(`cp -r ${home} /var/tmp; cd /var/tmp/own; ${quorate} serve --install`);
+  expect(said(temporary)).toContain("would lose their folders");
   await machine.must(`cd ${home}; ${quorate} up --yes`);
   await install(home, "own");
   expect(JSON.parse(await call(home, "api/clusters/own/apply/plan", {}))).toMatchObject({
