@@ -2,6 +2,7 @@
  * Reads an etcd database file (bbolt) from a stream. The file may be gigabytes long, so only those pages are kept that
  * can lead to a small bucket with short, printable keys. Layout: bbolt, internal/common/{page,meta}.go.
  */
+import { PageStream } from "./page-stream.js";
 
 /** Numbers in the pages have the byte order of the member's machine. */
 export interface Pages {
@@ -9,8 +10,8 @@ export interface Pages {
   readonly pageBytes: number;
   /** Number of the page that lists all buckets. */
   readonly root: bigint;
-  /** Kept pages by number, each joined with its overflow pages. */
-  readonly kept: ReadonlyMap<bigint, Buffer>;
+  /** Kept pages by number, each followed by its overflow pages. */
+  readonly kept: ReadonlyMap<number, readonly Buffer[]>;
 }
 
 export const pageKind = { branch: 0x01, leaf: 0x02, meta: 0x04, freelist: 0x10 } as const;
@@ -23,7 +24,10 @@ export const metaBytes = 80;
 /** Bytes. A database file that etcd has written does not have this many pages to keep. */
 const keptLimit = 64 * 2 ** 20;
 /** Matches the names of buckets and users and the IDs of members, but not key revisions or lease IDs. */
-const readable = /^[\x20-\x7e]{1,255}$/;
+const readable = /^[\x20-\x7e]+$/;
+const longestName = 255;
+/** A node of names has at most this many pages after its first. */
+const mostOverflow = 255;
 
 /** @throws RangeError when the stream is not an etcd database file */
 export async function pagesOf(stream: AsyncIterable<Uint8Array>): Promise<Pages> {
@@ -32,82 +36,106 @@ export async function pagesOf(stream: AsyncIterable<Uint8Array>): Promise<Pages>
   return sieve.end();
 }
 
-export class Sieve {
-  readonly #onPage: ((number: number, page: Buffer) => void) | undefined;
-  #rest: Buffer = Buffer.alloc(0);
-  #size = 0;
-  littleEndian = true;
-  #next = 0n;
-  #root: { readonly page: bigint; readonly transaction: bigint } | undefined;
-  readonly #kept = new Map<bigint, Buffer>();
-  #keptBytes = 0;
-  /** Pages whose overflow pages come next, and their last one. A free page may overlap a page in use. */
-  #flowing: { readonly page: bigint; readonly last: bigint }[] = [];
+/** A page that begins a branch or a leaf. A free page still has its old content, but nothing refers to it. */
+export interface StreamedNode {
+  readonly number: number;
+  readonly isLeaf: boolean;
+  /** Number of its entries, whose list may go on in its overflow pages. */
+  readonly count: number;
+}
 
-  /** @param onPage called for every page, kept or not */
-  constructor(onPage?: (number: number, page: Buffer) => void) {
-    this.#onPage = onPage;
+export class Sieve {
+  readonly #onNode: ((node: StreamedNode, stream: PageStream) => void) | undefined;
+  /** The first bytes, until they tell the size of a page. */
+  #head: Buffer = Buffer.alloc(0);
+  #stream: PageStream | undefined;
+  littleEndian = true;
+  #root: { readonly page: bigint; readonly transaction: bigint } | undefined;
+  readonly #kept = new Map<number, Buffer[]>();
+  #keptBytes = 0;
+  /** The last page of each kept node that has not ended. A free page may overlap a page in use. */
+  readonly #flowing = new Map<number, number>();
+
+  /** @param onNode called for every node, kept or not */
+  constructor(onNode?: (node: StreamedNode, stream: PageStream) => void) {
+    this.#onNode = onNode;
   }
 
   push(bytes: Uint8Array): void {
-    const view = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    this.#rest = this.#rest.length === 0 ? view : Buffer.concat([this.#rest, bytes]);
-    if (this.#size === 0) {
-      if (this.#rest.length < metaBytes) return;
-      this.#begin();
-    }
-    let at = 0;
-    for (; at + this.#size <= this.#rest.length; at += this.#size) this.#see(this.#rest.subarray(at, at + this.#size));
-    this.#rest = Buffer.from(this.#rest.subarray(at));
+    if (this.#stream !== undefined) return this.#stream.push(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+    this.#head = Buffer.concat([this.#head, bytes]);
+    if (this.#head.length < metaBytes) return;
+    this.#stream = this.#begin();
+    this.#stream.push(this.#head);
   }
 
   end(): Pages {
-    if (this.#root === undefined) throw new RangeError("this is not an etcd database file");
-    return { littleEndian: this.littleEndian, pageBytes: this.#size, root: this.#root.page, kept: this.#kept };
-  }
-
-  #begin(): void {
-    this.littleEndian = this.#rest.readUInt32LE(headerBytes) === magic;
-    this.#size = u32(this, this.#rest, headerBytes + 8);
-    const plausible = this.#size >= 512 && this.#size <= 65_536 && (this.#size & (this.#size - 1)) === 0;
-    if (u32(this, this.#rest, headerBytes) !== magic || !plausible)
+    if (this.#root === undefined || this.#stream === undefined)
       throw new RangeError("this is not an etcd database file");
+    const { pageBytes } = this.#stream;
+    return { littleEndian: this.littleEndian, pageBytes, root: this.#root.page, kept: this.#kept };
   }
 
-  #see(page: Buffer): void {
-    const number = this.#next;
-    this.#next += 1n;
-    if (number < 2n) this.#seeMeta(page);
-    this.#onPage?.(Number(number), page);
-    for (const flowing of this.#flowing) this.#keep(flowing.page, page);
-    this.#flowing = this.#flowing.filter(({ last }) => last > number);
-    // Free pages still have their old content and may be kept too. Nothing refers to them, so they are never read.
-    if (u64(this, page, 0) !== number || !this.#isOfInterest(page)) return;
-    this.#keep(number, page);
-    const overflow = u32(this, page, 12);
-    if (overflow > 0 && overflow < 256) this.#flowing.push({ page: number, last: number + BigInt(overflow) });
+  #begin(): PageStream {
+    this.littleEndian = this.#head.readUInt32LE(headerBytes) === magic;
+    const size = u32(this, this.#head, headerBytes + 8);
+    const plausible = size >= 512 && size <= 65_536 && (size & (size - 1)) === 0;
+    if (u32(this, this.#head, headerBytes) !== magic || !plausible)
+      throw new RangeError("this is not an etcd database file");
+    const stream: PageStream = new PageStream(size, (number, page) => this.#see(stream, number, page));
+    return stream;
+  }
+
+  #see(stream: PageStream, number: number, page: Buffer): void {
+    if (number < 2) return this.#seeMeta(page);
+    for (const [first, last] of this.#flowing) {
+      this.#keep(first, page);
+      if (last === number) this.#flowing.delete(first);
+    }
+    const kind = u16(this, page, 8);
+    if ((kind !== pageKind.leaf && kind !== pageKind.branch) || Number(u64(this, page, 0)) !== number) return;
+    const node = { number, isLeaf: kind === pageKind.leaf, count: u16(this, page, 10) };
+    this.#onNode?.(node, stream);
+    this.#keepIfNamed(stream, node, page);
   }
 
   #seeMeta(page: Buffer): void {
     if (u32(this, page, headerBytes) !== magic) return;
-    const [root, transaction] = [u64(this, page, 32), u64(this, page, 64)];
-    if (this.#root === undefined || transaction > this.#root.transaction) this.#root = { page: root, transaction };
+    const transaction = u64(this, page, 64);
+    if (this.#root === undefined || transaction > this.#root.transaction)
+      this.#root = { page: u64(this, page, 32), transaction };
   }
 
-  #isOfInterest(page: Buffer): boolean {
-    const kind = u16(this, page, 8);
-    if (u16(this, page, 10) === 0 || (kind !== pageKind.branch && kind !== pageKind.leaf)) return false;
-    const leaf = kind === pageKind.leaf;
-    const position = headerBytes + u32(this, page, headerBytes + (leaf ? 4 : 0));
-    const length = u32(this, page, headerBytes + (leaf ? 8 : 4));
-    return position + length <= page.length && readable.test(page.toString("latin1", position, position + length));
+  /** Keeps an empty node, and one whose first key is a name. */
+  #keepIfNamed(stream: PageStream, { number, isLeaf, count }: StreamedNode, page: Buffer): void {
+    if (count === 0) return this.#keep(number, page.subarray(0, headerBytes));
+    const keyAt = headerBytes + u32(this, page, headerBytes + (isLeaf ? 4 : 0));
+    const length = u32(this, page, headerBytes + (isLeaf ? 8 : 4));
+    const overflow = u32(this, page, 12);
+    if (length === 0 || length > longestName || overflow > mostOverflow) return;
+    if (keyAt + length > (1 + overflow) * page.length) return;
+    let isName: boolean | undefined;
+    // Behind a long list of entries, the first key is in a later page. The node is kept until that shows.
+    stream.read(number * page.length + keyAt, length, (key) => {
+      isName = readable.test(key.toString("latin1"));
+      if (!isName) this.#drop(number);
+    });
+    if (isName === false) return;
+    this.#keep(number, page);
+    if (overflow > 0) this.#flowing.set(number, number + overflow);
   }
 
-  #keep(number: bigint, page: Buffer): void {
+  #keep(number: number, page: Buffer): void {
     this.#keptBytes += page.length;
     if (this.#keptBytes > keptLimit)
       throw new RangeError("this is not an etcd database file: it has more than 64 MiB of bucket and name pages");
-    this.#kept.set(number, Buffer.concat([this.#kept.get(number) ?? Buffer.alloc(0), page]));
+    this.#kept.set(number, [...(this.#kept.get(number) ?? []), Buffer.from(page)]);
+  }
+
+  #drop(number: number): void {
+    for (const page of this.#kept.get(number) ?? []) this.#keptBytes -= page.length;
+    this.#kept.delete(number);
+    this.#flowing.delete(number);
   }
 }
 

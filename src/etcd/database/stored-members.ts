@@ -30,9 +30,9 @@ export function bucketOf(pages: Pages, name: string): ReadonlyMap<string, Buffer
 
 export function sourceOf(pages: Pages): PageSource {
   const page = (number: number): Slice => {
-    const value = pages.kept.get(BigInt(number));
-    if (value === undefined) throw new RangeError(`page ${number} of the database file is missing`);
-    return { value, position: number * pages.pageBytes };
+    const kept = pages.kept.get(number);
+    if (kept === undefined) throw new RangeError(`page ${number} of the database file is missing`);
+    return { value: Buffer.concat(kept), position: number * pages.pageBytes };
   };
   return { ...pages, root: Number(pages.root), page };
 }
