@@ -2,11 +2,16 @@
 import { User } from "../etcd/proto/auth.js";
 import { openBoltFile, withBoltFile, type BoltFile } from "../etcd/database/bolt-file.js";
 import type { Pair } from "../etcd/database/bolt-writer.js";
-import { revisionKey, storeState } from "../etcd/database/mvcc.js";
+import { changesIn, revisionKey, storeState } from "../etcd/database/mvcc.js";
 import { sortedByKey, writeSnapshot } from "../etcd/database/snapshot-writer.js";
 
 export interface SnapshotContent {
   readonly revision: bigint;
+  /**
+   * The revision of the last stored change, from which etcdutl bumps; 0n when there is none. It is below `revision`
+   * when no key was ever written, or when a compaction has removed a last deletion.
+   */
+  readonly storedRevision: bigint;
   /** The cluster's version, such as "3.5.0"; undefined when the snapshot has none. */
   readonly clusterVersion: string | undefined;
   /** Users with the role root; undefined when authentication is disabled. */
@@ -21,8 +26,10 @@ export const snapshotContent = (path: string): SnapshotContent =>
     const { revision, authEnabled } = storeState(file);
     const cluster = new Map([...file.entries("cluster")].map(({ key, value }) => [key.toString(), value.toString()]));
     const roots = [...file.entries("authUsers")].filter(({ value }) => User.decode(value).roles.includes("root"));
+    const [last] = changesIn(file, true);
     return {
       revision,
+      storedRevision: last?.revision ?? 0n,
       clusterVersion: /^\d+\.\d+\.\d+$/.exec(cluster.get("clusterVersion") ?? "")?.[0],
       roots: authEnabled ? roots.map(({ key }) => key.toString()) : undefined,
       hasOldState:

@@ -54,7 +54,8 @@ export async function fitSnapshot(
     await writeCleanSnapshot(fetched.file, file, bumpedTo === content.revision ? undefined : bumpedTo).catch(
       asUnfit(fetched),
     );
-  const snapshot = { file, length: (await stat(file)).size, bump: String(bumpedTo - revision) };
+  const bump = bumpedTo === revision ? 0n : bumpedTo - content.storedRevision;
+  const snapshot = { file, length: (await stat(file)).size, bump: String(bump) };
   if (snapshot.length >= quota)
     throw unfit(
       fetched,
