@@ -8,6 +8,7 @@ import { affectsMember, type StepContext } from "../steps/step.js";
 import type { Clock } from "../time/clock.js";
 import type { Emit } from "./events.js";
 import type { Journal } from "./journal.js";
+import { explainFailure } from "./explain-failure.js";
 import { putBack } from "./restore-member.js";
 import { QuorumWatch, type Waiting } from "./quorum-watch.js";
 import { missing, waitForEffect, waitForGuard } from "./wait.js";
@@ -58,7 +59,10 @@ async function performMember(
   const { begun, failures } = await actAll(member, steps, stageContext);
   if (failures.size === 0) await seeAll(begun, failures, stageContext);
   if (failures.size > 0) {
-    for (const [one, error] of failures) failures.set(one, await putBack(one, error, stageContext));
+    for (const [one, error] of failures) {
+      const explained = await explainFailure(error, stageContext.spec, stageContext.world);
+      failures.set(one, await putBack(one, explained, stageContext));
+    }
     await emitRest(begun, failures, stageContext);
     throw [...failures.values()][0];
   }
@@ -212,7 +216,8 @@ export async function confirm(unconfirmed: readonly Begun[], stageContext: Stage
     unconfirmed.map(async (one) => {
       try {
         await waitForEffect(one.step, everywhere, stageContext);
-      } catch (error) {
+      } catch (failure) {
+        const error = await explainFailure(failure, stageContext.spec, stageContext.world);
         await emitRest([one], new Map([[one, error]]), stageContext);
         throw error;
       }

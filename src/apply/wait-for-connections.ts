@@ -1,4 +1,4 @@
-/** Waits until a started member is connected with the others, and finds the cause when it is not. */
+/** Waits until a started member is connected with the others. */
 import { QuorateError } from "../errors/errors.js";
 import { brokenLinks } from "../observe/connections.js";
 import { everyone } from "../cluster-file/spec.js";
@@ -44,7 +44,7 @@ export class Connecting {
     const broken = brokenLinks(this.#watcher.observation().etcd, this.#id());
     // The others are connected with the member, so it may still be replaying its log.
     if (facts?.serving !== "yes" && broken.length === 0) return;
-    throw await this.#failure(broken, tlsError);
+    throw await this.#failure(broken);
   }
 
   #id(): string {
@@ -60,13 +60,12 @@ export class Connecting {
     return url === undefined ? undefined : this.#world.cluster.peerTlsError(url);
   }
 
-  async #failure(broken: readonly string[], tlsError: string | undefined): Promise<QuorateError> {
+  async #failure(broken: readonly string[]): Promise<QuorateError> {
     const host = await this.#watcher.readLog(this.#member);
     const service = host?.reach === "reachable" ? host.service : undefined;
     const log = service?.logTail ?? [];
-    const cause = causeOf(service?.proxies ?? [], log, tlsError);
     const pairs = broken.length > 0 ? broken.join("; ") : "its connections are unknown";
-    const message = `${this.#member} was started and is not connected with the other members in both directions: ${pairs}. ${cause}`;
+    const message = `${this.#member} was started and is not connected with the other members in both directions: ${pairs}`;
     return new QuorateError("E_NOT_CONNECTED", message, { where: this.#member, found: lastAbout(log).join("\n") });
   }
 }
@@ -74,20 +73,6 @@ export class Connecting {
 /** Texts with which Go reports a failed TLS handshake. */
 const aboutTls = /x509: [^"]*|tls: [^"]*/;
 const aboutNetwork = /i\/o timeout|no route to host|network is unreachable|connection refused|deadline exceeded/;
-
-/** @param proxies names of the process's variables that set a proxy, such as HTTPS_PROXY */
-function causeOf(proxies: readonly string[], log: readonly string[], tlsError: string | undefined): string {
-  const proxied = `The environment of its process sets ${proxies.join(" and ")}, and etcd dials its peers through that proxy`;
-  if (proxies.length > 0 && log.some((line) => line.includes("proxyconnect"))) return proxied;
-  const reasons = log.flatMap((line) => aboutTls.exec(line)?.[0] ?? []);
-  const tls = tlsError ?? reasons.findLast((reason) => reason.startsWith("x509")) ?? reasons.at(-1);
-  if (tls !== undefined) return `A certificate is refused: ${tls}`;
-  if (proxies.length > 0) return proxied;
-  const network = log.flatMap((line) => aboutNetwork.exec(line)?.[0] ?? []).at(-1);
-  return network === undefined
-    ? "Packets between these hosts seem to be dropped: check the firewalls and routes of both hosts"
-    : `Its log reports "${network}": check the firewalls and routes of both hosts`;
-}
 
 const lastAbout = (log: readonly string[]): readonly string[] => {
   const about = log.filter((line) => aboutTls.test(line) || aboutNetwork.test(line));

@@ -9,6 +9,8 @@ export interface EtcdFailure {
   /** A clause that continues a message about the member, such as "its disk is full". */
   readonly cause: string;
   readonly next: string;
+  /** The member needs the data of the others. */
+  readonly needsData?: true;
 }
 
 type Explain = (spec: Spec, member: MemberSpec, found: string) => EtcdFailure;
@@ -20,11 +22,15 @@ const causes: readonly (readonly [RegExp, Explain])[] = [
   [/(\/[\w./@:+-]+): permission denied/, denied],
   [
     /crc mismatch|invalid database|illegal wireType|cannot use none as id/,
-    (spec, member) => ({ cause: "its data is damaged", next: replaceData(spec, member) }),
+    (spec, member) => ({ cause: "its data is damaged", next: replaceData(spec, member), needsData: true }),
   ],
   [
     /found data inconsistency with peers/,
-    (spec, member) => ({ cause: "its data differs from that of the others", next: replaceData(spec, member) }),
+    (spec, member) => ({
+      cause: "its data differs from that of the others",
+      next: replaceData(spec, member),
+      needsData: true,
+    }),
   ],
   [
     /conflicting environment variable.*\b(ETCD_[A-Z_]+)/,

@@ -69,7 +69,14 @@ export type EndpointObservation =
       /** Connections with its peers; absent when not observed, or when the metrics could not be read. */
       readonly links?: readonly PeerLink[] | undefined;
     }
-  | { readonly state: "silent"; readonly why: string; readonly kind: string; readonly url?: string }
+  | {
+      readonly state: "silent";
+      readonly why: string;
+      readonly kind: string;
+      /** Code of the underlying error, such as CERT_HAS_EXPIRED or E_SSH_DENIED. */
+      readonly code?: string;
+      readonly url?: string;
+    }
   /** The member serves, but refuses its status to this user, because authentication is enabled. */
   | { readonly state: "denied"; readonly why: string }
   /** Nothing was requested, because there is no client certificate; the member's state is unknown. */

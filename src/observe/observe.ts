@@ -5,6 +5,7 @@ import { everyone, everyPlace, type MemberSpec, type Spec } from "../cluster-fil
 import type { World } from "../world/world.js";
 import { mentionsAlarm, healthDeadline } from "./health.js";
 import { observeAuth } from "./auth.js";
+import { endpointAfter } from "./failed-request.js";
 import { readListing } from "./member-list.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
 import { otherClientUrls, questionFor, trustPaths } from "./question.js";
@@ -132,9 +133,6 @@ export async function observeEndpoints(spec: Spec, world: World): Promise<Record
   return perMember(everyone(spec), (member) => observeEndpoint(world.cluster.member(member.client.url)));
 }
 
-/** gRPC's INVALID_ARGUMENT (a user without a name), PERMISSION_DENIED and UNAUTHENTICATED: from a serving member. */
-const refusals: readonly number[] = [3, 7, 16];
-
 export async function observeEndpoint(member: Member, deadline: number = healthDeadline): Promise<EndpointObservation> {
   try {
     const [status, listing] = await Promise.all([
@@ -145,8 +143,7 @@ export async function observeEndpoint(member: Member, deadline: number = healthD
     return { state: "serving", status, listing, alarms };
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;
-    if (refusals.some((refusal) => refusal === error.status)) return { state: "denied", why: error.message };
-    return { state: "silent", why: error.message, kind: error.kind };
+    return endpointAfter(error);
   }
 }
 

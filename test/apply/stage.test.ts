@@ -58,5 +58,8 @@ it("only a start makes the supervisor's earlier reports outdated", async () => {
 
 it("one step that is not confirmed fails the confirmation", async () => {
   const begun = [madeUp(), madeUp(changing({ enabled: "no" }))].map((step) => ({ id: "1.1", step, since: 0 }));
-  await expect(confirm(begun, context())).rejects.toMatchObject({ code: "E_NO_EFFECT" });
+  const all = context();
+  // Without a cause, the failure stays as it is.
+  const world = { ...all.world, authority: { ...all.world.authority, storedClient: fail } };
+  await expect(confirm(begun, { ...all, world })).rejects.toMatchObject({ code: "E_NO_EFFECT" });
 });

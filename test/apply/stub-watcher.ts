@@ -44,6 +44,7 @@ export function stubs({ facts, hosts = {}, etcd = {}, tlsError, refusal }: Looku
     clock: { elapsed: () => clock.now, now: () => clock.now, sleep: async (ms: number) => void (clock.now += ms) },
     cluster: { peerTlsError: () => tlsError },
     host: (name: string) => ({
+      observe: async () => hosts[name],
       async act(actions: readonly { readonly do: string }[]) {
         if (refusal !== undefined) throw refusal;
         notes.push(`${name}: ${actions.map((one) => one.do).join(", ")}`);

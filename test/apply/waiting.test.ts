@@ -117,45 +117,16 @@ describe("a started member", () => {
     expect((await failure({ etcd: reached }, { ...silent, peer: "yes" })).message).toBe("nothing failed");
     const unreached = { ...reached, a: serving("a", false) };
     expect(await reason({ etcd: unreached }, { ...silent, peer: "yes" })).toMatch(
-      /^a → b \(https:\/\/b\): not connected\. /,
+      /^a → b \(https:\/\/b\): not connected$/,
     );
     expect(await reason({ etcd: unreached, hosts: {} }, { ...silent, peer: "yes" })).toBe("nothing failed");
     expect(await reason({ etcd: { b: { ...serving("b", true), listing: undefined } } })).toMatch(
-      /^its connections are unknown\. /,
+      /^its connections are unknown$/,
     );
   });
 
-  const pairs = "b → a (https://a): not connected; b → c (https://c): not connected. ";
-  const proxied = "The environment of its process sets HTTPS_PROXY, and etcd dials its peers through that proxy";
-  const dropped = "Packets between these hosts seem to be dropped: check the firewalls and routes of both hosts";
-  it.each<[string, Partial<Lookup>, string]>([
-    ["a proxy in the log", { hosts: host(["proxyconnect tcp: refused", "x509: expired"], ["HTTPS_PROXY"]) }, proxied],
-    [
-      "a proxy in the environment, without another cause in the log",
-      { hosts: host(["fine"], ["HTTPS_PROXY"]) },
-      proxied,
-    ],
-    ["a proxy in the log that is not in the environment", { hosts: host(["proxyconnect tcp: refused"]) }, dropped],
-    [
-      "the TLS handshake of quorate",
-      { tlsError: "expired", hosts: host(["x509: other"]) },
-      "A certificate is refused: expired",
-    ],
-    [
-      "an invalid certificate, which precedes a TLS alert",
-      { hosts: host(["x509: expired", "tls: bad"], ["HTTPS_PROXY"]) },
-      "A certificate is refused: x509: expired",
-    ],
-    ["the last TLS alert", { hosts: host(["tls: 1", "tls: 2", "tls: 3"]) }, "A certificate is refused: tls: 3"],
-    [
-      "the last network error",
-      { hosts: host(["i/o timeout", "connection refused", "no route to host"]) },
-      'Its log reports "no route to host": check the firewalls and routes of both hosts',
-    ],
-    ["an empty log", {}, dropped],
-    ["an unreachable host", { hosts: { b: { reach: "unreachable" } } }, dropped],
-  ])("fails with the cause from %s", async (_, lookup, expected) => {
-    expect(await reason(lookup)).toBe(pairs + expected);
+  it("fails with the pairs that are not connected", async () => {
+    expect(await reason({})).toBe("b → a (https://a): not connected; b → c (https://c): not connected");
   });
 
   it("fails with the last relevant lines of its log", async () => {

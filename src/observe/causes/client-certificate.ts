@@ -1,0 +1,31 @@
+import { caExpired } from "./ca-expired.js";
+import type { CauseFinder } from "./cause.js";
+import { certificatesInPem, endOf, hasExpired, howToReissue } from "./certificates.js";
+import { namesText, silentMembers } from "./symptoms.js";
+
+/** Node's codes for the alerts with which a server refuses a client's certificate. */
+const alerts = /^ERR_SSL_.*ALERT_(BAD_CERTIFICATE|CERTIFICATE_|UNKNOWN_CA)/;
+
+/** Members present a valid certificate, and refuse that of quorate. */
+export const clientCertificate: CauseFinder = (evidence) => {
+  const affected = silentMembers(evidence).filter(({ silence }) => alerts.test(silence.code ?? ""));
+  if (affected.length === 0 || caExpired(evidence).length > 0) return [];
+  const members = affected.map(({ member }) => member.name);
+  const [own] = certificatesInPem(evidence.client?.cert);
+  const isExpired = own !== undefined && hasExpired(own, evidence.observation.at);
+  return [
+    {
+      id: "client-certificate",
+      members,
+      what: isExpired
+        ? `quorate's own client certificate expired on ${endOf(own)}`
+        : `etcd on ${namesText(members)} refuses quorate's client certificate`,
+      evidence: affected.slice(0, 1).map(({ silence }) => silence.why),
+      next: isExpired
+        ? howToReissue(evidence, "quorate certs renew")
+        : "if the CA was rotated from another machine, bring its records here with `quorate state import`; " +
+          "`quorate certs` shows the issuers",
+      onlyQuorate: true,
+    },
+  ];
+};

@@ -1,0 +1,49 @@
+/** The one place that names causes. Each is named only on evidence, and none is the answer "not known". Pure. */
+import { caExpired } from "./ca-expired.js";
+import type { Cause, CauseFinder, Evidence } from "./cause.js";
+import { certificateExpired } from "./certificate-expired.js";
+import { certificateRefused } from "./certificate-refused.js";
+import { clientCertificate } from "./client-certificate.js";
+import { dataMissing } from "./data-missing.js";
+import { hostUnreachable } from "./host-unreachable.js";
+import { loginRefused } from "./login-refused.js";
+import { noClientCertificate } from "./no-client-certificate.js";
+import { notRunning } from "./not-running.js";
+import { peerUnreachable } from "./peer-unreachable.js";
+import { processFailed } from "./process-failed.js";
+import { proxy } from "./proxy.js";
+import { sourceAddress } from "./source-address.js";
+import { sshLogin } from "./ssh-login.js";
+import { unfinishedRecovery } from "./unfinished-recovery.js";
+import { unfinishedRestore } from "./unfinished-restore.js";
+
+/** Why members cannot be asked, or cannot reach each other. */
+const ofConnections: readonly CauseFinder[] = [
+  noClientCertificate,
+  sshLogin,
+  caExpired,
+  certificateExpired,
+  clientCertificate,
+  loginRefused,
+  certificateRefused,
+  sourceAddress,
+  proxy,
+  peerUnreachable,
+];
+
+/** Why members do not run. */
+const ofMembers: readonly CauseFinder[] = [
+  unfinishedRestore,
+  unfinishedRecovery,
+  dataMissing,
+  processFailed,
+  notRunning,
+  hostUnreachable,
+];
+
+/** @returns the causes in the order in which to resolve them */
+export const findCauses = (evidence: Evidence): Cause[] =>
+  [...ofConnections, ...ofMembers].flatMap((find) => find(evidence));
+
+/** The same without the members that do not run, for a command that stops and starts members itself. */
+export const findConnectionCauses = (evidence: Evidence): Cause[] => ofConnections.flatMap((find) => find(evidence));

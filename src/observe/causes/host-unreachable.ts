@@ -1,0 +1,22 @@
+import type { Cause, CauseFinder } from "./cause.js";
+import { sshLogin } from "./ssh-login.js";
+import { hasLeader, silentMembers } from "./symptoms.js";
+
+/** Neither the member nor its host can be asked, so why the member is silent stays unknown. */
+export const hostUnreachable: CauseFinder = (evidence) => {
+  const explained = sshLogin(evidence).flatMap(({ members }) => members);
+  return silentMembers(evidence).flatMap(({ member: { name } }): Cause[] => {
+    const host = evidence.observation.hosts[name];
+    if (host?.reach !== "unreachable" || explained.includes(name)) return [];
+    const ifGone = hasLeader(evidence) ? "see docs/guides/replace-a-host.md" : "run `quorate recover`";
+    return [
+      {
+        id: "host-unreachable",
+        members: [name],
+        what: `${name} does not answer, and its host cannot be observed`,
+        evidence: [host.error.message],
+        next: `${host.error.next}; if the host is gone for good, ${ifGone}`,
+      },
+    ];
+  });
+};

@@ -1,0 +1,20 @@
+import { restoreFacts } from "../restore-facts.js";
+import type { CauseFinder } from "./cause.js";
+import { silentMembers } from "./symptoms.js";
+
+/** During a restore, members are stopped or fenced on purpose, and other commands refuse. */
+export const unfinishedRestore: CauseFinder = (evidence) => {
+  const observation = { ...evidence.observation, trust: {} };
+  const isBegun = evidence.spec.members.some((member) => restoreFacts(observation, member).restore !== undefined);
+  const members = silentMembers(evidence).map(({ member }) => member.name);
+  if (!isBegun || members.length === 0) return [];
+  return [
+    {
+      id: "unfinished-restore",
+      members,
+      what: "a restore is unfinished",
+      evidence: [],
+      next: "unless it still runs, run `quorate restore`, which continues it",
+    },
+  ];
+};
