@@ -109,6 +109,7 @@ export async function apply(options: ApplyOptions): Promise<Report> {
       observation,
       formed,
       saved: plan.before.saved,
+      emit,
     });
     const stages = (): Promise<StagesResult> =>
       runStages(

@@ -67,6 +67,11 @@ export type RunEvent = { readonly at: string; readonly run: string } & (
     }
   | { readonly type: "quorum-restored" }
   | {
+      /** The run waits, for the reason in the message. */
+      readonly type: "waiting";
+      readonly message: string;
+    }
+  | {
       readonly type: "stage-done";
       readonly stage: number;
       /** As observed after the stage; absent while members are starting. */

@@ -10,9 +10,10 @@ import { observe, observeEndpoint, peersIn } from "../observe/observe.js";
 import type { World } from "../world/world.js";
 import type { Watcher } from "./watcher.js";
 
-/** Milliseconds for elections, for connections and for members to catch up, and between two observations. */
+/** Milliseconds for elections, for connections and for members to catch up. */
 const settlingTime = 60_000;
-const pause = 1_000;
+/** Milliseconds between two observations: half of the time waited so far, within 50 and 1,000. */
+const pauseAfter = (waited: number): number => Math.min(1_000, Math.max(50, waited / 2));
 /** Milliseconds for one request. */
 const deadline = 2_000;
 
@@ -29,19 +30,20 @@ export interface FinalObservation {
 /** @returns the deviations: at once when one is not transient, or else when none is left or at the timeout */
 export async function observeFinally(look: FinalObservation): Promise<Deviation[]> {
   const { clock } = look.world;
-  const until = clock.elapsed() + Math.max(settlingTime, look.watcher.connectTimeout);
+  const begun = clock.elapsed();
+  const until = begun + Math.max(settlingTime, look.watcher.connectTimeout);
   for (;;) {
-    await clock.sleep(look.watcher.untilProven());
     const deviations = deviationsFrom(look.expected, await gather(look));
-    const mayPass = deviations.length > 0 && deviations.every(({ transient }) => transient === true);
+    if (deviations.length === 0) return deviations;
+    const mayPass = look.watcher.awaitsProof() || deviations.every(({ transient }) => transient === true);
     if (!mayPass || clock.elapsed() >= until) return deviations;
-    await clock.sleep(pause);
+    await clock.sleep(pauseAfter(clock.elapsed() - begun));
   }
 }
 
 async function gather({ world, watcher, expected, versions, before }: FinalObservation): Promise<Evidence> {
-  const observed = await observe(expected.spec, world, versions);
-  const etcd = watcher.proven(observed.etcd);
+  const observed = await observe(expected.spec, world, versions, { streams: watcher.needsStreams });
+  const etcd = watcher.proven(observed.etcd, observed.hosts);
   const observation = { ...observed, etcd, peers: peersIn(expected.spec, etcd) };
   const unexpectedMembers = new Map(
     [...unexpectedMembersIn(expected.spec, before), ...unexpectedMembersIn(expected.spec, observation)].map((one) => [

@@ -2,17 +2,20 @@
  * Keeps the observation of a run up to date, by reading only the sources that show a step's effect. Members are polled
  * often over the network; hosts, which need a round trip, seldom.
  */
+import type { PeerLink } from "../etcd/cluster.js";
 import type { HostObservation, ServiceFact } from "../host/host.js";
 import { factsOf } from "../observe/facts-of.js";
 import { equal, withMember, type Facts, type MemberFacts } from "../observe/facts.js";
-import { servingUrl, type Observation } from "../observe/observation.js";
+import { servingIn, servingUrl, type Observation } from "../observe/observation.js";
 import { observeEndpoint, observeTrust, perMember, withAuth, withLinks, withPublished } from "../observe/observe.js";
 import { runningQuorum } from "../observe/quorum.js";
 import { questionFor } from "../observe/question.js";
 import { everyone, everyPlace, type Spec } from "../cluster-file/spec.js";
 import type { FactSource } from "../steps/step.js";
 import type { World } from "../world/world.js";
+import type { Emit } from "./events.js";
 import { dialTimeoutOf, Restarts } from "./restarts.js";
+import { StreamLogs } from "./stream-logs.js";
 import type { Formed } from "../records/ledger.js";
 
 /** Milliseconds for one request to a member. */
@@ -53,6 +56,7 @@ interface WatcherContext {
   readonly observation: Observation;
   readonly formed: Formed | undefined;
   readonly saved: readonly string[];
+  readonly emit?: Emit;
 }
 
 export class Watcher {
@@ -66,6 +70,7 @@ export class Watcher {
   #observation: Observation;
   readonly #peers = new Map<string, boolean>();
   readonly #restarts: Restarts;
+  readonly #streamLogs: StreamLogs;
   readonly #earlierStarts = new Map<string, string | undefined>();
   /** By member: whether enough voters ran for a quorum right before the member was started. */
   readonly #hadQuorum = new Map<string, boolean>();
@@ -76,6 +81,7 @@ export class Watcher {
     this.spec = context.spec;
     const dialTimeout = dialTimeoutOf(context.spec, context.observation.hosts);
     this.#restarts = new Restarts(dialTimeout);
+    this.#streamLogs = new StreamLogs({ ...context, dialTimeout });
     this.connectTimeout = timeToDial + dialTimeout;
     this.#world = context.world;
     this.#context = context;
@@ -123,6 +129,7 @@ export class Watcher {
   /** To be called after a member was started: discards its earlier answers and connections. */
   forget(name: string): void {
     this.#peers.delete(name);
+    this.#streamLogs.forget(name);
     this.#restarts.note(name, this.#observation.etcd, this.#hadQuorum.get(name));
     const silence = { state: "silent", why: "it has just been started", kind: "unreachable" } as const;
     this.#observation = { ...this.#observation, etcd: { ...this.#observation.etcd, [name]: silence } };
@@ -150,23 +157,38 @@ export class Watcher {
 
   /** Reads the connections that all members report. @param relied whether a step depends on them */
   async observeConnections(relied = false): Promise<void> {
-    const observation = await withLinks(this.spec, this.#world, this.#observation);
-    const etcd = this.#restarts.proven(observation.etcd, this.#world.clock.elapsed(), relied);
+    const { clock } = this.#world;
+    const reported = (await withLinks(this.spec, this.#world, this.#observation)).etcd;
+    let etcd = this.#restarts.proven(reported, clock.elapsed(), relied);
+    if (!equal(linksOf(etcd), linksOf(reported))) {
+      const at = clock.elapsed();
+      const hosts = await this.#streamLogs.read(this.#restarts.unproven(at));
+      etcd = this.#restarts.proven(reported, at, relied, hosts);
+    }
     this.#observation = { ...this.#observation, etcd };
     this.#facts = undefined;
   }
 
-  /**
-   * @returns the same answers; connections are inactive until both sides must have dialled. On one machine, that is so
-   * before members that were started together elect a leader.
-   */
-  proven(etcd: Observation["etcd"]): Observation["etcd"] {
-    return this.#restarts.proven(etcd, this.#world.clock.elapsed(), this.spec.service.kind !== "process");
+  /** Whether an observation of the hosts should include their members' Raft streams. */
+  get needsStreams(): boolean {
+    return this.#restarts.hasStarted && this.spec.service.kind !== "process";
   }
 
-  /** Milliseconds until `proven` can return all connections that are active now. */
-  untilProven(): number {
-    return this.spec.service.kind === "process" ? 0 : this.#restarts.remaining(this.#world.clock.elapsed());
+  /**
+   * @returns the same answers; connections are inactive until both sides have dialled. On one machine, that is so
+   * before members that were started together elect a leader.
+   * @param hosts observed together with the answers
+   */
+  proven(etcd: Observation["etcd"], hosts: Observation["hosts"] = {}): Observation["etcd"] {
+    return this.#restarts.proven(etcd, this.#world.clock.elapsed(), this.spec.service.kind !== "process", hosts);
+  }
+
+  /** Whether `proven` withholds connections that are active. A wait for the timer is reported. */
+  awaitsProof(): boolean {
+    if (this.spec.service.kind === "process") return false;
+    const unproven = this.#restarts.unproven(this.#world.clock.elapsed());
+    this.#streamLogs.reportTimer(unproven);
+    return unproven.size > 0;
   }
 
   async look(name: string, source: FactSource): Promise<void> {
@@ -213,3 +235,5 @@ function keepLinks(now: Observation["etcd"], before: Observation["etcd"]): Obser
     }),
   );
 }
+
+const linksOf = (etcd: Observation["etcd"]): readonly PeerLink[] => servingIn(etcd).flatMap(({ links = [] }) => links);

@@ -49,7 +49,7 @@ function liveView(session: Session): View {
   timer.unref();
   const print = (event: RunEvent, progress: Progress): void => {
     // These messages stay above the live lines.
-    if (event.type === "step-warning" || event.type === "quorum-lost" || event.type === "quorum-restored")
+    if (["step-warning", "quorum-lost", "quorum-restored", "waiting"].includes(event.type))
       session.live(progressLines(progress, Date.now(), layout), [eventLine(event, () => undefined) ?? ""]);
     if (event.type !== "stage-done") return;
     const { title = "" } = progress.stages[event.stage] ?? {};

@@ -64,6 +64,8 @@ export interface HostQuestion {
   readonly program?: string;
   /** Return the service's log even when nothing is wrong with the process. */
   readonly log?: boolean;
+  /** Return the lines of the service's log that are about its Raft streams. */
+  readonly streams?: boolean;
   /** PEM files whose certificates are returned; other content, such as keys, stays on the host. */
   readonly certificates?: readonly string[];
 }
@@ -108,6 +110,8 @@ export interface Reachable {
   /** Folders among the question's paths and above them that its user may not enter without root's capabilities. */
   readonly closed?: readonly string[];
   readonly service: ServiceFact;
+  /** Log lines about Raft streams since the service's last start, oldest first. */
+  readonly streamLog?: readonly string[];
   readonly data: DataFact;
   /** Users that own the folder `member` of the data and the newest file of its log. */
   readonly dataOwners?: readonly string[];

@@ -64,6 +64,7 @@ export function parseObservation(
       question.service.kind === "systemd"
         ? systemdService(sections)
         : processService(sections, stats[question.service.unitPath]),
+    ...(sections.has("streams") && { streamLog: sections.lines("streams") }),
     data: dataOf(sections, readIdentity),
     dataOwners: [...new Set(sections.lines("owners"))],
     listeners: listeningOf(sections, question.ports),

@@ -9,6 +9,7 @@ import { markerPath, type HostQuestion } from "./host.js";
 import { lockSight } from "./lock-script.js";
 import { leftoversScript } from "./observe-leftovers.js";
 import { processesScript, withConfigurationFile } from "./observe-other-etcds.js";
+import { streamsScript } from "./observe-streams.js";
 import { memberLives } from "./process-commands.js";
 import { quoteAccount, quotePath, quoteUnit } from "./quote.js";
 
@@ -36,6 +37,7 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     ...pathPart(question, nonce),
     ...diskPart(question),
     ...(question.service.kind === "systemd" ? systemdPart(question) : processPart(question)),
+    ...streamsScript(question),
     ...dataPart(question),
     ...leftoversScript(question),
     ...portPart(question.ports),

@@ -1,5 +1,6 @@
 /** Observes all hosts and members in parallel: one round trip per host, one burst of requests per member. */
 import { EtcdError, ifEtcdFails, type Member } from "../etcd/cluster.js";
+import type { HostQuestion } from "../host/host.js";
 import type { CrlCheck, CertificateCheck } from "../pki/authority.js";
 import { everyone, everyPlace, type MemberSpec, type Spec } from "../cluster-file/spec.js";
 import type { World } from "../world/world.js";
@@ -12,12 +13,20 @@ import { otherClientUrls, questionFor, trustPaths } from "./question.js";
 
 /**
  * @param versions releases to check on each host: the desired version, and those that the cluster may run now
+ * @param more what to ask each host besides
  * @returns the observation; never rejects because of a host or a member, whose errors are part of it
  */
-export async function observe(spec: Spec, world: World, versions: readonly string[]): Promise<Observation> {
+export async function observe(
+  spec: Spec,
+  world: World,
+  versions: readonly string[],
+  more: Pick<HostQuestion, "streams"> = {},
+): Promise<Observation> {
   const at = world.clock.now();
   const [hosts, etcd] = await Promise.all([
-    perMember(everyPlace(spec), (member) => world.host(member.name).observe(questionFor(spec, member, versions))),
+    perMember(everyPlace(spec), (member) =>
+      world.host(member.name).observe({ ...questionFor(spec, member, versions), ...more }),
+    ),
     observeEndpoints(spec, world),
   ]);
   const observation = await completed(spec, world, { at, hosts, etcd });

@@ -19,6 +19,8 @@ export function eventLine(event: RunEvent, titleOf: (step: string) => string | u
       return `  the cluster has no quorum: no answer from ${event.members.join(", ")}; waiting ${elapsed(event.waitsMilliseconds)} for them`;
     case "quorum-restored":
       return "  the cluster has a quorum again";
+    case "waiting":
+      return `  ${event.message}`;
     case "stage-done":
       return event.quorum === undefined ? undefined : `  ${event.quorum}`;
     default:

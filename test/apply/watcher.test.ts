@@ -34,6 +34,8 @@ async function startAfter(names: readonly string[]): Promise<void> {
 beforeEach(async () => {
   world = new FakeWorld(sampleSpec());
   await attempt(world);
+  // These tests are about the timer, which the members' logs would replace.
+  world.etcd.logsStreams = false;
   const session = world.session();
   watcher = new Watcher({ ...(await survey(world.spec, session)), world: session });
 });
@@ -135,7 +137,7 @@ describe("a watcher", () => {
     await startAfter(["b", "c"]);
     const { b } = watcher.proven(surveyed.observation.etcd);
     expect(b?.state === "serving" && b.links?.every(({ active }) => active)).toBe(kind === "process");
-    expect(watcher.untilProven()).toBe(kind === "process" ? 0 : 8_000);
+    expect(watcher.awaitsProof()).toBe(kind === "systemd");
   });
 
   it("does not keep the connections of another member at the same address", async () => {

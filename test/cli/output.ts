@@ -198,6 +198,7 @@ export const events = [
   ofRun("member-put-back", { ...ofStep, healthy: z.boolean() }),
   ofRun("quorum-lost", { members: texts, waitsMilliseconds: z.number() }),
   ofRun("quorum-restored", {}),
+  ofRun("waiting", { message: z.string() }),
   ofRun("stage-done", { stage: z.number(), quorum: text.optional() }),
   ofRun("run-finished", {
     ...{ outcome: z.enum(["done", "degraded", "failed", "interrupted"]), milliseconds: z.number() },

@@ -33,6 +33,8 @@ export class FakeEtcd {
   readonly amnesia: string[] = [];
   /** Names of members that report missing connections with each other; this has no other effect here. */
   cut: readonly string[] = [];
+  /** Whether members log their Raft streams, as they do unless the log level is raised. */
+  logsStreams = true;
   /** Whether a member, by name, cannot establish a new connection to another; existing connections stay. */
   blocked: (from: string, to: string) => boolean = () => false;
 

@@ -26,6 +26,8 @@ export interface Connection {
   readonly clock: Clock;
   /** Whether the member's process serves, as it would notify its supervisor. */
   readonly ready: () => boolean;
+  /** The lines about Raft streams in the log of the member's process. */
+  readonly streamLog?: () => readonly string[];
   /** Throws when the run that holds the connection was killed. */
   readonly alive: () => void;
 }
@@ -184,6 +186,7 @@ export class FakeHost implements Host {
         ...machine.supervisor.look(ready()),
         ...(process !== undefined && openElsewhere(files, process.place, question)),
       },
+      ...(question.streams === true && { streamLog: this.#connection.streamLog?.() ?? [] }),
       data: dataFact(files, question),
       dataOwners: dataOwners(files, question),
       listeners: [

@@ -12,6 +12,7 @@ import { FakeAuthority } from "./fake-authority.js";
 import { fakeCluster } from "./fake-cluster.js";
 import { FakeClock } from "./fake-clock.js";
 import { FakeEtcd } from "./fake-etcd.js";
+import { streamLogOf } from "./fake-streams.js";
 import { FakeHost } from "./fake-host.js";
 import { FakeLedger } from "./fake-ledger.js";
 import { destinationOf, FakeMachine } from "./fake-machine.js";
@@ -104,7 +105,8 @@ export class FakeWorld {
       const machine = this.#homeOf(spec, member);
       const ready = (): boolean =>
         machine.supervisor.process !== undefined && this.etcd.serves(machine.supervisor.process);
-      const host = hosts.get(name) ?? new FakeHost({ name, machine, clock: this.clock, ready, alive });
+      const streamLog = (): string[] => streamLogOf(this.etcd, machine.supervisor.process);
+      const host = hosts.get(name) ?? new FakeHost({ name, machine, clock: this.clock, ready, streamLog, alive });
       hosts.set(name, host);
       return host;
     };
