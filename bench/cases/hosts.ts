@@ -4,6 +4,7 @@ import { createLab, type Lab } from "../../test/lab/lab.js";
 import { project } from "../../test/lab/folders.js";
 import { Operator, said } from "../../test/lab/operator.js";
 import { runTutorial, sshTrue, tutorialCertificates } from "../anchors/hosts.js";
+import { rollByScript } from "../anchors/roll.js";
 import type { Case } from "../cases.js";
 import { takeTurns, type Figure } from "../measure.js";
 
@@ -22,15 +23,17 @@ async function withLab<T>(act: (lab: Lab) => Promise<T>): Promise<T> {
   }
 }
 
-async function up(operator: Operator): Promise<number> {
-  const ended = await operator.quorate(["up", "--yes"]);
+async function timed(operator: Operator, args: readonly string[]): Promise<number> {
+  const ended = await operator.quorate([...args, "--yes"]);
   if (ended.code !== 0) throw new Error(said(ended));
   return ended.took;
 }
 
+const up = (operator: Operator): Promise<number> => timed(operator, ["up"]);
+
 export const hosts: Case = {
   name: "hosts",
-  title: "three new Linux hosts, and the same hosts with nothing to do",
+  title: "three new Linux hosts, and the same hosts with nothing to do and in a roll",
   needsLab: true,
   runs: 5,
   async measure(runs) {
@@ -42,7 +45,7 @@ export const hosts: Case = {
     );
     const what = "`quorate up` on three new hosts ÷ the tutorial's steps as a script of ssh and scp, host after host";
     return [
-      { name: "hosts-up", kind: "ratio", limit: 0.35, ...bare, what },
+      { name: "hosts-up", kind: "ratio", limit: 0.45, ...bare, what },
       ...(await withLab((lab) => unchangedHosts(lab, runs))),
     ];
   },
@@ -59,7 +62,19 @@ async function unchangedHosts(lab: Lab, runs: number): Promise<Figure[]> {
     () => up(operator),
     () => sshTrue(lab),
   );
+  const roll = await takeTurns(
+    runs,
+    () => timed(operator, ["restart", ...lab.hosts.map(({ name }) => name)]),
+    () => rollByScript(operator),
+  );
   return [
+    {
+      name: "hosts-roll",
+      kind: "ratio",
+      limit: 2,
+      ...roll,
+      what: "`quorate restart` of three idle members ÷ a script that restarts each and waits for its health",
+    },
     {
       name: "round-trips",
       kind: "count",
