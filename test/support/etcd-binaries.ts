@@ -32,3 +32,7 @@ export const presentVersions: readonly string[] = [
   ...testedVersions,
   ...["3.5.16", "3.6.16"].filter((version) => folderOf(version) !== undefined),
 ];
+
+/** Those of these versions that this machine has. */
+export const etcdVersionsHere = (versions: readonly string[]): string[] =>
+  versions.filter((version) => folderOf(version) !== undefined);

@@ -1,0 +1,66 @@
+/** What can happen to the files of a stopped member. */
+import { copyFileSync, existsSync, openSync, closeSync, readdirSync, readSync, rmSync, statSync } from "node:fs";
+import { truncateSync, writeFileSync, writeSync } from "node:fs";
+import { join } from "node:path";
+
+export interface MemberFiles {
+  /** The folder `member` of the data. */
+  readonly member: string;
+  /** A copy of the database from the middle of the history. */
+  readonly olderDatabase: string;
+}
+
+const databaseOf = ({ member }: MemberFiles): string => join(member, "snap", "db");
+
+const filesIn = (folder: string, ending: string): string[] =>
+  readdirSync(folder)
+    .filter((name) => name.endsWith(ending))
+    .sort()
+    .map((name) => join(folder, name));
+
+/** The newest file of the log, and the length of its records: the rest is preallocated. */
+function newestLog({ member }: MemberFiles): { path: string; used: number } {
+  const path = filesIn(join(member, "wal"), ".wal").at(-1) ?? "";
+  const bytes = Buffer.alloc(1 << 20);
+  const file = openSync(path, "r");
+  readSync(file, bytes);
+  closeSync(file);
+  return { path, used: bytes.findLastIndex((byte) => byte !== 0) + 1 };
+}
+
+function overwrite(path: string, at: number, bytes: Buffer): void {
+  const file = openSync(path, "r+");
+  writeSync(file, bytes, 0, bytes.length, at);
+  closeSync(file);
+}
+
+export const damages = {
+  none: () => undefined,
+  "data removed": ({ member }) => rmSync(member, { recursive: true }),
+  "log removed": ({ member }) => rmSync(join(member, "wal"), { recursive: true }),
+  "log cut"(files) {
+    const { path, used } = newestLog(files);
+    truncateSync(path, used - 5);
+  },
+  "log torn"(files) {
+    const { path, used } = newestLog(files);
+    const sector = Math.floor((used - 1) / 512) * 512;
+    overwrite(path, sector, Buffer.alloc(used - sector));
+  },
+  "log record bad"(files) {
+    const { path, used } = newestLog(files);
+    overwrite(path, Math.floor(used * 0.8), Buffer.alloc(16, 0x5a));
+  },
+  "database removed": (files) => rmSync(databaseOf(files)),
+  "database cut": (files) => truncateSync(databaseOf(files), 3 * 4096),
+  "database overwritten": (files) =>
+    writeFileSync(databaseOf(files), Buffer.alloc(statSync(databaseOf(files)).size, 0x5a)),
+  "database older"(files) {
+    if (existsSync(files.olderDatabase)) copyFileSync(files.olderDatabase, databaseOf(files));
+  },
+  "snapshots removed"({ member }) {
+    for (const path of filesIn(join(member, "snap"), ".snap")) rmSync(path);
+  },
+} satisfies Record<string, (files: MemberFiles) => void>;
+
+export type Damage = keyof typeof damages;
