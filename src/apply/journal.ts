@@ -4,21 +4,22 @@
  */
 import { dirname } from "node:path";
 import { QuorateError } from "../errors/errors.js";
+import { parseRecord, withFormat } from "../files/record-format.js";
 import type { HostAction, Owner } from "../host/host.js";
 import { journalPath, runsIndex } from "../observe/question.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
 import type { Ledger } from "../records/ledger.js";
 import type { RunEvent } from "./events.js";
 
-/** The events of a journal. What is no event is ignored, such as an incomplete last line, left by a crash. */
-export function parseJournal(text: string): RunEvent[] {
+/**
+ * The events of a journal. What is no event is ignored, such as an incomplete last line, left by a crash.
+ * @param run its name, for the error
+ * @throws QuorateError E_RECORD_FORMAT
+ */
+export function parseJournal(text: string, run: string = "a run"): RunEvent[] {
   return text.split("\n").flatMap((line) => {
-    try {
-      const value = JSON.parse(line) as object;
-      return "type" in value ? [value as RunEvent] : [];
-    } catch {
-      return [];
-    }
+    const { value } = parseRecord("journal", line, `the journal of ${run}`);
+    return typeof value === "object" && value !== null && "type" in value ? [value as RunEvent] : [];
   });
 }
 
@@ -40,7 +41,7 @@ export class Journal {
 
   record(event: RunEvent): void {
     if (event.type === "step-progress") return;
-    const line = JSON.stringify(event);
+    const line = JSON.stringify(this.#lines.length === 0 ? withFormat("journal", event) : event);
     this.#lines.push(line);
     this.#writing = this.#writing.then(() => this.#write());
     this.#writing.catch(() => undefined); // Reported by synced().

@@ -113,6 +113,9 @@ export const catalogue = define({
   E_ADOPT_TRUST: { title: "a certificate or key that quorate needs is missing or does not match", next: "name the files with --cacert, --cert, --key and --ca-key" },
   E_ADOPT_NAME: { title: "quorate keeps another cluster of this name on a host", next: "give this one another name with --name" },
 
+  // no longer reported; programs may still name it
+  E_ADOPT_DROP_INS: { title: "drop-ins of an adopted unit would change what quorate starts", next: "use this quorate: it sets the drop-ins aside when it installs its own unit" },
+
   // binaries
   E_RELEASE_VERSION: { title: "an etcd version is not exact", next: "write three numbers, for example 3.5.30" },
   E_RELEASE_REFUSED: { title: "an etcd version is known to be unsafe or is not supported", next: "take a newer patch; docs/reference/errors.md says where each fault is described" },
@@ -179,6 +182,8 @@ export const catalogue = define({
   E_LATER_CHANGE: { title: "another operator changed the cluster last", next: "compare with `quorate log --hosts` first" },
   E_STATE_ABSENT: { title: "there are no records of the cluster on this machine", next: "run this where the cluster was made, or import a state file with `quorate state import`" },
   E_STATE_EXISTS: { title: "there are records of the cluster on this machine already", next: "check the existing records first; nothing was changed" },
+  E_RECORD_FORMAT: { title: "a record was written in a newer format", next: "use the newer quorate that wrote it, or a later one" },
+  E_RECORD_DAMAGED: { title: "a record on this machine is damaged", next: "restore the file from a copy, or all records with `quorate state import`" },
   E_STATE_FILE: { title: "a state file cannot be used", next: "export it again with `quorate state export`" },
   E_STATE_HOSTS: { title: "lost records cannot be rebuilt: the hosts lack the necessary files", next: "look at what the hosts have; nothing was changed" },
   E_STATE_SEALED: { title: "a state file could not be decrypted", next: "give the right passphrase with --passphrase-file, or the right identity with --identity" },

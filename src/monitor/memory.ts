@@ -5,6 +5,8 @@ import * as z from "zod/mini";
 import { replaceFile } from "../files/durable-file.js";
 import { textNow } from "../files/if-there.js";
 import { jsonIn } from "../files/json.js";
+import { refuseNewerRecord } from "../files/record-file.js";
+import { parseRecord } from "../files/record-format.js";
 
 const [text, number] = [z.string(), z.number()];
 const alert = z.object({
@@ -49,6 +51,7 @@ export const emptyMemory = (): Memory => ({
 export function readMemory(path: string): Memory | undefined {
   const stored = textNow(path);
   if (stored === undefined) return undefined;
+  parseRecord("state of serve", stored, path);
   const { data } = shape.safeParse(jsonIn(stored));
   if (data === undefined) throw new Error(`${path} is damaged`);
   return data;
@@ -56,5 +59,6 @@ export function readMemory(path: string): Memory | undefined {
 
 export async function writeMemory(path: string, memory: Memory): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  refuseNewerRecord("state of serve", path);
   await replaceFile(path, JSON.stringify(memory));
 }

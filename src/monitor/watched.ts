@@ -6,6 +6,7 @@ import type { Spec } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
 import { digestOf } from "../files/digest.js";
 import type { World } from "../world/world.js";
+import { isTooNew } from "../files/record-format.js";
 import { readClusterFile, stampOf, type ClusterFile } from "./cluster-files.js";
 import { KeptWorld } from "./kept-world.js";
 import { limitOf, type Limit, type Loop } from "./loop.js";
@@ -128,6 +129,7 @@ export class Watched {
     try {
       return readMemory(this.#memoryPath);
     } catch (error) {
+      if (isTooNew(error)) throw error;
       this.log("warn", `the history and the list of sent notifications are lost: ${messageOf(error)}`);
       return undefined;
     }

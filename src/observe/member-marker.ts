@@ -1,4 +1,5 @@
 /** The member marker: a file on the host that records that the member has had data, and how the member was adopted. */
+import { parseRecord, recordText } from "../files/record-format.js";
 import type { ServiceFact } from "../host/host.js";
 import type { Adopted } from "./facts.js";
 
@@ -16,22 +17,22 @@ export interface AdoptedMarker extends Adopted {
   readonly process: string;
 }
 
-export const markerText = (marker: MemberMarker): string => `${JSON.stringify(marker)}\n`;
+export const markerText = (marker: MemberMarker): string => recordText("member.json", marker);
 
-/** @returns undefined when the marker is absent or damaged; the write-ahead log is the stronger evidence */
+/**
+ * @returns undefined when the marker is absent or damaged; the write-ahead log is the stronger evidence
+ * @throws QuorateError E_RECORD_FORMAT
+ */
 export function readMarker(text: string | undefined): Omit<MemberMarker, "member"> | undefined {
-  try {
-    const marker: unknown = JSON.parse(text ?? "");
-    if (!isMapping(marker) || typeof marker["clusterId"] !== "string") return undefined;
-    const { clusterId, adopted, mount } = marker;
-    return {
-      clusterId,
-      ...(typeof mount === "string" && { mount }),
-      adopted: isAdopted(adopted) ? adopted : undefined,
-    };
-  } catch {
-    return undefined;
-  }
+  if (text === undefined) return undefined;
+  const marker = parseRecord("member.json", text).value;
+  if (!isMapping(marker) || typeof marker["clusterId"] !== "string") return undefined;
+  const { clusterId, adopted, mount } = marker;
+  return {
+    clusterId,
+    ...(typeof mount === "string" && { mount }),
+    adopted: isAdopted(adopted) ? adopted : undefined,
+  };
 }
 
 /**

@@ -7,6 +7,7 @@ import type { World } from "../world/world.js";
 import { mentionsAlarm, healthDeadline } from "./health.js";
 import { observeAuth } from "./auth.js";
 import { endpointAfter } from "./failed-request.js";
+import { refuseNewerHostRecords } from "./host-records.js";
 import { readListing } from "./member-list.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
 import { otherClientUrls, questionFor, trustPaths } from "./question.js";
@@ -15,6 +16,7 @@ import { otherClientUrls, questionFor, trustPaths } from "./question.js";
  * @param versions releases to check on each host: the desired version, and those that the cluster may run now
  * @param more what to ask each host besides
  * @returns the observation; never rejects because of a host or a member, whose errors are part of it
+ * @throws QuorateError E_RECORD_FORMAT when a newer quorate has written a record on a host
  */
 export async function observe(
   spec: Spec,
@@ -39,6 +41,7 @@ export async function completed(
   world: World,
   answered: Pick<Observation, "at" | "hosts" | "etcd">,
 ): Promise<Observation> {
+  refuseNewerHostRecords(spec, answered);
   const trust = await observeTrust(spec, world, answered.hosts, answered.at);
   const observation = await withPublished(spec, world, { ...answered, ...trust });
   return withAuth(spec, world, await withLinks(spec, world, observation));

@@ -1,6 +1,6 @@
 /** How far a recovery has come. The record is on the hosts, so that any operator can continue it. */
 import type { MemberSpec } from "../cluster-file/spec.js";
-import { jsonIn } from "../files/json.js";
+import { parseRecord } from "../files/record-format.js";
 import type { Formed } from "../records/ledger.js";
 import type { Observation } from "./observation.js";
 
@@ -31,7 +31,7 @@ export const recoveryPath = ({ paths }: Pick<MemberSpec, "paths">): string => `$
 
 /** @returns undefined when the text is no record of this cluster */
 export function readRecovery(text: string | undefined, clusterId: string): RecoveryRecord | undefined {
-  const record = { ...(jsonIn(text ?? "{}") as RecoveryRecord) };
+  const record = { ...(parseRecord("recovery.json", text ?? "{}").value as RecoveryRecord) };
   const fits = (pattern: RegExp) => (value: unknown) => typeof value === "string" && pattern.test(value);
   const isValid =
     Number.isSafeInteger(record.serial) &&

@@ -1,6 +1,7 @@
 /** What each host records of a restore, so that any operator can continue it without the backup. */
 import { join } from "node:path";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
+import { parseRecord } from "../files/record-format.js";
 import { reachableHost, type Observation } from "./observation.js";
 
 /** begun: the old data is in place. replaced: the new data is. checked: the members agree, and may serve clients. */
@@ -46,8 +47,8 @@ const forms: Readonly<Record<keyof PhasedRecord, RegExp>> = {
 export function restoreOn(observation: Observation, member: MemberSpec): PhasedRecord | undefined {
   const text = reachableHost(observation, member.name)?.texts[restoreRecordPath(member)];
   if (text === undefined) return undefined;
+  const record = parseRecord("restore.json", text).value as PhasedRecord;
   try {
-    const record = JSON.parse(text) as PhasedRecord;
     const fields = Object.keys(forms) as (keyof PhasedRecord)[];
     return fields.every((field) => forms[field].test(record[field].toString())) ? record : undefined;
   } catch {

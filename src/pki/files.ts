@@ -3,7 +3,9 @@ import { link, mkdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Spec } from "../cluster-file/spec.js";
 import { replaceFile, temporaryName, syncFolder, writeNew } from "../files/durable-file.js";
-import { ifThere, textNow } from "../files/if-there.js";
+import { ifThere } from "../files/if-there.js";
+import { readRecordFile, refuseNewerRecord } from "../files/record-file.js";
+import { withFormat, type RecordKind } from "../files/record-format.js";
 
 /** Where the authority keeps its files: `pki` in the spec's state folder. */
 export const pkiFolder = (spec: Spec): string => join(spec.stateDir, "pki");
@@ -34,14 +36,14 @@ export async function writeOnce(path: string, content: string): Promise<string> 
 export const readIfThere = (path: string): Promise<string | undefined> => ifThere(readFile(path, "utf8"));
 
 /** Read a JSON record of `pki`, or undefined when there is none. Synchronous: every check of a host needs records. */
-export function readRecord(folder: string, name: string): unknown {
-  const text = textNow(join(folder, name));
-  return text === undefined ? undefined : JSON.parse(text);
+export function readRecord(folder: string, name: RecordKind): unknown {
+  return readRecordFile(name, join(folder, name))?.value;
 }
 
-export async function writeRecord(folder: string, name: string, record: object): Promise<void> {
+export async function writeRecord(folder: string, name: RecordKind, record: object): Promise<void> {
   await makeFolder(folder);
-  await replaceFile(join(folder, name), `${JSON.stringify(record, undefined, 2)}\n`);
+  refuseNewerRecord(name, join(folder, name));
+  await replaceFile(join(folder, name), `${JSON.stringify(withFormat(name, record), undefined, 2)}\n`);
 }
 
 export const hasCode = (error: unknown, ...codes: string[]): boolean =>

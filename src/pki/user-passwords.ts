@@ -4,13 +4,15 @@
  */
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { makeRecordsFolder } from "../files/durable-file.js";
+import { readRecordFile } from "../files/record-file.js";
 import { QuorateError } from "../errors/errors.js";
 import type { PasswordSource } from "../cluster-file/auth-spec.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { Passwords } from "./passwords.js";
 import { derive } from "./encrypted-key.js";
-import { readRecord, writeRecord } from "./files.js";
+import { writeRecord } from "./files.js";
 import { Secret } from "./secret.js";
 
 /** "none": the user was created or updated without a password. */
@@ -32,8 +34,7 @@ export function openPasswords(
   const asked = new Map<string, Promise<Secret>>();
   const due = new Set(anew);
   let records: Applications | undefined;
-  const applied = (): Applications =>
-    (records ??= (readRecord(stateDir, "users.json") as Applications | undefined) ?? {});
+  const applied = (): Applications => (records ??= readApplications(stateDir));
 
   async function obtain(user: string, source: PasswordSource): Promise<Secret> {
     if (source.kind === "env") return fit(user, `$${source.name}`, env[source.name]);
@@ -47,7 +48,7 @@ export function openPasswords(
   const write = async (next: Applications): Promise<void> => {
     records = next;
     await makeRecordsFolder(stateDir);
-    await writeRecord(stateDir, "users.json", next);
+    await writeRecord(stateDir, "users.json", { users: next });
   };
 
   return {
@@ -89,6 +90,13 @@ export function openPasswords(
       await write(rest);
     },
   };
+}
+
+/** Format 1 has the users at the top. */
+function readApplications(stateDir: string): Applications {
+  const record = readRecordFile("users.json", join(stateDir, "users.json"));
+  if (record === undefined) return {};
+  return record.format === 1 ? (record.value as Applications) : (record.value as { users: Applications }).users;
 }
 
 const unusable = (user: string, why: string, where?: string): QuorateError =>

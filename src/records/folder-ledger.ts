@@ -2,39 +2,51 @@ import { mkdir, open, readFile, readdir, rm, rmdir, rename, stat, type FileHandl
 import { join } from "node:path";
 import { makeRecordsFolder, swapFile, syncFolder } from "../files/durable-file.js";
 import { ifThere } from "../files/if-there.js";
+import { readRecordFile, refuseNewerRecord } from "../files/record-file.js";
+import { recordText, type RecordKind, type StoredRecord } from "../files/record-format.js";
 import type { Formed, Ledger, SavedSnapshot } from "./ledger.js";
 import { digestBytes, endsWithDigest } from "../files/snapshot-digest.js";
 import { existsSync } from "node:fs";
 import { QuorateError } from "../errors/errors.js";
 
+/** The records that end with their cluster. */
+const forgotten: readonly RecordKind[] = [
+  "formed.json",
+  "version.json",
+  "roster.json",
+  "places.json",
+  "unexpected.json",
+  "drills.json",
+  "users.json",
+];
+
 /** The operator's records as files in the cluster's state folder. Each file is replaced atomically. */
 export function openLedger(stateDir: string): Ledger {
   const runsDir = join(stateDir, "runs");
   const file = (name: string): string => join(stateDir, name);
+  const read = (kind: RecordKind): StoredRecord | undefined => readRecordFile(kind, file(kind));
+  const write = (kind: RecordKind, value: object): Promise<void> => writeRecord(stateDir, kind, value);
   return {
     async formed() {
-      const value = await readJson(file("formed.json"));
+      const value = read("formed.json")?.value;
       return isFormed(value) ? value : undefined;
     },
-    recordFormed: (formed) => writeJson(stateDir, "formed.json", formed),
-    async chosenVersion() {
-      const value = await readJson(file("version.json"));
-      return typeof value === "string" ? value : undefined;
-    },
-    recordVersion: (version) => writeJson(stateDir, "version.json", version),
-    knownMembers: () => readList(file("roster.json")),
-    recordKnownMembers: (members) => writeJson(stateDir, "roster.json", members),
-    places: () => readList(file("places.json")),
-    recordPlaces: (places) => writeJson(stateDir, "places.json", places),
-    unexpectedMembers: () => readList(file("unexpected.json")),
-    recordUnexpectedMembers: (members) => writeJson(stateDir, "unexpected.json", members),
+    recordFormed: (formed) => write("formed.json", formed),
+    chosenVersion: async () => versionIn(read("version.json")),
+    recordVersion: (version) => write("version.json", { version }),
+    knownMembers: async () => listIn(read("roster.json")),
+    recordKnownMembers: (members) => write("roster.json", members),
+    places: async () => listIn(read("places.json")),
+    recordPlaces: (places) => write("places.json", places),
+    unexpectedMembers: async () => listIn(read("unexpected.json")),
+    recordUnexpectedMembers: (members) => write("unexpected.json", members),
     snapshots: () => savedIn(file("snapshots")),
     async saveSnapshot(label, stream) {
       await makeRecordsFolder(stateDir);
       await saveIn(file("snapshots"), label, stream);
     },
-    drills: () => readList(file("drills.json")),
-    recordDrills: (reports) => writeJson(stateDir, "drills.json", reports),
+    drills: async () => listIn(read("drills.json")),
+    recordDrills: (reports) => write("drills.json", reports),
     async append(run, lines) {
       await makeRecordsFolder(stateDir);
       await mkdir(runsDir, { recursive: true, mode: 0o700 });
@@ -55,17 +67,8 @@ export function openLedger(stateDir: string): Ledger {
     },
     read: (run) => readFile(join(runsDir, `${run}.jsonl`), "utf8"),
     async forget() {
-      for (const name of [
-        "formed.json",
-        "version.json",
-        "roster.json",
-        "places.json",
-        "unexpected.json",
-        "drills.json",
-        "users.json",
-        "pki",
-      ])
-        await rm(file(name), { recursive: true, force: true });
+      for (const kind of forgotten) refuseNewerRecord(kind, file(kind));
+      for (const name of [...forgotten, "pki"]) await rm(file(name), { recursive: true, force: true });
       for (const name of ["members", "bin"]) await removeEmptyFolders(file(name));
     },
   };
@@ -87,21 +90,21 @@ const isFormed = (value: unknown): value is Formed =>
   typeof value.clusterId === "string" &&
   "at" in value;
 
-async function readJson(path: string): Promise<unknown> {
-  const text = await ifThere(readFile(path, "utf8"));
-  return text === undefined ? undefined : JSON.parse(text);
+/** Format 1 is the version itself. */
+function versionIn(record: StoredRecord | undefined): string | undefined {
+  const version = record?.format === 1 ? record.value : (record?.value as { version?: unknown } | undefined)?.version;
+  return typeof version === "string" ? version : undefined;
 }
 
-async function readList<T>(path: string): Promise<T[]> {
-  const value = await readJson(path);
-  return Array.isArray(value) ? (value as T[]) : [];
-}
+const listIn = <T>(record: StoredRecord | undefined): T[] =>
+  Array.isArray(record?.value) ? (record.value as T[]) : [];
 
-async function writeJson(folder: string, name: string, value: unknown): Promise<void> {
+async function writeRecord(folder: string, kind: RecordKind, value: object): Promise<void> {
   await makeRecordsFolder(folder);
+  refuseNewerRecord(kind, join(folder, kind));
   // To save time during `up`, the folder is not synced. If a power loss brings the old file back, the next run observes
   // the hosts again.
-  await swapFile(join(folder, name), `${JSON.stringify(value)}\n`);
+  await swapFile(join(folder, kind), recordText(kind, value));
 }
 
 const suffix = ".db";

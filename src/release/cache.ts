@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/mini";
 import { sweep, temporaryName } from "../files/durable-file.js";
-import { jsonIn } from "../files/json.js";
+import { parseRecord, withFormat } from "../files/record-format.js";
 import { QuorateError } from "../errors/errors.js";
 import { binaryNames, discard, type Binary } from "./binaries.js";
 import { digestOf } from "./digest.js";
@@ -61,7 +61,9 @@ export async function findCached(root: string, key: string): Promise<ReleaseFold
   });
   if (text === undefined) return undefined;
   await requirePrivate(path);
-  const manifest: Manifest | undefined = shape.safeParse(jsonIn(text)).data;
+  const manifest: Manifest | undefined = shape.safeParse(
+    parseRecord("manifest of binaries", text, join(path, "manifest.json")).value,
+  ).data;
   if (manifest === undefined) throw unusableCache(path, "its manifest.json cannot be read");
   await Promise.all(manifest.binaries.map((binary) => requireIntact(path, binary)));
   return { ...manifest, path };
@@ -87,7 +89,10 @@ export async function newFolder(root: string, key: string): Promise<string> {
  */
 export async function keep(root: string, folder: string, key: string, manifest: Manifest): Promise<ReleaseFolder> {
   const path = join(root, "releases", key);
-  await writeFile(join(folder, "manifest.json"), `${JSON.stringify(manifest, undefined, 2)}\n`);
+  await writeFile(
+    join(folder, "manifest.json"),
+    `${JSON.stringify(withFormat("manifest of binaries", manifest), undefined, 2)}\n`,
+  );
   for (const { name } of manifest.binaries) await chmod(join(folder, name), 0o755);
   await chmod(folder, 0o755);
   for (let attempt = 1; ; attempt += 1) {

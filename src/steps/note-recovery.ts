@@ -1,3 +1,4 @@
+import { recordText } from "../files/record-format.js";
 import type { Owner } from "../host/host.js";
 import { withMember } from "../observe/facts.js";
 import { progressOf, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
@@ -30,7 +31,7 @@ export const noteRecovery: StepKind<NoteRecovery> = {
   },
   async run(step, { world }) {
     const { member, record } = step;
-    const text = `${JSON.stringify(record)}\n`;
+    const text = recordText("recovery.json", record);
     await world.host(member).act([putText({ ...step, mode: "0644", text })]);
     if (member !== record.survivor) return;
     // Old members are recognized by this copy when theirs are the only hosts that answer.

@@ -1,3 +1,4 @@
+import { recordText } from "../files/record-format.js";
 import type { HostAction, Owner } from "../host/host.js";
 import { withMember, type Facts } from "../observe/facts.js";
 import type { PhasedRecord } from "../observe/restore-record.js";
@@ -44,4 +45,4 @@ export const withPhase = (now: Facts, member: string, { token, phase }: PhasedRe
   withMember(now, member, { restore: phase === "done" ? undefined : { token, phase } });
 
 export const putRecord = (file: RecordFile): HostAction =>
-  putText({ ...file, mode: "0644", text: `${JSON.stringify(file.record)}\n` });
+  putText({ ...file, mode: "0644", text: recordText("restore.json", file.record) });

@@ -33,7 +33,7 @@ export async function laterRun(spec: Spec, world: Records, { hosts }: Observatio
     const asked = later.slice(from, from + count);
     const journals = await readJournals(spec, world, (member) => runsOf(member).filter((run) => asked.includes(run)));
     for (const run of asked) {
-      const begun = applied(journals.get(run) ?? "");
+      const begun = applied(journals.get(run) ?? "", run);
       if (begun === undefined) continue;
       const here = await readFile(spec.file, "utf8").catch(() => undefined);
       const sameFile = begun.file === undefined || here === undefined ? "unknown" : begun.file === here ? "yes" : "no";
@@ -46,7 +46,7 @@ export async function laterRun(spec: Spec, world: Records, { hosts }: Observatio
 
 /** The newest of these runs that applied a cluster file; "" when none did. */
 async function lastApplied(ledger: Records["ledger"], runs: readonly string[]): Promise<string> {
-  for (const run of runs.toReversed()) if (applied(await ledger.read(run)) !== undefined) return run;
+  for (const run of runs.toReversed()) if (applied(await ledger.read(run), run) !== undefined) return run;
   return "";
 }
 

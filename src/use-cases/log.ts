@@ -75,8 +75,8 @@ export async function memberLog(spec: Spec, world: Pick<World, "host">, name: st
 const little = { stats: [], digests: [] };
 
 /** The first event of a run that applied a cluster file; undefined for every other run. */
-export function applied(journal: string): Extract<RunEvent, { type: "run-started" }> | undefined {
-  const [begun] = parseJournal(journal);
+export function applied(journal: string, run?: string): Extract<RunEvent, { type: "run-started" }> | undefined {
+  const [begun] = parseJournal(journal, run);
   if (begun?.type !== "run-started") return undefined;
   return Object.values(goals).some(({ goal, fulfilsFile }) => fulfilsFile === true && goal === begun.plan.goal)
     ? begun

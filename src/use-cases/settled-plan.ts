@@ -33,7 +33,7 @@ export async function settledPlan(
 async function pastMembers(words: readonly string[], ledger: Ledger): Promise<string[]> {
   const found = new Set<string>();
   for (const run of words.length === 0 ? [] : await ledger.runs()) {
-    const [begun] = parseJournal(await ledger.read(run));
+    const [begun] = parseJournal(await ledger.read(run), run);
     if (begun?.type !== "run-started") continue;
     const removes = begun.plan.stages.some(({ steps }) => steps.some(({ kind }) => kind === "remove-member"));
     const known = [...Object.keys(begun.plan.before.members), ...(removes ? begun.command.split(/[\s=]/) : [])];

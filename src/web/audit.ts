@@ -3,7 +3,7 @@ import { appendFile, open } from "node:fs/promises";
 import { QuorateError } from "../errors/errors.js";
 import { sha256Of } from "../files/digest.js";
 import { ifThere } from "../files/if-there.js";
-import { jsonIn } from "../files/json.js";
+import { isTooNew, parseRecord, withFormat } from "../files/record-format.js";
 import type { AuditEntry, AuditView } from "./protocol.js";
 
 const entriesInView = 200;
@@ -13,7 +13,9 @@ export async function readAudit(file: string): Promise<AuditView & { readonly li
   const trail = { entries: [] as AuditEntry[], breaks: [] as number[], lines: 0, head: "" };
   for await (const line of (await ifThere(open(file)))?.readLines() ?? []) {
     trail.lines += 1;
-    const { previous, ...entry } = (jsonIn(line) ?? {}) as AuditEntry & { readonly previous?: string };
+    const { previous, ...entry } = (parseRecord("audit.jsonl", line, file).value ?? {}) as AuditEntry & {
+      readonly previous?: string;
+    };
     if (previous !== trail.head) trail.breaks.push(trail.lines);
     if (previous !== undefined && trail.entries.unshift(entry) > entriesInView) trail.entries.pop();
     trail.head = sha256Of(line);
@@ -30,11 +32,14 @@ export function openAudit(file: string) {
   const append = async (entry: Omit<AuditEntry, "at">): Promise<string> => {
     try {
       head ??= await resume(file);
-      const line = JSON.stringify({ at: new Date().toISOString(), ...entry, previous: head });
+      const line = JSON.stringify(
+        withFormat("audit.jsonl", { at: new Date().toISOString(), ...entry, previous: head }),
+      );
       await appendFile(file, `${line}\n`, { mode: 0o600, flush: true });
       return (head = sha256Of(line));
     } catch (cause) {
       head = undefined;
+      if (isTooNew(cause)) throw cause;
       const { code } = cause as NodeJS.ErrnoException;
       throw new QuorateError("E_AUDIT", `the audit trail cannot be written (${code})`, { where: file, cause });
     }

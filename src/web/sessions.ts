@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import { sha256Of } from "../files/digest.js";
 import { replaceFile } from "../files/durable-file.js";
 import { textNow } from "../files/if-there.js";
-import { jsonIn } from "../files/json.js";
+import { parseRecord, recordText } from "../files/record-format.js";
 import type { User } from "./protocol.js";
 import { newToken } from "./tokens.js";
 
@@ -19,11 +19,12 @@ export type Sessions = ReturnType<typeof openSessions>;
 
 /** @param users by the SHA-256 of their tokens @param now milliseconds since the epoch */
 export function openSessions(file: string, users: ReadonlyMap<string, User>, now: () => number = Date.now) {
-  let sessions = z.array(grantShape).safeParse(jsonIn(textNow(file) ?? "")).data ?? [];
+  let sessions =
+    z.array(grantShape).safeParse(parseRecord("sessions.json", textNow(file) ?? "", file).value).data ?? [];
   let codes: Grant[] = [];
   let saving = Promise.resolve();
   const save = (): Promise<void> =>
-    (saving = saving.catch(() => undefined).then(() => replaceFile(file, JSON.stringify(sessions))));
+    (saving = saving.catch(() => undefined).then(() => replaceFile(file, recordText("sessions.json", sessions))));
   const tokenOf = (secret: string, grants: readonly Grant[]): string => {
     const digest = sha256Of(secret);
     return grants.find((grant) => grant.secret === digest && grant.until > now())?.token ?? digest;

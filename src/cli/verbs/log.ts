@@ -34,7 +34,7 @@ export const verb: Verb = {
 };
 
 function printRuns(session: Session, journals: Journals): number {
-  const runs = [...journals].map(([run, text]) => summarizeRun(run, parseJournal(text)));
+  const runs = [...journals].map(([run, text]) => summarizeRun(run, parseJournal(text, run)));
   session.answer({ runs });
   session.print(...runsTable(runs, session.layout));
   return exit.done;

@@ -1,0 +1,21 @@
+/** Records in files of this machine. */
+import { QuorateError } from "../errors/errors.js";
+import { textNow } from "./if-there.js";
+import { parseRecord, type RecordKind, type StoredRecord } from "./record-format.js";
+
+/**
+ * @returns undefined when there is no such file
+ * @throws QuorateError E_RECORD_FORMAT when it is too new, E_RECORD_DAMAGED when it is not JSON
+ */
+export function readRecordFile(kind: RecordKind, path: string): StoredRecord | undefined {
+  const text = textNow(path);
+  if (text === undefined) return undefined;
+  const record = parseRecord(kind, text, path);
+  if (record.value === undefined) throw new QuorateError("E_RECORD_DAMAGED", `${path} is not JSON`, { where: path });
+  return record;
+}
+
+/** Call this before a record is replaced or removed. @throws QuorateError E_RECORD_FORMAT when it is too new */
+export function refuseNewerRecord(kind: RecordKind, path: string): void {
+  parseRecord(kind, textNow(path) ?? "", path);
+}
