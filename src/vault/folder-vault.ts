@@ -1,25 +1,36 @@
 /** A vault in a folder of this machine. A hard link gives an object its name, since it fails when the name is taken. */
 import { createReadStream } from "node:fs";
-import { link, lstat, mkdir, readdir, rm, rmdir } from "node:fs/promises";
+import { link, lstat, mkdir, opendir, rm, rmdir, unlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { syncFolder, temporaryName, temporaryNames } from "../files/durable-file.js";
 import { ifThere } from "../files/if-there.js";
 import { writeStream } from "../files/write-stream.js";
-import type { Vault, VaultObject } from "./vault.js";
+import { inParallel } from "./in-parallel.js";
+import type { VaultAdapter, VaultObject } from "./vault.js";
+
+const pageSize = 500;
+const concurrency = 8;
 
 /** @param root absolute path; it is created at the first write */
-export function folderVault(root: string): Vault {
-  async function list(folder: string): Promise<VaultObject[]> {
-    const names = (await ifThere(readdir(join(root, folder)))) ?? [];
+export function folderVault(root: string): VaultAdapter {
+  async function* namesBelow(folder: string): AsyncGenerator<string[]> {
+    const names: string[] = [];
+    for await (const entry of (await ifThere(opendir(join(root, folder), { bufferSize: pageSize }))) ?? []) {
+      if (entry.isDirectory()) yield* namesBelow(`${folder}${entry.name}/`);
+      else if (names.push(folder + entry.name) === pageSize) yield names.splice(0);
+    }
+    yield names;
+  }
+  async function describe(names: readonly string[]): Promise<VaultObject[]> {
     const found = names.map(async (name) => {
-      const stat = await ifThere(lstat(join(root, folder, name)));
-      if (stat?.isDirectory() === true) return list(`${folder}${name}/`);
-      return stat?.isFile() === true ? [{ name: folder + name, size: stat.size, modifiedAt: stat.mtimeMs }] : [];
+      const stat = await ifThere(lstat(join(root, name)));
+      return stat?.isFile() === true ? [{ name, size: stat.size, modifiedAt: stat.mtimeMs }] : [];
     });
     return (await Promise.all(found)).flat();
   }
   return {
     url: root,
+    concurrency,
     async create(name, content) {
       const path = join(root, name);
       const temporary = temporaryName(path);
@@ -29,8 +40,9 @@ export function folderVault(root: string): Vault {
         await link(temporary, path);
       } catch (error) {
         const { code, syscall } = error as NodeJS.ErrnoException;
-        if (code === "EEXIST" && syscall === "link") return "exists";
-        throw error;
+        if (code !== "EEXIST" || syscall !== "link") throw error;
+        // NFS repeats a request whose answer was lost, and then finds the link that it has made.
+        if ((await lstat(temporary)).nlink === 1) return "exists";
       } finally {
         await removeWithFolder(temporary);
       }
@@ -38,13 +50,22 @@ export function folderVault(root: string): Vault {
       return "created";
     },
     read: (name) => createReadStream(join(root, name), { highWaterMark: 1 << 20 }),
-    list,
+    async *scan(folder) {
+      for await (const names of namesBelow(folder)) yield await describe(names);
+    },
     isLocked: async () => false,
     remove: (name) => removeWithFolder(join(root, name)),
-    async sweep(folder, ageMs) {
-      for (const { name, modifiedAt } of await list(folder))
-        if (temporaryNames.test(basename(name)) && Math.max(0, Date.now() - modifiedAt) >= ageMs)
-          await removeWithFolder(join(root, name));
+    async removeAll(names, _signal, progress) {
+      const paths = names.map((name) => join(root, name));
+      await inParallel(paths, concurrency, (path) => ifThere(unlink(path)).then(progress));
+      for (const folder of new Set(paths.map((path) => dirname(path)))) await rmdir(folder).catch(() => undefined);
+    },
+    async sweep(folder, ageMs, _signal, progress) {
+      for await (const names of namesBelow(folder)) {
+        progress();
+        for (const { name, modifiedAt } of await describe(names.filter((one) => temporaryNames.test(basename(one)))))
+          if (Math.max(0, Date.now() - modifiedAt) >= ageMs) await removeWithFolder(join(root, name));
+      }
     },
     close: async () => undefined,
   };

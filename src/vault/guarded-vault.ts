@@ -1,13 +1,16 @@
 /** What all vaults share: checked names, one kind of error, and an end to every wait. */
+import { setMaxListeners } from "node:events";
 import { invariant, QuorateError } from "../errors/errors.js";
-import { isObjectName, type Vault } from "./vault.js";
+import { isObjectName, type Vault, type VaultAdapter, type VaultObject } from "./vault.js";
 
 /** @param timeoutMs time without progress of the vault; waiting for the caller does not count */
-export function guarded(vault: Vault, timeoutMs: number): Vault {
+export function guarded(vault: VaultAdapter, timeoutMs: number): Vault {
   const begin = (what: string, name: string, outer?: AbortSignal) => {
-    invariant(isObjectName(name.replace(/\/$/, "")), `not a name in a vault: ${name}`);
+    demandName(name);
     const controller = new AbortController();
     const { signal } = controller;
+    // The requests of a batch all listen to it.
+    setMaxListeners(0, signal);
     let timer: NodeJS.Timeout | undefined;
     const pause = (): void => clearTimeout(timer);
     const resume = (): void => {
@@ -36,12 +39,37 @@ export function guarded(vault: Vault, timeoutMs: number): Vault {
     }
     return { signal, pause, resume, wait };
   };
-  const call = async <T>(what: string, name: string, work: (own: AbortSignal) => Promise<T>, outer?: AbortSignal) => {
+  async function call<T>(
+    what: string,
+    name: string,
+    work: (own: AbortSignal, progress: () => void) => Promise<T>,
+    outer?: AbortSignal,
+  ): Promise<T> {
+    const { signal, resume, wait } = begin(what, name, outer);
+    return wait(work(signal, resume));
+  }
+  /** Each item counts as progress. */
+  async function* stream<T>(
+    what: string,
+    name: string,
+    open: (own: AbortSignal) => AsyncIterable<T>,
+    outer?: AbortSignal,
+  ): AsyncGenerator<T> {
     const { signal, wait } = begin(what, name, outer);
-    return wait(work(signal));
-  };
+    const items = open(signal)[Symbol.asyncIterator]();
+    try {
+      for (let next = await wait(items.next()); next.done !== true; next = await wait(items.next())) yield next.value;
+    } finally {
+      items.return?.().catch(() => undefined);
+    }
+  }
+  async function* scan(folder: string, outer?: AbortSignal): AsyncGenerator<VaultObject[]> {
+    for await (const page of stream("list", folder, (signal) => vault.scan(folder, signal), outer))
+      yield page.filter(({ name }) => name.startsWith(folder) && isObjectName(name));
+  }
   return {
     url: vault.url,
+    concurrency: vault.concurrency,
     async create(name, content, outer) {
       const { signal, pause, resume, wait } = begin("write", name, outer);
       let ofContent: unknown;
@@ -67,23 +95,28 @@ export function guarded(vault: Vault, timeoutMs: number): Vault {
       }
       return wait(vault.create(name, watched(), signal)).catch((error: unknown) => Promise.reject(ofContent ?? error));
     },
-    async *read(name, outer) {
-      const { signal, wait } = begin("read", name, outer);
-      const chunks = vault.read(name, signal)[Symbol.asyncIterator]();
-      try {
-        for (let next = await wait(chunks.next()); next.done !== true; next = await wait(chunks.next()))
-          yield next.value;
-      } finally {
-        chunks.return?.().catch(() => undefined);
-      }
+    read: (name, outer) => stream("read", name, (signal) => vault.read(name, signal), outer),
+    scan,
+    async list(folder, outer) {
+      const found: VaultObject[] = [];
+      for await (const page of scan(folder, outer)) for (const object of page) found.push(object);
+      return found.sort((a, b) => (a.name < b.name ? -1 : 1));
     },
-    list: async (folder, outer) =>
-      (await call("list", folder, (signal) => vault.list(folder, signal), outer))
-        .filter(({ name }) => name.startsWith(folder) && isObjectName(name))
-        .sort((a, b) => (a.name < b.name ? -1 : 1)),
     isLocked: (name, outer) => call("read the lock of", name, (signal) => vault.isLocked(name, signal), outer),
     remove: (name, outer) => call("remove", name, (signal) => vault.remove(name, signal), outer),
-    sweep: (folder, ageMs, outer) => call("clean", folder, (signal) => vault.sweep(folder, ageMs, signal), outer),
+    async removeAll(names, outer) {
+      const [first] = names;
+      if (first === undefined) return;
+      for (const name of names) demandName(name);
+      const what = names.length === 1 ? "remove" : `remove ${names.length} objects, such as`;
+      await call(what, first, (signal, progress) => vault.removeAll(names, signal, progress), outer);
+    },
+    sweep: (folder, ageMs, outer) =>
+      call("clean", folder, (signal, progress) => vault.sweep(folder, ageMs, signal, progress), outer),
     close: () => vault.close(),
   };
+}
+
+function demandName(name: string): void {
+  invariant(isObjectName(name.replace(/\/$/, "")), `not a name in a vault: ${name}`);
 }

@@ -8,6 +8,8 @@ export interface VaultObject {
   readonly size: number;
   /** Milliseconds since the epoch, by the vault's clock. */
   readonly modifiedAt: number;
+  /** The storage class, such as GLACIER, if the store must be asked to restore the object before it can be read. */
+  readonly offlineIn?: string;
 }
 
 /**
@@ -17,6 +19,8 @@ export interface VaultObject {
  */
 export interface Vault {
   readonly url: string;
+  /** How many calls it serves well at once. */
+  readonly concurrency?: number;
   /**
    * Store an object, unless the name is taken. The name appears only when the object is whole and durable.
    * @throws the content's own errors unchanged
@@ -26,13 +30,26 @@ export interface Vault {
   read(name: string, signal?: AbortSignal): AsyncIterable<Uint8Array>;
   /** Every object below a folder, sorted by name. Files whose names no object can have are left out. */
   list(folder: string, signal?: AbortSignal): Promise<VaultObject[]>;
+  /**
+   * What `list` returns, in pages of a bounded size and in any order. An object that is created or removed meanwhile
+   * may be left out.
+   */
+  scan?(folder: string, signal?: AbortSignal): AsyncIterable<readonly VaultObject[]>;
   /** Whether the store would refuse to remove this object now. */
   isLocked(name: string, signal?: AbortSignal): Promise<boolean>;
   /** Removing an object that does not exist succeeds. */
   remove(name: string, signal?: AbortSignal): Promise<void>;
+  /** Remove up to 1,000 objects with few requests, in any order. After a failure, any of them may be gone. */
+  removeAll?(names: readonly string[], signal?: AbortSignal): Promise<void>;
   /** Remove the unfinished uploads below a folder that are at least this old. */
   sweep(folder: string, ageMs: number, signal?: AbortSignal): Promise<void>;
   close(): Promise<void>;
+}
+
+/** What each kind of vault implements; `guarded` makes a vault of it. Long calls report each step to `progress`. */
+export interface VaultAdapter extends Required<Omit<Vault, "list" | "removeAll" | "sweep">> {
+  removeAll(names: readonly string[], signal: AbortSignal, progress: () => void): Promise<void>;
+  sweep(folder: string, ageMs: number, signal: AbortSignal, progress: () => void): Promise<void>;
 }
 
 export const isObjectName = (name: string): boolean => /^\w[\w.-]*(\/\w[\w.-]*)*$/.test(name);

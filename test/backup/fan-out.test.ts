@@ -2,6 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { fanOut } from "../../src/backup/fan-out.js";
 import type { QuorateError, Vault } from "../../src/index.js";
+import { folderVault } from "../../src/vault/folder-vault.js";
 import { guarded } from "../../src/vault/guarded-vault.js";
 import { storeWith } from "./stores.js";
 
@@ -14,7 +15,7 @@ test.each([false, true])(
       signal?.addEventListener("abort", () => (sentWhileHanging = sent));
       return pause(600_000, "created", { signal });
     };
-    const [hanging, failures] = [guarded({ ...vault, create }, 200), new Map<Vault, QuorateError>()];
+    const [hanging, failures] = [guarded({ ...folderVault(vault.url), create }, 200), new Map<Vault, QuorateError>()];
     function* content(): Generator<Buffer> {
       for (; sent < 1_000; sent += 1) yield Buffer.of(1);
       if (fails) throw new Error("waited too long");

@@ -84,6 +84,12 @@ export function vaultContract(urlOf: (name: string) => string, unfinished: (name
     await expect(read("a/b/c")).rejects.toMatchObject({ code: "E_VAULT" });
   });
 
+  test("removes a batch from several folders, also when some of it is gone", async () => {
+    for (const name of ["a/b/c", "a/b/d", "a/e", "a/f"]) await vault.create(name, []);
+    await vault.removeAll?.(["a/b/c", "a/b/d", "a/e", "a/gone", "none/x"]);
+    expect(await names()).toEqual(["a/f"]);
+  });
+
   test("still works after reads that were given up or interrupted", async () => {
     await vault.create("a/x", [large]);
     await expect(wholeOf(vault.read("a/x"), 1)).rejects.toThrow("more than 1 bytes");

@@ -18,6 +18,7 @@ export async function startS3Server() {
   const [folder, [port = 0]] = [mkdtempSync(join(tmpdir(), "quorate-s3-")), await freePorts(1)];
   for (const name of ["data", "versions"]) mkdirSync(join(folder, name));
   const env = { AWS_ACCESS_KEY_ID: "tester", AWS_SECRET_ACCESS_KEY: "only-for-tests", AWS_REGION: "us-east-1" };
+  vi.stubEnv("AWS_EC2_METADATA_DISABLED", "true");
   for (const [name, value] of Object.entries({ ...env, AWS_PROFILE: undefined, AWS_SESSION_TOKEN: undefined }))
     vi.stubEnv(name, value);
   const access = [
