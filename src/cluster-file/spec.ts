@@ -35,6 +35,8 @@ export interface Spec {
    * the operator's records, and only for goals that stop all members.
    */
   readonly unexpected?: readonly ListedMember[] | undefined;
+  /** The configuration digest that each member has now, by name. From an observation, not from the file. */
+  readonly presentConfigs?: Readonly<Record<string, string>> | undefined;
   /** undefined: plaintext, which requires `tls: off` in the file. */
   readonly tls: TlsSpec | undefined;
   readonly service: ServiceSpec;

@@ -4,12 +4,13 @@ import type { OwnedPath, Owner } from "../host/host.js";
 import { renderRunScript } from "../host/run-script.js";
 import { renderUnit } from "../host/unit.js";
 import type { Observation } from "../observe/observation.js";
+import { presentConfigs } from "../observe/present-configs.js";
 import { bootstrapPath, trustRoot } from "../observe/question.js";
 import { joinCas } from "../observe/trusted-cas.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
-import { digestOf } from "../files/digest.js";
 import { bootstrapVariables, formingText } from "./bootstrap.js";
 import { etcdArguments } from "./etcd-arguments.js";
+import { settingsDigest } from "./settings-digest.js";
 import { everyFlag } from "../cluster-file/flags/lines.js";
 
 export interface Desired {
@@ -30,14 +31,17 @@ export function stateOwnerOf({ service }: Spec): Owner {
   return service.kind === "systemd" ? { owner: "root", group: "root" } : { owner: service.user, group: service.group };
 }
 
-/** The spec with what the records add: whether a CRL is read, and the CAs as if no CA change were in progress. */
+/**
+ * The spec with what the records and hosts add: whether a CRL is read, the CAs as if no CA change were in progress, and
+ * the members' present digests.
+ */
 export function settledSpec(
   spec: Spec,
-  { trustAnchors, revokes }: Pick<Observation, "trustAnchors" | "revokes">,
+  { trustAnchors, revokes, hosts }: Pick<Observation, "trustAnchors" | "revokes" | "hosts">,
 ): Spec {
   const { first = [], desired: cas = [] } = trustAnchors ?? {};
   const phase = { cas, reported: joinCas(cas) !== joinCas(first), renew: false, issuer: "desired" } as const;
-  return { ...spec, tls: spec.tls && { ...spec.tls, revokes, phase } };
+  return { ...spec, tls: spec.tls && { ...spec.tls, revokes, phase }, presentConfigs: presentConfigs(spec, { hosts }) };
 }
 
 /** Cache: rules ask for the same desired state many times, and a spec never changes. */
@@ -59,9 +63,9 @@ function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: stri
   const owner = stateOwnerOf(spec);
   const argv = etcdArguments(spec, member, version);
   const environment = { ...service.environment, ...unsupportedArch(version, arch) };
-  const settings = digestOf(
-    // `clean` changes the digest, so that members that inherited variables from the host are restarted once.
-    JSON.stringify({ argv, environment, clean: true, user: own, files: service.openFiles, memory: service.memoryMax }),
+  const settings = settingsDigest(
+    { argv, environment, user: own, files: service.openFiles, memory: service.memoryMax },
+    spec.presentConfigs?.[member.name],
   );
   const phase = spec.tls?.phase;
   const both = spec.tls !== undefined && member.client.listen.some((url) => url.startsWith("http://"));

@@ -8,6 +8,7 @@ import { awaitedMembers, nameOf, readListing } from "../observe/member-list.js";
 import type { Facts } from "../observe/facts.js";
 import { reachableHost, type Observation, servingIn } from "../observe/observation.js";
 import { observe } from "../observe/observe.js";
+import { presentConfigs } from "../observe/present-configs.js";
 import { versionIn } from "../observe/unit-flags.js";
 import type { Expectation } from "../conformance/expectation.js";
 import { deviationsFrom } from "../conformance/judge.js";
@@ -32,6 +33,8 @@ export interface Survey {
   /** The cluster file's spec, with the former members and places of the operator's records. */
   readonly spec: Spec;
   readonly observation: Observation;
+  /** @deprecated Use `observation`. */
+  readonly seen: Observation;
   readonly version: string;
   /** Where the version comes from, in words. */
   readonly versionSource: string;
@@ -47,6 +50,8 @@ export interface Survey {
   readonly warnings: readonly string[];
   /** Warnings about the upgrade path. */
   readonly pathWarnings: readonly Problem[];
+  /** @deprecated Use `pathWarnings`. */
+  readonly told: readonly Problem[];
   /** Why there is no upgrade path to the version; undefined when there is one. */
   readonly blocked: UpgradePath["blocked"];
   /** Another operator's run that is later than this operator's last. */
@@ -114,13 +119,16 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const versions = [...new Set([version, ...upgradePath.hops, ...before])];
   const more = versions.some((one) => !first.includes(one)) && mayHoldReleases(spec, observation);
   const latest = more ? await observe(spec, world, versions) : observation;
+  const present = { ...spec, presentConfigs: presentConfigs(spec, latest) };
   return {
-    spec: withUnexpected(clears ? withVacated(spec, factsOf(spec, latest, versions, formed)) : spec, latest),
+    spec: withUnexpected(clears ? withVacated(present, factsOf(spec, latest, versions, formed)) : present, latest),
     observation: latest,
+    seen: latest,
     version,
     versionSource: source,
     versions,
     ...upgradePath,
+    told: upgradePath.pathWarnings,
     ...{ formed, from },
     saved: [...new Set(saved)].sort(),
     warnings,

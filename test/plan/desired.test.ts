@@ -116,7 +116,7 @@ describe("the digest of a configuration", () => {
   it("ends with the CA after the first CA was replaced", () => {
     const anchors = { first: ["one"], trusted: [], signing: [], waiting: [] };
     const after = (desired: string[]): string =>
-      digest(settledSpec(sampleSpec(), { trustAnchors: { ...anchors, desired } }));
+      digest(settledSpec(sampleSpec(), { hosts: {}, trustAnchors: { ...anchors, desired } }));
     expect([after(["one"]), after(["two"])]).toEqual([usual, `${usual}.two`]);
   });
 
