@@ -27,6 +27,7 @@ const floors = [
   "advise|conformance",
   "adopt|apply",
   "use-cases",
+  "deprecated",
   "render",
   "monitor",
   "web",

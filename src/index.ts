@@ -67,15 +67,27 @@
  * const found = adoptionOf(await inspectCluster(request), { ...request, settingsOf: undefined }, reading, Date.now());
  * await adoptMembers(found.spec, world, { command: "my-program", file: found.text, consent: async () => undefined });
  */
+import type { Spec } from "./cluster-file/spec.js";
+import type { Always } from "./deprecated/aliases.js";
+import { withWorldAliases, type AliasedWorld } from "./deprecated/world.js";
+import { openWorld as openTodaysWorld, type OpenOptions } from "./world/open.js";
+
+/** Open the real world of a spec. Nothing is created or connected yet, except ports that are forwarded through ssh. */
+export const openWorld = async (spec: Spec, options?: OpenOptions): Promise<AliasedWorld<Always>> =>
+  withWorldAliases(await openTodaysWorld(spec, options));
+
+// These also have the names of earlier releases.
+export { parseSpec, loadSpec } from "./deprecated/spec.js";
+export { observe, survey } from "./deprecated/observation.js";
+export { mayPass, plan } from "./deprecated/plan.js";
+export { apply } from "./deprecated/apply.js";
+export type * from "./deprecated/types.js";
+
 export { init, type InitRequest } from "./use-cases/init.js";
-export { parseSpec, loadSpec } from "./cluster-file/load.js";
-export { openClusterApi, openWorld, type ClusterApi, type OpenOptions } from "./world/open.js";
-export { survey, planOf as plan, type Survey, type PlanOptions } from "./use-cases/survey.js";
+export { openClusterApi, type ClusterApi, type OpenOptions } from "./world/open.js";
 export { settledPlan } from "./use-cases/settled-plan.js";
 export { planAgain } from "./use-cases/plan-again.js";
 export { surveyDatabase, type DatabaseSurveyOptions } from "./use-cases/survey-database.js";
-export { applyPlan as apply, type ApplyPlanOptions } from "./use-cases/apply-plan.js";
-export { observe } from "./observe/observe.js";
 export { adviceOf as advise } from "./use-cases/advise.js";
 export { health, hashCheck } from "./use-cases/health.js";
 export { journalsOfHosts, journalsOfOperator, memberLog, type Journals } from "./use-cases/log.js";
@@ -132,17 +144,12 @@ export { metricsText } from "./monitor/metrics/text.js";
 export { tutorialEnvironment } from "./exports/tutorial-environment.js";
 export { explain, type Explanation } from "./use-cases/explain.js";
 export { QuorateError, QuorateErrors, type ErrorCode } from "./errors/errors.js";
-export type { Spec, MemberSpec } from "./cluster-file/spec.js";
-export type { Observation } from "./observe/observation.js";
-export type { Facts, MemberFacts } from "./observe/facts.js";
+export type { MemberSpec } from "./cluster-file/spec.js";
 export type { Health, MemberHealth } from "./observe/health.js";
 export type { HashComparison } from "./observe/hashes.js";
 export type { Advice } from "./advise/advise.js";
-export { isEmpty, isTransient, refused, type Goal, type Plan, type Problem, type Stage } from "./plan/plan.js";
-export type { Step } from "./steps/kinds.js";
-export type { RunEvent, Outcome } from "./apply/events.js";
-export type { Report } from "./apply/apply.js";
-export type { World } from "./world/world.js";
+export { isEmpty, isTransient, refused, type Goal, type Problem } from "./plan/plan.js";
+export type { Outcome } from "./apply/events.js";
 
 export { runArchive, type ArchiveOptions } from "./use-cases/archive.js";
 export { archiveLag, archiveState, verifyArchive } from "./use-cases/archive-state.js";

@@ -5,6 +5,7 @@ import { eventLine, eventLines } from "../render/event-line.js";
 import { afterEvent, notBegun, progressLines, type Progress } from "../render/progress.js";
 import { eventJson } from "../render/run-json.js";
 import { spread } from "../render/table.js";
+import type { Survey } from "../use-cases/survey.js";
 import type { Session } from "./session.js";
 
 export interface View {
@@ -17,8 +18,8 @@ export interface View {
 /** Milliseconds between two updates of the live lines. */
 const frame = 80;
 
-export function viewOf(session: Session): View {
-  if (session.json) return following((event) => session.event(eventJson(event)));
+export function viewOf(session: Session, surveyed?: Survey): View {
+  if (session.json) return following((event) => session.event(eventJson(event, surveyed)));
   if (session.terminal.interactive && !session.verbose) return liveView(session);
   const line = eventLines(session.verbose);
   return following((event) => {

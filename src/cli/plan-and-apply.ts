@@ -68,7 +68,7 @@ export async function askAndApply(
   const { file = written } = run;
   // The file first: if this run is interrupted, `quorate up` continues it.
   if (file !== undefined && file !== written) await replaceClusterFile(spec.file, file);
-  const view = viewOf(session);
+  const view = viewOf(session, surveyed);
   const interrupt = onInterrupt(session);
   try {
     const report = await (run.apply ?? applyPlan)({

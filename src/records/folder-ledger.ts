@@ -122,7 +122,7 @@ export async function savedIn(folder: string): Promise<readonly SavedSnapshot[]>
       .filter((name) => name.endsWith(suffix))
       .map(async (name) => {
         const { mtimeMs: at, size } = await stat(join(folder, name));
-        return { label: name.slice(0, -suffix.length).replace(/\.\d+$/, ""), at, size };
+        return { label: name.slice(0, -suffix.length).replace(/\.\d+$/, ""), path: join(folder, name), at, size };
       }),
   );
   return saved.filter(({ size }) => size % sectorBytes === digestBytes).sort((a, b) => a.at - b.at);

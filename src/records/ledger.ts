@@ -39,6 +39,10 @@ export interface Ledger {
 
 export interface SavedSnapshot {
   readonly label: string;
+  /** Absolute path. */
+  readonly path: string;
+  /** Bytes. */
+  readonly size: number;
   /** Milliseconds since the epoch. */
   readonly at: number;
 }

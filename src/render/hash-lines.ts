@@ -36,6 +36,8 @@ export const hashJson = (
   members: members.map(({ name, url, memberId, version, hash, compactRevision, why }) => ({
     member: name,
     url,
+    // Deprecated name of `url`.
+    endpoint: url,
     memberId: memberId ?? null,
     version: version ?? null,
     hash: hash ?? null,

@@ -26,6 +26,10 @@ export function healthJson(cluster: string, health: Health): object {
       url,
       healthy,
       tookMilliseconds,
+      // Deprecated names of the three above.
+      endpoint: url,
+      health: healthy,
+      took: goDuration(tookMilliseconds),
       ...(error !== undefined && { error }),
       alarms: alarms.map(({ memberId, kind }) => ({ memberId, kind })),
       learner: status?.isLearner ?? null,

@@ -1,11 +1,20 @@
-/** A plan and the events of a run, as `--json` prints them: what each step does, without its internal fields. */
+/** A plan and the events of a run, as `--json` prints them: what each step does, and its released fields. */
 import type { RunEvent } from "../apply/events.js";
+import { factsJson } from "../deprecated/facts.js";
+import { stepFieldsJson, type StepSurroundings } from "../deprecated/steps.js";
 import type { Plan } from "../plan/plan.js";
 import { kindOf, type Step } from "../steps/kinds.js";
 
-export const planJson = ({ before: _before, after: _after, stages, ...plan }: Plan): object => ({
+/** @param surroundings without them, steps lack the URLs of their members */
+export const planJson = ({ before, after, stages, ...plan }: Plan, surroundings?: StepSurroundings): object => ({
   ...plan,
-  stages: stages.map((stage) => ({ ...stage, steps: stage.steps.map(stepJson) })),
+  // A damaged journal may lack the facts.
+  before: before && factsJson(before),
+  stages: stages.map((stage) => ({
+    ...stage,
+    steps: stage.steps.map((step) => ({ ...stepJson(step), ...stepFieldsJson(step, surroundings) })),
+  })),
+  after: after && factsJson(after),
 });
 
 /** files: paths on the member's host that it writes or removes, as far as the plan shows them. */
@@ -21,5 +30,5 @@ function stepJson(step: Step): object {
   }
 }
 
-export const eventJson = (event: RunEvent): object =>
-  event.type === "run-started" ? { ...event, plan: planJson(event.plan) } : event;
+export const eventJson = (event: RunEvent, surroundings?: StepSurroundings): object =>
+  event.type === "run-started" ? { ...event, plan: planJson(event.plan, surroundings) } : event;

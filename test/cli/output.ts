@@ -1,5 +1,6 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
+import { printedStepFields } from "../../src/deprecated/step-fields.js";
 import { keyAnswers, keyDifference } from "./output-keys.js";
 import { diagnosis } from "../recovery/output.js";
 import { backupAnswers } from "./backup-output.js";
@@ -39,10 +40,24 @@ const holders = z.array(
 );
 
 const risk = z.enum(["none", "restart", "pause", "membership", "data", "access", "leadership"]);
-const step = z.strictObject({ kind: text, member: text, title: text, risk, files: texts });
+const deprecated = <S extends z.ZodType>(shape: S) => shape.meta({ deprecated: true });
+const stepFields = Object.values(printedStepFields).flatMap((names) =>
+  names.map((name) => [name, deprecated(z.unknown().optional())] as const),
+);
+const step = z.strictObject({
+  kind: text,
+  member: text,
+  title: text,
+  risk,
+  files: texts,
+  ...Object.fromEntries(stepFields),
+});
+const facts = deprecated(z.looseObject({ formed: text, members: z.record(text, z.looseObject({})) }));
 const plan = {
   ...{ cluster: text, goal: text, version: text, clusterId: text, problems: z.array(problem) },
   stages: z.array(z.strictObject({ title: text, quorum: text, steps: z.array(step) })),
+  before: facts,
+  after: facts,
 };
 
 const drill = {
@@ -63,6 +78,9 @@ export const answers = {
     members: z.array(
       z.strictObject({
         ...{ member: text, url: text, healthy: z.boolean(), tookMilliseconds: z.number(), error: text.optional() },
+        endpoint: deprecated(text),
+        health: deprecated(z.boolean()),
+        took: deprecated(text),
         alarms: z.array(z.strictObject({ memberId: text, kind: text })),
         ...{ learner: z.boolean().nullable(), memberId: maybe, leaderId: maybe, raftTerm: maybe },
       }),
@@ -100,6 +118,7 @@ export const answers = {
       z.strictObject({
         ...{ member: text, url: text, memberId: maybe, version: maybe, hash: z.number().nullable() },
         ...{ compactRevision: maybe, why: text.optional() },
+        endpoint: deprecated(text),
       }),
     ),
   }),

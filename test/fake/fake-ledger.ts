@@ -70,7 +70,7 @@ export class FakeLedger implements Ledger {
 
   async saveSnapshot(label: string, stream: AsyncIterable<Uint8Array>): Promise<void> {
     for await (const _blob of stream);
-    this.#snapshots.push({ label, at: this.clock.now() });
+    this.#snapshots.push({ label, path: `/snapshots/${label}.db`, size: 0, at: this.clock.now() });
   }
 
   #drills: readonly DrillReport[] = [];

@@ -1,6 +1,7 @@
 /** `quorate log`: past runs, from the operator's records or from the hosts'. */
 import { parseJournal } from "../../apply/journal.js";
 import { runLines, runsTable, summarizeRun } from "../../render/log-text.js";
+import type { Spec } from "../../cluster-file/spec.js";
 import { eventJson } from "../../render/run-json.js";
 import { journalsOfHosts, journalsOfOperator, runNamed, type Journals } from "../../use-cases/log.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
@@ -28,7 +29,7 @@ export const verb: Verb = {
   async run(session, [runName], options: LogOptions) {
     return inWorld(session, options, async (spec, world) => {
       const journals = options.hosts === true ? await journalsOfHosts(spec, world) : await journalsOfOperator(world);
-      return runName === undefined ? printRuns(session, journals) : printRun(session, journals, runName);
+      return runName === undefined ? printRuns(session, journals) : printRun(session, spec, journals, runName);
     });
   },
 };
@@ -40,9 +41,10 @@ function printRuns(session: Session, journals: Journals): number {
   return exit.done;
 }
 
-function printRun(session: Session, journals: Journals, runName: string): number {
-  const events = parseJournal(journals.get(runNamed([...journals.keys()], runName)) ?? "");
-  for (const event of events) session.event(eventJson(event));
+function printRun(session: Session, spec: Spec, journals: Journals, runName: string): number {
+  const run = runNamed([...journals.keys()], runName);
+  const events = parseJournal(journals.get(run) ?? "", run);
+  for (const event of events) session.event(eventJson(event, { spec }));
   session.print(...runLines(events, session.layout));
   return exit.done;
 }

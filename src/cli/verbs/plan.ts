@@ -29,7 +29,7 @@ export const verb: Verb = {
     return inWorld(session, { ...options, judge: true }, async (spec, world) => {
       const { surveyed, plan: planned } = await settledPlan(spec, world, planningOf(spec, options));
       const { versionSource, observation } = surveyed;
-      session.answer({ ...planJson(planned), versionSource, digest: digestOf(planned) });
+      session.answer({ ...planJson(planned, surveyed), versionSource, digest: digestOf(planned) });
       const textOf = (member: string, path: string): string | undefined => textOn(observation.hosts[member], path);
       const shown = { ...session.layout, versionSource, textOf: options.diff === false ? undefined : textOf };
       session[refused(planned) ? "note" : "print"](...planLines(planned, shown));
