@@ -1,0 +1,131 @@
+/** Each release creates a real cluster with its records and journals, and today's build takes over. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { said } from "../cli/quorate.js";
+import { valuePaths } from "./json-keys.js";
+import { ReleasedCluster } from "./released-cluster.js";
+import { buildReleases, releases } from "./releases.js";
+
+beforeAll(() => buildReleases());
+
+const more = `tls: { revocation: true }
+auth:
+  enabled: false
+  roles: { reader: [read /app/*] }
+  users: { app: { roles: [reader], password: { file: password } } }
+`;
+
+const valuesIn = (output: string): unknown[] =>
+  output.startsWith("{\n")
+    ? [JSON.parse(output)]
+    : output
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line));
+
+describe.each(releases)("the cluster of $name", (release) => {
+  const cluster = new ReleasedCluster(release);
+  afterAll(() => cluster.leave());
+
+  /** Both builds end with the same code, and today's prints every key of the release, with the same type. */
+  async function expectSameKeys(...args: readonly string[]) {
+    const released = await cluster.released(...args, "--json");
+    const today = await cluster.quorate(...args, "--json");
+    expect(today.code, said(today)).toBe(released.code);
+    const keys = new Set(valuePaths(valuesIn(today.stdout)));
+    const wanted = [...new Set(valuePaths(valuesIn(released.stdout)))];
+    expect(
+      wanted.filter((key) => !keys.has(key)),
+      args.join(" "),
+    ).toEqual([]);
+  }
+
+  it("is planned with the same JSON keys before it exists", async () => {
+    writeFileSync(cluster.at("password"), "correct horse battery\n", { mode: 0o600 });
+    await cluster.initByRelease(more);
+    await expectSameKeys("plan");
+  });
+
+  it("is reported with the same JSON keys and exit codes", async () => {
+    await cluster.releasedMust("up", "--yes");
+    await cluster.releasedMust("certs", "issue", "leaked");
+    await cluster.releasedMust("certs", "revoke", "leaked", "--yes");
+    const { runs } = JSON.parse((await cluster.releasedMust("log", "--json")).stdout) as { runs: { run: string }[] };
+    for (const verb of [
+      "health",
+      "hash-check",
+      "status",
+      "certs",
+      "log",
+      "unlock",
+      "export etcdctl",
+      "explain E_LOCKED",
+    ])
+      await expectSameKeys(...verb.split(" "));
+    await expectSameKeys("log", runs.map(({ run }) => run).sort()[0]!);
+    await expectSameKeys("health", "--file", "absent.yaml");
+  });
+
+  it("has the same journals and certificates for today's build", async () => {
+    for (const args of [["log"], ["log", "--hosts"], ["certs"]]) {
+      const released = JSON.parse((await cluster.releasedMust(...args, "--json")).stdout) as Record<string, object[]>;
+      const today = await cluster.json<Record<string, object[]>>(...args);
+      const list = args[0] === "log" ? "runs" : "certificates";
+      const essence = ({ run, outcome, serial, revoked }: Record<string, unknown>) => ({
+        run,
+        outcome,
+        serial,
+        revoked,
+      });
+      expect(released[list]!.length).toBeGreaterThan(1);
+      expect(today[list]!.map((one) => essence({ ...one }))).toEqual(released[list]!.map((one) => essence({ ...one })));
+    }
+  });
+
+  it("needs at most new unit files", async () => {
+    const plan = await cluster.json<{ stages: { steps: { kind: string }[] }[]; problems: unknown[] }>("plan");
+    expect(plan.stages.flatMap(({ steps }) => steps).filter(({ kind }) => kind !== "install-unit")).toEqual([]);
+    expect(plan.problems).toEqual([]);
+  });
+
+  it("keeps its processes when the example of the release's README runs with today's library", async () => {
+    const pids = cluster.pids();
+    const readme = readFileSync(join(release.folder, "README.md"), "utf8");
+    const [, example] = /^```\w*\n(import [^\n]* from "quorate";[^`]*)```/m.exec(readme)!;
+    const ended = await cluster.runProgram(`${example}\nconsole.log(report.outcome);`);
+    expect(ended.stdout, said(ended)).toBe("done\n");
+    expect(cluster.pids()).toEqual(pids);
+    await cluster.must("plan");
+  });
+
+  it("answers a program that uses the deprecated names", async () => {
+    const ended = await cluster.runProgram(readFileSync(join(import.meta.dirname, "first-program.mjs"), "utf8"));
+    expect(ended.code, said(ended)).toBe(0);
+    const { members } = await cluster.json<{ members: { memberId: string }[] }>("status");
+    expect(JSON.parse(ended.stdout)).toMatchObject({
+      roster: ["etcd-0", "etcd-1", "etcd-2"],
+      peers: members
+        .slice(1)
+        .map(({ memberId }) => memberId)
+        .sort(),
+      cached: [cluster.version],
+      bootId: readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
+      mark: expect.stringContaining('"member":"etcd-0"'),
+      facts: { place: "wanted", reach: "yes", mark: "yes", roomy: "yes", listedAt: expect.stringMatching(/^https:/) },
+      stop: { kind: "stop-member", graceSeconds: 15 },
+      wanted: [expect.stringMatching(/^[0-9a-f]+$/)],
+      mayPass: false,
+    });
+  });
+
+  it("is backed up and restored by today's build", async () => {
+    await cluster.etcdctl("put", "/app/kept", "1");
+    const content = await cluster.content();
+    await cluster.must("backup");
+    await cluster.etcdctl("put", "/app/later", "2");
+    await cluster.must("restore", "--yes");
+    expect(await cluster.content()).toEqual(content);
+    await cluster.must("plan");
+  });
+});

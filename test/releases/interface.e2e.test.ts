@@ -1,0 +1,96 @@
+/** Verbs, flags, variables, exit codes, error codes, JSON keys, routes and metrics of each release are still there. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, describe, expect, it } from "vitest";
+import { exit } from "../../src/cli/session.js";
+import { explain } from "../../src/index.js";
+import { appOf } from "../../src/web/app.js";
+import { quorate } from "../cli/memory-terminal.js";
+import { outputSchema } from "../cli/output.js";
+import { schemaPaths } from "./json-keys.js";
+import { buildReleases, checkout, importBuilt, releases } from "./releases.js";
+
+beforeAll(() => buildReleases());
+
+const read = (folder: string, path: string) => readFileSync(join(folder, path), "utf8");
+const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found]) => found!);
+
+/** Fails for an empty list too: then the release was not read properly. */
+function expectKept(released: readonly string[], today: readonly string[]) {
+  expect(released.length).toBeGreaterThan(0);
+  expect(released.filter((one) => !today.includes(one))).toEqual([]);
+}
+
+/** Each spelling of an option with the number of its values, and each of its choices: "--output 1", "--output=wide". */
+function optionsIn(help: string): string[] {
+  return help.split(/\n(?= {2}-)/).flatMap((entry) => {
+    const [, names = "", value = ""] = /^ {2}((?:-\w, )?--[\w-]+)(?: ([<[]))?/.exec(entry) ?? [];
+    const choices = all(/\(choices:([^)]*)\)/.exec(entry.split("\n\n")[0]!)?.[1] ?? "", /"([^"]+)"/g);
+    const spellings = names === "" ? [] : names.split(", ");
+    return spellings.flatMap((name) => [`${name} ${value}`.trim(), ...choices.map((choice) => `${name}=${choice}`)]);
+  });
+}
+
+describe.each(releases)("of $name", ({ folder }) => {
+  it("every verb takes the same flags", async () => {
+    const sections = read(folder, "docs/reference/cli.md").split(/^## /m).slice(1);
+    const released: string[] = [];
+    const today: string[] = [];
+    for (const section of sections.filter((one) => one.includes("Usage: quorate"))) {
+      for (const verb of section.slice(0, section.indexOf("\n")).split(", ")) {
+        const help = await quorate([verb, "--help"]);
+        const common = ["-f <", "--file <", "--json", "--no-color"];
+        released.push(...[...optionsIn(section), ...common].map((option) => `${verb} ${option}`));
+        today.push(...optionsIn(help.out).map((option) => `${verb} ${option}`));
+      }
+    }
+    expect(released).toContain("init --hosts=local");
+    expectKept(released, today);
+  });
+
+  it("the environment variables are documented", () => {
+    const variablesOf = (root: string) => all(read(root, "docs/reference/cli.md"), /`(QUORATE_\w+)`/g);
+    expectKept(variablesOf(folder), variablesOf(checkout));
+  });
+
+  it("the exit codes have the same numbers", async () => {
+    const released = await importBuilt<{ exit: object }>(folder, "cli/session.js");
+    expect(exit).toMatchObject(released.exit);
+  });
+
+  it("every error code can be explained", () => {
+    const codes = all(read(folder, "docs/reference/errors.md"), /^## (E_\w+)/gm);
+    expect(codes.length).toBeGreaterThan(50);
+    expect(codes.map((code) => explain(code).code)).toEqual(codes);
+  });
+
+  it("the cluster file has the same fields", () => {
+    const fieldsOf = (root: string) => schemaPaths(JSON.parse(read(root, "schema/cluster.schema.json")));
+    expectKept(fieldsOf(folder), fieldsOf(checkout));
+  });
+});
+
+// The first release has neither a schema of its output nor `serve`. clusters.e2e.test.ts compares what it prints.
+describe.each(releases.slice(1))("of $name", ({ folder }) => {
+  it("the output has the same JSON keys", () => {
+    const released = schemaPaths(JSON.parse(read(folder, "schema/output.schema.json")));
+    expectKept(released, schemaPaths(outputSchema()));
+  });
+
+  it("serve has the same routes", async () => {
+    const released = await importBuilt<{ appOf: typeof appOf }>(folder, "web/app.js");
+    const routesOf = (open: typeof appOf) =>
+      open({ config: { names: [] } } as never).routes.map(({ method, path }) => `${method} ${path}`);
+    expect(routesOf(released.appOf)).toContain("POST /api/sign-in");
+    expectKept(routesOf(released.appOf), routesOf(appOf));
+  });
+
+  it("serve has the same metrics, with the same labels", () => {
+    const metricsOf = (root: string) =>
+      [...read(root, "docs/reference/metrics.md").matchAll(/^\| `(\w+)` \|([^|]*)\|/gm)].flatMap(([, name, labels]) => [
+        name!,
+        ...all(labels!, /(\w+)/g).map((label) => `${name}{${label}}`),
+      ]);
+    expectKept(metricsOf(folder), metricsOf(checkout));
+  });
+});

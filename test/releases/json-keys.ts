@@ -1,0 +1,48 @@
+/** The keys of JSON as flat lists of paths, so that two lists can be compared. */
+
+/** Paths of a value, with the type of each. Steps and events are told apart by `kind` and `type`. */
+export function valuePaths(value: unknown, path = ""): string[] {
+  if (value === null) return [];
+  if (typeof value !== "object") return [`${path}: ${typeof value}`];
+  if (Array.isArray(value)) return value.flatMap((entry) => valuePaths(entry, `${path}[]`));
+  const { kind, type } = value as { kind?: string; type?: string };
+  const own = (kind ?? type) === undefined ? path : `${path}(${kind ?? type})`;
+  return Object.entries(value).flatMap(([key, field]) => [`${own}.${key}`, ...valuePaths(field, `${own}.${key}`)]);
+}
+
+interface Schema {
+  $ref?: string;
+  $defs?: Record<string, Schema>;
+  properties?: Record<string, Schema>;
+  additionalProperties?: Schema | boolean;
+  items?: Schema;
+  anyOf?: Schema[];
+  oneOf?: Schema[];
+  type?: string | string[];
+  enum?: unknown[];
+  const?: unknown;
+}
+
+/** Paths that a JSON schema allows, with their types and their fixed values. */
+export function schemaPaths(document: object): string[] {
+  const { $defs = {} } = document as Schema;
+  const walk = (schema: Schema, path: string): string[] => {
+    const tag = schema.properties?.["type"]?.const;
+    const own = typeof tag === "string" ? `${path}(${tag})` : path;
+    const { additionalProperties: values, items } = schema;
+    const referred = $defs[schema.$ref?.split("/").at(-1) ?? ""];
+    return [
+      ...[schema.type ?? []].flat().map((type) => `${own}: ${type}`),
+      ...(schema.enum ?? [schema.const ?? []].flat()).map((value) => `${own} = ${JSON.stringify(value)}`),
+      ...Object.entries(schema.properties ?? {}).flatMap(([key, field]) => [
+        `${own}.${key}`,
+        ...walk(field, `${own}.${key}`),
+      ]),
+      ...(items === undefined ? [] : walk(items, `${own}[]`)),
+      ...(typeof values === "object" ? walk(values, `${own}.*`) : []),
+      ...[...(schema.anyOf ?? []), ...(schema.oneOf ?? []), referred ?? []].flat().flatMap((one) => walk(one, own)),
+    ];
+  };
+  const named = Object.entries($defs).flatMap(([name, schema]) => walk(schema, name));
+  return [...new Set([...walk(document, ""), ...named])];
+}
