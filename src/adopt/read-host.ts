@@ -14,7 +14,7 @@ import {
 import { type Flags, configurationFileOf, flagsInForce } from "../observe/flags.js";
 import type { Target } from "./target.js";
 import { configurationFlags } from "./configuration-file.js";
-import { staticPodOf, type StaticPod } from "./manifest.js";
+import { staticPodOf, type StaticPod } from "../observe/static-pod.js";
 import { environmentFilesOf, serviceSection, startedBy } from "./unit-file.js";
 
 /** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */

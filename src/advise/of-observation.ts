@@ -47,10 +47,10 @@ export const alarmsOf = ({ status, alarms }: ServingEndpoint): string[] =>
     ? ["UNKNOWN"]
     : alarms.filter(({ memberId }) => memberId === status.memberId || memberId === "0").map(({ kind }) => kind);
 
-/** The process of the member's unit or, if the member runs in a container, the one with the member's name. */
-export const processOf = ({ processes = [], service }: Reachable, member: string): ProcessFact | undefined =>
+/** The process of the member's unit or else, as in a container, the one that has the member's database open. */
+export const processOf = ({ processes = [], service, dataUsers = [] }: Reachable): ProcessFact | undefined =>
   processes.find(({ pid }) => pid === service.pid) ??
-  processes.find((one) => flagsInForce(one.arguments, one.environment, () => undefined)["name"]?.value === member);
+  processes.find(({ pid }) => dataUsers.some((user) => user.pid === pid));
 
 function hostPart(
   spec: Spec,
@@ -65,7 +65,7 @@ function hostPart(
   if (host === undefined) return { files: [] };
   if (host.reach === "unreachable") return { files: [], unreachable: host.error.message };
   // A process that ends at this moment has no arguments any more.
-  const found = processOf(host, member.name);
+  const found = processOf(host);
   const process = found?.arguments.length === 0 ? undefined : found;
   const flags =
     process && flagsInForce(process.arguments, process.environment, (path) => configurationOf(member.name, path));

@@ -115,6 +115,12 @@ export interface Reachable {
   readonly data: DataFact;
   /** Users that own the folder `member` of the data and the newest file of its log. */
   readonly dataOwners?: readonly string[];
+  /** Processes of etcd that have the database open while the service's own process does not; left out when none has. */
+  readonly dataUsers?: readonly DataUser[];
+  /** Size of the database file; left out while the service's process has it open. */
+  readonly databaseBytes?: number;
+  /** Manifests of static pods that name etcd, by path; left out when there are none. */
+  readonly staticPods?: Readonly<Record<string, string>>;
   /** Listening sockets on the ports in the question. */
   readonly listeners: readonly {
     readonly port: number;
@@ -152,6 +158,9 @@ export interface ProcessFact {
   /** Name of the systemd service that the process belongs to, without .service. */
   readonly unit: string | undefined;
 }
+
+/** A process that has a member's database open. */
+export type DataUser = Pick<ProcessFact, "pid" | "controlGroup">;
 
 /** A systemd service, with the settings that systemd has loaded. */
 export interface UnitFact {

@@ -3,6 +3,7 @@ import { QuorateError } from "../errors/errors.js";
 import { jsonIn } from "../files/json.js";
 import type { DataFact, HostQuestion, LockHolder, Reachable } from "./host.js";
 import { judgeRelease } from "./manifest.js";
+import { claimsIn } from "./observe-claims.js";
 import { disksOf, statsOf } from "./observe-disk.js";
 import { binaryUsersOf } from "./observe-leftovers.js";
 import { addressesOf, listenersOf } from "./observe-network.js";
@@ -67,6 +68,7 @@ export function parseObservation(
     ...(sections.has("streams") && { streamLog: sections.lines("streams") }),
     data: dataOf(sections, readIdentity),
     dataOwners: [...new Set(sections.lines("owners"))],
+    ...claimsIn(sections),
     listeners: listeningOf(sections, question.ports),
     lock: sections.has("lock") ? parseHolder(sections.text("lock") ?? "") : undefined,
     marker: sections.text("mark"),

@@ -7,6 +7,7 @@ import { posix } from "node:path";
 import { enterFolder } from "./enter-folder.js";
 import { markerPath, type HostQuestion } from "./host.js";
 import { lockSight } from "./lock-script.js";
+import { claimsScript } from "./observe-claims.js";
 import { leftoversScript } from "./observe-leftovers.js";
 import { processesScript, withConfigurationFile } from "./observe-other-etcds.js";
 import { streamsScript } from "./observe-streams.js";
@@ -38,6 +39,7 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     ...diskPart(question),
     ...(question.service.kind === "systemd" ? systemdPart(question) : processPart(question)),
     ...streamsScript(question),
+    ...claimsScript(question),
     ...dataPart(question),
     ...leftoversScript(question),
     ...portPart(question.ports),

@@ -53,10 +53,11 @@ export async function adoptMembers(
 
 /**
  * The plan that adopts a cluster: each host gets a member marker with its accepted state. No process is restarted.
- * Pure: the same survey gives the same plan. It is refused like any other plan, except for E_FOREIGN_ETCD.
+ * Pure: the same survey gives the same plan. It is refused like any other plan, except that the units need not be
+ * quorate's.
  */
 export function acceptance(spec: Spec, surveyed: Survey): Plan {
-  const usual = planOf(surveyed);
+  const usual = planOf({ ...surveyed, adopts: true });
   const steps = spec.members.flatMap((member): MarkMember | [] => {
     const facts = usual.before.members[member.name];
     const { fingerprint: process, dropIns = [] } = reachableHost(surveyed.observation, member.name)?.service ?? {};
@@ -73,11 +74,7 @@ export function acceptance(spec: Spec, surveyed: Survey): Plan {
       adopted: { process, config, unit: facts.unit, ...(replaced.length > 0 && { dropIns: replaced }) },
     };
   });
-  const problems = [
-    ...usual.problems.filter(({ code }) => code !== "E_FOREIGN_ETCD"),
-    ...notRead(spec, steps),
-    ...otherCluster(surveyed, usual.clusterId),
-  ];
+  const problems = [...usual.problems, ...notRead(spec, steps), ...otherCluster(surveyed, usual.clusterId)];
   const open = steps.filter((step) => !isNoted(step, usual.before));
   const after = open.reduce((facts, step) => effectOf(step, facts), usual.before);
   const stage = {

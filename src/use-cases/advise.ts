@@ -27,7 +27,7 @@ export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
 async function readConfigurations(spec: Spec, world: World, hosts: Hosts): Promise<Record<string, Flags>> {
   const questions = spec.members.flatMap(({ name: member }) => {
     const host = hosts[member];
-    const process = host?.reach === "reachable" ? processOf(host, member) : undefined;
+    const process = host?.reach === "reachable" ? processOf(host) : undefined;
     const path = process && configurationFileOf(process.arguments, process.environment);
     return path === undefined || !path.startsWith("/") ? [] : [{ member, path }];
   });

@@ -62,6 +62,8 @@ export interface Survey {
   readonly diagnosis?: Diagnosis | undefined;
   /** Result of the database survey, for goals that maintain the database. */
   readonly upkeep?: Upkeep | undefined;
+  /** The members are about to be adopted. */
+  readonly adopts?: true;
   /** Members to remove that the operator's journals show as earlier members. */
   readonly past?: readonly string[];
 }
@@ -228,7 +230,8 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     suffix: options.suffix ?? new Date(observation.at).toISOString().replace(/[:.]/g, "-"),
   };
   const context = { spec, request, goal, version, clusterId, observation, facts, moveAside };
-  const found = [...pathWarnings, ...hazards(context)];
+  const ownership = { recordedClusterId: formed?.clusterId, adopts: surveyed.adopts };
+  const found = [...pathWarnings, ...hazards({ ...context, ...ownership })];
   const free = converge(request, facts, found);
   const unfit = installHazards(context, free);
   const planned = unfit.length === 0 ? free : converge(request, facts, [...found, ...unfit]);

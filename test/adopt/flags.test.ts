@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { configurationFlags } from "../../src/adopt/configuration-file.js";
 import { commandLineFlags, environmentFlags, flagsInForce, type Flags } from "../../src/observe/flags.js";
-import { staticPodOf } from "../../src/adopt/manifest.js";
+import { staticPodOf } from "../../src/observe/static-pod.js";
 
 const values = (flags: Flags | undefined): Record<string, string> =>
   Object.fromEntries(Object.entries(flags ?? {}).map(([name, { value }]) => [name, value]));

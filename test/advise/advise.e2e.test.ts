@@ -1,15 +1,17 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { spawn } from "node:child_process";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { openWorld } from "../../src/world/open.js";
 import { adviceOf } from "../../src/use-cases/advise.js";
 import { readSpecFile } from "../../src/cluster-file/load.js";
 import { applyPlan } from "../../src/use-cases/apply-plan.js";
 import { planAgain } from "../../src/use-cases/plan-again.js";
 import { planOf, survey } from "../../src/use-cases/survey.js";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
+import { until } from "../support/until.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import type { World } from "../../src/world/world.js";
 import type { Goal } from "../../src/plan/plan.js";
@@ -89,4 +91,18 @@ test("a member that is down is critical, because the quorum has no spare member"
   process.kill(host.service.pid, "SIGKILL");
   const reported = await advised(spec);
   expect(reported.filter((one) => one.startsWith("critical"))).toEqual(["critical member-down m1"]);
+});
+
+test("a member that is down gets no advice for the flags of another etcd with its name", async () => {
+  const [client, peer] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
+  const before = await advised(spec);
+  const flags = [`--listen-client-urls=${client}`, `--advertise-client-urls=${client}`, `--listen-peer-urls=${peer}`];
+  const namesake = spawn(
+    join(etcdFolder("3.5.30"), "etcd"),
+    ["--name=m1", `--data-dir=${join(folder, "other")}`, "--unsafe-no-fsync", "--enable-pprof", ...flags],
+    { stdio: "ignore" },
+  );
+  onTestFinished(() => void namesake.kill("SIGKILL"));
+  await until(() => existsSync(join(folder, "other", "member", "wal")));
+  expect(await advised(spec)).toEqual(before);
 });

@@ -1,5 +1,6 @@
 /** Observations of healthy hosts with some differences, and the problems that hazard checks find in them. */
 import type { HostObservation, Reachable } from "../../src/host/host.js";
+import { markerText } from "../../src/observe/member-marker.js";
 import type { Observation } from "../../src/observe/observation.js";
 import { hazards } from "../../src/plan/hazards.js";
 import type { Problem } from "../../src/plan/plan.js";
@@ -31,10 +32,16 @@ export const fullDisk = { ...disk, freeBytes: 2 ** 20 };
 export const noExec = { ...disk, noExec: true };
 
 export function observationOf({ hosts = {}, observation = {}, ...other }: Situation): Observation {
-  const { spec } = otherwise(other).request;
+  const { spec, clusterId } = otherwise(other).request;
   const all = [...spec.members, ...spec.former].map(({ name, address }) => [
     name,
-    { ...host, machineId: `machine-${name}`, addresses: [address, "127.0.0.1"], ...hosts[name] },
+    {
+      ...host,
+      machineId: `machine-${name}`,
+      addresses: [address, "127.0.0.1"],
+      marker: markerText({ member: name, clusterId }),
+      ...hosts[name],
+    },
   ]);
   return { at: 0, hosts: Object.fromEntries(all) as Observation["hosts"], etcd: {}, trust: {}, ...observation };
 }

@@ -120,7 +120,7 @@ function withUnits(context: HazardContext): HazardContext {
   const { spec, facts, goal, observation } = context;
   if (goal !== "restarted" && goal !== "drilled") return context;
   const units = spec.members.map(({ name, paths }) => {
-    const texts = { [paths.unit]: `QUORATE_CONFIG=${facts.members[name]?.config}` };
+    const texts = { [paths.unit]: `QUORATE_CONFIG=${facts.members[name]?.config}\nEnvironmentFile=${paths.state}/` };
     return [name, { reach: "reachable", texts }];
   });
   return { ...context, observation: { ...observation, hosts: { ...Object.fromEntries(units), ...observation.hosts } } };

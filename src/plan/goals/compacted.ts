@@ -8,4 +8,5 @@ export const compacted: GoalKind<"compacted"> = {
   rules: [compact],
   hazards: [accessHazards, soundHazards],
   nothingToDo: (cluster, but) => `Nothing to do: history of ${cluster} is already compacted${but}.`,
+  changesNoHost: true,
 };

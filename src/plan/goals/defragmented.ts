@@ -9,4 +9,5 @@ export const defragmented: GoalKind<"defragmented"> = {
   hazards: [accessHazards, soundHazards, pauseHazards],
   nothingToDo: (cluster, but) =>
     `Nothing to do: no member of ${cluster} has enough free space in its database file to be worth a pause${but}; --force defragments all.`,
+  changesNoHost: true,
 };

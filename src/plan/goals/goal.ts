@@ -29,6 +29,8 @@ export interface GoalKind<N extends string = string> {
    * members and the text of the file are recorded.
    */
   readonly fulfilsFile?: true;
+  /** Its steps only send requests to etcd, so it does not matter who owns the members on their hosts. */
+  readonly changesNoHost?: true;
   /** All members stop, also those whose hosts are unknown and that no member lists any more. */
   readonly stopsMembers?: true;
   /** Members are stopped and fenced on the way, so the quorum is not watched, and fenced members are no hazard. */

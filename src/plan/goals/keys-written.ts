@@ -21,4 +21,5 @@ export const keysWritten: GoalKind<"keys-written"> = {
   rules: [write],
   hazards: [accessHazards, soundHazards, fullHazards],
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} already has these keys${but}.`,
+  changesNoHost: true,
 };

@@ -11,4 +11,5 @@ export const writable: GoalKind<"writable"> = {
   hazards: [accessHazards, soundHazards, pauseHazards],
   nothingToDo: (cluster, but) =>
     `Nothing to do: ${cluster} has no NOSPACE alarm, and no database file has reached its quota${but}.`,
+  changesNoHost: true,
 };

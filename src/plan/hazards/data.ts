@@ -8,6 +8,7 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
+import { markerAdvice } from "./ownership.js";
 import { elsewhere } from "./places.js";
 
 /** A member is never started on data that is not its own, and never without data that it had before. */
@@ -128,9 +129,11 @@ function describeData(data: DataFact | undefined): string {
 }
 
 /** A running unit of a member that quorate did not start. */
-export const changeHazards: HazardCheck = ({ spec, facts }) =>
-  spec.members.flatMap((member): Problem[] => {
-    const now = facts.members[member.name];
-    if (now?.reachable !== "yes" || now.process !== "up" || now.config !== "") return [];
-    return [refuse("E_FOREIGN_ETCD", member.name, `unit ${member.unit} runs, but quorate did not start it`)];
+export const changeHazards: HazardCheck = (context) =>
+  context.spec.members.flatMap((member): Problem[] => {
+    const now = context.facts.members[member.name];
+    if (context.adopts === true || now?.reachable !== "yes" || now.process !== "up" || now.config !== "") return [];
+    const message = `unit ${member.unit} runs, but quorate did not start it`;
+    const next = now.data === "ours" ? `if it is this cluster's member, ${markerAdvice(context, member)}` : undefined;
+    return [refuse("E_FOREIGN_ETCD", member.name, message, next)];
   });
