@@ -38,7 +38,7 @@ const floors = [
 /** Types and pure modules that rooms may share with each other. */
 const contracts = "^src/(host/host|etcd/cluster|pki/(authority|passwords)|release/release)\\.ts$";
 const pure =
-  "^src/(host/(stream-file|unit|run-script|manifest|quote)|etcd/(wal/[a-z0-9-]+|identity|keys/(api|bytes|txn|error-names|may-be-applied))|pki/names|release/(policy|versions|known-versions|hazards|known-hazards|hops))\\.ts$";
+  "^src/(host/(stream-file|unit|unit-file|run-script|manifest|quote)|etcd/(wal/[a-z0-9-]+|identity|keys/(api|bytes|txn|error-names|may-be-applied))|pki/names|release/(policy|versions|known-versions|hazards|known-hazards|hops))\\.ts$";
 const shared = `${contracts}|${pure}`;
 
 module.exports = {

@@ -3,7 +3,7 @@ import { etcdArguments } from "../plan/etcd-arguments.js";
 import { settingValue } from "../cluster-file/flags/kinds.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { lineOf } from "../release/versions.js";
-import { isDefault } from "./defaults.js";
+import { isDefault } from "../observe/defaults.js";
 import { commandLineFlags } from "../observe/flags.js";
 import { nameOf, valueOf, type InspectedMember } from "./discovered-member.js";
 

@@ -35,7 +35,7 @@ export interface Reading {
   readonly sources: readonly string[];
 }
 
-type HostPart = Pick<Reachable, "stats" | "data" | "arch" | "machineId" | "clockSkew">;
+type HostPart = Pick<Reachable, "stats" | "data" | "dataOwners" | "arch" | "machineId" | "clockSkew">;
 
 export interface DiscoveredMember extends Chosen, Reading, HostPart {
   readonly target: Target;

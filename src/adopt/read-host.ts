@@ -13,9 +13,9 @@ import {
 } from "./discovered-member.js";
 import { type Flags, configurationFileOf, flagsInForce } from "../observe/flags.js";
 import type { Target } from "./target.js";
-import { configurationFlags } from "./configuration-file.js";
+import { configurationFlags } from "../observe/configuration-file.js";
 import { staticPodOf, type StaticPod } from "../observe/static-pod.js";
-import { environmentFilesOf, serviceSection, startedBy } from "./unit-file.js";
+import { environmentFilesOf, serviceSection, startedBy } from "../host/unit-file.js";
 
 /** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */
 const mostRounds = 6;
@@ -48,10 +48,10 @@ export async function readHost(host: Host, target: Target, unit: string | undefi
     const next = questionsFor(reading);
     const all = [...(next.texts ?? []), ...(next.stats ?? []), ...(next.certificates ?? []), next.data ?? ""];
     if (all.every((path) => asked.has(path)) || round === mostRounds) {
-      const { arch, machineId, clockSkew, data } = observed;
+      const { arch, machineId, clockSkew, data, dataOwners = [] } = observed;
       const folders = Object.fromEntries(Object.entries(observed.disks).map(([path, { real }]) => [path, real]));
       const found = { target, supervisor, process, ...reading, stats, certificates, data, folders, clockSkew };
-      return { ...found, layout: layoutOf(found), arch, machineId };
+      return { ...found, layout: layoutOf(found), arch, machineId, dataOwners };
     }
     for (const path of all) asked.add(path);
     ask = next;

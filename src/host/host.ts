@@ -119,6 +119,8 @@ export interface Reachable {
   readonly dataUsers?: readonly DataUser[];
   /** Size of the database file; left out while the service's process has it open. */
   readonly databaseBytes?: number;
+  /** How the service's process was started, and how its unit would start the next; each only if it is not quorate's. */
+  readonly foreignStart?: { readonly running: EtcdStart | undefined; readonly next: EtcdStart | undefined };
   /** Manifests of static pods that name etcd, by path; left out when there are none. */
   readonly staticPods?: Readonly<Record<string, string>>;
   /** Listening sockets on the ports in the question. */
@@ -157,6 +159,12 @@ export interface ProcessFact {
   readonly controlGroup: string;
   /** Name of the systemd service that the process belongs to, without .service. */
   readonly unit: string | undefined;
+}
+
+/** What etcd takes its flags from. */
+export interface EtcdStart extends Pick<ProcessFact, "arguments" | "environment"> {
+  /** Text of its configuration file; undefined when it has none, or the file cannot be read. */
+  readonly configuration: string | undefined;
 }
 
 /** A process that has a member's database open. */

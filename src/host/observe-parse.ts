@@ -5,6 +5,7 @@ import type { DataFact, HostQuestion, LockHolder, Reachable } from "./host.js";
 import { judgeRelease } from "./manifest.js";
 import { claimsIn } from "./observe-claims.js";
 import { disksOf, statsOf } from "./observe-disk.js";
+import { foreignStartIn } from "./observe-foreign-start.js";
 import { binaryUsersOf } from "./observe-leftovers.js";
 import { addressesOf, listenersOf } from "./observe-network.js";
 import { diskPaths, statPaths } from "./observe-script.js";
@@ -69,6 +70,7 @@ export function parseObservation(
     data: dataOf(sections, readIdentity),
     dataOwners: [...new Set(sections.lines("owners"))],
     ...claimsIn(sections),
+    ...foreignStartIn(sections, question),
     listeners: listeningOf(sections, question.ports),
     lock: sections.has("lock") ? parseHolder(sections.text("lock") ?? "") : undefined,
     marker: sections.text("mark"),

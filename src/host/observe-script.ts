@@ -8,6 +8,7 @@ import { enterFolder } from "./enter-folder.js";
 import { markerPath, type HostQuestion } from "./host.js";
 import { lockSight } from "./lock-script.js";
 import { claimsScript } from "./observe-claims.js";
+import { foreignStartScript } from "./observe-foreign-start.js";
 import { leftoversScript } from "./observe-leftovers.js";
 import { processesScript, withConfigurationFile } from "./observe-other-etcds.js";
 import { streamsScript } from "./observe-streams.js";
@@ -39,6 +40,7 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     ...diskPart(question),
     ...(question.service.kind === "systemd" ? systemdPart(question) : processPart(question)),
     ...streamsScript(question),
+    ...foreignStartScript(question),
     ...claimsScript(question),
     ...dataPart(question),
     ...leftoversScript(question),

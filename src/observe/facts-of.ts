@@ -15,6 +15,7 @@ import { acceptedIn, readMarker } from "./member-marker.js";
 import { afterRestore, restoreFacts } from "./restore-facts.js";
 import { withRecovery } from "./recovery-facts.js";
 import { authFacts } from "./auth.js";
+import { driftFacts, type ConfigFacts } from "./drift.js";
 import { isFragmented, isBelowQuota } from "./database.js";
 import { connectedMembers } from "./connections.js";
 import { trustPaths, trustRoot } from "./question.js";
@@ -158,17 +159,15 @@ type HostFacts = Pick<
   | "mountPoints"
   | "setAside"
   | "adopted"
+  | "drift"
   | "trustedCas"
   | "issuer"
   | "list"
 >;
 type EndpointFacts = Pick<MemberFacts, keyof typeof silent | "peer" | "learner">;
 
-function reachableFacts(
-  { spec, observation, clusterId, isFormed, listing }: FactsContext,
-  member: MemberSpec,
-  host: Reachable,
-): HostFacts {
+function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachable): HostFacts {
+  const { spec, observation, clusterId, isFormed, listing } = context;
   const certificates = observation.trust[member.name];
   const others = otherUsers(spec, observation, member);
   const unitText = host.texts[member.paths.unit];
@@ -186,7 +185,7 @@ function reachableFacts(
     unit: unitText === undefined ? "absent" : digestOf(unitText),
     enabled: host.service.enabled && !host.service.needsReload ? "yes" : "no",
     process: up ? "up" : host.service.state === "failed" ? "failed" : "stopped",
-    ...acceptedIn(readMarker(host.marker), host.service, up),
+    ...configFacts(context, member, host, up),
     setAside: readMarker(host.marker)?.adopted?.dropIns,
     data: dataFact(host, up, clusterId, listing),
     ...(isOccupied(member, host, clusterId, isFormed) && { occupied: true }),
@@ -194,6 +193,17 @@ function reachableFacts(
     ...mountPointsOn(member, host),
     marker: readMarker(host.marker) === undefined ? "no" : "yes",
   };
+}
+
+/** What a member that quorate did not start runs with is compared with the cluster file, if the member is its own. */
+function configFacts(context: FactsContext, member: MemberSpec, host: Reachable, up: boolean): ConfigFacts {
+  const { spec, observation, versions, clusterId } = context;
+  const marker = readMarker(host.marker);
+  const accepted = acceptedIn(marker, host.service, up);
+  if (marker?.clusterId !== clusterId || host.service.config !== undefined) return accepted;
+  const endpoint = observation.etcd[member.name];
+  const version = endpoint?.state === "serving" ? endpoint.status.version : versions[0];
+  return version === undefined ? accepted : driftFacts(spec, host, accepted, version);
 }
 
 const issuerFact = (issuers: readonly string[], { trustAnchors }: Observation): "desired" | "former" =>

@@ -127,6 +127,8 @@ export interface MemberFacts {
   readonly config: string;
   /** The accepted state of an adopted member; absent once quorate has started it. */
   readonly adopted?: Adopted | undefined;
+  /** Settings in which a member that quorate did not start differs from the cluster file, as texts; else absent. */
+  readonly drift?: readonly string[] | undefined;
   /** Drop-ins of the adopted unit, which quorate sets aside when it installs its own; absent when there were none. */
   readonly setAside?: readonly string[] | undefined;
   readonly data: "absent" | "ours" | "foreign" | "unknown";

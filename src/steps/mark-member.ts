@@ -1,4 +1,5 @@
 import { markerPath, type Owner } from "../host/host.js";
+import { withDrift } from "../observe/drift.js";
 import { withMember } from "../observe/facts.js";
 import { acceptedOf, markerText, type MemberMarker } from "../observe/member-marker.js";
 import { putText } from "./put-text.js";
@@ -26,7 +27,8 @@ export const markMember: StepKind<MarkMember> = {
     return { code: "E_NOT_SERVING", message: `${step.member} does not serve yet` };
   },
   effect({ member, clusterId, adopted }, now) {
-    const accepted = adopted && { config: adopted.config, adopted: acceptedOf(adopted) };
+    const accepted =
+      adopted && withDrift({ config: adopted.config, adopted: acceptedOf(adopted) }, now.members[member]?.drift);
     return { ...withMember(now, member, { marker: "yes", ...accepted }), formed: clusterId };
   },
   async run(step, { world }) {

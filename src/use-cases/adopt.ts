@@ -85,10 +85,11 @@ export function acceptance(spec: Spec, surveyed: Survey): Plan {
   return { ...usual, stages: open.length === 0 ? [] : [stage], after, problems };
 }
 
-const isNoted = ({ member, adopted }: MarkMember, { members }: Facts): boolean => {
-  const now = members[member];
-  return now?.marker === "yes" && now.adopted?.config === adopted?.config && now.config === adopted?.config;
-};
+function isNoted(step: MarkMember, facts: Facts): boolean {
+  const now = facts.members[step.member];
+  const after = effectOf(step, facts).members[step.member];
+  return now?.marker === "yes" && now.adopted?.config === after?.adopted?.config && now.config === after?.config;
+}
 
 /** The member marker of another cluster is never overwritten. */
 const otherCluster = ({ spec, observation }: Survey, clusterId: string): Problem[] =>

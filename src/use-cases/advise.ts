@@ -1,4 +1,5 @@
 /** Observe a cluster and report its problems and risks. Never changes anything. */
+import { configurationFlags } from "../observe/configuration-file.js";
 import { configurationFileOf, type Flags } from "../observe/flags.js";
 import { advise, type Advice } from "../advise/advise.js";
 import { advisedCluster, processOf } from "../advise/of-observation.js";
@@ -32,12 +33,9 @@ async function readConfigurations(spec: Spec, world: World, hosts: Hosts): Promi
     return path === undefined || !path.startsWith("/") ? [] : [{ member, path }];
   });
   if (questions.length === 0) return {};
-  const [{ configurationFlags }, again] = await Promise.all([
-    import("../adopt/configuration-file.js"),
-    observeHosts(spec, world, ({ name }) => ({
-      texts: questions.filter(({ member }) => member === name).map(({ path }) => path),
-    })),
-  ]);
+  const again = await observeHosts(spec, world, ({ name }) => ({
+    texts: questions.filter(({ member }) => member === name).map(({ path }) => path),
+  }));
   return Object.fromEntries(
     questions.flatMap(({ member, path }) => {
       const text = textOn(again[member], path);

@@ -18,6 +18,7 @@ import { converge } from "../plan/converge.js";
 import { goals } from "../plan/goals/goals.js";
 import { disconnectedMembers } from "../plan/disconnected.js";
 import { hazards } from "../plan/hazards.js";
+import { closedPortHazards } from "../plan/hazards/closed-ports.js";
 import { installHazards } from "../plan/hazards/machine.js";
 import { isEmpty, refused, type Goal, type Plan, type Problem } from "../plan/plan.js";
 import { withUpkeep, type Upkeep } from "../plan/upkeep.js";
@@ -236,8 +237,9 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const unfit = installHazards(context, free);
   const planned = unfit.length === 0 ? free : converge(request, facts, [...found, ...unfit]);
   const later = surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(surveyed.later);
+  const closed = closedPortHazards(context, planned);
   const stuck = [...(unmended?.(spec, observation, planned) ?? []), ...disconnectedMembers(observation, planned)];
-  const plan = { ...planned, problems: [...planned.problems, ...stuck, ...later] };
+  const plan = { ...planned, problems: [...planned.problems, ...closed, ...stuck, ...later] };
   if (refused(plan) || !isEmpty(plan)) return plan;
   const evidence = {
     observation,

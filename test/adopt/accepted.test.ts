@@ -1,7 +1,7 @@
 /** How the planner treats adopted members: it changes nothing until the cluster file changes. */
 import { beforeAll, describe, expect, test } from "vitest";
 import { acceptance } from "../../src/use-cases/adopt.js";
-import type { HostObservation } from "../../src/host/host.js";
+import type { EtcdStart, HostObservation, ServiceFact } from "../../src/host/host.js";
 import { acceptedIn, markerText, readMarker, type AdoptedMarker } from "../../src/observe/member-marker.js";
 import { desiredOf } from "../../src/plan/desired.js";
 import { digestOf } from "../../src/files/digest.js";
@@ -139,7 +139,7 @@ describe("an adopted cluster", () => {
     expect(steps.filter((step) => step.startsWith("restart-member"))).toEqual([]);
   });
 
-  test("is refused again when its processes were replaced", () => {
+  test("is refused while it is unknown what has replaced its processes", () => {
     const other = adoptedSurvey(({ service }) => ({ service: { ...service, fingerprint: "another" } }));
     expect(codesOf(planOf(other))).toEqual(["E_FOREIGN_ETCD"]);
   });
@@ -236,6 +236,64 @@ describe.each([
         `before any other change, run \`quorate upgrade --to ${line}\``,
       ]),
     );
+  });
+});
+
+describe("an adopted member", () => {
+  const start = (...flags: string[]) => ({
+    arguments: ["/usr/bin/etcd", "--snapshot-count", "5000", ...flags],
+    environment: {},
+    configuration: undefined,
+  });
+  const withStartOfB = (running: EtcdStart | undefined, next = running, change: Partial<ServiceFact> = {}) =>
+    adoptedSurvey(({ service }, name) => {
+      if (name !== "b") return { foreignStart: { running: start(), next: start() } };
+      return { foreignStart: { running, next }, service: { ...service, ...change } };
+    });
+  const restartsOf = (surveyed: Survey) =>
+    planOf(surveyed)
+      .stages.flatMap(({ steps }) => steps)
+      .flatMap((step) => (step.kind === "restart-member" ? [`${step.member}: ${step.why}`] : []));
+
+  test("is left alone when it only spells a default or a first start otherwise", () => {
+    const running = start("--max-wals=5", "--grpc-keepalive-interval=2h", "--initial-cluster-state=new");
+    const plan = planOf(withStartOfB(running, start("--initial-cluster-state=existing")));
+    expect([plan.stages, plan.problems]).toEqual([[], []]);
+  });
+
+  test("is restarted when it runs with a setting that the file lacks, and the plan names the setting", () => {
+    const surveyed = withStartOfB({ ...start(), environment: { ETCD_HEARTBEAT_INTERVAL: "150" } });
+    expect(restartsOf(surveyed)).toEqual(["b: new settings (heartbeat-interval: 150 → default)"]);
+    expect(acceptance(spec, surveyed).stages).toEqual([]);
+  });
+
+  test("is restarted when the files of its unit were edited, but not by `restart`", () => {
+    const surveyed = withStartOfB(start(), start("--data-dir=/elsewhere"));
+    expect(restartsOf(surveyed)).toEqual([expect.stringMatching(/^b: new settings \(data-dir: .* \/elsewhere\)$/)]);
+    expect(planOf(surveyed, { goal: "restarted" }).problems).toMatchObject([{ member: "b", severity: "refuse" }]);
+  });
+
+  test("is restarted when it was started otherwise since", () => {
+    expect(restartsOf(withStartOfB(start(), start(), { fingerprint: "another" }))).toEqual([
+      "b: it was started with other flags or files than quorate knows",
+    ]);
+  });
+
+  test("gets quorate's unit before a start, when its own would start it with other settings", () => {
+    const ended = { state: "stopped", pid: undefined, fingerprint: undefined } as const;
+    const { observation, ...rest } = withStartOfB(undefined, start("--max-wals=9"), ended);
+    const silent = { state: "silent", why: "connection refused", kind: "refused" } as const;
+    const hosts = { ...observation.hosts, b: { ...(observation.hosts["b"] as Reachable), listeners: [] } };
+    const plan = planOf({ ...rest, observation: { ...observation, hosts, etcd: { ...observation.etcd, b: silent } } });
+    expect(stepsOf(plan).slice(-2)).toEqual(["install-unit b", "start-member b"]);
+  });
+
+  test("is reported to lose a second client port by the plan that replaces its unit", () => {
+    const surveyed = withStartOfB(start("--listen-client-urls=https://0.0.0.0:2379,https://0.0.0.0:4001"));
+    expect(planOf(surveyed).problems).toEqual([]);
+    expect(planOf(withSettings(surveyed, { "snapshot-count": "6000" })).problems).toMatchObject([
+      { code: "E_CLIENTS_REFUSED", member: "b", message: expect.stringMatching(/at https:..0.0.0.0:4001$/) },
+    ]);
   });
 });
 

@@ -38,6 +38,13 @@ describe("the audit reports", () => {
     expect(await adviceWith("pending-change", kubespray(setup.certificates), caKey)).toEqual([]);
   });
 
+  test("data of another user than the one that etcd runs as", async () => {
+    const hosts = changeSecond(tutorial(setup.certificates), () => ({ dataOwners: ["root", "etcd"] }));
+    expect(await adviceWith("data-owner", hosts)).toEqual([
+      "etcd2: it runs as root, and files of its data belong to etcd",
+    ]);
+  });
+
   test("a configuration file that is newer than the process", async () => {
     const hosts = changeSecond(tutorial(setup.certificates), ({ processes }) => ({
       processes: processes.map((process) => ({ ...process, hasNewerFile: true })),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { configurationFlags } from "../../src/adopt/configuration-file.js";
+import { configurationFlags } from "../../src/observe/configuration-file.js";
 import { commandLineFlags, environmentFlags, flagsInForce, type Flags } from "../../src/observe/flags.js";
 import { staticPodOf } from "../../src/observe/static-pod.js";
 

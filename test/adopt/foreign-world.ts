@@ -18,6 +18,7 @@ export interface ForeignHost {
   readonly machineId?: string;
   /** What its folders hold besides etcd's data. */
   readonly beside?: string[];
+  readonly dataOwners?: readonly string[];
 }
 
 export interface ForeignWorld {
@@ -117,6 +118,7 @@ function answer(host: ForeignHost, index: number, question: HostQuestion, readPa
     disks: {},
     stats: Object.fromEntries(question.stats.map((path) => [path, statOf(host, path)])),
     data: { kind: "member", clusterId: "cafe", memberId: memberId(index), ...(host.beside && { beside: host.beside }) },
+    dataOwners: host.dataOwners ?? [],
     processes: host.processes,
     units: host.units ?? {},
     certificates: Object.fromEntries(

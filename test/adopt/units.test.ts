@@ -6,7 +6,7 @@ import {
   startedBy,
   expanded,
   splitWords,
-} from "../../src/adopt/unit-file.js";
+} from "../../src/host/unit-file.js";
 
 const unit = (...texts: string[]): string[] => texts;
 const nothing = (): undefined => undefined;

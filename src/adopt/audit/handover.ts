@@ -2,12 +2,13 @@
 import type { Advice } from "../../advise/advice.js";
 import { isLoopback } from "../../cluster-file/address.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { nameOf, valueOf, type InspectedMember } from "../discovered-member.js";
+import { adviceWord } from "../../errors/advice.js";
+import { dataFolderOf, nameOf, valueOf, walFolderOf, type InspectedMember } from "../discovered-member.js";
 import { leafOf } from "../member-certificates.js";
-import { isIgnored } from "../settings.js";
+import { isIgnored } from "../../observe/settings-in-force.js";
 import { urlsIn } from "../urls.js";
 import { lineOf } from "../../release/versions.js";
-import { isDefault } from "../defaults.js";
+import { isDefault } from "../../observe/defaults.js";
 import type { Flags } from "../../observe/flags.js";
 
 type Said = Omit<Advice, "member">;
@@ -15,6 +16,7 @@ type Said = Omit<Advice, "member">;
 export function handover(members: readonly InspectedMember[], spec: Spec): Advice[] {
   const advice = [
     ...each(members, pending),
+    ...each(members, (member) => otherOwners(member, spec)),
     ...each(members, dropIns),
     ...each(members, logFile),
     ...each(members, unsetVariables),
@@ -30,6 +32,22 @@ type Check = (member: InspectedMember) => Said | undefined | readonly Said[];
 
 const each = (members: readonly InspectedMember[], check: Check): Advice[] =>
   members.flatMap((member) => [check(member) ?? []].flat().map((said) => ({ ...said, member: nameOf(member) })));
+
+/** An etcd that runs as root can use any user's files, which it cannot under quorate's unit. */
+function otherOwners({ dataOwners = [], flags }: InspectedMember, { service }: Spec): Said | undefined {
+  const folders = [dataFolderOf(flags), walFolderOf(flags)].filter((path) => path !== undefined);
+  const others = dataOwners.filter((owner) => owner !== service.user);
+  if (others.length === 0) return undefined;
+  const chown = `chown -RH ${service.user}:${service.group} ${folders.map(adviceWord).join(" ")}`;
+  return {
+    id: "data-owner",
+    severity: "warn",
+    what: `it runs as ${service.user}, and files of its data belong to ${others.join(" and ")}`,
+    why: "under quorate's unit it could not use them, so the first change is refused (E_DATA_OWNER)",
+    do: `run \`${chown}\` as root on its host; etcd may keep running`,
+    source: "systemd.exec(5)",
+  };
+}
 
 function dropIns({ supervisor }: InspectedMember): Said | undefined {
   const paths = supervisor.kind === "unit" ? supervisor.fact.dropIns : [];

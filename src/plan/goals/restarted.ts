@@ -1,6 +1,7 @@
 import { configIn } from "../../observe/unit-flags.js";
 import { restartMember, type RestartMember } from "../../steps/restart-member.js";
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
+import { drifted, pendingChanges } from "../../observe/drift.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { reachableHost } from "../../observe/observation.js";
 import { flagIn } from "../../observe/unit-flags.js";
@@ -49,7 +50,10 @@ export const asItIs: HazardCheck = (context) =>
     const hasFoldersOfFile = flagIn(text, "data-dir") === paths.data && flagIn(text, "wal-dir") === paths.walDir;
     const moved = hasFoldersOfFile ? elsewhere(context, member, factsAbout(facts, member)) : [];
     if (moved.length > 0) return moved;
-    const isSame = config !== "" && (adopted === undefined ? configIn(text) === config : adopted.unit === unit);
+    const host = reachableHost(observation, name);
+    const isEdited = config === drifted || (host !== undefined && pendingChanges(host, context.version).length > 0);
+    const isSameUnit = adopted === undefined ? configIn(text) === config : adopted.unit === unit;
+    const isSame = config !== "" && isSameUnit && !isEdited;
     if (process === "up" && isSame && !isBehind(inPhase(request, facts), facts, member)) return [];
     const [code, severity, what] =
       process !== "up"

@@ -9,6 +9,7 @@ import { formHazards, reachHazards } from "../hazards/reach.js";
 import { settingsHazards } from "../etcd-settings.js";
 import { circleHazards, nameHazards } from "../hazards/swapped.js";
 import { clientHazards, listHazards, tlsHazards, tlsOffHazards, trustHazards } from "../hazards/trust.js";
+import { writeLimitHazards } from "../hazards/write-limits.js";
 import { auth } from "../rules/auth.js";
 import { adoptCa, forgetCa, proveTrust } from "../rules/change-ca.js";
 import { moveForeignData } from "../rules/move-foreign-data.js";
@@ -79,6 +80,7 @@ export const running: GoalKind<"running"> = {
     clientHazards,
     tlsHazards,
     settingsHazards,
+    writeLimitHazards,
     deniedHazards,
     authHazards,
   ],

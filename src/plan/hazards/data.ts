@@ -1,3 +1,4 @@
+import { adviceWord } from "../../errors/advice.js";
 import type { DataFact } from "../../host/host.js";
 import { denied } from "../../observe/etcd-failure.js";
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
@@ -134,6 +135,9 @@ export const changeHazards: HazardCheck = (context) =>
     const now = context.facts.members[member.name];
     if (context.adopts === true || now?.reachable !== "yes" || now.process !== "up" || now.config !== "") return [];
     const message = `unit ${member.unit} runs, but quorate did not start it`;
-    const next = now.data === "ours" ? `if it is this cluster's member, ${markerAdvice(context, member)}` : undefined;
+    const next =
+      now.data === "ours" && now.marker !== "yes"
+        ? `if it is this cluster's member, ${markerAdvice(context, member)}`
+        : `if it is to end, run \`systemctl stop ${adviceWord(member.unit)}\` on its host, and the same command again`;
     return [refuse("E_FOREIGN_ETCD", member.name, message, next)];
   });

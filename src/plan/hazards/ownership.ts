@@ -33,12 +33,12 @@ export function otherFilesHazards(context: HazardContext, goal: GoalKind, report
   if (goal.stopsMembers === true || goal.fences === true) return [];
   const isRefused = reported.some(({ severity }) => severity === "refuse");
   if (isRefused) return [];
-  return placesOf(context, goal).flatMap(({ member, owner }): Problem[] => {
-    const { name, paths } = member;
-    if (context.facts.members[name]?.occupied !== true || context.moveAside.includes(name)) return [];
-    if (owner.by === "unit" || (owner.by === "quorate" && reported.some((problem) => problem.member === name)))
-      return [];
-    const message = `${paths.data} or ${paths.state} on the host of ${name} does not belong to this cluster`;
+  return placesOf(context, goal).flatMap(({ member: { name, paths } }): Problem[] => {
+    const { occupied, data } = context.facts.members[name] ?? {};
+    if (occupied !== true || data !== "foreign" || context.moveAside.includes(name)) return [];
+    const found = reported.find(({ code, member }) => code === "E_DATA_FOREIGN" && member === name);
+    if (found !== undefined) return [{ ...found, severity: "refuse" }];
+    const message = `what is in ${paths.data} on the host of ${name} does not belong to this cluster`;
     const next = `check what it is; then \`quorate up --move-aside ${adviceWord(name)}\` renames the data`;
     return [refuse("E_DATA_FOREIGN", name, message, next)];
   });

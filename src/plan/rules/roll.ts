@@ -1,4 +1,5 @@
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
+import { drifted } from "../../observe/drift.js";
 import { canSpare, isHealthy, isVoter, without } from "../../observe/quorum.js";
 import { keptUnitPath } from "../../observe/question.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
@@ -57,12 +58,14 @@ export function restartOf(request: PlanRequest, now: Facts, member: MemberSpec, 
 
 /** The reason for a restart: what changes for the process. The version of a member that does not serve is unknown. */
 function whyRestart(
-  { version, config, arch }: MemberFacts,
+  { version, config, arch, drift }: MemberFacts,
   desired: ReturnType<typeof desiredNext>,
   member: MemberSpec,
 ): string {
   if (version === "") return "it runs with other settings, or another version";
   if (version !== desired.version) return `etcd ${version} → ${desired.version}`;
+  if (drift !== undefined) return `new settings (${drift.join("; ")})`;
+  if (config === drifted) return "it was started with other flags or files than quorate knows";
   const { spec } = desired;
   const [settings = "", cas] = config.split(".");
   const [desiredDigest = "", desiredCas] = desired.config.split(".");

@@ -55,7 +55,12 @@ export const dataHazards: Readonly<Record<string, Situation>> = {
   "one member has foreign data, and two serve": { members: "level (leads); level; foreign data" },
   "foreign data with a known cluster ID and member ID": {
     ...{ members: "level (leads); level; foreign data" },
-    hosts: { c: { data: { kind: "member", clusterId: "c0ffee", memberId: "f00d", file: "" } as never } },
+    hosts: {
+      c: {
+        data: { kind: "member", clusterId: "c0ffee", memberId: "f00d", file: "" } as never,
+        service: { state: "stopped" } as never,
+      },
+    },
   },
   "data of a removed member": {
     ...{ members: "level (leads); level; foreign data" },

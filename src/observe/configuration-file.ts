@@ -2,7 +2,7 @@
 import { parseDocument } from "yaml";
 import { goDuration } from "../cluster-file/quantities.js";
 import { settingKind } from "../cluster-file/flags/kinds.js";
-import type { Flag } from "../observe/flags.js";
+import type { Flag } from "./flags.js";
 
 /** Keys that restrict the certificates of incoming connections. Their flags start with `client-` or `peer-`. */
 const visitorKeys: Readonly<Record<string, string>> = {

@@ -1,4 +1,5 @@
 /** etcd's default values (server/embed/config.go), for flags that people often set to the default. */
+import { settingValue } from "../cluster-file/flags/kinds.js";
 import { words } from "../cluster-file/flags/lines.js";
 
 const everywhere: Readonly<Record<string, string>> = Object.fromEntries(
@@ -20,5 +21,8 @@ const byLine: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 /** @param line such as "3.5" */
-export const isDefault = (line: string, name: string, value: string): boolean =>
-  (byLine[line]?.[name] ?? everywhere[name]) === value;
+export function isDefault(line: string, name: string, value: string): boolean {
+  const usual = byLine[line]?.[name] ?? everywhere[name];
+  const canonical = (written: string): string => settingValue(name, written) ?? written;
+  return usual !== undefined && canonical(usual) === canonical(value);
+}
