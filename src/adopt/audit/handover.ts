@@ -38,7 +38,7 @@ function otherOwners({ dataOwners = [], flags }: InspectedMember, { service }: S
   const folders = [dataFolderOf(flags), walFolderOf(flags)].filter((path) => path !== undefined);
   const others = dataOwners.filter((owner) => owner !== service.user);
   if (others.length === 0) return undefined;
-  const chown = `chown -RH ${service.user}:${service.group} ${folders.map(adviceWord).join(" ")}`;
+  const chown = `chown -RH ${adviceWord(service.user)}:${adviceWord(service.group)} ${folders.map(adviceWord).join(" ")}`;
   return {
     id: "data-owner",
     severity: "warn",

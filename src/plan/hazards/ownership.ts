@@ -136,14 +136,14 @@ function processRefusal(place: Place, { pid, controlGroup }: DataUser): Problem 
     return foreign(
       place,
       `${seen}, and quorate has no record of it`,
-      `run \`kill ${pid}\`, and the same command again`,
+      `run \`kill ${adviceWord(String(pid))}\`, and the same command again`,
     );
   const unit = /^\/system\.slice\/(?:[^/]+\.slice\/)*([^/]+)\.service$/.exec(controlGroup)?.[1];
   const message = `${seen}, outside of unit ${ownUnit} (control group ${controlGroup || "unknown"})`;
   const end =
     unit === undefined
       ? "stop it with the program that started it"
-      : `\`systemctl status ${pid}\` there shows what started it; stop that for good`;
+      : `\`systemctl status ${adviceWord(String(pid))}\` there shows what started it; stop that for good`;
   return foreign(
     place,
     message,
@@ -158,7 +158,7 @@ function unitRefusal(place: Place, runs: boolean): Problem {
   if (hasClustersData(context, host)) {
     if (isManaged(context))
       return foreign(place, message, `if it is this cluster's member, ${markerAdvice(place.context, place.member)}`);
-    const adopt = `adopt the cluster with \`quorate -f NEW.yaml adopt ${adviceWord(member.address)}\``;
+    const adopt = `adopt the cluster with \`quorate -f NEW.yaml adopt ${adviceWord(member.address)} --name ${adviceWord(context.spec.name)}\` and its options for the login and the certificates`;
     return foreign(
       place,
       message,

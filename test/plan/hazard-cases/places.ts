@@ -38,7 +38,11 @@ const listedAt = (...places: readonly number[]): Situation => ({
 /** The member list has this name at the address that c has in the file. */
 const called = (name: string): Situation => {
   const entry = { id: "1", name, peerUrls: [urls[2]], clientUrls: ["x"], isLearner: false };
-  const endpoint = { state: "serving", status: { raftAppliedIndex: 1n, dbSize: 20_480n }, listing: { members: [entry] } };
+  const endpoint = {
+    state: "serving",
+    status: { raftAppliedIndex: 1n, dbSize: 20_480n },
+    listing: { members: [entry] },
+  };
   return { observation: { etcd: { a: endpoint as never } } };
 };
 
