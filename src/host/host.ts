@@ -84,6 +84,8 @@ export interface Reachable {
   /** True when actions run as root. */
   readonly root: boolean;
   readonly openssl: boolean;
+  /** Set when sudo records what quorate sends to the host (`log_input`). */
+  readonly logsInput?: true;
   /**
    * Host clock minus operator clock, in milliseconds: the smallest difference that fits the time of the answer.
    * undefined when the host's `date` does not print nanoseconds, as with busybox.

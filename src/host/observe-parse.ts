@@ -50,6 +50,7 @@ export function parseObservation(
     systemd: Number.isSafeInteger(systemd) ? systemd : undefined,
     root: system["uid"] === "0",
     openssl: system["openssl"] === "yes",
+    ...(system["logs-input"] === "yes" && { logsInput: true }),
     clockSkew: hostClock === undefined ? undefined : beyond(Number(hostClock), during),
     memoryTotal: (Number.parseInt(system["memory"] ?? "0", 10) || 0) * 1024,
     addresses: addressesOf(sections.text("net") ?? ""),

@@ -9,6 +9,7 @@ import { markerPath, type HostQuestion } from "./host.js";
 import { lockSight } from "./lock-script.js";
 import { claimsScript } from "./observe-claims.js";
 import { foreignStartScript } from "./observe-foreign-start.js";
+import { inputLogScript } from "./observe-input-log.js";
 import { leftoversScript } from "./observe-leftovers.js";
 import { processesScript, withConfigurationFile } from "./observe-other-etcds.js";
 import { streamsScript } from "./observe-streams.js";
@@ -58,6 +59,7 @@ function systemPart({ user, group = user }: HostQuestion): string[] {
     "read -r z x2 z </proc/meminfo",
     'echo "arch $(uname -m)"; echo "machine $x"; echo "boot $y"; echo "uid $u"; echo "memory $x2"',
     "command -v openssl >/dev/null 2>&1 && echo openssl yes",
+    ...inputLogScript,
     // With a group that has no name, `id` fails after it has printed the others.
     `groups=$(id -Gn -- ${quoteAccount(user)} 2>/dev/null); [ -z "$groups" ] || echo user yes; groups=" $groups "${quoteAccount(group)}" "`,
     // The name of systemd's library contains the version. systemctl is the fallback, since it costs a process.
