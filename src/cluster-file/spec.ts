@@ -223,6 +223,8 @@ export interface TrustPhase {
   readonly renew: boolean;
   /** The CA that signs certificates now. */
   readonly issuer: "desired" | "former";
+  /** Whether the CAs are changing: a former one is still trusted, or a member may not have loaded a desired one. */
+  readonly changing?: boolean;
 }
 
 export interface ServiceSpec {

@@ -8,6 +8,8 @@ export function renewalDeviations({ spec, only }: Expectation, { trust, hosts }:
     if (only?.includes(name) === false) return [];
     if (hosts[name]?.reach !== "reachable") return [notSeen(name, "new certificates", "its host cannot be reached")];
     const certificates = trust[name];
+    if (certificates?.superseded !== undefined)
+      return [{ ...deviates(name, "the supplied certificates", "others"), next: "run `quorate up`" }];
     if (certificates?.state !== "renewal-due" || certificates.renewable === false) return [];
     return [deviates(name, "new certificates", "certificates that are due for renewal")];
   });

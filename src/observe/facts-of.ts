@@ -160,6 +160,7 @@ type HostFacts = Pick<
   | "setAside"
   | "adopted"
   | "drift"
+  | "superseded"
   | "trustedCas"
   | "issuer"
   | "list"
@@ -179,6 +180,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     releases: releasesOf(member, host),
     ...(others.length > 0 && { sharedWith: others }),
     trust: trustFact(spec, host, member, certificates),
+    ...(certificates?.superseded !== undefined && { superseded: certificates.superseded }),
     ...(certificates?.trustedCas !== undefined && { trustedCas: joinCas(certificates.trustedCas) }),
     ...(certificates?.issuers !== undefined && { issuer: issuerFact(certificates.issuers, observation) }),
     list: observation.lists?.[member.name],

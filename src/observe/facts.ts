@@ -108,6 +108,8 @@ export interface MemberFacts {
    * with wrong names, uses or dates; new certificates for the same keys are sufficient.
    */
   readonly trust: "none" | "ok" | "renewal-due" | "renewal-forced" | "outdated" | "wrong" | "unknown";
+  /** The cluster file supplies another certificate than the outdated one on the host: who issued the new one. */
+  readonly superseded?: "same-ca" | "other-ca" | undefined;
   /** CAs in the file of trusted CAs on the host, joined with "+"; absent when unknown. */
   readonly trustedCas?: string | undefined;
   /** Whether the desired CA or a former one issued the member's certificates; absent when unknown. */

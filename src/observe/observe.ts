@@ -205,10 +205,11 @@ export function judgeAll(
   for (const member of spec.members) {
     const host = hosts[member.name];
     if (host?.reach !== "reachable") continue;
-    const { texts } = trustPaths(spec, member);
+    const { texts, keys } = trustPaths(spec, member);
     const [ca, server, peer] = [host.texts[texts.ca], host.texts[texts.server], host.texts[texts.peer]];
     if (ca === undefined || server === undefined || peer === undefined) continue;
-    verdicts[member.name] = world.authority.judge(member.name, { ca, server, peer }, now);
+    const keyDigests = keys.flatMap((path) => host.digests[path] ?? []);
+    verdicts[member.name] = world.authority.judge(member.name, { ca, server, peer, keyDigests }, now);
   }
   return verdicts;
 }

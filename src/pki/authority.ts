@@ -51,7 +51,29 @@ export interface Authority {
   /** Check the CRL of a host, identified by its SHA-256 digest. `now` is in milliseconds since the epoch. */
   judgeList(sha256: string, now: number): CrlCheck;
   /** Check the certificates on a member's host against this authority and the cluster file. */
-  judge(member: string, pair: { ca: string; server: string; peer: string }, now: number): CertificateCheck;
+  judge(member: string, pair: InstalledSet, now: number): CertificateCheck;
+  /** The names that the member's next peer certificate will have, if quorate issues it. */
+  peerNames?(member: string): readonly string[];
+  /** Absent when this authority must not write to the records. */
+  readonly memory?: TrustMemory;
+}
+
+/** Keeps what the members' present certificates show, for the time after the operator has replaced them. */
+export interface TrustMemory {
+  /** The members use the CA that is trusted now. Idempotent. */
+  recordCa(): Promise<void>;
+  knowsPeerOf(member: string): boolean;
+  /** Keep the names of a peer certificate that quorate did not install; ignored unless a trusted CA has issued it. */
+  recordPeer(member: string, pem: string): Promise<void>;
+}
+
+/** The certificate files on a member's host, in PEM. */
+export interface InstalledSet {
+  readonly ca: string;
+  readonly server: string;
+  readonly peer: string;
+  /** SHA-256 of the key files, as far as they are known. */
+  readonly keyDigests?: readonly string[];
 }
 
 /** CAs by fingerprint: the first 12 hex digits of the SHA-256 of the certificate. Each list is sorted. */
@@ -66,6 +88,8 @@ export interface TrustAnchors {
   readonly signing: readonly string[];
   /** Names, as in `certs issue NAME`, of clients that still need a certificate of the desired CA. */
   readonly waiting: readonly string[];
+  /** When each trusted CA that has expired ended, ISO 8601; absent when none has. */
+  readonly expired?: Readonly<Record<string, string>>;
 }
 
 export interface Listener {
@@ -112,10 +136,14 @@ export interface CertificateCheck {
   readonly state: "ok" | "renewal-due" | "outdated" | "wrong";
   /** Set when renewal is due only because the operator requested it. */
   readonly forced?: true;
+  /** Set when the cluster file supplies another certificate than the installed one: who issued the new one. */
+  readonly superseded?: "same-ca" | "other-ca";
   /** One line for each reason; empty when ok. */
   readonly reasons: readonly string[];
   /** Whether the set belongs to another CA. Replacing the set would change what a running member trusts. */
   readonly foreignCa: boolean;
+  /** Set when every CA in the set's `ca.pem` has expired. */
+  readonly caExpired?: true;
   /** CAs in the set's `ca.pem`, by fingerprint as in TrustAnchors; sorted. */
   readonly trustedCas?: readonly string[];
   /** Trusted CAs that the set's certificates chain up to, by fingerprint; sorted. */

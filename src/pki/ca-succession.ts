@@ -13,6 +13,7 @@ import { readTlsFile } from "./key-file.js";
 import { ownCa, ownCaCount } from "./own-ca.js";
 import { certificatesIn, fingerprintOf, joinPem, rootsIn, validityOf } from "./pem.js";
 import { revokedSerials } from "./revocation-record.js";
+import { certificatesOnly } from "./supplied-pem.js";
 
 /**
  * The content of `pki/cas.json`, which is written when there is a second CA. Without this file, the only CA is the one
@@ -37,8 +38,10 @@ export interface Succession {
   demandTrusted(): Promise<string>;
   trustAnchors(): Promise<TrustAnchors>;
   bundle(trustedCas: readonly string[]): string;
-  /** Write `cas.json` if there is more than one CA. Until then, its content is derived from other files. */
+  /** Write `cas.json`, unless there is one CA and quorate's own client certificate is stored with it. */
   admit(): Promise<void>;
+  /** Write `cas.json` if nothing else in the records would show the CA after the operator has replaced its file. */
+  remember(): Promise<void>;
   isRecorded(): boolean;
   adopt(): Promise<void>;
   forget(): Promise<void>;
@@ -57,19 +60,30 @@ export interface TrustContext {
 export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & { desired: Ca }): Succession {
   const { spec, tls, folder, options } = context;
   const rootsOf = (pem: string | undefined): string[] => rootsIn(pem, desired.file);
+  const clientCaFile = join(folder, "client", "live", "ca.pem");
+  const isRecorded = (): boolean => readRecord(folder, "cas.json") !== undefined;
 
   function record(): CaRecord | undefined {
     const pem = desired.trusted();
     if (pem === undefined) return undefined;
     const noted = readRecord(folder, "cas.json") as CaRecord | undefined;
-    const base = noted?.trusted ?? textNow(join(folder, "client", "live", "ca.pem")) ?? pem;
+    const base = noted?.trusted ?? textNow(clientCaFile) ?? pem;
     const first = noted?.first ?? rootsOf(base);
     const all = joinPem([base, pem], desired.file);
+    const signers = noted?.signing ?? first;
+    const expired = expiredIn(all);
     return {
       first,
-      signing: noted?.signing ?? first,
+      // Members accept no certificate of an expired CA, so its successor signs at once.
+      signing: signers.every((root) => root in expired) ? rootsOf(pem) : signers,
       trusted: rootsOf(all).length === rootsOf(pem).length ? pem : all,
     };
+  }
+
+  function expiredIn(pem: string): Record<string, string> {
+    const ends = certificatesIn(pem, desired.file).map((ca) => [fingerprintOf(ca), validityOf(ca).notAfter] as const);
+    const past = ends.filter(([, end]) => end.getTime() < nowOf(options));
+    return Object.fromEntries(past.map(([root, end]) => [root, end.toISOString()]));
   }
 
   /** Store all trusted CAs beside each new certificate, not only the CA that signs. */
@@ -110,6 +124,11 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
     if (now !== undefined) await writeRecord(folder, "cas.json", next(now));
   }
 
+  async function remember(): Promise<void> {
+    const hasOwnClient = tls.suppliedClient === undefined && desired.canSign();
+    if (!hasOwnClient && !isRecorded() && textNow(clientCaFile) === undefined) await change((known) => known);
+  }
+
   /** Names of clients whose newest certificate is valid and not revoked, but was not issued by the desired CA. */
   async function clientsOfOthers(): Promise<string[]> {
     const trustedCertificates = certificatesIn(desired.trusted() ?? "", desired.file);
@@ -127,23 +146,26 @@ export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & 
     desired,
     signing,
     trusted: () => record()?.trusted,
-    demandTrusted: async () => record()?.trusted ?? readTlsFile(desired.file),
+    demandTrusted: async () => record()?.trusted ?? certificatesOnly(await readTlsFile(desired.file), desired.file),
     bundle,
     async trustAnchors() {
       const now = record();
       const target = rootsOf(desired.trusted());
       if (now === undefined) return { first: [], desired: target, trusted: [], signing: [], waiting: [] };
       const trusted = rootsOf(now.trusted);
-      const changing = trusted.some((root) => !target.includes(root));
+      const expired = expiredIn(now.trusted);
+      const changing = trusted.some((root) => !target.includes(root) && !(root in expired));
       const waiting = changing ? await clientsOfOthers() : [];
-      return { first: now.first, desired: target, trusted, signing: now.signing, waiting };
+      const anchors = { first: now.first, desired: target, trusted, signing: now.signing, waiting };
+      return Object.keys(expired).length === 0 ? anchors : { ...anchors, expired };
     },
-    isRecorded: () => readRecord(folder, "cas.json") !== undefined,
+    isRecorded,
     async admit() {
       const now = record();
-      if (now !== undefined && rootsOf(now.trusted).some((root) => !now.first.includes(root)))
-        await change((known) => known);
+      const hasSecond = now !== undefined && rootsOf(now.trusted).some((root) => !now.first.includes(root));
+      await (hasSecond ? change((known) => known) : remember());
     },
+    remember,
     adopt: () => change((now) => ({ ...now, signing: rootsOf(desired.trusted()) })),
     forget: () => change((now) => ({ ...now, trusted: desired.trusted() ?? now.trusted })),
   };

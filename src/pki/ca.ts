@@ -51,6 +51,8 @@ export function untilFailure(open: () => Promise<Signer>): () => Promise<Signer>
 }
 
 export interface AuthorityOptions {
+  /** Other runs may change the records meanwhile, so nothing that was observed is recorded. */
+  readonly observing?: boolean;
   /** Asks for the passphrase of the CA's key, only when the key is created or used. */
   readonly passphrase?: AskPassphrase;
   readonly clock?: Pick<Clock, "now">;

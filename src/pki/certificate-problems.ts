@@ -6,15 +6,15 @@ import { readTlsFile } from "./key-file.js";
 import { describeKey, isWeak } from "./keys.js";
 import { certificatesIn, commonNameOf } from "./pem.js";
 import { collect } from "./problems.js";
+import { certificatesOnly } from "./supplied-pem.js";
 
 /** Read the certificates in a file. If the file cannot be used, the result is empty and `problems` gets the reason. */
 export async function readCertificates(
   file: string,
   problems: QuorateError[],
 ): Promise<{ pem: string; certificates: readonly X509Certificate[] }> {
-  const pem = await collect(problems, () => readTlsFile(file));
-  const certificates = pem === undefined ? [] : await collect(problems, () => certificatesIn(pem, file));
-  return { pem: pem ?? "", certificates: certificates ?? [] };
+  const pem = await collect(problems, async () => certificatesOnly(await readTlsFile(file), file));
+  return pem === undefined ? { pem: "", certificates: [] } : { pem, certificates: certificatesIn(pem, file) };
 }
 
 /** Convert these faults, and the certificate's weaknesses, to errors. */

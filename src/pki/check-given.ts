@@ -6,6 +6,7 @@ import { mismatch, problemsOf, readCertificates } from "./certificate-problems.j
 import { chainTo, signs } from "./chain.js";
 import { purposeFaults, type Requirement, dateFaults } from "./judge.js";
 import { demandPrivate, plainKey, readKeyFile } from "./key-file.js";
+import { keyPem } from "./keys.js";
 import { subjectLine, commonNameOf } from "./pem.js";
 import { collect } from "./problems.js";
 import { dialled } from "./profile.js";
@@ -54,7 +55,7 @@ export async function checkLeaf(
     }
     problems.push(...problemsOf(pair.cert, leaf, purposeFaults(leaf, needs, now)));
   }
-  return { cert, key: keyText, certificate: leaf, problems };
+  return { cert, key: key === undefined ? "" : keyPem(key), certificate: leaf, problems };
 }
 
 export interface CheckedCa {
@@ -62,6 +63,8 @@ export interface CheckedCa {
   readonly certificates: readonly X509Certificate[];
   readonly problems: readonly QuorateError[];
 }
+
+const replaceCa = "name a valid CA under `tls.ca`, and run `quorate up`; if this machine's clock is wrong, correct it";
 
 /** Check a CA file and, if a key is passed, that the key belongs to it. */
 export async function checkCa(file: string, now: number, key?: { file: string; key: KeyObject }): Promise<CheckedCa> {
@@ -81,7 +84,10 @@ export async function checkCa(file: string, now: number, key?: { file: string; k
       const message = `${who} is an intermediate whose root is not in the file`;
       problems.push(new QuorateError("E_CERT_CHAIN", message, details));
     }
-    problems.push(...problemsOf(file, certificate, dateFaults(certificate, now)));
+    const faults = dateFaults(certificate, now).map((fault) =>
+      fault.code === "E_CERT_EXPIRED" ? { ...fault, next: replaceCa } : fault,
+    );
+    problems.push(...problemsOf(file, certificate, faults));
   }
   if (key !== undefined && certificates.length > 0 && !certificates.some((one) => one.checkPrivateKey(key.key)))
     problems.push(mismatch(key.file, file));

@@ -8,7 +8,7 @@ import type { SuppliedPair } from "../cluster-file/spec.js";
 import { checkLeaf, clientNeeds } from "./check-given.js";
 import { verdictOn, type Requirement } from "./judge.js";
 import { issueSet } from "./leaf.js";
-import { certificatesIn } from "./pem.js";
+import { certificatesIn, validityOf } from "./pem.js";
 import { throwAny } from "./problems.js";
 import { probeProfile, rootProfile, type Profile } from "./profile.js";
 import { revokedSerials } from "./revocation-record.js";
@@ -55,9 +55,16 @@ export function clientIdentity(context: TrustContext): ClientPart {
     });
   }
 
+  /** Nothing can be issued then, and the cluster must still be observed. */
+  function isCaExpired(): boolean {
+    const pem = cas.desired.trusted();
+    if (pem === undefined) return false;
+    return certificatesIn(pem, cas.desired.file).every((ca) => validityOf(ca).notAfter.getTime() < nowOf(options));
+  }
+
   async function issue(): Promise<ClientIdentity> {
     const stored = await storedFiles();
-    if (stored !== undefined && fit(stored)) return identity(await withTrusted(stored));
+    if (stored !== undefined && (fit(stored) || isCaExpired())) return identity(await withTrusted(stored));
     const profiles = { root: rootProfile, probe: probeProfile(spec) };
     const files = await issueSet(profiles, { ...context, ca: cas.signing() });
     await publishSet(folder, files);

@@ -5,7 +5,11 @@ import { replaceFile } from "../files/durable-file.js";
 import { ifThere } from "../files/if-there.js";
 import { QuorateError } from "../errors/errors.js";
 import { makeFolder } from "./files.js";
+import { plainKey } from "./key-file.js";
+import { keyPem } from "./keys.js";
 import { throwAny } from "./problems.js";
+import { isCertificate } from "./sets.js";
+import { certificatesOnly, countKeys, decodePem } from "./supplied-pem.js";
 import type { Authority } from "./authority.js";
 
 /**
@@ -23,17 +27,32 @@ export async function exportFiles(
     content: Buffer.from(content),
   }));
   const there = await Promise.all(toWrite.map(({ path }) => ifThere(readFile(path))));
-  throwAny(
-    toWrite.flatMap(({ path, content }, index) =>
-      there[index]?.equals(content) === false
-        ? [new QuorateError("E_TLS_EXISTS", `${path}: already exists with different content`, { where: path })]
-        : [],
-    ),
-  );
+  throwAny(toWrite.flatMap(({ path, content }, index) => conflictsOf(path, there[index], content)));
   await makeFolder(folder);
   for (const [index, { path, content }] of toWrite.entries())
     if (there[index] === undefined) await replaceFile(path, content);
   return toWrite.map(({ path }) => path);
+}
+
+/** Earlier releases wrote supplied PEM as it was, so a file may differ in its form alone. */
+function conflictsOf(path: string, there: Buffer | undefined, content: Buffer): QuorateError[] {
+  if (there === undefined || there.equals(content)) return [];
+  const text = decodePem(there);
+  if (isCertificate(path) && countKeys(text) > 0) {
+    const next = "choose another folder; if this is the CA's key and the file was handed out, change the CA";
+    return [new QuorateError("E_TLS_EXISTS", `${path}: already exists and holds a private key`, { where: path, next })];
+  }
+  if (writtenAnew(path, text) === content.toString()) return [];
+  return [new QuorateError("E_TLS_EXISTS", `${path}: already exists with different content`, { where: path })];
+}
+
+function writtenAnew(path: string, text: string): string | undefined {
+  try {
+    return isCertificate(path) ? certificatesOnly(text, path) : keyPem(plainKey(text, path));
+  } catch (error) {
+    if (error instanceof QuorateError) return undefined;
+    throw error;
+  }
 }
 
 /** quorate's file names → the tutorial's names for cfssl's output. The tutorial has no separate peer certificate. */

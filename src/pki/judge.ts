@@ -64,6 +64,7 @@ export function verdictOn(pair: ReadonlyMap<Requirement, string>, caPem: string,
     trustedCas: fingerprintsOf(ca.cas),
     issuers: fingerprintsOf(leaves.flatMap(({ cas }) => cas)),
     foreignCa: findings.some((finding) => finding.foreign),
+    ...(ca.cas.length > 0 && ca.cas.every((one) => hasExpired(one, measure.now)) && { caExpired: true }),
     notAfter: ends.length === 0 ? undefined : new Date(Math.min(...ends)).toISOString(),
   };
 }
@@ -131,6 +132,7 @@ export interface Fault {
   /** For example "lacks the extended key usage clientAuth". */
   readonly reason: string;
   readonly found?: string;
+  readonly next?: string;
 }
 
 /** Why a leaf certificate cannot serve its purpose at this instant; empty when it can. */
@@ -177,6 +179,9 @@ export function dateFaults(certificate: X509Certificate, now: number): Fault[] {
     return [{ code: "E_CERT_NOT_YET_VALID", reason: `is not valid before ${notBefore.toISOString()}`, found }];
   return [];
 }
+
+const hasExpired = (certificate: X509Certificate, now: number): boolean =>
+  validityOf(certificate).notAfter.getTime() < now;
 
 const empty = (): Finding => ({ wrong: [], due: [], notAfter: [], foreign: false, broken: false, cas: [] });
 

@@ -6,15 +6,11 @@ import { QuorateError } from "../errors/errors.js";
 import { decryptKey, isEncrypted } from "./encrypted-key.js";
 import { firstLabel } from "./pem.js";
 import { revealed, type AskPassphrase } from "./secret.js";
+import { decodePem, unreadable } from "./supplied-pem.js";
 
 /** @throws QuorateError E_TLS_FILE */
 export function readTlsFile(path: string): Promise<string> {
-  return readFile(path, "utf8").catch((cause: unknown) => unreadable(path, cause));
-}
-
-function unreadable(path: string, cause: unknown): never {
-  const found = cause instanceof Error && "code" in cause ? String(cause.code) : String(cause);
-  throw new QuorateError("E_TLS_FILE", `${path}: cannot be read (${found})`, { where: path, found, cause });
+  return readFile(path).then(decodePem, (cause: unknown) => unreadable(path, cause));
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Issues certificates with the CA that signs now, and generates their keys. */
 import type { KeyObject } from "node:crypto";
 import type { Spec, TlsSpec } from "../cluster-file/spec.js";
+import { QuorateError } from "../errors/errors.js";
 import { nowOf, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
 import { keyPem, makeKey } from "./keys.js";
 import { x509 } from "./library.js";
@@ -24,6 +25,7 @@ export async function certify(
   days: number = tls.leafDays,
 ): Promise<{ trusted: string; certificates: readonly string[] }> {
   const issuer = await ca.signer();
+  demandUnexpired(ca, issuer, options);
   const validity = leafValidity(spec, issuer, days, options);
   const certificates = await Promise.all(
     profiles.map((profile, index) =>
@@ -52,6 +54,15 @@ export async function issueSet(
     [`${name}-key.pem`, keyPem(keys[index]!.privateKey)],
   ]);
   return { "ca.pem": trusted, ...Object.fromEntries(pairs) };
+}
+
+/** A supplied CA is checked when it is opened, so this concerns the cluster's own. @throws QuorateError E_CERT_EXPIRED */
+function demandUnexpired({ file }: Ca, { validity }: Signer, options: AuthorityOptions): void {
+  if (validity.notAfter.getTime() >= nowOf(options)) return;
+  throw new QuorateError("E_CERT_EXPIRED", `the CA expired on ${validity.notAfter.toISOString()}`, {
+    where: file,
+    next: "run `quorate certs rotate-ca`, which restarts all members with a new CA",
+  });
 }
 
 /** The requested lifetime, limited to the CA's remaining lifetime. Warns if that shortens it. */

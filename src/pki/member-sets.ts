@@ -2,22 +2,24 @@
 import { join } from "node:path";
 import { QuorateError, invariant } from "../errors/errors.js";
 import type { MemberSpec, SuppliedPair } from "../cluster-file/spec.js";
-import type { Authority, CertificateCheck, MemberTrust } from "./authority.js";
+import { adoptedNames } from "./adopted-names.js";
+import type { Authority, CertificateCheck, InstalledSet, MemberTrust } from "./authority.js";
 import { nowOf } from "./ca.js";
 import type { TrustContext } from "./ca-succession.js";
 import { checkLeaf, memberNeeds } from "./check-given.js";
+import { checkContent, checkSuperseded } from "./installed-set.js";
 import { verdictOn, type Requirement, missingNames } from "./judge.js";
 import { certify, issueSet } from "./leaf.js";
-import { certificatesIn, alternativeNames } from "./pem.js";
+import { certificatesIn, alternativeNames, joinPem } from "./pem.js";
 import { throwAny } from "./problems.js";
-import { dialled, memberProfiles, type Profile } from "./profile.js";
+import { dialled, memberProfiles, peerProfile, serverProfile, type Profile } from "./profile.js";
 import { revokedSerials } from "./revocation-record.js";
 import { publishSet, readLive, type SetFiles } from "./sets.js";
 import { keysDigest, keysFit, memberFiles, memberTrust } from "./trust-files.js";
 import { X509Certificate, type KeyObject } from "node:crypto";
 import { chainTo } from "./chain.js";
 
-type MemberPart = Pick<Authority, "stored" | "issue" | "sign" | "judge" | "renew">;
+type MemberPart = Pick<Authority, "stored" | "issue" | "sign" | "judge" | "renew" | "peerNames">;
 
 export function memberSets(context: TrustContext): MemberPart {
   const { spec, tls, cas, options } = context;
@@ -29,6 +31,15 @@ export function memberSets(context: TrustContext): MemberPart {
     const member = spec.members.find((candidate) => candidate.name === name);
     invariant(member !== undefined, `${name} is a member of ${spec.name}`);
     return member;
+  }
+
+  const profilesOf = (member: MemberSpec): readonly [server: Profile, peer: Profile] =>
+    memberProfiles(spec, member, adoptedNames(context.folder, member.name));
+
+  /** Earlier releases gave peer certificates no further names. They are missed only where they can be added. */
+  function requirementsOf(member: MemberSpec): readonly [GivenRequirement, GivenRequirement] {
+    if (isSupplied(member.name)) return givenRequirements(member);
+    return cas.signing().canSign() ? profilesOf(member) : [serverProfile(spec, member), peerProfile(spec, member, [])];
   }
 
   function signedMember(name: string): MemberSpec {
@@ -60,7 +71,7 @@ export function memberSets(context: TrustContext): MemberPart {
     const trusting = (files: SetFiles): MemberTrust =>
       memberTrust(trustedCas === undefined ? files : { ...files, "ca.pem": cas.bundle(trustedCas) });
     if (stored !== undefined && fit(member, stored)) return trusting(stored);
-    const [server, peer] = memberProfiles(spec, member);
+    const [server, peer] = profilesOf(member);
     const files = await issueSet({ server, peer }, { ...context, ca: cas.signing() });
     await publishSet(folderOf(name), files);
     return trusting(files);
@@ -74,23 +85,28 @@ export function memberSets(context: TrustContext): MemberPart {
     return state === "ok" || (state === "renewal-due" && !cas.signing().canSign());
   }
 
-  function judge(name: string, pair: { ca: string; server: string; peer: string }, now: number): CertificateCheck {
+  function judge(name: string, pair: InstalledSet, now: number): CertificateCheck {
     const pem = cas.trusted();
     if (pem === undefined)
       return { state: "wrong", reasons: ["ca: this cluster has no CA yet"], foreignCa: true, notAfter: undefined };
-    const [server, peer] = (isSupplied(name) ? givenRequirements : memberProfiles)(spec, memberOf(name));
+    const [server, peer] = requirementsOf(memberOf(name));
     const pairs = new Map<Requirement, string>([
       [{ ...server, what: "server" }, pair.server],
       [{ ...peer, what: "peer" }, pair.peer],
     ]);
     const renewBefore = options.renew?.members.includes(name) === true ? options.renew.before : undefined;
-    const trusted = certificatesIn(pem, cas.desired.file);
+    // The desired CA first: if it was renewed with its old key, a certificate chains up to both.
+    const trusted = certificatesIn(joinPem([cas.desired.trusted() ?? pem, pem], cas.desired.file), cas.desired.file);
     const measure = { trusted, now, renewAt: tls.renewAt, revoked: revokedSerials(context.folder) };
     const usual = verdictOn(pairs, pair.ca, measure);
     const asked = renewBefore === undefined ? usual : verdictOn(pairs, pair.ca, { ...measure, renewBefore });
     const checked = usual.state === "ok" && asked.state !== "ok" ? { ...asked, forced: true as const } : asked;
-    const renewable = !isSupplied(name) && cas.signing().canSign();
-    return { ...checked, renewable, state: isSupplied(name) && checked.state === "outdated" ? "wrong" : checked.state };
+    const supplied = tls.supplied?.[name];
+    if (supplied === undefined)
+      return checkContent({ ...checked, renewable: cas.signing().canSign() }, pair, undefined);
+    const state = checked.state === "outdated" ? "wrong" : checked.state;
+    const whole = checkContent({ ...checked, renewable: false, state }, pair, supplied);
+    return checkSuperseded(whole, pair, supplied, trusted);
   }
 
   return {
@@ -103,9 +119,10 @@ export function memberSets(context: TrustContext): MemberPart {
       underWay.set(name, running);
       return running;
     },
-    renew: renewal({ ...context, signedMember, storedFiles, folderOf, fit }),
+    renew: renewal({ ...context, signedMember, storedFiles, folderOf, fit, profilesOf }),
+    peerNames: (name) => profilesOf(memberOf(name))[1].names,
     sign: async (name, requests, trustedCas) => {
-      const profiles = memberProfiles(spec, signedMember(name));
+      const profiles = profilesOf(signedMember(name));
       const { readRequest } = await import("./requests.js");
       const keys = await Promise.all([
         readRequest(requests.server, `the server request of ${name}`),
@@ -127,7 +144,7 @@ type GivenRequirement = Omit<Requirement, "what">;
  * A supplied certificate may have any CN and must cover at least the addresses that others dial. A certificate that
  * quorate issued must match the member's present profile.
  */
-function givenRequirements(_spec: unknown, member: MemberSpec): readonly [GivenRequirement, GivenRequirement] {
+function givenRequirements(member: MemberSpec): readonly [GivenRequirement, GivenRequirement] {
   const { server, peer } = dialled(member);
   const common = { usages: ["serverAuth", "clientAuth"], commonName: undefined } as const;
   return [
@@ -141,6 +158,7 @@ interface RenewalContext extends TrustContext {
   signedMember(name: string): MemberSpec;
   storedFiles(name: string): Promise<SetFiles | undefined>;
   folderOf(name: string): string;
+  profilesOf(member: MemberSpec): readonly Profile[];
   /** Whether the stored set can stay as it is. */
   fit(member: MemberSpec, files: SetFiles): boolean;
 }
@@ -149,7 +167,7 @@ type Shown = { readonly server: string; readonly peer: string };
 
 /** Renews certificates and keeps their keys: the two always match, and etcd reads them at the next handshake. */
 function renewal(context: RenewalContext): Authority["renew"] {
-  const { spec, cas } = context;
+  const { cas } = context;
 
   return async (name, shown) => {
     const member = context.signedMember(name);
@@ -159,7 +177,7 @@ function renewal(context: RenewalContext): Authority["renew"] {
     // A killed run signed these certificates but did not send them.
     if (mirrored && stored["server.pem"] !== shown.server && context.fit(member, stored) && isOfSigner(stored))
       return { server: stored["server.pem"] ?? "", peer: stored["peer.pem"] ?? "" };
-    const profiles = withNamesOf([shown.server, shown.peer], memberProfiles(spec, member));
+    const profiles = withNamesOf([shown.server, shown.peer], context.profilesOf(member));
     const { trusted, certificates } = await certify(profiles, keys, { ...context, ca: cas.signing() });
     const [server = "", peer = ""] = certificates;
     if (mirrored)

@@ -28,7 +28,8 @@ export async function makeNextCa(spec: Spec, options: AuthorityOptions = {}): Pr
       next: "run `quorate up` first",
     });
   const before = await successionOf(spec, tls, options).trustAnchors();
-  if (before.trusted.some((root) => !before.desired.includes(root))) return false;
+  const hasExpired = before.desired.some((root) => before.expired?.[root] !== undefined);
+  if (!hasExpired && before.trusted.some((root) => !before.desired.includes(root))) return false;
   await ownCa(spec, tls, folder, options, count + 1).signer();
   await successionOf(spec, tls, options).admit();
   return true;

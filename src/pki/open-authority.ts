@@ -1,6 +1,7 @@
 import { invariant } from "../errors/errors.js";
-import type { Spec, TlsSpec } from "../cluster-file/spec.js";
-import type { Authority, ClientIdentity, Listener } from "./authority.js";
+import { memberNamed, type Spec, type TlsSpec } from "../cluster-file/spec.js";
+import { adoptedNames, recordAdoptedNames } from "./adopted-names.js";
+import type { Authority, ClientIdentity, Listener, TrustMemory } from "./authority.js";
 import type { AuthorityOptions, Ca } from "./ca.js";
 import { succession, type Succession, type TrustContext } from "./ca-succession.js";
 import { clientIdentity } from "./client-identity.js";
@@ -13,6 +14,7 @@ import { request } from "node:https";
 import type { TLSSocket } from "node:tls";
 import { issueSet } from "./leaf.js";
 import { probeProfile, rootProfile } from "./profile.js";
+import { removeStrayKeys, strayKeysWarning } from "./stray-keys.js";
 
 /** The CA that the cluster file specifies. Writes nothing. */
 export const caOf = (spec: Spec, tls: TlsSpec, options: AuthorityOptions): Ca =>
@@ -34,13 +36,22 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
   const cas = successionOf(spec, tls, options);
   const context = { spec, tls, cas, folder: pkiFolder(spec), options };
   const client = clientIdentity(context);
+  let cleaning: Promise<void> | undefined;
+  const clean = async (): Promise<void> => {
+    if (await removeStrayKeys(context.folder)) options.warn?.(strayKeysWarning);
+  };
   return {
     trusted: async () => cas.trusted(),
     trustAnchors: () => cas.trustAnchors(),
     bundle: async (trustedCas) => cas.bundle(trustedCas),
     ...memberSets(context),
-    ...client,
+    storedClient: client.storedClient,
+    async client() {
+      await (cleaning ??= clean());
+      return client.client();
+    },
     ...revocations(context),
+    ...(options.observing !== true && { memory: trustMemory(context) }),
     async adoptCa() {
       await cas.adopt();
       await client.client();
@@ -52,6 +63,14 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
     prove: (listeners, shown) => proveListeners(listeners, shown, context),
   };
 }
+
+const trustMemory = (context: TrustContext): TrustMemory => ({
+  recordCa: () => context.cas.remember(),
+  knowsPeerOf: (member) => adoptedNames(context.folder, member) !== undefined,
+  async recordPeer(member, pem) {
+    if (await recordAdoptedNames(context, memberNamed(context.spec, member), pem)) await context.cas.remember();
+  },
+});
 
 /** The authority of a cluster without TLS. It issues nothing. */
 function plaintext(spec: Spec): Authority {

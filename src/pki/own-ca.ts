@@ -7,13 +7,13 @@ import type { Spec, TlsSpec } from "../cluster-file/spec.js";
 import { nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
 import { encryptKey } from "./encrypted-key.js";
 import { sweep } from "../files/durable-file.js";
-import { textNow } from "../files/if-there.js";
 import { makeFolder, readIfThere, writeOnce } from "./files.js";
 import { caKey, demandPrivate } from "./key-file.js";
 import { keyPem, makeKey, signingKey } from "./keys.js";
 import { x509 } from "./library.js";
 import { caCommonName } from "./names.js";
 import { revealed } from "./secret.js";
+import { readCertificateFile } from "./supplied-pem.js";
 import { demandWithin, validityFor } from "./validity.js";
 import { makeCa } from "./certificate.js";
 
@@ -46,7 +46,8 @@ export function ownCa(
    * matching certificate in the end, even if two processes run at once or one is killed between the two writes.
    */
   async function open(): Promise<Signer> {
-    const [storedCa, storedKey] = await Promise.all([readIfThere(file), readIfThere(keyFile)]);
+    const storedCa = readCertificateFile(file);
+    const storedKey = await readIfThere(keyFile);
     if (storedKey === undefined && storedCa !== undefined) throw keyAbsent(file, keyFile);
     const key = storedKey === undefined ? await makeCaKey() : await openKey(storedKey);
     const trusted = storedCa ?? (await writeOnce(file, await certify(key)));
@@ -84,7 +85,7 @@ export function ownCa(
 
   return {
     file,
-    trusted: () => textNow(file),
+    trusted: () => readCertificateFile(file),
     canSign: () => existsSync(keyFile) || !existsSync(file),
     signer: untilFailure(open),
   };

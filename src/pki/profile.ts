@@ -36,10 +36,11 @@ export function serverProfile(spec: Spec, member: MemberSpec): Profile {
 
 /**
  * The certificate for connections between peers. etcd compares its names with the address that a peer connects from.
- * That can be any address of the host, so the client address is included.
+ * That can be any address of the host, so the client address and `tls.sans` are included.
+ * @param further names in place of `tls.sans`
  */
-export function peerProfile(spec: Spec, member: MemberSpec): Profile {
-  const own = [member.peer.address, ...boundAddresses(member.peer), member.client.address];
+export function peerProfile(spec: Spec, member: MemberSpec, further = spec.tls?.sans ?? []): Profile {
+  const own = [member.peer.address, ...boundAddresses(member.peer), member.client.address, ...further];
   return {
     commonName: peerNameOf(spec),
     usages: ["serverAuth", "clientAuth"],
@@ -47,10 +48,14 @@ export function peerProfile(spec: Spec, member: MemberSpec): Profile {
   };
 }
 
-/** The profiles of a member's server and peer certificates. */
-export const memberProfiles = (spec: Spec, member: MemberSpec): readonly [server: Profile, peer: Profile] => [
+/** The profiles of a member's server and peer certificates. @param adopted names of its earlier peer certificate */
+export const memberProfiles = (
+  spec: Spec,
+  member: MemberSpec,
+  adopted: readonly string[] = [],
+): readonly [server: Profile, peer: Profile] => [
   serverProfile(spec, member),
-  peerProfile(spec, member),
+  peerProfile(spec, member, [...(spec.tls?.sans ?? []), ...adopted]),
 ];
 
 /** quorate's own client identity. */

@@ -4,6 +4,7 @@ import { invariant } from "../errors/errors.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { makeFolder, pkiFolder, writeOnce } from "./files.js";
 import { publishSet, type SetFiles } from "./sets.js";
+import { withoutStrayContent } from "./supplied-pem.js";
 
 /**
  * Write the files to `pki`, which must be empty. The CA's key is lost, so quorate uses the first member's certificate
@@ -22,5 +23,5 @@ export async function restoreTrust(
     for (const { name, files } of sets) await publishSet(join(folder, "members", name), files);
   const pairs = { "root.pem": cert, "root-key.pem": key, "probe.pem": cert, "probe-key.pem": key };
   await publishSet(join(folder, "client"), { "ca.pem": ca, ...pairs });
-  await writeOnce(join(folder, "ca.pem"), ca);
+  await writeOnce(join(folder, "ca.pem"), withoutStrayContent(ca, "ca.pem"));
 }

@@ -5,14 +5,21 @@
  */
 import { createHash } from "node:crypto";
 import { readlink, rename, rm, symlink } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { temporaryName, sweep, syncFolder, writeNew } from "../files/durable-file.js";
 import { hasCode, makeFolder, readIfThere } from "./files.js";
+import { withoutStrayContent } from "./supplied-pem.js";
 
 /** File name → content. */
 export type SetFiles = Readonly<Record<string, string>>;
 
-const isCertificate = (name: string): boolean => name.endsWith(".pem") && !name.endsWith("-key.pem");
+export const isCertificate = (name: string): boolean => name.endsWith(".pem") && !name.endsWith("-key.pem");
+
+/** No certificate file is stored or handed out with a key in it, even if an earlier release has stored it so. */
+const cleaned = (files: SetFiles): SetFiles =>
+  Object.fromEntries(
+    Object.entries(files).map(([name, text]) => [name, isCertificate(name) ? withoutStrayContent(text, name) : text]),
+  );
 
 /** The first 16 hex digits of a SHA-256 over the certificates. It differs from the folder's name if one was altered. */
 function generationOf(files: SetFiles): string {
@@ -28,6 +35,22 @@ function generationOf(files: SetFiles): string {
  * @param past "sweep" removes earlier sets after a day, since they contain unused keys; "keep" keeps them
  */
 export async function publishSet(folder: string, files: SetFiles, past: "sweep" | "keep" = "sweep"): Promise<void> {
+  const generation = await storeSet(folder, cleaned(files));
+  await pointLive(folder, generation);
+  await sweep(folder, (name) => past === "sweep" && name !== generation && name !== "live");
+}
+
+/** Store a set anew, live if it was, and remove its old folder. @param path the old folder */
+export async function replaceSet(path: string, files: SetFiles): Promise<void> {
+  const folder = dirname(path);
+  const generation = await storeSet(folder, cleaned(files));
+  if (generation === basename(path)) return;
+  if ((await liveName(folder)) === basename(path)) await pointLive(folder, generation);
+  await rm(path, { recursive: true, force: true });
+}
+
+/** @returns the name of the set's folder */
+async function storeSet(folder: string, files: SetFiles): Promise<string> {
   const generation = generationOf(files);
   const target = join(folder, generation);
   const temporary = temporaryName(target);
@@ -40,8 +63,7 @@ export async function publishSet(folder: string, files: SetFiles, past: "sweep" 
     await rm(temporary, { recursive: true, force: true });
     throw error;
   }
-  await pointLive(folder, generation);
-  await sweep(folder, (name) => past === "sweep" && name !== generation && name !== "live");
+  return generation;
 }
 
 /** Move a set into place. If it was stored before, replace the old folder, because its files may have been altered. */
@@ -73,7 +95,7 @@ export async function readLive(folder: string, names: readonly string[]): Promis
     if (content === undefined) return undefined;
     files[name] = content;
   }
-  return generationOf(files) === generation ? files : undefined;
+  return generationOf(files) === generation ? cleaned(files) : undefined;
 }
 
 async function liveName(folder: string): Promise<string | undefined> {

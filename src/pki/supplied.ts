@@ -1,11 +1,11 @@
 /** The CA, certificates and keys that the operator supplies. quorate never writes to their files. */
 import type { KeyObject, X509Certificate } from "node:crypto";
-import { textNow } from "../files/if-there.js";
 import { nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
 import { checkCa, checkLeaf, clientNeeds, memberNeeds } from "./check-given.js";
 import { caKey, demandPrivate, readKeyFile } from "./key-file.js";
 import { keyAbsent } from "./own-ca.js";
 import { throwAny, collect } from "./problems.js";
+import { readCertificateFile } from "./supplied-pem.js";
 import { QuorateError } from "../errors/errors.js";
 import type { Spec, TlsSpec } from "../cluster-file/spec.js";
 
@@ -26,7 +26,7 @@ export function suppliedCa(files: { cert: string; key: string | undefined }, opt
 
   return {
     file: files.cert,
-    trusted: () => textNow(files.cert),
+    trusted: () => readCertificateFile(files.cert),
     canSign: () => files.key !== undefined,
     signer: untilFailure(open),
   };

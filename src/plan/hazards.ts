@@ -3,6 +3,7 @@ import type { Observation } from "../observe/observation.js";
 import type { Facts } from "../observe/facts.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { goals } from "./goals/goals.js";
+import { expiryHazards } from "./hazards/expiry.js";
 import { otherFilesHazards, ownershipHazards } from "./hazards/ownership.js";
 import { unfinishedHazards } from "./hazards/unfinished.js";
 import type { Goal, Problem } from "./plan.js";
@@ -34,6 +35,8 @@ export function hazards(context: HazardContext): Problem[] {
   const unfinished = goal.fences === true || goal.stopsMembers === true ? [] : unfinishedHazards(context);
   // The other checks would advise on a state that is about to change, such as to move data aside.
   if (unfinished.length > 0) return unfinished;
+  const expired = expiryHazards(context);
+  if (expired.length > 0) return expired;
   const problems = goal.hazards.flatMap((check) => check(context));
   return changesHosts ? withRefusals(problems, otherFilesHazards(context, goal, problems)) : problems;
 }

@@ -19,7 +19,7 @@ export type PhaseName = "spread" | "wait" | "leaves" | "drop";
 export function phaseOf(request: PlanRequest, now: Facts): PhaseName {
   const { desired = [], waiting = [] } = request.trustAnchors ?? {};
   if (includesAll(desired, casIn(now.trusted))) return "spread";
-  if (!counted(now).every((member) => includesAll(loadedBy(request, member), desired))) return "spread";
+  if (!isSpread(request, now)) return "spread";
   if (!includesAll(desired, casIn(now.signing))) return "leaves";
   if (waiting.length > 0 && request.dropOldCa !== true) return "wait";
   return counted(now).every(({ issuer }) => issuer === "desired") ? "drop" : "leaves";
@@ -31,13 +31,26 @@ export function inPhase(whole: PlanRequest, now: Facts): PlanRequest {
   const { first = [], desired = [] } = request.trustAnchors ?? {};
   if (desired.length === 0) return request;
   // The old CA is dropped only after the new certificates were verified on every listener.
-  const cas = now.found?.shown === joinCas(desired) ? desired : casIn(now.trusted);
+  const isAtOnce = replacesExpiredCa(request, now);
+  const cas = isAtOnce || now.found?.shown === joinCas(desired) ? desired : casIn(now.trusted);
   const issuer = includesAll(desired, casIn(now.signing)) ? "desired" : "former";
-  const renew = issuer === "desired" && phaseOf(request, now) === "leaves";
-  const phase: TrustPhase = { cas, reported: joinCas(cas) !== joinCas(first), renew, issuer };
+  const renew = issuer === "desired" && (isAtOnce || phaseOf(request, now) === "leaves");
+  const changing = !includesAll(desired, casIn(now.trusted)) || !isSpread(request, now);
+  const phase: TrustPhase = { cas, reported: joinCas(cas) !== joinCas(first), renew, issuer, changing };
   const { spec } = request;
   return { ...request, spec: { ...spec, tls: spec.tls && { ...spec.tls, phase } } };
 }
+
+/** The CA is changing, and all former CAs have expired: nothing is gained by trusting them for a while. */
+export function replacesExpiredCa({ trustAnchors }: PlanRequest, now: Facts): boolean {
+  const { desired = [], expired = {} } = trustAnchors ?? {};
+  const former = casIn(now.trusted).filter((ca) => !desired.includes(ca));
+  return former.length > 0 && former.every((ca) => ca in expired);
+}
+
+/** Every member has loaded the desired CAs. */
+const isSpread = (request: PlanRequest, now: Facts): boolean =>
+  counted(now).every((member) => includesAll(loadedBy(request, member), request.trustAnchors?.desired ?? []));
 
 /** No member trusts an old CA any more; quorate itself may still. */
 export const isDropped = (request: PlanRequest, now: Facts): boolean =>

@@ -7,7 +7,10 @@ import { ifThere } from "../files/if-there.js";
 import { QuorateError } from "../errors/errors.js";
 import { backupOf, defaultVault } from "../cluster-file/backup-spec.js";
 import type { Spec } from "../cluster-file/spec.js";
+import { pkiFolder } from "../pki/files.js";
+import { removeStrayKeys } from "../pki/stray-keys.js";
 import { bundleText, type RecordsEntry } from "./bundle.js";
+import { isCaKey, withoutCaKeys } from "./ca-keys.js";
 import { seal, type Lock } from "./seal.js";
 
 export interface ExportOptions {
@@ -34,13 +37,14 @@ export async function exportRecords(spec: Spec, { lock, withoutCaKey, now, path 
   const vaults = backupOf(spec).to.flatMap(({ kind, path }) =>
     kind === "folder" ? relative(spec.stateDir, path) : [],
   );
+  await removeStrayKeys(pkiFolder(spec));
   const all = await entriesBelow(spec.stateDir, "", [...left, ...vaults]);
   if (all.length === 0)
     throw new QuorateError("E_STATE_ABSENT", `there are no records of ${spec.name} in ${spec.stateDir}`, {
       where: spec.stateDir,
     });
-  const entries = withoutCaKey ? all.filter((entry) => !isCaKey(entry)) : all;
-  const hasCaKey = entries.some(isCaKey);
+  const entries = withoutCaKey ? withoutCaKeys(spec, all) : all;
+  const hasCaKey = entries.some((entry) => isCaKey(spec, entry));
   const bundle = {
     format: "quorate-state-1" as const,
     cluster: spec.name,
@@ -53,8 +57,6 @@ export async function exportRecords(spec: Spec, { lock, withoutCaKey, now, path 
   if (path !== undefined) await replaceFile(path, text);
   return { text, entries: entries.length, hasCaKey, outside: filesOutside(spec) };
 }
-
-const isCaKey = ({ path }: RecordsEntry): boolean => /^pki\/ca(-\d+)?-key\.pem$/.test(path);
 
 /** Not exported: data of local members, programs, snapshots and vaults, which are large, and notes about vaults. */
 const left = ["members", "bin", "snapshots", defaultVault, "backup-notes"];

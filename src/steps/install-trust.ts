@@ -30,6 +30,7 @@ export const installTrust: StepKind<InstallTrust, MemberTrust | undefined> = {
     const due = now.members[step.member]?.trust === "renewal-due";
     return withMember(now, step.member, {
       trust: due ? "renewal-due" : "ok",
+      superseded: undefined,
       ...(step.cas !== undefined && { trustedCas: joinCas(step.cas) }),
       ...(step.issuer !== undefined && { issuer: step.issuer }),
     });

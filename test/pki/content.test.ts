@@ -92,11 +92,11 @@ test("a server certificate covers its member's addresses and loopback, and also 
   expect(server).toContain("X509v3 Authority Key Identifier");
 });
 
-test("a peer certificate has the peers' CN and only the member's own addresses", async () => {
+test("a peer certificate has the peers' CN, the member's own addresses and the further names", async () => {
   const { peer } = await issued({ sans: ["etcd.example.org"] });
   expect(peer).toContain("Subject: CN=demo-peer,");
   expect(under(peer, "Extended Key Usage")).toBe("TLS Web Server Authentication, TLS Web Client Authentication");
-  expect(under(peer, "Alternative Name")).toBe("IP Address:10.64.3.7");
+  expect(under(peer, "Alternative Name")).toBe("IP Address:10.64.3.7, DNS:etcd.example.org");
 });
 
 test("with two networks the peer certificate covers both, since either can be the source of a connection", async () => {

@@ -80,6 +80,7 @@ test("reports an address or name that was added to the spec", async () => {
   expect(verdict.reasons).toEqual([
     expect.stringMatching(/^server: does not cover etcd\.example\.org \(/),
     expect.stringMatching(/^peer: does not cover 10\.65\.0\.7 \(/),
+    expect.stringMatching(/^peer: does not cover etcd\.example\.org \(/),
   ]);
   expect(await pemsOf(await authority.issue("kube-node1"))).not.toEqual(pair);
   expect(authority.judge("kube-node1", await pemsOf(await authority.issue("kube-node1")), Date.now()).state).toBe("ok");

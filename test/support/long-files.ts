@@ -14,7 +14,7 @@ export const groups = {
     ["changes/killed", "trust/rotation", "trust/renewal"],
     ["recovery/quorum", "trust/shared", "backup/versions"],
     ["changes/restore", "trust/revoked", "metrics/prometheus"],
-    ["archive/replay", "trust/killed"],
+    ["archive/replay", "trust/killed", "trust/expired"],
     ["keys/keys", "trust/plaintext", "cli/broken-member"],
   ],
   lab: [

@@ -7,7 +7,7 @@ import { collectCertificates } from "../../use-cases/certificates.js";
 import { declareSecrets, secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { collect, examples, numberOf, type Verb } from "../verb.js";
-import { inWorld, specOf } from "../world.js";
+import { inCluster, inWorld, specOf } from "../world.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { problemLines } from "../../render/error-text.js";
 import { whileLocked } from "../../use-cases/locking.js";
@@ -140,7 +140,12 @@ async function renew(session: Session, named: readonly string[], options: CertsC
 async function rotateCa(session: Session, options: CertsChangeOptions): Promise<number> {
   const spec = await specOf(session, { warn: true });
   demandTls(session, spec);
-  await demandConsent(session, `Create a new CA for ${spec.name}, and change to it in two rolling restarts?`, options);
+  const { expired } = await inCluster(session, (_, { authority }) => authority.trustAnchors());
+  const how =
+    expired !== undefined
+      ? "restart all members at once, since the old CA has expired"
+      : "change to it in two rolling restarts";
+  await demandConsent(session, `Create a new CA for ${spec.name}, and ${how}?`, options);
   const { passphrase } = secretsOf(session, options);
   const { makeNextCa } = await import("../../pki/next-ca.js");
   const made = await inWorld(session, { ...options, spec }, (_, world) =>

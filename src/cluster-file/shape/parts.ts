@@ -160,7 +160,7 @@ export const tlsShape = z.strictObject({
     }),
     "Fields of the distinguished name besides CN, as in a cfssl request.",
   ),
-  sans: z.optional(listOf("address", "Further names and addresses for every server certificate.")),
+  sans: z.optional(listOf("address", "Further names and addresses for every server and peer certificate.")),
   validity: optional(
     z.strictObject({
       ca: text("duration", "Of the CA. Default: 10y."),

@@ -11,7 +11,11 @@ const renew: Rule = ({ spec, only }, now) => {
   const steps = spec.members.flatMap((member) => {
     const facts = now.members[member.name];
     if (facts?.reachable !== "yes" || only?.includes(member.name) === false) return [];
-    return trustSteps(spec, member, facts).filter(({ kind }) => kind === "renew-trust");
+    const steps = trustSteps(spec, member, facts);
+    // Supplied certificates that have expired count as wrong.
+    const isReplaced = facts.superseded === "same-ca" || (facts.trust === "wrong" && facts.issuer === "desired");
+    const isSupplied = spec.tls?.supplied?.[member.name] !== undefined;
+    return isSupplied && isReplaced ? steps : steps.filter(({ kind }) => kind === "renew-trust");
   });
   return { title: "renew certificates in place", steps };
 };

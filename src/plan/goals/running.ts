@@ -1,5 +1,6 @@
 import { authHazards, deniedHazards } from "../hazards/auth.js";
 import { changeHazards, dataHazards } from "../hazards/data.js";
+import { replacementHazards } from "../hazards/expiry.js";
 import { machineHazards } from "../hazards/machine.js";
 import { membershipHazards, removedHazards, unlistedHazards } from "../hazards/membership.js";
 import { networkHazards } from "../hazards/network.js";
@@ -21,6 +22,7 @@ import { mark } from "../rules/mark.js";
 import { prepare } from "../rules/prepare.js";
 import { readdress } from "../rules/update-addresses.js";
 import { listFirst, listNext } from "../rules/revoke.js";
+import { stopStranded } from "../rules/replace-expired-ca.js";
 import { roll } from "../rules/roll.js";
 import { saveFirst } from "../rules/save-first.js";
 import { startFirst, startRest } from "../rules/start.js";
@@ -40,6 +42,7 @@ export const running: GoalKind<"running"> = {
     listFirst,
     prepare,
     listNext,
+    stopStranded,
     startFirst,
     startRest,
     mark,
@@ -75,6 +78,7 @@ export const running: GoalKind<"running"> = {
     replacedHazards,
     pendingHazards,
     trustHazards,
+    replacementHazards,
     listHazards,
     tlsOffHazards,
     clientHazards,

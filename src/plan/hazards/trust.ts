@@ -58,7 +58,10 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
     if (now?.reachable !== "yes" || certificates === undefined) return [];
     if (certificates.foreignCa && now.config !== "") {
       const message = `${member.name} runs with certificates of another CA: ${certificates.reasons.join("; ")}`;
-      return [{ code: "E_TRUST_REPLACED", member: member.name, message, severity: "refuse" }];
+      const next = "that CA has expired: to change to the cluster file's, run `quorate stop`, and then `quorate up`";
+      const problem: Problem = { code: "E_TRUST_REPLACED", member: member.name, message, severity: "refuse" };
+      // With an own CA, the records that belong to this cluster may only be missing.
+      return [certificates.caExpired === true && spec.tls?.ca.kind === "given" ? { ...problem, next } : problem];
     }
     return isBeyondUs(certificates)
       ? [{ code: "E_CERT_DUE", member: member.name, message: formatDue(member.name, certificates), severity: "warn" }]

@@ -11,6 +11,10 @@ const reasons: Partial<Record<MemberFacts["trust"], string>> = {
   outdated: "their content is out of date",
 };
 
+/** Whether other supplied certificates can be installed now: those of another CA wait until every member trusts it. */
+const isSuperseded = ({ tls }: Spec, { superseded }: MemberFacts): boolean =>
+  superseded === "same-ca" || (superseded === "other-ca" && tls?.phase?.changing !== true);
+
 export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): Step[] {
   const { tls, service } = spec;
   if (tls === undefined) return [];
@@ -27,7 +31,8 @@ export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): 
   if (facts.trust === "wrong") return install("its certificates cannot be used");
   const others = phase?.renew === true && facts.issuer === "former";
   if (others && isSupplied) return install("the present ones are of another CA");
-  const why = others ? "of the new CA" : reasons[facts.trust];
+  if (isSuperseded(spec, facts)) return install("the supplied ones have changed");
+  const why = others ? "of the new CA" : isSupplied ? undefined : reasons[facts.trust];
   const stray = phase !== undefined && facts.trustedCas !== joinCas(phase.cas);
   return [
     ...(stray ? [{ kind: "trust-cas" as const, ...where, cas: phase.cas, from: casIn(facts.trustedCas) }] : []),

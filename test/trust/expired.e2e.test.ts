@@ -1,0 +1,123 @@
+/** Running members whose certificates have expired, and supplied ones that the operator replaces. */
+import { X509Certificate } from "node:crypto";
+import { execFileSync } from "node:child_process";
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { readSpecFile } from "../../src/cluster-file/load.js";
+import { trustPaths } from "../../src/observe/question.js";
+import { pkiFolder } from "../../src/pki/files.js";
+import { openAuthority } from "../../src/pki/open-authority.js";
+import { servedCertificate } from "../../src/pki/served.js";
+import { openWorld } from "../../src/world/open.js";
+import { LocalOperator, said } from "../cli/quorate.js";
+import { opensslCa, opensslLeaf } from "../pki/openssl.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+
+const day = 86_400_000;
+
+async function site(tls: string) {
+  const operator = new LocalOperator();
+  onTestFinished(() => operator.leave());
+  await operator.init();
+  const file = join(operator.folder, "cluster.yaml");
+  appendFileSync(file, `tls: ${tls}\n`);
+  const spec = async () => (await readSpecFile(file, { cwd: operator.folder, env: process.env })).spec;
+  async function run(code: number, ...args: string[]) {
+    const ended = await operator.quorate(...args);
+    expect(ended.code, said(ended)).toBe(code);
+    return said(ended).replace(/\s+/g, " ");
+  }
+  async function etcdctl(...args: string[]) {
+    const { files } = (await openAuthority(await spec()).client())!;
+    const endpoints = (await spec()).members.map(({ client }) => client.url).join(",");
+    const login = [`--cacert=${files.ca}`, `--cert=${files.cert}`, `--key=${files.key}`, `--endpoints=${endpoints}`];
+    return execFileSync(join(etcdFolder("3.5.30"), "etcdctl"), [...login, ...args], { encoding: "utf8" }).trim();
+  }
+  return { operator, spec, run, etcdctl };
+}
+
+/** A running cluster with one key and a backup, whose certificates and CA were issued this many days ago. */
+async function siteOfAge(days: number) {
+  const made = await site("{ validity: { ca: 100d, leaf: 10d } }");
+  await made.run(0, "up", "--yes");
+  await made.etcdctl("put", "kept", "yes");
+  await made.run(0, "backup", "--no-verify");
+  await made.run(0, "stop", "--yes");
+  const spec = await made.spec();
+  rmSync(pkiFolder(spec), { recursive: true });
+  const earlier = openAuthority(spec, { clock: { now: () => Date.now() - days * day } });
+  await earlier.client();
+  for (const member of spec.members)
+    for (const { name, bytes } of (await earlier.issue(member.name)).files)
+      writeFileSync(join(trustPaths(spec, member).live, name), await bytes());
+  const world = await openWorld(spec);
+  await Promise.all(spec.members.map(({ name, unit }) => world.host(name).act([{ do: "start", unit }])));
+  await world.close();
+  return made;
+}
+
+const expiredCa = () => siteOfAge(101);
+
+test("`certs rotate-ca` gets a cluster with an expired CA back, and the other verbs advise it", async () => {
+  const { run, etcdctl } = await expiredCa();
+  for (const verb of [["up"], ["certs", "renew"], ["recover"], ["restore", "latest"], ["restart"]])
+    expect(await run(1, ...verb, "--yes"), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
+  expect(await run(1, "certs", "issue", "app")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
+  expect(await run(0, "certs", "rotate-ca", "--yes")).toContain("give every client the new ca.pem");
+  expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
+  expect(await run(0, "up", "--yes")).toContain("Nothing to do");
+});
+
+test.each([
+  ["recover", 2],
+  ["restore", 3],
+])("`%s` installs the new CA when data is lost too", async (verb, lost) => {
+  const { run, etcdctl, spec } = await expiredCa();
+  await run(0, "stop", "--yes");
+  for (const { paths } of (await spec()).members.slice(0, lost)) rmSync(paths.data, { recursive: true });
+  expect(await run(1, "certs", "rotate-ca", "--yes")).toContain("E_DATA_LOST");
+  await run(
+    0,
+    verb,
+    ...(verb === "restore" ? ["latest"] : ["--replace-data=etcd-0", "--replace-data=etcd-1", "--name=trial"]),
+    "--yes",
+  );
+  expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
+  expect(await run(0, "up", "--yes")).not.toContain("restart");
+});
+
+test("`certs renew` gets a cluster with expired certificates back without a restart", async () => {
+  const { run, etcdctl } = await siteOfAge(11);
+  expect(await run(1, "recover", "--yes")).toMatch(/E_CERT_EXPIRED.*quorate certs renew/);
+  await run(0, "certs", "renew", "--yes");
+  expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
+});
+
+test("replaced supplied certificates are served, also with a byte order mark and with a new CA", async () => {
+  const { operator, spec, run } = await site("{ ca: { cert: ca.pem }, certificates: { cert: e.pem, key: e-key.pem } }");
+  function supply() {
+    const pair = opensslLeaf(operator.folder, "ca", "e", { names: "IP:127.0.0.1" });
+    const { fingerprint256 } = new X509Certificate(readFileSync(pair.cert));
+    for (const file of [pair.cert, pair.key]) writeFileSync(file, `\uFEFF${readFileSync(file, "utf8")}`);
+    return fingerprint256;
+  }
+  async function served() {
+    const listeners = (await spec()).members.flatMap(({ client, peer }) => [client, peer]);
+    const all = await Promise.all(listeners.map(({ port }) => servedCertificate("127.0.0.1", port, undefined, 30_000)));
+    return [...new Set(all.map(({ chain }) => new X509Certificate(chain[0]!).fingerprint256))];
+  }
+  opensslCa(operator.folder, "ca");
+  supply();
+  await run(0, "up", "--yes");
+  for (const verb of [["up"], ["certs", "renew"]]) {
+    const next = supply();
+    expect(await run(0, ...verb, "--yes")).not.toContain("restart it");
+    expect(await served()).toEqual([next]);
+  }
+  opensslCa(operator.folder, "ca", ["-subj", "/CN=next"]);
+  const last = supply();
+  await run(0, "up", "--yes");
+  expect(await served()).toEqual([last]);
+  expect(await run(0, "up", "--yes")).toContain("Nothing to do");
+});
