@@ -17,7 +17,7 @@ const floors = [
   "vault|schedule",
   "records|exports",
   "backup|keys",
-  "archive",
+  "archive|salvage",
   "world",
   "observe",
   "drill",

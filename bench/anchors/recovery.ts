@@ -1,9 +1,30 @@
 /** The anchor for a lost quorum: etcd's `--force-new-cluster`, and then one learner after the other. */
+import { execFile } from "node:child_process";
 import { rmSync } from "node:fs";
+import { promisify } from "node:util";
+import { setTimeout as pause } from "node:timers/promises";
 import { openClient } from "../../test/etcd-client/client.js";
 import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
 import { timed } from "../measure.js";
+import { untilFirstWrite } from "../outage.js";
 import type { BareCluster } from "./bare-cluster.js";
+
+/** After this time the survivor knows that it has no leader, as it does when a person has noticed the outage. */
+export const leaderNoticedMs = 3_000;
+
+/** All members but the first lose their data. @returns milliseconds from the first command to the first write */
+export async function forceNewCluster(cluster: BareCluster): Promise<number> {
+  const [first, ...rest] = cluster.members;
+  if (first === undefined) throw new Error("a cluster has at least one member");
+  await Promise.all(rest.map((member) => cluster.exit(member, "SIGKILL")));
+  for (const { data } of rest) rmSync(data, { recursive: true });
+  await pause(leaderNoticedMs);
+  return untilFirstWrite([first.client], cluster.identity, async () => {
+    await cluster.exit(first, "SIGKILL");
+    await promisify(execFile)("cp", ["-a", first.data, `${first.data}.copy`]);
+    cluster.exec(first, "existing", ["--force-new-cluster"]);
+  });
+}
 
 /** All members but the first lose their data. @returns milliseconds from a cluster of one until all serve as voters */
 export async function recoverBare(cluster: BareCluster): Promise<number> {

@@ -1,12 +1,22 @@
 /** Two of three members lose their disks, and `quorate recover` continues from the third. */
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { BareCluster } from "../anchors/bare-cluster.js";
-import { recoverBare } from "../anchors/recovery.js";
+import type { Identity } from "../anchors/raw-read.js";
+import { forceNewCluster, leaderNoticedMs, recoverBare } from "../anchors/recovery.js";
 import type { Case } from "../cases.js";
 import { fill } from "../fill.js";
+import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
 import { LocalCluster, version } from "../local-cluster.js";
-import { takeTurns } from "../measure.js";
+import { takeTurns, type Figure } from "../measure.js";
+import { untilFirstWrite } from "../outage.js";
+
+type Filler = (url: string, identity: Identity) => Promise<unknown>;
+
+const command = ["recover", "--yes", "--name", "bench", "--json"];
+/** With fewer keys, the start of Node and the elections take most of the time. */
+const judgedFrom = 500_000;
 
 export const recover: Case = {
   name: "recover",
@@ -14,64 +24,71 @@ export const recover: Case = {
   needsLab: false,
   runs: 3,
   async measure(runs) {
-    const [alone, whole]: [number[], number[]] = [[], []];
-    // Each run has a new cluster: a recovery keeps a copy of the data, and changes the log that learners receive.
-    const ours = async (): Promise<number> => {
-      const cluster = await LocalCluster.of(3);
-      try {
-        await cluster.quorate("up", "--yes");
-        await fill(cluster.clientUrls[0] ?? "", await cluster.identity());
-        await cluster.quorate("health");
-        await Promise.all([cluster.lose("m2"), cluster.lose("m3")]);
-        const begun = Date.now();
-        const { stdout, took } = await cluster.quorate("recover", "--yes", "--name", "bench", "--json");
-        alone.push(startOf(stdout, "skip revisions") - begun);
-        whole.push(took);
-        return startOf(stdout, "compare the members") - startOf(stdout, "prepare the hosts");
-      } finally {
-        await cluster.discard();
-      }
-    };
-    const rebuilt = await takeTurns(runs, ours, anchor);
-    const told = { kind: "time", limit: Infinity, anchor: [] } as const;
-    return [
-      {
-        name: "recover-one",
-        ...told,
-        ours: alone,
-        what: "quorum lost → the survivor serves behind the fence, surveyed, copied and checked",
-      },
-      {
-        name: "recover-clients",
-        ...told,
-        ours: whole,
-        what: "quorum lost → three members serve clients, whole process",
-      },
-      {
-        name: "recover",
-        kind: "ratio",
-        limit: 1.2,
-        ...rebuilt,
-        what: "cluster of one → three voters ÷ two learners that etcd adds, fills and promotes as soon as it can",
-      },
-    ];
+    const figures: Figure[] = [];
+    for (const count of keyCounts) figures.push(await firstWrite(runs, count));
+    return [...figures, await rejoining(runs)];
   },
 };
 
-/** When the stage with this title began, in milliseconds since the epoch. */
-function startOf(events: string, title: string): number {
-  const line = events.split("\n").find((one) => one.includes('"stage-started"') && one.includes(title));
-  if (line === undefined) throw new Error(`no stage "${title}" in ${events}`);
-  return Date.parse((JSON.parse(line) as { at: string }).at);
+async function firstWrite(runs: number, count: number): Promise<Figure> {
+  const filler: Filler = (url, identity) => fillLikeKubernetes(url, identity, count);
+  const ours = (): Promise<number> =>
+    afterLoss(filler, async (cluster) =>
+      untilFirstWrite(cluster.clientUrls.slice(0, 1), await cluster.identity(), () => cluster.quorate(...command)),
+    );
+  return {
+    name: `recover-write-${count / 1_000}k`,
+    kind: "ratio",
+    limit: count >= judgedFrom ? 2 : Infinity,
+    ...(await takeTurns(runs, ours, () => onBare(filler, forceNewCluster))),
+    what: `start of recover → first write, ${count} keys ÷ copy of the data folder, --force-new-cluster, first write`,
+  };
 }
 
-async function anchor(): Promise<number> {
+async function rejoining(runs: number): Promise<Figure> {
+  const ours = (): Promise<number> =>
+    afterLoss(fill, async (cluster) => {
+      const { stdout } = await cluster.quorate(...command);
+      return startOf(stdout, "compare the members") - startOf(stdout, "prepare the hosts");
+    });
+  return {
+    name: "recover",
+    kind: "ratio",
+    limit: 1.2,
+    ...(await takeTurns(runs, ours, () => onBare(fill, recoverBare))),
+    what: "cluster of one → three voters ÷ two learners that etcd adds, fills and promotes as soon as it can",
+  };
+}
+
+/** Each run has a new cluster, since a recovery changes what learners receive. */
+async function afterLoss(filler: Filler, measure: (cluster: LocalCluster) => Promise<number>): Promise<number> {
+  const cluster = await LocalCluster.of(3);
+  try {
+    await cluster.quorate("up", "--yes");
+    await filler(cluster.clientUrls[0] ?? "", await cluster.identity());
+    await cluster.quorate("health");
+    await Promise.all([cluster.lose("m2"), cluster.lose("m3")]);
+    await pause(leaderNoticedMs);
+    return await measure(cluster);
+  } finally {
+    await cluster.discard();
+  }
+}
+
+async function onBare(filler: Filler, measure: (cluster: BareCluster) => Promise<number>): Promise<number> {
   const bare = await BareCluster.of(join(etcdFolder(version), "etcd"), 3);
   try {
     await bare.form();
-    await fill(bare.members[0]?.client ?? "", bare.identity);
-    return await recoverBare(bare);
+    await filler(bare.members[0]?.client ?? "", bare.identity);
+    return await measure(bare);
   } finally {
     await bare.remove();
   }
+}
+
+/** When the last stage with this title began, in milliseconds since the epoch. */
+function startOf(events: string, title: string): number {
+  const line = events.split("\n").findLast((one) => one.includes('"stage-started"') && one.includes(title));
+  if (line === undefined) throw new Error(`no stage "${title}" in ${events}`);
+  return Date.parse((JSON.parse(line) as { at: string }).at);
 }

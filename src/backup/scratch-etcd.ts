@@ -74,7 +74,7 @@ export async function startScratchEtcd(
 }
 
 /** Run a program that is killed when its input ends, as it does when this process is killed. */
-function tethered(program: string, argv: readonly string[], cwd: string) {
+export function tethered(program: string, argv: readonly string[], cwd: string) {
   const script = `exec 3<&0; { read -r _ <&3; kill -KILL 0; } 2>/dev/null & exec "$@"`;
   // The operator's ETCD_* variables must not reach it. etcd 3.4 runs on arm64 only when that is allowed.
   const env = { ETCD_UNSUPPORTED_ARCH: thisArch() };
@@ -103,7 +103,7 @@ function tethered(program: string, argv: readonly string[], cwd: string) {
   };
 }
 
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;

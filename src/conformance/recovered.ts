@@ -33,12 +33,14 @@ export function recoveryDeviations({ spec, recovered }: Expectation, { observati
       .filter(({ status }) => floor.some((revision) => status.revision < revision))
       .map(({ name, status }) => transient(deviates(name, "the recovered revision", `revision ${status.revision}`))),
     ...spec.members.flatMap(({ name, paths }) => {
-      const { texts = {}, moved, data } = reachableHost(observation, name) ?? {};
+      const { texts = {}, moved, data, stats, disks } = reachableHost(observation, name) ?? {};
       const copy = `${paths.data}.${record?.copy}`;
       const isInside = data?.kind === "member" && data.beside?.includes(`member.${record?.copy}`) === true;
+      // The copy of a linked folder lies beside the real one, where nothing is observed.
+      const isLinked = stats?.[paths.data]?.kind === "link" || disks?.[paths.data]?.real !== paths.data;
       return [
         ...(texts[paths.unit]?.includes(fenceAddress) === true ? [deviates(name, "open to clients", "fenced")] : []),
-        ...(name === record?.survivor && !isInside && moved?.includes(copy) === false
+        ...(name === record?.survivor && !isInside && !isLinked && moved?.includes(copy) === false
           ? [deviates(name, `a copy in ${copy}`, "none")]
           : []),
       ];

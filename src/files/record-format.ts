@@ -21,7 +21,7 @@ export const recordFormats = {
 
   "member.json": 1,
   "restore.json": 1,
-  "recovery.json": 1,
+  "recovery.json": 2,
 
   "state of serve": 1,
   "sessions.json": 1,

@@ -36,6 +36,14 @@ export type HostAction =
     }
   /** The copy gets its name when it is complete and synced. Does nothing when a folder has that name. */
   | { readonly do: "copy-folder"; readonly path: string; readonly to: string }
+  /** Copy a file of the operator's machine to `STAGED/new/NAME`, for "exchange-data". Another machine checks `sha256`. */
+  | (Owner & {
+      readonly do: "receive-file";
+      readonly staged: string;
+      readonly name: string;
+      readonly source: { readonly file: string; readonly length: number };
+      readonly sha256: string | undefined;
+    })
   /** Replace a file, atomically, by its first `offset` bytes followed by `bytes`. */
   | { readonly do: "replace-end"; readonly path: string; readonly offset: number; readonly bytes: Uint8Array }
   /** Run `TOOL snapshot restore FLAGS` on a file of the operator's machine, into `new` in the folders `data` and `wal`. */

@@ -19,6 +19,7 @@ import {
 import { killProcess, killUnit } from "./kill-commands.js";
 import { lease } from "./lease-command.js";
 import { startProcess, stopProcess } from "./process-commands.js";
+import { receiveFile } from "./receive-file.js";
 import { quotePath, quote, quoteAccount } from "./quote.js";
 import { exchangeData, unpackSnapshot } from "./restore-commands.js";
 import { disableUnit, enableUnit, reloadUnits, startUnit, stopUnit } from "./systemd-commands.js";
@@ -107,6 +108,8 @@ function commandFor(
       return readPart(action);
     case "copy-folder":
       return copyFolder(action);
+    case "receive-file":
+      return receiveFile(action, local !== undefined);
     case "replace-end":
       return replaceEnd(action);
     case "unpack-snapshot":

@@ -25,7 +25,13 @@ export interface RecoveryRecord {
   readonly hash: string;
   /** Revision (decimal) to which the cluster is advanced and compacted; "0" for none. */
   readonly bumpTo: string;
+  /** Raft term (decimal) in which the cluster continues; absent in the records of earlier releases. */
+  readonly term?: string;
+  /** Absent in the records of earlier releases, which bump the revision and let the members join behind the fence. */
+  readonly fence?: false;
 }
+
+export const isFenced = ({ fence }: RecoveryRecord): boolean => fence !== false;
 
 export const recoveryPath = ({ paths }: Pick<MemberSpec, "paths">): string => `${paths.state}/recovery.json`;
 
@@ -37,7 +43,7 @@ export function readRecovery(text: string | undefined, clusterId: string): Recov
     Number.isSafeInteger(record.serial) &&
     phases.includes(record.phase) &&
     [record.survivor, record.copy].every(fits(/^[\w.-]+$/)) &&
-    [record.revision, record.bumpTo].every(fits(/^\d{1,19}$/)) &&
+    [record.revision, record.bumpTo, record.term ?? "0"].every(fits(/^\d{1,19}$/)) &&
     [record.removes, record.removedBefore].every((ids) => Array.isArray(ids) && ids.every(fits(/^[\da-f]{1,16}$/)));
   return isValid && record.clusterId === clusterId ? record : undefined;
 }

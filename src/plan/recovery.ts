@@ -1,7 +1,8 @@
 /** The phases of a recovery, as rules. */
-import { memberNamed, type MemberSpec } from "../cluster-file/spec.js";
+import { memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
 import type { Facts } from "../observe/facts.js";
-import { progressOf, recoveryPath, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
+import { isFenced, progressOf, recoveryPath, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
+import type { NoteRecovery } from "../steps/note-recovery.js";
 import { stateOwnerOf } from "./desired.js";
 import type { PlanRequest, Rule } from "./request.js";
 import { behindFence } from "./restoration.js";
@@ -22,9 +23,17 @@ export const leadingTo = (phase: Phase, title: string, ...rules: RecoveryRule[])
     const record = request.diagnosis?.record;
     if (record === undefined || (now.recovery && progressOf(now.recovery) >= progressOf({ ...record, phase })))
       return undefined;
-    const spec = phase === "done" ? request.spec : behindFence(request.spec);
+    const spec = phase !== "done" && isFenced(record) ? behindFence(request.spec) : request.spec;
     return rule({ ...request, spec }, now, record, memberNamed(spec, record.survivor));
   });
+
+export const noting = (spec: Spec, member: MemberSpec, record: RecoveryRecord): NoteRecovery => ({
+  kind: "note-recovery",
+  member: member.name,
+  path: recoveryPath(member),
+  ...stateOwnerOf(spec),
+  record,
+});
 
 /** Every host learns of the beginning and the end; in between, that of the survivor is enough. */
 const note =
@@ -32,9 +41,8 @@ const note =
   ({ spec }, now, record, survivor) => {
     const hosts = reachable(spec.members, now);
     const isForAll = phase === "begun" || phase === "done" || !hosts.includes(survivor);
-    const steps = (isForAll ? hosts : [survivor]).map((member) => ({
-      ...{ kind: "note-recovery" as const, member: member.name, path: recoveryPath(member), ...stateOwnerOf(spec) },
-      record: { ...record, phase },
-    }));
-    return { title, steps };
+    return {
+      title,
+      steps: (isForAll ? hosts : [survivor]).map((member) => noting(spec, member, { ...record, phase })),
+    };
   };

@@ -1,51 +1,85 @@
 /** What follows from the choice of a survivor: the loss, and the record with which the recovery begins. */
+import { snapshotName } from "../etcd/wal/raft-snapshot.js";
 import { highest } from "../observe/observation.js";
 import { removedBy, type RecoveryRecord } from "../observe/recovery-record.js";
-import type { Choice } from "./diagnosis.js";
+import { compareVersions } from "../release/versions.js";
+import type { Choice, Diagnosis } from "./diagnosis.js";
 import { highestRevision, lossOf } from "./loss.js";
 import { membersOf } from "./rank.js";
-import type { Situation } from "./situation.js";
-import { hashText, type Survivor, type Usable } from "./survivor.js";
+import { setAsideOf } from "./set-aside.js";
+import { versionOf, type Situation } from "./situation.js";
+import type { Salvageable, Survivor } from "./survivor.js";
 import type { Voter } from "./voters.js";
 
-/** Five seconds of a cluster with 2,000 writes per second. Each skipped revision costs one write. */
-export const defaultBump = 10_000n;
+/** The lost members may have had later terms, and clients refuse an earlier one. This is an election a second for three years. */
+const skippedTerms = 100_000_000n;
 
 export function choose(
-  { facts, observation, options, saved = 0n }: Situation,
-  chosen: Usable,
+  situation: Situation,
+  chosen: Salvageable,
   why: string,
   survivors: readonly Survivor[],
   voters: readonly Voter[],
-): { choice: Choice; record: RecoveryRecord } {
-  const { name: survivor, log, store } = chosen;
-  const { keepUncommitted = false, bumpRevision = defaultBump } = options;
+): Pick<Diagnosis, "choice" | "record" | "setAside"> {
+  const { facts, observation, options, saved = 0n } = situation;
+  const { name: survivor, log } = chosen;
   const others = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => id !== chosen.id).sort();
-  const loss = lossOf(
-    chosen,
-    survivors,
-    voters.map(({ name }) => name),
-    keepUncommitted,
-  );
+  const names = voters.map(({ name }) => name);
+  const loss = lossOf(chosen, survivors, names, options.keepUncommitted ?? false);
   const removes = others(membersOf(chosen, loss.keep).map(({ id }) => id));
-  const choice = { survivor, why, loss, saved, removes, lastTerm: log.lastTerm, lastIndex: log.lastIndex };
+  const { lastTerm, lastIndex } = log;
+  const choice = { survivor, why, loss, saved, removes, lastTerm, lastIndex, source: sourceOf(situation, chosen) };
   const before = facts.recovery;
-  const begun = before?.phase === "begun" && before.survivor === survivor ? before : undefined;
-  // An interrupted run has changed the log already.
-  if (begun !== undefined && removes.length === 0) return { choice, record: begun };
-  const position = `-at-${log.lastIndex}`;
   const stamp = new Date(observation.at).toISOString().replace(/[:.]/g, "-");
-  // Releases differ in what they hash of compacted history, so a hash from the file may not be the one that etcd gives.
-  const hash = store.source === "api" || store.hash?.compactRevision === 0n ? store.hash : undefined;
-  const known = highest([highestRevision(chosen, survivors), saved === "unknown" ? 0n : saved]);
+  const terms = survivors.flatMap((one) => [one.log?.term ?? 0n, one.snapshot?.term ?? 0n, one.store?.term ?? 0n]);
   const record: RecoveryRecord = {
-    ...{ clusterId: facts.formed, serial: (before?.serial ?? 0) + 1, phase: "begun", survivor },
-    copy: begun?.copy.endsWith(position) === true ? begun.copy : `aside-${stamp}${position}`,
-    removes: others([...removes, ...[...voters, ...survivors].flatMap(({ id }) => id ?? [])]),
+    clusterId: facts.formed,
+    serial: (before?.serial ?? 0) + 1,
+    phase: "begun",
+    survivor,
+    copy: `aside-${stamp}-at-${lastIndex}`,
+    removes: others([
+      ...removes,
+      ...[...voters, ...survivors].flatMap(({ id }) => id ?? []),
+      ...(before?.phase === "begun" ? before.removes : []),
+    ]),
     removedBefore: others(before === undefined ? [] : removedBy(before)),
-    revision: String(store.revision),
-    hash: hash === undefined ? "" : hashText(hash),
-    bumpTo: String(bumpRevision === 0n ? 0n : known + bumpRevision),
+    revision: String(loss.revision),
+    hash: "",
+    bumpTo: String(bumpOf(situation, chosen, survivors)),
+    term: String(highest([...terms, BigInt(before?.term ?? 0)]) + skippedTerms),
+    fence: false,
   };
-  return { choice, record };
+  const kept = { index: loss.keep, revision: loss.revision };
+  const setAside = survivors.filter((one) => one !== chosen).flatMap((one) => setAsideOf(one, kept, before));
+  return { choice, record, setAside };
+}
+
+function bumpOf(
+  { facts, options, saved, usualBump }: Situation,
+  chosen: Salvageable,
+  all: readonly Survivor[],
+): bigint {
+  const bump = options.bumpRevision ?? usualBump;
+  if (bump === 0n) return 0n;
+  const before = facts.recovery?.phase === "begun" ? undefined : facts.recovery;
+  return (
+    bump + highest([highestRevision(chosen, all), typeof saved === "bigint" ? saved : 0n, BigInt(before?.bumpTo ?? 0)])
+  );
+}
+
+function sourceOf(situation: Situation, { name, id, database, snapshot, log, store }: Salvageable): Choice["source"] {
+  const start = snapshot?.index ?? 0n;
+  const hasV2 = compareVersions(versionOf(situation, name) ?? "3.5.0", "3.6.0") < 0;
+  const continues = log.firstIndex <= start + 1n;
+  const isWhole = continues && highest([log.lastIndex, start]) >= (store?.consistentIndex ?? 0n);
+  const usesV2 = log.lastV2Index > 0n || situation.spec.etcd.settings["enable-v2"] === "true";
+  return {
+    memberId: id,
+    database,
+    snapshot: snapshot && snapshotName(snapshot),
+    replaysV2: hasV2 && continues && log.lastV2Index > start,
+    mayLackV2: hasV2 && usesV2 && !isWhole,
+    hasSoundLog: log.end.segment !== "" && log.damage?.torn !== false,
+  };
 }

@@ -1,7 +1,9 @@
 /** Which case of trouble a cluster is in, and what planning needs to know about it. */
 import type { ErrorCode } from "../errors/errors.js";
 import type { RecoveryRecord } from "../observe/recovery-record.js";
+import type { SalvageOrder } from "../salvage/order.js";
 import type { Loss } from "./loss.js";
+import type { SetAside } from "./set-aside.js";
 import { configOf, versionOf, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
 
@@ -36,6 +38,12 @@ export interface Diagnosis {
   readonly choice?: Choice;
   /** The record that is begun or continued. */
   readonly record?: RecoveryRecord;
+  /** The survivor's data folders, and where their new and old content lie during the exchange. */
+  readonly folders?: readonly Readonly<Record<"path" | "staged" | "aside", string>>[];
+  /** What is only in the data of other members, which the repair moves aside. */
+  readonly setAside?: readonly SetAside[];
+  /** An earlier release has begun the recovery behind the fence: plan again in a world opened with `behindFence`. */
+  readonly needsFence?: true;
 }
 
 /** A reason to refuse. */
@@ -56,8 +64,16 @@ export interface Choice {
   /** The last entry of its log, which must be the same when the log is changed. */
   readonly lastTerm: bigint;
   readonly lastIndex: bigint;
-  /** IDs of the members that its log has yet to remove. */
+  /** IDs of the members that it knows besides itself. */
   readonly removes: readonly string[];
+  readonly source: Source;
+}
+
+/** The survivor's files from which the new data is made. */
+export interface Source extends Pick<SalvageOrder, "memberId" | "database" | "snapshot" | "replaysV2"> {
+  /** The v2 store is in the snapshot and the log, and a part of these is lost. */
+  readonly mayLackV2: boolean;
+  readonly hasSoundLog: boolean;
 }
 
 export const unclear = (summary: string, ...objections: Objection[]): Diagnosis => ({

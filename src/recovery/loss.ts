@@ -1,8 +1,8 @@
 /** What is lost when the cluster continues from one survivor. */
 import { requestIn, type LoggedRequest } from "../etcd/wal/requests.js";
 import { highest } from "../observe/observation.js";
-import { commitOf, endOf } from "./rank.js";
-import type { Survivor, Usable } from "./survivor.js";
+import { appliedOf, committedFor, endOf, keepOf, reachOf } from "./rank.js";
+import { isUsable, type Salvageable, type Survivor } from "./survivor.js";
 
 export interface Loss {
   /** Index of the last entry that is kept. */
@@ -19,17 +19,20 @@ export interface Loss {
 }
 
 /** @param voters names of all voters @param keepAll commit the whole log */
-export function lossOf(chosen: Usable, all: readonly Survivor[], voters: readonly string[], keepAll: boolean): Loss {
+export function lossOf(
+  chosen: Salvageable,
+  all: readonly Survivor[],
+  voters: readonly string[],
+  keepAll: boolean,
+): Loss {
   const { log, store } = chosen;
-  const end = endOf(chosen);
-  // What a member of a later term has committed may be other entries than those that the survivor has at these indexes.
-  const committed = highest(
-    all.filter((one) => one.log !== undefined && one.log.lastTerm <= log.lastTerm).map(commitOf),
-  );
-  const keep = keepAll || committed > end ? end : committed;
-  const later = (one: Survivor): bigint => endOf(one) - ((one.log?.lastTerm ?? 0n) > log.lastTerm ? committed : end);
+  const end = reachOf(chosen);
+  const committed = committedFor(chosen, all);
+  const keep = keepAll ? end : keepOf(chosen, all);
+  const current = all.filter((one) => one !== chosen && one.damage?.kind !== "removed");
+  const later = (one: Survivor): bigint =>
+    endOf(one) - ((one.log?.lastTerm ?? 0n) > log.lastTerm && isUsable(chosen) ? committed : end);
   const isRead = (name: string): boolean =>
-    name === chosen.name ||
     all.some(
       (one) =>
         one.name === name &&
@@ -38,9 +41,11 @@ export function lossOf(chosen: Usable, all: readonly Survivor[], voters: readonl
         one.log.damage === undefined,
     );
   return {
-    ...{ keep, revision: store.revision, unapplied: keep - store.consistentIndex },
+    keep,
+    revision: store?.revision ?? 1n,
+    unapplied: keep - appliedOf(chosen),
     dropped: log.tail.filter(({ index }) => index > keep).map(requestIn),
-    ahead: all
+    ahead: current
       .filter((one) => later(one) > 0n)
       .map((one) => ({ name: one.name, entries: later(one), revision: one.store?.revision })),
     unread: voters.filter((name) => !isRead(name)),
@@ -48,5 +53,8 @@ export function lossOf(chosen: Usable, all: readonly Survivor[], voters: readonl
 }
 
 /** The highest revision that any surveyed entry can have had. */
-export const highestRevision = (chosen: Usable, all: readonly Survivor[]): bigint =>
-  chosen.store.revision + highest(all.map(endOf)) - chosen.store.consistentIndex;
+export const highestRevision = (chosen: Salvageable, all: readonly Survivor[]): bigint =>
+  highest([
+    (chosen.store?.revision ?? 1n) + highest(all.map(endOf)) - appliedOf(chosen),
+    ...all.map(({ store }) => store?.revision ?? 0n),
+  ]);

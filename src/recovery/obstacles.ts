@@ -33,7 +33,8 @@ function onHost({ facts, observation, options }: Situation, member: string, path
   const { data } = host;
   const { occupied, mount = "" } = facts.members[member] ?? {};
   if (data.kind === "denied") return [{ code: "E_PERMISSION", member, message: `${data.path} cannot be read` }];
-  if (options.replaceData?.includes(member) === true && occupied !== true) return [];
+  const isEmpty = data.kind === "absent" || data.kind === "empty";
+  if (options.replaceData?.includes(member) === true && (occupied !== true || isEmpty)) return [];
   const givingUp = `add --replace-data ${adviceWord(member)}`;
   const isOther =
     data.kind === "member"

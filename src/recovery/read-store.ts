@@ -1,18 +1,18 @@
-/** Reads the state of a member's database: from its API, or from a copy of its file. */
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
-import { QuorateError } from "../errors/errors.js";
-import { ifEtcdFails, type Member } from "../etcd/cluster.js";
-import { withBoltFile } from "../etcd/database/bolt-file.js";
+/** Reads the state of a member's database: from its API, or from its file. */
+import { statSync } from "node:fs";
+import { ifEtcdFails, type KvHash, type Member } from "../etcd/cluster.js";
+import { withBoltFile, type BoltFile } from "../etcd/database/bolt-file.js";
 import { DamagedDatabase } from "../etcd/database/bolt-meta.js";
 import { hashKvOf } from "../etcd/database/hash-kv.js";
-import { storeState } from "../etcd/database/mvcc.js";
+import { changesIn, storeState } from "../etcd/database/mvcc.js";
 import { storedMember } from "../etcd/wal/member-changes.js";
-import type { Host } from "../host/host.js";
-import { filesIn, streamFile } from "../host/stream-file.js";
 import { hashDeadline } from "../observe/hashes.js";
 import type { ServingEndpoint } from "../observe/observation.js";
-import type { Damage, OpenStore } from "./survivor.js";
+import type { Damage, OpenStore, StoredWrite } from "./survivor.js";
+
+/** Bytes. A larger file is hashed only for a comparison, since clients are waiting. */
+const hashedAtOnce = 64 << 20;
+const mostRecent = 100;
 
 export async function storeByApi(member: Member, { status, listing }: ServingEndpoint): Promise<OpenStore> {
   const { raftAppliedIndex: consistentIndex, raftIndex: commit, revision } = status;
@@ -21,41 +21,59 @@ export async function storeByApi(member: Member, { status, listing }: ServingEnd
   return { source: "api", consistentIndex, commit, revision, members, hash: await hashAt(revision), hashAt };
 }
 
-/**
- * @param copy path on this machine, which `hashAt` reads
- * @throws QuorateError E_HOST_*; E_SNAPSHOT when the copy cannot be written
- */
-export async function storeOnDisk(host: Host, data: string, copy: string): Promise<OpenStore | Damage> {
-  const folder = join(data, "member", "snap");
-  if (((await filesIn(host, folder)).get("db") ?? 0) === 0)
-    return { kind: "truncated-database", detail: "the file is missing or empty" };
-  await writeFile(copy, streamFile(host, join(folder, "db")), { mode: 0o600 }).catch((error: Error) => {
-    if (error instanceof QuorateError) throw error;
-    const message = `the database of ${host.name} cannot be copied to this machine: ${error.message}`;
-    throw new QuorateError("E_SNAPSHOT", message, { where: copy, next: "set TMPDIR to a folder with enough space" });
-  });
+export interface StoreOnDisk {
+  readonly store?: OpenStore | undefined;
+  /** Together with a store: the file is cut, but only pages that are not in use are missing. */
+  readonly damage?: Damage | undefined;
+}
+
+/** @param path on this machine; `hashAt` reads it too */
+export function storeIn(path: string): StoreOnDisk {
   try {
-    return storeIn(copy);
+    const store = reading(path, (file) => storeOf(file, path));
+    const missing = reading(path, ({ missingBytes }) => missingBytes);
+    const detail = `${missing} bytes are missing at its end, in which nothing was stored`;
+    return { store, damage: missing > 0 ? { kind: "truncated-database", detail } : undefined };
   } catch (error) {
-    if (error instanceof SyntaxError) return { kind: "damaged-database", detail: "its member list cannot be parsed" };
-    if (!(error instanceof RangeError)) throw error;
-    const isCut = error instanceof DamagedDatabase && error.damage === "truncated";
-    return { kind: isCut ? "truncated-database" : "damaged-database", detail: error.message };
+    return { damage: damageOf(error) };
   }
 }
 
-const storeIn = (path: string): OpenStore =>
-  withBoltFile(path, (file) => {
-    file.check();
-    const { revision, compactRevision, consistentIndex } = storeState(file);
-    const members = Array.from(file.entries("members"), ({ key, value }) => storedMember(key.toString(), value));
-    if (!members.every(({ id }) => /^[\da-f]{1,16}$/.test(id))) throw new RangeError("a member ID is invalid");
-    return {
-      ...{ source: "disk", consistentIndex, commit: consistentIndex, revision, members },
-      hash: { hash: hashKvOf(file), compactRevision },
-      hashAt: async (at) =>
-        at <= compactRevision
-          ? undefined
-          : { hash: withBoltFile(path, (again) => hashKvOf(again, at)), compactRevision },
-    };
-  });
+function damageOf(error: unknown): Damage {
+  if (error instanceof SyntaxError) return { kind: "damaged-database", detail: "its member list cannot be parsed" };
+  if (!(error instanceof RangeError)) throw error;
+  const damage = error instanceof DamagedDatabase ? error.damage : "corrupt";
+  if (damage === "unknown-format") return { kind: damage, detail: error.message };
+  return { kind: damage === "truncated" ? "truncated-database" : "damaged-database", detail: error.message };
+}
+
+const reading = <T>(path: string, read: (file: BoltFile) => T): T => withBoltFile(path, read, { mayBeCut: true });
+
+function storeOf(file: BoltFile, path: string): OpenStore {
+  file.check();
+  const { revision, compactRevision, consistentIndex, term } = storeState(file);
+  const members = Array.from(file.entries("members"), ({ key, value }) => storedMember(key.toString(), value));
+  if (!members.every(({ id }) => /^[\da-f]{1,16}$/.test(id))) throw new RangeError("a member ID is invalid");
+  const hashAt = (at: bigint): KvHash => ({ hash: reading(path, (again) => hashKvOf(again, at)), compactRevision });
+  return {
+    source: "disk",
+    consistentIndex,
+    commit: consistentIndex,
+    term,
+    revision,
+    members,
+    recent: recentWrites(file),
+    hash: statSync(path).size <= hashedAtOnce ? hashAt(revision) : undefined,
+    hashAt: async (at) => (at <= compactRevision && at < revision ? undefined : hashAt(at)),
+  };
+}
+
+function recentWrites(file: BoltFile): StoredWrite[] {
+  const writes: StoredWrite[] = [];
+  for (const { revision, deleted, kv } of changesIn(file, true)) {
+    // A revision bump is a change without a key.
+    if (kv.key.length > 0) writes.unshift({ revision, deleted, key: Buffer.from(kv.key).toString() });
+    if (writes.length === mostRecent) break;
+  }
+  return writes;
+}

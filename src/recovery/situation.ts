@@ -13,7 +13,7 @@ export interface RecoveryOptions {
   readonly replaceData?: readonly string[] | undefined;
   /** Commit the survivor's whole log, as a new leader would. */
   readonly keepUncommitted?: boolean | undefined;
-  /** Revisions to skip; 0n skips none, and keeps the history. */
+  /** Revisions to skip, by default as many as a restore does; 0n skips none, and keeps the history. */
   readonly bumpRevision?: bigint | undefined;
   /** Choose a survivor again, although an unfinished recovery could be continued. */
   readonly startOver?: boolean | undefined;
@@ -26,6 +26,8 @@ export interface Situation {
   readonly options: RecoveryOptions;
   /** The last revision in the vaults. */
   readonly saved?: bigint | "unknown";
+  /** Revisions to skip unless the options say otherwise. */
+  readonly usualBump: bigint;
   /** A member knows a leader. */
   readonly hasQuorum: boolean;
 }

@@ -1,7 +1,9 @@
 /** The diagnosis of a cluster that has a leader: at most single members need a repair, and no write is lost. */
 import { factsAbout } from "../observe/facts.js";
+import { highest } from "../observe/observation.js";
 import { isVoter, quorumOf } from "../observe/quorum.js";
 import { stoppedMembers, unclear, type Diagnosis } from "./diagnosis.js";
+import { setAsideOf, type Kept } from "./set-aside.js";
 import { isRunning, type Situation } from "./situation.js";
 import { describeDamage, isUsable, type Damage, type Survivor } from "./survivor.js";
 
@@ -42,17 +44,37 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
   const ordered = survivors
     .filter(({ name }) => reachable.some((member) => member.name === name))
     .sort((a, b) => Number(factsAbout(facts, b).learner) - Number(factsAbout(facts, a).learner));
+  const rebuilding = (one: Survivor, damage: Damage): Diagnosis => {
+    const summary = `${found} ${describeDamage(one.name, damage)}. It gets its data from the others, as by \`quorate rebuild\`.`;
+    return {
+      case: "damaged-member",
+      summary,
+      members: [one.name],
+      setAside: setAsideOf(one, keptBy(survivors), facts.recovery),
+    };
+  };
   for (const one of ordered) {
     const damage = troubleOf(situation, one);
-    if (damage === undefined) continue;
-    const summary = `${found} ${describeDamage(one.name, damage)}. It gets its data from the others, as by \`quorate rebuild\`.`;
-    return { case: "damaged-member", summary, members: [one.name] };
+    if (damage !== undefined) return rebuilding(one, damage);
   }
   const stopped = ordered.filter((one) => isUsable(one) && !isRunning(situation, one.name)).map(({ name }) => name);
   if (stopped.length > 0) return stoppedMembers(situation, stopped);
+  const suspect = ordered.find((one) => factsAbout(facts, one).corrupt === true);
+  if (suspect !== undefined)
+    return rebuilding(suspect, { kind: "suspected", detail: "a CORRUPT alarm names it, so all writes are rejected" });
   const away = spec.members.filter((member) => !reachable.includes(member)).map(({ name }) => name);
   const advice = `Bring back the host of ${away.join(", ")}, or replace it in the cluster file, and run \`quorate recover\` again.`;
   return { case: "healthy", summary: `${found} ${away.length > 0 ? advice : "No damage was found."}`, members: [] };
+}
+
+function keptBy(survivors: readonly Survivor[]): Kept {
+  const stores = survivors.flatMap(({ store, damage }) =>
+    store?.source === "api" && damage === undefined ? store : [],
+  );
+  return {
+    index: highest(stores.map(({ commit }) => commit)),
+    revision: highest(stores.map(({ revision }) => revision)),
+  };
 }
 
 function troubleOf({ facts }: Situation, one: Survivor): Damage | undefined {

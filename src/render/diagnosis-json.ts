@@ -37,11 +37,13 @@ export function diagnosisJson(cluster: string, { diagnosis, survivors }: Diagnos
   return {
     ...{ type: "diagnosis", cluster, case: diagnosis.case, summary, members },
     survivors: survivors.map((one) => ({ ...survivorJson(one), damage: one.damage })),
+    setAside: diagnosis.setAside && JSON.parse(JSON.stringify(diagnosis.setAside, decimal)),
     choice: choice && {
       survivor: choice.survivor,
       why: choice.why,
       saved: choice.saved?.toString(),
       bumpTo: record?.bumpTo,
+      term: record?.term,
       ...JSON.parse(JSON.stringify(choice.loss, decimal)),
     },
   };

@@ -1,5 +1,7 @@
 /** The survey of the survivors, the choice, and what it loses, as text. */
 import type { Diagnosed, Choice } from "../recovery/diagnosis.js";
+import type { LoggedRequest } from "../etcd/wal/requests.js";
+import type { SetAside } from "../recovery/set-aside.js";
 import type { Loss } from "../recovery/loss.js";
 import { describeDamage } from "../recovery/survivor.js";
 import { survivorJson } from "./diagnosis-json.js";
@@ -12,7 +14,7 @@ const heading = ["MEMBER", "READ", "TERM", "LAST", "COMMIT", "APPLIED", "REVISIO
 const mostShown = 20;
 
 export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: TextLayout): string[] {
-  const { summary, choice, record } = diagnosis;
+  const { summary, choice, record, setAside = [] } = diagnosis;
   const rows = survivors.map(survivorJson).map((one) => {
     const last = one.lastIndex && `${one.lastTerm}/${one.lastIndex}`;
     return [one.member, one.source, one.term, last, one.commit, one.consistentIndex, one.revision, one.hash].map(
@@ -33,15 +35,46 @@ export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: T
     ...(choice
       ? ["", `Continuing from ${choice.survivor} means:`, ...costs(choice, record?.bumpTo).flatMap(item)]
       : []),
+    ...(setAside.length > 0 ? ["", "Data that is moved aside:", ...setAside.map(onlyIn).flatMap(item)] : []),
     "",
   ];
 }
 
-function costs({ loss, saved = 0n }: Choice, bumpTo = "0"): string[] {
+function onlyIn({ name, revisions, stored, logged, doubt }: SetAside): string {
+  const changes = stored.map(
+    ({ revision, deleted, key }) => `revision ${revision}: ${deleted ? "delete" : "put"} ${JSON.stringify(key)}`,
+  );
+  const found = [
+    ...(revisions === undefined
+      ? []
+      : [
+          `Only its database has the revisions after ${revisions[0]}, up to ${revisions[1]}${changes.length > 0 ? ". The last:" : "."}`,
+          ...changes.slice(-mostShown),
+        ]),
+    ...(logged.length === 0
+      ? []
+      : ["Only its log has these entries, which it did not know to be committed:", ...entryLines(logged)]),
+    ...(doubt === "unread" ? ["A part of it was not read, so it may have writes that are not listed."] : []),
+    ...(doubt === "differs" ? ["It has values that the others do not have; which ones is not known."] : []),
+  ];
+  return `${name}: ${found.length === 0 ? "No write is only in it." : found.join("\n")}`;
+}
+
+function entryLines(entries: readonly LoggedRequest[]): string[] {
+  const shown = entries
+    .slice(0, mostShown)
+    .map(({ index, what, keys }) => [`entry ${index}:`, what, ...keys.map((key) => JSON.stringify(key))].join(" "));
+  return entries.length > mostShown ? [...shown, `and ${entries.length - mostShown} more, which --json lists`] : shown;
+}
+
+function costs({ loss, source, survivor, saved = 0n }: Choice, bumpTo = "0"): string[] {
   const { keep, revision, unapplied, ahead, unread } = loss;
   const replayed = unapplied > 0n ? `, and at most ${unapplied} more from its log` : "";
   return [
     `Kept: all entries up to ${keep}, which is revision ${revision}${replayed}.`,
+    ...(source.mayLackV2
+      ? ["Possibly lost: keys of the v2 API, which are not in the database but in the snapshot and the log."]
+      : []),
     dropped(loss),
     ...ahead.map(
       (one) =>
@@ -56,10 +89,10 @@ function costs({ loss, saved = 0n }: Choice, bumpTo = "0"): string[] {
     ...(saved !== "unknown" && saved > revision + unapplied
       ? [`The backups reach revision ${saved}: \`quorate restore --revision latest\` loses less.`]
       : []),
-    "Clients are kept out until all members agree. Leases may expire meanwhile.",
+    `${survivor} serves clients alone until the others have joined. Alarms are cleared.`,
     bumpTo === "0"
       ? "Clients that saw a later revision will not notice the loss: restart them."
-      : `Revisions continue after ${bumpTo} and history is compacted, so that watchers read again. If the lost members got further than that, revisions go back for their clients: raise --bump-revision if the survivor was down for long.`,
+      : `Revisions continue after ${bumpTo} and history is compacted, so that watchers read again.`,
   ];
 }
 
@@ -67,12 +100,8 @@ function dropped({ dropped: entries, revision, unapplied }: Loss): string {
   if (entries.length === 0) return "No entry of its log is dropped.";
   const writes = entries.filter((entry) => entry.writes).length;
   const range = writes === 0 ? "" : ` (after ${revision}, up to ${revision + unapplied + BigInt(writes)})`;
-  const shown = entries
-    .slice(0, mostShown)
-    .map(({ index, what, keys }) => [`entry ${index}:`, what, ...keys.map((key) => JSON.stringify(key))].join(" "));
   return [
     `Dropped: the entries beyond the commit point, at most ${count(writes, "revision")}${range}. Clients may have been told that they succeeded; --keep-uncommitted keeps them.`,
-    ...shown,
-    ...(entries.length > mostShown ? [`and ${entries.length - mostShown} more, which --json lists`] : []),
+    ...entryLines(entries),
   ].join("\n");
 }

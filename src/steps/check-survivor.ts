@@ -50,6 +50,7 @@ export const checkSurvivor: StepKind<CheckSurvivor> = {
     if (members.length !== 1) fail("one member", members.map(({ id }) => id).join(", "));
     const status = await api.status(deadline);
     if (status.revision < BigInt(revision)) fail(`revision ${revision} or later`, `revision ${status.revision}`);
+    if (hash === "") return;
     const newest = await api.hashKv(0n, hashDeadline);
     // Hashes are not comparable once etcd has compacted further.
     if (hashText(newest).split("/")[1] !== hash.split("/")[1] || newest.compactRevision >= BigInt(revision)) return;

@@ -29,6 +29,6 @@ export const disableMember: StepKind<DisableMember> = {
     world.host(member).act([
       { do: "disable", unit },
       { do: "remove", path: bootstrap },
-      { do: "stop", unit, graceSeconds: 3 },
+      { do: "stop", unit, graceSeconds: 0.3 },
     ]),
 };

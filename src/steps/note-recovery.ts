@@ -36,6 +36,8 @@ export const noteRecovery: StepKind<NoteRecovery> = {
     if (member !== record.survivor) return;
     // Old members are recognized by this copy when theirs are the only hosts that answer.
     const formed = (await world.ledger.formed()) ?? { at: new Date(world.clock.now()).toISOString() };
-    await world.ledger.recordFormed({ ...formed, clusterId: record.clusterId, recovery: text });
+    // A later restore must continue above this bump too.
+    const bump = record.phase !== "begun" && record.bumpTo !== "0" && { bumpedTo: record.bumpTo };
+    await world.ledger.recordFormed({ ...formed, ...bump, clusterId: record.clusterId, recovery: text });
   },
 };

@@ -1,49 +1,56 @@
-import { join } from "node:path";
 import { QuorateError } from "../errors/errors.js";
-import { removalRecords } from "../etcd/wal/member-changes.js";
-import { withFindings } from "../observe/facts.js";
-import { logOn } from "../recovery/host-log.js";
-import { unlessAtRest } from "./copy-data.js";
+import type { HostAction } from "../host/host.js";
+import { withMember } from "../observe/facts.js";
+import { logEndOn } from "../recovery/host-log.js";
+import { noteRecovery, type NoteRecovery } from "./note-recovery.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /**
- * Make a stopped member a cluster of one, by committing the removal of all others in its log. etcd is never started
- * with `--force-new-cluster`, so no reboot can repeat this.
+ * Make a stopped member a cluster of one, by moving its data aside and the tried copy in. etcd is never started with
+ * `--force-new-cluster`, so no reboot can repeat this.
  */
 export interface RemoveOthers extends StepBase<"remove-others"> {
+  /** The folder of its log. */
   readonly folder: string;
   readonly ids: readonly string[];
-  /** Index (decimal) of the last entry to keep. */
+  /** Index (decimal) of the last entry to keep; "" when an interrupted exchange is continued. */
   readonly keep: string;
-  /** "TERM/INDEX" of the last entry, as surveyed. */
+  /** "TERM/INDEX" of the last entry, as surveyed; "" when etcd cannot have written to this log since. */
   readonly last: string;
+  readonly exchanges: readonly Omit<Extract<HostAction, { do: "exchange-data" }>, "do">[];
+  /** Path of the file which says that the copy is ready. */
+  readonly stagedNote: string;
+  /** Written first, so that a later run does not take a half-moved folder for a lost disk. */
+  readonly note: NoteRecovery;
 }
 
 export const removeOthers: StepKind<RemoveOthers> = {
   kind: "remove-others",
-  risk: "membership",
-  sign: () => "!",
+  risk: "data",
   actsOn: "host",
   guardedBy: ["host"],
   timeoutMs: 30_000,
-  title: () => "remove all other members in its log",
-  final: ({ keep }) => `their member IDs, and all entries after ${keep}`,
-  guard: unlessAtRest,
-  effect: (_step, now) => withFindings(now, { othersRemoved: true }),
-  async run({ member, folder, ids, keep, last }, { world }) {
-    const host = world.host(member);
-    // The newest segment may have no entry yet.
-    const log = await logOn(host, folder, 2);
-    const found = log.damage?.torn === false ? log.damage.what : `${log.lastTerm}/${log.lastIndex}`;
-    if (found !== last || log.commit > BigInt(keep))
-      throw new QuorateError("E_CHANGED", `the log of ${member} has changed since it was surveyed`, {
-        where: member,
-        expected: last,
-        found,
-      });
-    const { segment, offset } = log.end;
+  title: ({ exchanges }) => `move the new data in, and the old to ${exchanges.map(({ aside }) => aside).join(" and ")}`,
+  final: () => "the IDs of the other members, and the alarms",
+  guard({ member, note }, now) {
+    const { process, staged } = now.members[member] ?? {};
+    if (process === "stopped" && staged === note.record.copy) return undefined;
+    return { code: "E_REFUSED", message: `${member} is not stopped, or its new data is not ready` };
+  },
+  effect: ({ member, note }, now) =>
+    withMember(noteRecovery.effect(note, now), member, { data: "ours", staged: undefined, old: undefined }),
+  async run({ member, folder, last, exchanges, stagedNote, note }, context) {
+    const host = context.world.host(member);
+    if (last !== "") {
+      const { lastTerm, lastIndex } = await logEndOn(host, folder);
+      const found = `${lastTerm}/${lastIndex}`;
+      const message = `the log of ${member} has changed since it was surveyed`;
+      if (found !== last) throw new QuorateError("E_CHANGED", message, { where: member, expected: last, found });
+    }
+    await noteRecovery.run(note, context, undefined);
     await host.act([
-      { do: "replace-end", path: join(folder, segment), offset, bytes: removalRecords(log, BigInt(keep), ids) },
+      ...exchanges.map((exchange) => ({ do: "exchange-data" as const, ...exchange })),
+      ...[stagedNote, ...exchanges.map(({ staged }) => staged)].map((path) => ({ do: "remove" as const, path })),
     ]);
   },
 };

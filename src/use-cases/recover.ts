@@ -1,10 +1,13 @@
 /** Diagnose a cluster, and plan the change that its case needs. */
 import type { Spec } from "../cluster-file/spec.js";
 import { factsOf } from "../observe/facts-of.js";
-import { servingIn } from "../observe/observation.js";
+import { reachableHost, servingIn } from "../observe/observation.js";
+import { isFenced } from "../observe/recovery-record.js";
 import { isTransient, refused, type Plan } from "../plan/plan.js";
+import { restoreFolders } from "../plan/restoration.js";
+import { revisionAfter } from "../plan/revision-bump.js";
 import { diagnose } from "../recovery/diagnose.js";
-import type { Diagnosed } from "../recovery/diagnosis.js";
+import type { Diagnosed, Diagnosis } from "../recovery/diagnosis.js";
 import { versionOf, type RecoveryOptions, type Situation } from "../recovery/situation.js";
 import type { World } from "../world/world.js";
 import { surveyDatabase } from "./survey-database.js";
@@ -17,16 +20,17 @@ export interface PlannedRecovery extends Diagnosed {
   readonly planning: PlanOptions;
 }
 
-/** Members notice a lost leader or a lost peer within seconds; quorate waits up to four times this many milliseconds. */
-const pauseMs = 3_000;
+/** Members notice a lost leader or a lost peer within seconds; quorate waits up to this many milliseconds. */
+const timeoutMs = 12_000;
+const pauseMs = 1_000;
 
 /**
  * Changes nothing. A plan solves one case: apply it, and call this again until the case is "healthy".
- * @param world opened with `behindFence`
+ * @param world needs `behindFence` only when the diagnosis says `needsFence`
  * @throws QuorateError E_FENCE, E_SNAPSHOT, and E_HOST_* when a host fails while its files are read
  */
 export async function planRecovery(spec: Spec, world: World, options: RecoveryOptions = {}): Promise<PlannedRecovery> {
-  const until = world.clock.elapsed() + 4 * pauseMs;
+  const until = world.clock.elapsed() + timeoutMs;
   for (let isLast = false; ; isLast = world.clock.elapsed() >= until) {
     const planned = await planOnce(await survey(spec, world, "recovered"), world, options);
     if (isLast || !isTransient(planned.plan)) return planned;
@@ -38,8 +42,12 @@ async function planOnce(found: Survey, world: World, options: RecoveryOptions): 
   const { spec, observation, versions, formed } = found;
   const hasQuorum = servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");
   const facts = factsOf(spec, observation, versions, formed);
-  const situation: Situation = { spec, observation, facts, options, hasQuorum };
-  const { diagnosis, survivors } = await diagnose(situation, world);
+  // The survivor may have been left behind at any time since the cluster was formed.
+  const since = Date.parse(formed?.at ?? "") || observation.at;
+  const usualBump = revisionAfter([{ revision: 0n, at: since }], observation.at);
+  const situation: Situation = { spec, observation, facts, options, hasQuorum, usualBump };
+  const { diagnosis: plain, survivors } = await diagnose(situation, world);
+  const diagnosis = withFolders(plain, found);
   const { members, record } = diagnosis;
   const by = (surveyed: Survey, planning: PlanOptions): PlannedRecovery => ({
     diagnosis,
@@ -67,9 +75,18 @@ async function planOnce(found: Survey, world: World, options: RecoveryOptions): 
     pathWarnings: [],
   };
   const planned = by({ ...found, ...pinned, diagnosis }, { goal: "recovered", replaceData: options.replaceData ?? [] });
-  const fenced = record === undefined || refused(planned.plan) ? [] : spec.members;
+  const fenced = record === undefined || !isFenced(record) || refused(planned.plan) ? [] : spec.members;
   await Promise.all(
     fenced.map(async ({ name }) => facts.members[name]?.reachable === "yes" && world.checkFence?.(name)),
   );
   return planned;
+}
+
+/** The survivor's data is exchanged in the way of a restore. */
+function withFolders(diagnosis: Diagnosis, { spec, observation }: Survey): Diagnosis {
+  const { record } = diagnosis;
+  const survivor = spec.members.find(({ name }) => name === record?.survivor);
+  if (record === undefined || survivor === undefined || isFenced(record)) return diagnosis;
+  const token = record.copy.replace(/^aside-/, "");
+  return { ...diagnosis, folders: restoreFolders(survivor, reachableHost(observation, survivor.name), token) };
 }

@@ -87,7 +87,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     const asked = sudoPassword !== undefined && { sudoPassword: () => sudoPassword(name) };
     return openSshHost(name, host, { ...common, ...asked });
   };
-  return {
+  const world: World = {
     ...vaults,
     ...api,
     ...(options.behindFence === true && { checkFence: (name: string) => checkFence(memberNamed(spec, name)) }),
@@ -98,6 +98,10 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       hosts.set(name, opened);
       return opened;
     },
+    async salvage(member, order) {
+      const { salvage } = await import("../salvage/salvage.js");
+      return salvage(world.release, world.host(member.name), member, order);
+    },
     release: openRelease(spec.release, process.env, options.notice),
     ledger,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
@@ -106,6 +110,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       await api.close();
     },
   };
+  return world;
 }
 
 /** Open only the vaults: those of `options.from`, or else those of the spec. Nothing is connected or created yet. */

@@ -9,6 +9,8 @@ import type { Authority } from "../pki/authority.js";
 import type { Release } from "../release/release.js";
 import type { Passwords } from "../pki/passwords.js";
 import type { Ledger } from "../records/ledger.js";
+import type { MemberSpec } from "../cluster-file/spec.js";
+import type { Salvaged, SalvageOrder } from "../salvage/order.js";
 import type { Clock } from "../time/clock.js";
 
 /** The part of the world that is needed to read and prove backups. */
@@ -31,6 +33,11 @@ export interface World {
    * @throws QuorateError E_SCRATCH_ETCD, E_RELEASE_*
    */
   scratchEtcd(snapshot: string, version: string, flags?: readonly string[]): Promise<ScratchEtcd>;
+  /**
+   * Make the data of a cluster of one on this machine, from the files of a member, which are only read.
+   * @throws QuorateError E_CHANGED, E_HOST_*, E_RELEASE_*, E_SCRATCH_ETCD, E_SNAPSHOT
+   */
+  salvage?(member: MemberSpec, order: SalvageOrder): Promise<Salvaged>;
   /** Path of the local socket for this port; undefined when it is reached directly. @throws QuorateError E_SSH_* */
   through?: Through;
   /** Check that this member could be reached if it were fenced. @throws QuorateError E_FENCE */

@@ -103,6 +103,9 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "copy-folder": ({ files }, { path, to }) => {
     if (!files.isFolder(to)) files.copyTree(files.isFolder(path) ? files.place(path) : missing(path), to);
   },
+  "receive-file": () => {
+    throw new Error("the fake world salvages no data");
+  },
   "replace-end": ({ files }, { path, offset, bytes }) => {
     const file = files.stat(path) ?? missing(path);
     if (file.bytes.length < offset) throw new Error("the new file is incomplete");
@@ -147,6 +150,8 @@ export function describeAction(action: HostAction): string {
       return `${action.do} ${action.unit}`;
     case "unpack-snapshot":
       return `restore a snapshot in ${action.data}`;
+    case "receive-file":
+      return `write ${action.name} in ${action.staged}`;
     case "link":
       return `link ${action.path} to ${action.target}`;
     case "move-aside":

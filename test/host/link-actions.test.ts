@@ -33,6 +33,14 @@ const actionsIn = (place: string): Readonly<Record<string, HostAction>> => {
     "read-part": { do: "read-part", path, offset: 0, length: 9, answer: nothing },
     "copy-folder": { do: "copy-folder", path: place, to: join(place, "copy") },
     "replace-end": { do: "replace-end", path, offset: 0, bytes: Buffer.from("x") },
+    "receive-file": {
+      do: "receive-file",
+      staged: place,
+      name: "member/snap/db",
+      source: { file: "/proc/version", length: 0 },
+      sha256: undefined,
+      ...me,
+    },
     "make-key": { do: "make-key", path: join(place, "key"), algorithm: "ecdsa-p256", ...me, csr: nothing },
     "check-v2-store": { do: "check-v2-store", etcdutl: "/bin/true", data: "/none", wal: place, state, answer: nothing },
     "check-v2-store, its folder": {

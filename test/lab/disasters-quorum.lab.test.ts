@@ -1,7 +1,7 @@
 /** The quorum is lost, or seems to be. Authentication is on throughout. */
 import { expect } from "vitest";
 import { disastersOf } from "../disasters/disaster.js";
-import { damage, diagnosisOf, gone, hostsOf, inPart, recover } from "../recovery/lab-scene.js";
+import { damage, diagnosisOf, forbidForwarding, gone, hostsOf, inPart, recover } from "../recovery/lab-scene.js";
 import { until } from "./execute.js";
 import { heal, partition } from "./faults.js";
 
@@ -53,20 +53,18 @@ disaster(
 
 disaster(
   "quorate is killed during a recovery, and then all hosts lose power",
-  "clients stay out, `up` is refused, and `recover` continues; nothing is lost",
+  "`up` is refused, and `recover` continues; nothing is lost",
   async (scene) => {
     const [a, b, c] = hostsOf(scene);
     await damage(b, "truncate -s 12288 snap/db");
     await scene.clients.write();
     await damage(c, "truncate -s 12288 snap/db");
     const args = [...recover, "--keep-uncommitted"];
-    // Right after the survivor's log is changed, and then while the others join.
-    for (const boundary of [16, 36]) {
+    // Right after the survivor's data is exchanged, and then while the others join.
+    for (const boundary of [16, 24]) {
       expect((await scene.operator.killedAt(boundary, ...args)).code).not.toBe(0);
-      const { length } = scene.clients.written;
       await Promise.all([a, b, c].map((host) => host.powerLoss().then(() => host.boot())));
       await scene.fails("E_UNFINISHED", "up", "--yes");
-      expect(scene.clients.written).toHaveLength(length);
     }
     await scene.must(...args);
     await a.reboot();
@@ -76,22 +74,36 @@ disaster(
 
 disaster(
   "only a stale member has usable data",
-  "`recover` names the later entries that are lost; no revision goes back",
+  "`recover` says that a backup has more, and skips revisions; none goes back",
   async (scene) => {
     const [a, b, c] = hostsOf(scene);
     await a.must("systemctl stop etcd");
     await scene.clients.write(30);
     await scene.must("backup", "--no-verify");
-    await Promise.all([b, c].map((host) => damage(host, "truncate -s 0 snap/db && echo damaged > snap/db")));
+    await scene.wipe([b, c]);
     const { choice } = await diagnosisOf(scene);
-    expect(choice?.ahead.map(({ name }) => name)).toEqual([b.name, c.name]);
+    expect(choice?.unread).toEqual([b.name, c.name]);
     expect(Number(choice?.saved)).toBeGreaterThan(Number(choice?.revision));
-    expect((await scene.must(...recover)).stdout).toContain("loses less");
+    expect((await scene.must("recover", "--yes", "--name", "lab")).stdout).toContain("loses less");
     // The writes that were announced as lost: after the survivor's revision, and before the recovery.
     const isLost = (revision: number): boolean =>
-      revision > Number(choice?.revision) && revision < Number(choice?.bumpTo) - 9_000;
+      revision > Number(choice?.revision) && revision < Number(choice?.bumpTo);
     await scene.clients.expectKept(Infinity, isLost);
     expect(scene.clients.answers.map(({ type }) => type)).toContain("compacted");
+  },
+);
+
+disaster(
+  "two databases are overwritten, the third member is stale, and sshd forwards no port",
+  "`recover` applies the log of a damaged member; nothing is lost",
+  async (scene) => {
+    const [a, b, c] = hostsOf(scene);
+    await a.must("systemctl stop etcd");
+    await scene.clients.write(30);
+    await Promise.all([a, b, c].map(forbidForwarding));
+    await Promise.all([b, c].map((host) => damage(host, "echo damaged > snap/db")));
+    await scene.must(...recover, "--keep-uncommitted");
+    await scene.clients.expectKept();
   },
 );
 

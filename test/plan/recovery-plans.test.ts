@@ -14,12 +14,23 @@ import { problemsIn, type Situation } from "./observed.js";
 import { pageOf } from "./outline.js";
 import { killedAfter, otherwise } from "./world-of.js";
 
-const record: RecoveryRecord = {
+/** As an earlier release has recorded it. */
+const fenced: RecoveryRecord = {
   ...{ clusterId: "f", serial: 2, phase: "begun", survivor: "a", copy: "aside-1" },
   ...{ removes: ["b", "c"], removedBefore: [], revision: "7", hash: "", bumpTo: "17" },
 };
+const record: RecoveryRecord = { ...fenced, term: "12", fence: false };
 const loss = { keep: 9n, revision: 7n, unapplied: 0n, dropped: [], ahead: [], unread: [] };
-const choice: Choice = { survivor: "a", why: "", loss, lastTerm: 2n, lastIndex: 9n, removes: ["b", "c"] };
+const source = {
+  memberId: "a",
+  database: "db",
+  snapshot: undefined,
+  replaysV2: false,
+  mayLackV2: false,
+  hasSoundLog: true,
+};
+const choice: Choice = { survivor: "a", why: "", loss, lastTerm: 2n, lastIndex: 9n, removes: ["b", "c"], source };
+const folders = [{ path: "/var/lib/etcd", staged: "/var/lib/etcd.aside-staged", aside: "/var/lib/etcd.aside-1" }];
 const down = { ...silent, process: "stopped", config: "", peer: "unknown" } as const;
 const away = { ...down, reachable: "no", process: "unknown", data: "unknown" } as const;
 const resumed = { case: "unfinished", choice: undefined } as const;
@@ -27,7 +38,7 @@ const resumed = { case: "unfinished", choice: undefined } as const;
 const lost = (diagnosis: Partial<Diagnosis> = {}, { of, ...rest }: Situation = {}): Situation => ({
   request: {
     goal: "recovered",
-    diagnosis: { case: "quorum-lost", summary: "", members: [], choice, record, ...diagnosis },
+    diagnosis: { case: "quorum-lost", summary: "", members: [], choice, record, folders, ...diagnosis },
   },
   ...{ of: { b: down, c: { ...down, data: "absent" }, ...of }, ...rest },
 });
@@ -49,11 +60,14 @@ it("the plans of a recovery", async () => {
     "b is damaged, and c is empty": lost(),
     "the hosts of b and c are down, without a bump": lost({ record: { ...record, bumpTo: "0" } }, { of: bothAway }),
     "data folders are mount points": lost({}, { of: { all: { mountPoints: [data] }, c: away } }),
-    "the log of a is changed already": lost(
-      { choice: { ...choice, removes: [] } },
-      { ...at("begun"), of: { ...bothAway, a: { ...down, enabled: "no", data: "foreign" } } },
+    "the data of a is half exchanged": lost(resumed, {
+      ...at("alone"),
+      of: { ...bothAway, a: { ...down, enabled: "no", data: "absent", staged: "aside-1" } },
+    }),
+    "an earlier release has made a run alone, and not recorded that": lost(
+      { ...resumed, record: fenced },
+      { facts: { recovery: fenced }, of: bothAway },
     ),
-    "a runs alone, but that is not recorded": lost(resumed, { ...at("begun"), of: bothAway }),
     "b has returned meanwhile": lost(resumed, {
       ...at("checked"),
       of: { b: { ...down, listed: "absent" }, c: { ...away, listed: "absent" } },
@@ -80,16 +94,26 @@ it("a run that is killed after any stage is continued to the same end", () => {
   }
 });
 
-it("units are fenced until the data is compared", () => {
+it("the survivor is stopped only when its new data is tried, and starts once, for clients", () => {
   const { request, facts } = otherwise(lost());
+  const steps = converge(request, facts, []).stages.flatMap((stage) => stage.steps);
+  const own = steps.filter(({ member, kind }) => member === "a" && kind !== "note-recovery").map(({ kind }) => kind);
+  expect(own.join(" ")).toBe(
+    "copy-data disable-member remove-others install-unit start-member check-survivor compare-data",
+  );
+  expect(JSON.stringify(steps)).not.toContain("127.113.0.1");
+  expect(steps.find(({ kind }) => kind === "remove-others")).toMatchObject({ ids: ["b", "c"], keep: "9", last: "2/9" });
+  expect(steps.find(({ kind }) => kind === "check-survivor")).toMatchObject({ others: ["b", "c"], revision: "17" });
+});
+
+it("in the recovery of an earlier release, units are fenced until the data is compared", () => {
+  const { request, facts } = otherwise(lost({ ...resumed, record: fenced }, { facts: { recovery: fenced } }));
   const steps = converge(request, facts, []).stages.flatMap((stage) => stage.steps);
   const order = steps.flatMap((step) => {
     if (step.kind === "install-unit") return step.text.includes("127.113.0.1") ? "fenced" : "open";
     return step.kind === "compare-data" ? "compared" : [];
   });
   expect(order.join(" ")).toBe("fenced fenced fenced compared open open open");
-  expect(steps.find(({ kind }) => kind === "remove-others")).toMatchObject({ ids: ["b", "c"], keep: "9", last: "2/9" });
-  expect(steps.find(({ kind }) => kind === "check-survivor")).toMatchObject({ others: ["b", "c"] });
 });
 
 it("a member that cannot join while a lost learner is listed is not compared", () => {

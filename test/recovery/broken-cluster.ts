@@ -3,6 +3,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { readSpecFile } from "../../src/cluster-file/load.js";
 import { memberNamed } from "../../src/cluster-file/spec.js";
+import type { Ended } from "../cli/quorate.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 import { until } from "../support/until.js";
 import { diagnosisIn, type PrintedDiagnosis } from "./output.js";
@@ -18,6 +19,13 @@ export class BrokenCluster extends DatabaseCluster {
     );
     for (const pid of pids) process.kill(pid, "SIGKILL");
     await until(() => pids.every(hasEnded));
+  }
+
+  #exported: Promise<Ended> | undefined;
+
+  /** The environment for etcdctl does not change, and each call of quorate takes a while. */
+  override must(...args: readonly string[]): Promise<Ended> {
+    return args.join(" ") === "export etcdctl" ? (this.#exported ??= super.must(...args)) : super.must(...args);
   }
 
   wipe(...names: readonly string[]): void {

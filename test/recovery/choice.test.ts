@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { emptyLog } from "../../src/etcd/wal/read-log.js";
 import type { Facts, MemberFacts } from "../../src/observe/facts.js";
 import type { Diagnosis } from "../../src/recovery/diagnosis.js";
 import type { RecoveryOptions } from "../../src/recovery/situation.js";
-import type { Usable } from "../../src/recovery/survivor.js";
+import type { Survivor, Usable } from "../../src/recovery/survivor.js";
 import { withoutQuorum } from "../../src/recovery/without-quorum.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
@@ -16,20 +17,38 @@ function survivor(name: string, lastTerm: bigint, lastIndex: bigint, commit: big
     ...{ term: lastTerm, index: commit + BigInt(at + 1), isChange: false, data: new Uint8Array() },
   }));
   const end = { segment: "0", offset: 0, crc: 0 };
+  const log = { ...emptyLog(), term: 9n, lastTerm, lastIndex, commit, tail, end };
   return {
-    ...{ name, id: name, log: { term: 9n, lastTerm, lastIndex, commit, snapshotIndex: 0n, tail, changes: [], end } },
+    name,
+    id: name,
+    log,
     store: { source: "disk", consistentIndex: commit, commit, revision: commit, hash: undefined, members },
   };
 }
 
 /** Of five voters, the survivors are stopped, and the others cannot be reached. */
-function diagnosed(survivors: Usable[], given: RecoveryOptions & { answers?: string; split?: true } = {}): Diagnosis {
+function diagnosed(survivors: Survivor[], given: RecoveryOptions & { answers?: string; split?: true } = {}): Diagnosis {
   const there = survivors.map(({ name }) => [name, { reachable: "yes", process: "stopped" } as MemberFacts]);
   const facts: Facts = { formed: "f", alarms: [], downgrade: "", saved: [], members: Object.fromEntries(there) };
   const options = { gone: ["c", "d", "e"], ...given };
-  const situation = { spec, facts, options, hasQuorum: false, observation: { at: 0, hosts: {}, etcd: {}, trust: {} } };
+  const situation = {
+    spec,
+    facts,
+    options,
+    hasQuorum: false,
+    usualBump: 1_000n,
+    observation: { at: 0, hosts: {}, etcd: {}, trust: {} },
+  };
   const voters = members.map((one) => ({ ...one, answers: one.id === given.answers }));
   return withoutQuorum(situation, survivors, voters, given.split ?? false);
+}
+
+const cut = { kind: "truncated-database", detail: "" } as const;
+
+function withBadLog(name: string, applied: bigint): Survivor {
+  const { log, store } = survivor(name, 2n, applied, applied);
+  const start = { ...log, lastIndex: 3n, commit: 3n, damage: { torn: false, what: "" } };
+  return { name, id: name, store, log: start, damage: { kind: "damaged-wal", detail: "" } };
 }
 
 const two = [survivor("a", 2n, 12n, 12n), survivor("b", 2n, 14n, 10n)];
@@ -62,6 +81,33 @@ describe("the survivor", () => {
 
   it("is not chosen when enough stopped voters have their data", () => {
     expect(diagnosed([...two, survivor("c", 2n, 5n, 5n)])).toMatchObject({ case: "stopped", members: ["b", "a", "c"] });
+  });
+
+  it("continues far beyond the terms and revisions that anybody has", () => {
+    expect(diagnosed(two).record).toMatchObject({ term: "100000009", bumpTo: "1014" });
+  });
+
+  it("is the best database when no log is sound", () => {
+    const { choice } = diagnosed([withBadLog("a", 30n), withBadLog("b", 40n)]);
+    expect(choice).toMatchObject({ survivor: "b", loss: { keep: 40n, revision: 40n }, source: { hasSoundLog: false } });
+  });
+
+  it("is a damaged member that has committed entries which enough sound voters lack", () => {
+    const diagnosis = diagnosed([...two, survivor("c", 2n, 5n, 5n), withBadLog("d", 40n)]);
+    expect(diagnosis).toMatchObject({ case: "quorum-lost", choice: { survivor: "d" } });
+    expect(diagnosis.summary).toContain("They lack committed entries that d has.");
+  });
+
+  it("keeps entries that the logs of a majority have", () => {
+    const withoutDatabase = (name: string) => ({ ...survivor(name, 2n, 14n, 10n), store: undefined, damage: cut });
+    const { choice } = diagnosed([survivor("a", 2n, 14n, 10n), withoutDatabase("b"), withoutDatabase("c")]);
+    expect(choice).toMatchObject({ survivor: "a", loss: { keep: 14n, dropped: [] } });
+  });
+
+  it("is no log that begins with a restore, since the restored keys are not in it", () => {
+    const { log, ...rest } = survivor("a", 2n, 14n, 14n);
+    const restored = { ...rest, log: { ...log, snapshots: [{ index: 3n, term: 1n }] }, store: undefined, damage: cut };
+    expect(diagnosed([restored]).objections).toMatchObject([{ code: "E_NO_SURVIVOR" }]);
   });
 });
 

@@ -29,3 +29,7 @@ export async function inPart({ operator }: Scene, ...args: readonly string[]): P
 export async function damage(host: LabHost, script: string): Promise<void> {
   await host.must(`systemctl stop etcd && cd /var/lib/etcd/member && ${script} && systemctl start --no-block etcd`);
 }
+
+export async function forbidForwarding(host: LabHost): Promise<void> {
+  await host.must("sed -i '1i AllowTcpForwarding no' /etc/ssh/sshd_config && systemctl restart ssh");
+}

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { crc32c } from "../../src/etcd/wal/crc32c.js";
 import { messageOf } from "../../src/etcd/wal/fields.js";
-import { removalRecords } from "../../src/etcd/wal/member-changes.js";
+import { emptyLog } from "../../src/etcd/wal/read-log.js";
+import { raftMembers } from "../../src/recovery/raft-members.js";
 import { entry, read, segmentsOf, state, three } from "./sample-log.js";
 
 it("CRC-32C has the check value of its specification", () => {
@@ -36,9 +37,46 @@ describe("a write-ahead log", () => {
     expect(await read(segments)).toMatchObject({ lastIndex: 1n, damage: { torn: false } });
   });
 
-  it("has committed removals in a new term in place of the dropped entries", async () => {
-    const log = await read([Buffer.concat([three(), removalRecords(await read([three()]), 1n, ["b"])])]);
-    expect(log).toMatchObject({ term: 3n, lastIndex: 2n, commit: 2n, tail: [], changes: [{ term: 3n, index: 2n }] });
-    expect(log.damage).toBeUndefined();
+  it("has no gap only after the snapshot that it received", async () => {
+    const received = [5n, messageOf(90n, 5n)] as const;
+    const log = await read(segmentsOf([entry(2n, 1n), received, state(5n, 90n), entry(5n, 91n)]));
+    expect(log).toMatchObject({ firstIndex: 91n, lastIndex: 91n, snapshots: [{ index: 90n, term: 5n }] });
+  });
+
+  it.each([
+    ["a record of type 6", [6n, messageOf(1n)]],
+    ["an entry of type 2", [2n, messageOf(2n, 2n, 2n)]],
+  ] as const)("with %s and a right checksum has an unknown format, and no damage", async (what, record) => {
+    const { damage } = await read(segmentsOf([entry(2n, 1n), record]));
+    expect(damage).toMatchObject({ unknown: true, what: expect.stringContaining(what) });
+  });
+});
+
+describe("the members of Raft", () => {
+  const member = (id: string, isLearner = false) => ({ id, name: id, peerUrls: [id], clientUrls: [], isLearner });
+  const change = (index: bigint, type: bigint, id: string, context: object) => ({
+    index,
+    term: 2n,
+    isChange: true,
+    data: messageOf(0n, type, BigInt(`0x${id}`), Buffer.from(JSON.stringify(context))),
+  });
+  const snapshot = { index: 10n, term: 2n, voters: ["a", "b"], learners: ["c"], v2Store: new Uint8Array() };
+  const stored = [member("a"), member("b", true), member("c", true), member("e")];
+  const votersAfter = (...changes: ReturnType<typeof change>[]) =>
+    raftMembers(snapshot, { ...emptyLog(), lastIndex: 20n, changes }, stored, 20n).flatMap(({ id, isLearner }) =>
+      isLearner ? [] : id,
+    );
+
+  it("are those of the snapshot, whatever the database has", () => {
+    expect(votersAfter(change(9n, 1n, "a", {}))).toEqual(["a", "b"]);
+  });
+
+  it("follow the log after the snapshot", () => {
+    expect(votersAfter(change(11n, 0n, "c", { isPromote: true }), change(12n, 1n, "a", {}))).toEqual(["b", "c"]);
+  });
+
+  it("leave out the changes that etcd rejects", () => {
+    const rejected = [change(11n, 0n, "d", { peerURLs: ["a"] }), change(12n, 0n, "f", { isPromote: true })];
+    expect(votersAfter(...rejected, change(13n, 3n, "b", { peerURLs: ["b"] }))).toEqual(["a", "b"]);
   });
 });

@@ -5,6 +5,8 @@ const text = z.string();
 const known = text.optional();
 const texts = z.array(text);
 
+const request = z.strictObject({ index: text, what: text, keys: texts, writes: z.boolean() });
+
 export const diagnosis = {
   ...{ type: z.literal("diagnosis"), cluster: text, summary: text, members: texts },
   case: z.enum([
@@ -24,6 +26,17 @@ export const diagnosis = {
       damage: z.strictObject({ kind: text, detail: text }).optional(),
     }),
   ),
+  setAside: z
+    .array(
+      z.strictObject({
+        name: text,
+        revisions: texts.optional(),
+        stored: z.array(z.strictObject({ revision: text, deleted: z.boolean(), key: text })),
+        logged: z.array(request),
+        doubt: z.enum(["unread", "differs"]).optional(),
+      }),
+    )
+    .optional(),
   choice: z
     .strictObject({
       ...{
@@ -31,12 +44,13 @@ export const diagnosis = {
         why: text,
         saved: text,
         bumpTo: text,
+        term: text,
         keep: text,
         revision: text,
         unapplied: text,
         unread: texts,
       },
-      dropped: z.array(z.strictObject({ index: text, what: text, keys: texts, writes: z.boolean() })),
+      dropped: z.array(request),
       ahead: z.array(z.strictObject({ name: text, entries: text, revision: known })),
     })
     .optional(),

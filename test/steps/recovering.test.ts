@@ -1,6 +1,7 @@
 /** What the steps of a recovery send, and what their checks refuse. */
 import { afterEach, expect, it, vi } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.js";
+import { QuorateError } from "../../src/errors/errors.js";
 import * as hostLog from "../../src/recovery/host-log.js";
 import { effectOf } from "../../src/steps/kinds.js";
 import type { NoteRecovery } from "../../src/steps/note-recovery.js";
@@ -15,15 +16,21 @@ afterEach(() => vi.restoreAllMocks());
 const b = memberNamed(spec, "b");
 
 it.each([
-  ["is as surveyed", three(), { last: "2/3", keep: "1" }, true],
-  ["has the torn end that was surveyed", three().subarray(0, -50), { last: "2/2", keep: "2" }, true],
-  ["has grown", three(), { last: "2/2", keep: "1" }, false],
-  ["has committed an entry that would be dropped", three(), { last: "2/3", keep: "0" }, false],
-  ["is damaged in its middle", three().fill("y", 3_000, 3_001), { last: "2/1", keep: "1" }, false],
-])("the removal of the others, from a log that %s", async (_, segment, surveyed, isWritten) => {
-  vi.spyOn(hostLog, "logOn").mockResolvedValue(await read([segment]));
-  const page = await performed(["", "remove-others", {}, surveyed]);
-  expect([page.includes("replace-end"), page.includes("E_CHANGED")]).toEqual([isWritten, !isWritten]);
+  ["is as surveyed", three(), "2/3", true],
+  ["has the torn end that was surveyed", three().subarray(0, -50), "2/2", true],
+  ["has grown", three(), "2/2", false],
+])("the exchange of the survivor's data, when its log %s", async (_, segment, last, isExchanged) => {
+  vi.spyOn(hostLog, "logEndOn").mockResolvedValue(await read([segment]));
+  const page = await performed(["", "remove-others", {}, { last }]);
+  expect([/recordFormed.*exchange-data/s.test(page), page.includes("E_CHANGED")]).toEqual([isExchanged, !isExchanged]);
+});
+
+it("new data that etcd does not serve is removed, and never marked as ready", async () => {
+  const failure = new QuorateError("E_SCRATCH_ETCD", "panic: page 7");
+  const page = await performed(["", "copy-data", { "salvaged.tryOut": failure }]);
+  expect(page).toMatch(/act remove .*aside-staged \(2 times\)/);
+  expect(page).toContain("E_SCRATCH_ETCD: panic: page 7");
+  expect(page).not.toContain("put-file");
 });
 
 it.each<[string, object, string | undefined]>([

@@ -6,7 +6,7 @@
 export const groups = {
   e2e: [
     ["changes/versions", "backup/source", "maintenance/defragment"],
-    ["drill/drill", "web/page"],
+    ["drill/drill", "web/page", "recovery/salvage"],
     ["auth/changes", "cluster-file/translate", "maintenance/data", "vault/s3"],
     ["maintenance/killed", "monitor/monitor", "changes/look-ahead"],
     ["auth/killed", "maintenance/alarm", "maintenance/start-check", "release/sources"],

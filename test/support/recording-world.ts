@@ -124,6 +124,11 @@ export function recordingWorld(given: Answers = {}): {
       ...(answers["cluster.plaintext"] === true && { plaintext: (url: string) => recorder("member", url) }),
     },
     host: (name: string) => recorder("host", name),
+    salvage: async () => ({
+      files: [{ folder: "snap", name: "db", file: "/work/db", length: 9, sha256: "5ha" }],
+      tryOut: () => answer("salvaged", "tryOut", "", []),
+      remove: () => answer("salvaged", "remove", "", []),
+    }),
     clock: { now: () => now, elapsed: () => now, sleep },
   };
   const urlOf = (member: string): string => memberNamed(spec, member).client.url;

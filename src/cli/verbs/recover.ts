@@ -1,9 +1,8 @@
 /** `quorate recover`: find out what is broken, and repair one case after the other. */
 import { memberNamed, type Spec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../errors/errors.js";
+import { invariant, QuorateError } from "../../errors/errors.js";
 import { isEmpty, refused } from "../../plan/plan.js";
 import { keptOnDisk } from "../../plan/rules/move-foreign-data.js";
-import { defaultBump } from "../../recovery/choose.js";
 import type { Diagnosis } from "../../recovery/diagnosis.js";
 import type { RecoveryOptions } from "../../recovery/situation.js";
 import { diagnosisJson } from "../../render/diagnosis-json.js";
@@ -34,7 +33,7 @@ export const verb: Verb = {
       .option("--keep-uncommitted", "keep the survivor's entries beyond the commit point")
       .option(
         "--bump-revision <count>",
-        `revisions to skip, ${defaultBump} by default; 0 also keeps the history`,
+        "revisions to skip (default: a billion or more); 0 also keeps the history",
         revision,
       )
       .option("--replace-data <member>", "give up the data of this member, which does not serve; repeatable", collect)
@@ -47,30 +46,42 @@ export const verb: Verb = {
     ]);
   },
 
-  run: (session, _args, options: Options) =>
-    inWorld(session, { ...options, behindFence: true }, async (spec, world) => {
-      demandMembers(spec, options.replaceData ?? [], "--replace-data");
-      if (options.name !== undefined) demandName(session, spec, { ...options, yes: true });
-      // Ends, because no case is repaired twice.
-      const repaired = new Set<string>();
-      for (;;) {
-        const now = { ...options, startOver: options.startOver === true && repaired.size === 0 };
-        const code = await planAgain(() => repairOne(session, spec, world, now, repaired));
-        if (code !== undefined) return code;
-      }
-    }),
+  async run(session, _args, options: Options) {
+    const repairWith = (behindFence: boolean): Promise<Outcome> =>
+      inWorld(session, { ...options, behindFence }, (spec, world) => repairAll(session, spec, world, options));
+    const outcome = await repairWith(false);
+    const code = outcome === "needs-fence" ? await repairWith(true) : outcome;
+    invariant(code !== "needs-fence", "the world reaches behind the fence");
+    return code;
+  },
 };
 
-/** @returns the exit code; undefined when there may be more to repair */
+/** The exit code, or that the recovery of an earlier release has to be continued. */
+type Outcome = number | "needs-fence";
+
+/** Ends, because no case is repaired twice. */
+async function repairAll(session: Session, spec: Spec, world: World, options: Options): Promise<Outcome> {
+  demandMembers(spec, options.replaceData ?? [], "--replace-data");
+  if (options.name !== undefined) demandName(session, spec, { ...options, yes: true });
+  const repaired = new Set<string>();
+  for (;;) {
+    const now = { ...options, startOver: options.startOver === true && repaired.size === 0 };
+    const outcome = await planAgain(() => repairOne(session, spec, world, now, repaired));
+    if (outcome !== undefined) return outcome;
+  }
+}
+
+/** @returns undefined when there may be more to repair */
 async function repairOne(
   session: Session,
   spec: Spec,
   world: World,
   options: Options,
   repaired: Set<string>,
-): Promise<number | undefined> {
+): Promise<Outcome | undefined> {
   const planned = await planRecovery(spec, world, options);
   const { diagnosis, plan, planning, surveyed } = planned;
+  if (diagnosis.needsFence === true) return "needs-fence";
   const { record } = diagnosis;
   const key = [diagnosis.case, ...diagnosis.members].join(" ");
   session.event(diagnosisJson(spec.name, planned));
@@ -95,9 +106,12 @@ async function repairOne(
   if (record === undefined) return undefined;
   if (report.deviations.length > 0) return code;
   const away = spec.members.map(({ name }) => name).filter((name) => plan.after.members[name]?.listed === "absent");
+  const kept =
+    diagnosis.folders?.map(({ aside }) => aside) ??
+    keptOnDisk(memberNamed(spec, record.survivor), plan.before, record.copy).map(({ to }) => to);
   session.print(
     `${spec.name} serves again. The earlier data of ${record.survivor} is kept on its host:`,
-    ...keptOnDisk(memberNamed(spec, record.survivor), plan.before, record.copy).map(({ to }) => `  ${to}`),
+    ...kept.map((path) => `  ${path}`),
     ...(away.length === 0
       ? []
       : [

@@ -3,7 +3,7 @@ import { headerBytes, magic, metaBytes, u32, u64 } from "./pages.js";
 
 /** A database file that etcd could not use. */
 export class DamagedDatabase extends RangeError {
-  readonly damage: "truncated" | "corrupt" | "not-a-database";
+  readonly damage: "truncated" | "corrupt" | "not-a-database" | "unknown-format";
 
   constructor(damage: DamagedDatabase["damage"], message: string) {
     super(message);
@@ -49,6 +49,9 @@ function parsed(page: Buffer): BoltMeta | undefined {
   const pageBytes = u32(order, page, 24);
   if (u32(order, page, headerBytes) !== magic || !pageSizes.includes(pageBytes)) return undefined;
   if (u64(order, page, metaBytes - 8) !== metaChecksum(page)) return undefined;
+  const version = u32(order, page, 20);
+  if (version !== 2)
+    throw new DamagedDatabase("unknown-format", `the database has the unknown format ${version} of bbolt`);
   const [root, pages] = [Number(u64(order, page, 32)), Number(u64(order, page, 56))];
   return { ...order, pageBytes, root, pages, transaction: u64(order, page, 64) };
 }

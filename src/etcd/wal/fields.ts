@@ -29,6 +29,21 @@ export function bytesAt(fields: Fields | undefined, field: number): Uint8Array {
   return value instanceof Uint8Array ? value : new Uint8Array();
 }
 
+/** All values of a repeated field, packed or not. @throws Error unless the message has only numbers */
+export function numbersIn(message: Uint8Array, wanted: number): bigint[] {
+  const reader = new BinaryReader(message);
+  const numbers: bigint[] = [];
+  while (reader.pos < reader.len) {
+    const [field, type] = reader.tag();
+    const end = type === WireType.LengthDelimited ? reader.uint32() + reader.pos : reader.pos + 1;
+    while (reader.pos < end) {
+      const number = BigInt(reader.uint64());
+      if (field === wanted) numbers.push(number);
+    }
+  }
+  return numbers;
+}
+
 /** @param values of the fields 1, 2, 3 and so on */
 export function messageOf(...values: readonly (bigint | Uint8Array)[]): Uint8Array {
   const writer = new BinaryWriter();

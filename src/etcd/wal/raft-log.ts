@@ -1,8 +1,11 @@
 /** What a member's write-ahead log says about its Raft state. */
 
-export interface LogEntry {
+export interface LogPosition {
   readonly term: bigint;
   readonly index: bigint;
+}
+
+export interface LogEntry extends LogPosition {
   /** The entry changes the member list, and is no request of a client. */
   readonly isChange: boolean;
   readonly data: Uint8Array;
@@ -11,20 +14,26 @@ export interface LogEntry {
 export interface RaftLog {
   /** The newest term that the member has heard of. */
   term: bigint;
+  /** From here to `lastIndex`, no entry is missing. */
+  firstIndex: bigint;
   lastTerm: bigint;
   lastIndex: bigint;
+  /** The last request for keys of the v2 API; 0n when there is none. */
+  lastV2Index: bigint;
   /** etcd does not sync a new commit index, so after a crash this one may be lower than the applied index. */
   commit: bigint;
   /** Index of the newest Raft snapshot, before which etcd replays nothing. */
   snapshotIndex: bigint;
+  /** All committed snapshots that it records, oldest first. */
+  snapshots: LogPosition[];
   /** The entries after `commit`. */
   tail: LogEntry[];
   /** All changes of the member list. */
   changes: LogEntry[];
   /** Where the last valid record ends, and the checksum up to there. */
   end: { readonly segment: string; readonly offset: number; readonly crc: number };
-  /** torn: only the last write is incomplete, and etcd discards it at its start. */
-  damage?: { readonly torn: boolean; readonly what: string };
+  /** torn: only the last write is incomplete, and etcd discards it at its start. unknown: no damage, but a newer format. */
+  damage?: { readonly torn: boolean; readonly unknown?: true; readonly what: string };
 }
 
 /** Values of raftpb.ConfChangeType. */

@@ -2,62 +2,125 @@
 import { crc32c } from "./crc32c.js";
 import { bytesAt, fieldsOf, numberAt, type Fields } from "./fields.js";
 import { framesIn, isTorn, recordType } from "./frames.js";
-import type { RaftLog } from "./raft-log.js";
+import type { LogEntry, LogPosition, RaftLog } from "./raft-log.js";
+import { storeChangedBy } from "./requests.js";
 
 /** The segments among the names in a folder, oldest first. */
 export const segmentsAmong = (names: readonly string[]): string[] =>
   names.filter((name) => /^[0-9a-f]{16}-[0-9a-f]{16}\.wal$/.test(name)).sort();
 
-/** @returns the state up to the first damage, which is part of the result @throws the errors of `open` */
+/** The segments that etcd would read for the entries from this index on. A name ends with the first index. */
+export function segmentsFrom(segments: readonly string[], index: bigint): string[] {
+  const first = segments.findLastIndex((name) => BigInt(`0x${name.slice(17, 33)}`) <= index);
+  return segments.slice(Math.max(0, first));
+}
+
+/** received: it came from the leader, and replaces the entries before it. */
+type SnapshotRecord = LogPosition & { readonly received: boolean };
+
+/**
+ * @param onEntry called for each entry, also for one that a later one with the same index replaces
+ * @returns the state up to the first damage, which is part of the result
+ * @throws the errors of `open`
+ */
 export async function readLog(
   segments: readonly string[],
   open: (segment: string) => AsyncIterable<Uint8Array>,
+  onEntry?: (entry: LogEntry) => void,
 ): Promise<RaftLog> {
-  const log: RaftLog = {
-    ...{ term: 0n, lastTerm: 0n, lastIndex: 0n, commit: 0n, snapshotIndex: 0n, tail: [], changes: [] },
-    end: { segment: "", offset: 0, crc: 0 },
-  };
-  const snapshots: (Fields | undefined)[] = [];
+  const log = emptyLog();
+  const snapshots: SnapshotRecord[] = [];
   for (const segment of segments) {
     for await (const frame of framesIn(open(segment))) {
       const record = frame.whole ? fieldsOf(frame.record) : undefined;
       const [type, crc, data] = [numberAt(record, 1), Number(numberAt(record, 2)), bytesAt(record, 3)];
+      const place = `at byte ${frame.start} of ${segment}`;
       // The oldest segment continues the checksum of one that etcd has purged.
       const isFirst = type === recordType.checksum && log.end.segment === "";
-      if (type === 0n || type > recordType.snapshot || (!isFirst && crc !== crc32c(data, log.end.crc))) {
+      if (type === 0n || (!isFirst && crc !== crc32c(data, log.end.crc))) {
         const torn = segment === segments.at(-1) && isTorn(frame);
-        log.damage = {
-          torn,
-          what: `${torn ? "an incomplete" : "an invalid"} record at byte ${frame.start} of ${segment}`,
-        };
+        log.damage = { torn, what: `${torn ? "an incomplete" : "an invalid"} record ${place}` };
+        break;
+      }
+      const fields = fieldsOf(data);
+      const unknown = unknownType(type, fields);
+      if (unknown !== undefined) {
+        log.damage = { torn: false, unknown: true, what: `${unknown} ${place}` };
         break;
       }
       log.end = { segment, offset: frame.end, crc };
-      if (type === recordType.entry) addEntry(log, fieldsOf(data));
-      if (type === recordType.state) setState(log, fieldsOf(data));
-      if (type === recordType.snapshot) snapshots.push(fieldsOf(data));
+      if (type === recordType.entry) addEntry(log, entryOf(fields), onEntry);
+      if (type === recordType.state) setState(log, fields);
+      if (type === recordType.snapshot) snapshots.push(snapshotOf(log, fields));
     }
-    if (log.end.segment !== segment) log.damage = { torn: false, what: `${segment} does not continue the log` };
+    if (log.end.segment !== segment && log.damage?.unknown !== true)
+      log.damage = { torn: false, what: `${segment} does not continue the log` };
     if (log.damage !== undefined) break;
   }
-  // A snapshot from the leader replaces the log, but counts only once the commit index has reached it.
-  const snapshot = snapshots.findLast((one) => numberAt(one, 1) <= log.commit);
-  log.snapshotIndex = numberAt(snapshot, 1);
-  if (log.snapshotIndex > log.lastIndex) [log.lastIndex, log.lastTerm] = [log.snapshotIndex, numberAt(snapshot, 2)];
+  addSnapshots(log, snapshots);
   return log;
 }
 
-function addEntry(log: RaftLog, fields: Fields | undefined): void {
-  const [isChange, term, index] = [numberAt(fields, 1) === 1n, numberAt(fields, 2), numberAt(fields, 3)];
+export const emptyLog = (): RaftLog => ({
+  term: 0n,
+  firstIndex: 1n,
+  lastTerm: 0n,
+  lastIndex: 0n,
+  lastV2Index: 0n,
+  commit: 0n,
+  snapshotIndex: 0n,
+  snapshots: [],
+  tail: [],
+  changes: [],
+  end: { segment: "", offset: 0, crc: 0 },
+});
+
+/** The checksum of the record is right, so an etcd has written it. */
+function unknownType(type: bigint, fields: Fields | undefined): string | undefined {
+  if (type > recordType.snapshot) return `a record of type ${type}`;
+  if (type === recordType.entry && numberAt(fields, 1) > 1n) return `an entry of type ${numberAt(fields, 1)}`;
+  return undefined;
+}
+
+const entryOf = (fields: Fields | undefined): LogEntry => ({
+  isChange: numberAt(fields, 1) === 1n,
+  term: numberAt(fields, 2),
+  index: numberAt(fields, 3),
+  data: bytesAt(fields, 4),
+});
+
+function addEntry(log: RaftLog, entry: LogEntry, onEntry: ((entry: LogEntry) => void) | undefined): void {
+  const { term, index } = entry;
   // A new leader overwrites entries that were not committed.
   for (const entries of [log.tail, log.changes]) while ((entries.at(-1)?.index ?? -1n) >= index) entries.pop();
-  const entry = { isChange, term, index, data: bytesAt(fields, 4) };
   log.tail.push(entry);
-  if (isChange) log.changes.push({ ...entry, data: Uint8Array.from(entry.data) });
-  [log.lastTerm, log.lastIndex] = [term, index];
+  if (entry.isChange) log.changes.push({ ...entry, data: Uint8Array.from(entry.data) });
+  if (storeChangedBy(entry) === "v2") log.lastV2Index = index;
+  if (index > log.lastIndex + 1n || index < log.firstIndex) log.firstIndex = index;
+  log.lastTerm = term;
+  log.lastIndex = index;
+  onEntry?.(entry);
 }
 
 function setState(log: RaftLog, fields: Fields | undefined): void {
   [log.term, log.commit] = [numberAt(fields, 1), numberAt(fields, 3)];
   log.tail = log.tail.filter(({ index }) => index > log.commit);
+}
+
+function snapshotOf(log: RaftLog, fields: Fields | undefined): SnapshotRecord {
+  const index = numberAt(fields, 1);
+  const term = numberAt(fields, 2);
+  return { index, term, received: index > log.lastIndex || term > log.lastTerm };
+}
+
+/** A snapshot counts only once the commit index has reached it. */
+function addSnapshots(log: RaftLog, records: readonly SnapshotRecord[]): void {
+  for (const { index, term, received } of records.filter((one) => one.index <= log.commit)) {
+    log.snapshots.push({ index, term });
+    log.snapshotIndex = index;
+    if (received && index >= log.firstIndex) log.firstIndex = index + 1n;
+    if (index <= log.lastIndex) continue;
+    log.lastIndex = index;
+    log.lastTerm = term;
+  }
 }

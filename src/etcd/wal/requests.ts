@@ -15,10 +15,25 @@ export interface LoggedRequest {
 
 const field = { put: 4, delete: 5, transaction: 6, compaction: 7, "lease grant": 8, "lease revocation": 9, alarm: 10 };
 
+/** Sets the name and client URLs of a member. */
+const memberAttributes = 1_301;
+
+/** v3: the database. v2: keys or users of the v2 API. members: the member list, or /0 in the v2 store. */
+export function storeChangedBy({ isChange, data }: LogEntry): "v3" | "v2" | "members" | "none" {
+  if (isChange) return "members";
+  if (data.length === 0) return "none";
+  const fields = fieldsOf(data);
+  if (fields?.has(2) !== true) return fields?.has(memberAttributes) === true ? "members" : "v3";
+  // A request without a path expires keys.
+  return /^\/0(\/|$)/.test(Buffer.from(bytesAt(fields, 3)).toString()) ? "members" : "v2";
+}
+
 export function requestIn({ index, isChange, data }: LogEntry): LoggedRequest {
   if (isChange) return { index, what: "change of the member list", keys: [], writes: false };
   const fields = fieldsOf(data);
   // Requests of the v2 API, which members use among themselves, have a method in field 2 and other fields after it.
+  const v2Key = /^\/1(\/.*)/s.exec(fields?.has(2) === true ? Buffer.from(bytesAt(fields, 3)).toString() : "")?.[1];
+  if (v2Key !== undefined) return { index, what: "v2 request", keys: [v2Key], writes: false };
   const numbers = fields === undefined || fields.has(2) ? [] : [...fields.keys()];
   const other = numbers.some((one) => one >= 1_000 && one < 1_300) ? "request about users or roles" : "internal entry";
   const [what, number] = Object.entries(field).find(([, one]) => numbers.includes(one)) ?? [other, 0];

@@ -3,8 +3,16 @@ import { leadingTo } from "../recovery.js";
 import type { Rule } from "../request.js";
 import { join } from "../rules/add-members.js";
 import { mark } from "../rules/mark.js";
-import { prepare } from "../rules/prepare.js";
-import { checkAlone, makeAlone, prepareSurvivor, startAlone } from "../rules/recover-alone.js";
+import {
+  checkAlone,
+  exchangeSurvivor,
+  prepareAll,
+  prepareFiles,
+  prepareSurvivor,
+  stageSurvivor,
+  startAlone,
+  stopAll,
+} from "../rules/recover-alone.js";
 import { compareJoined, setOthersAside, startStopped, stopOldMembers, unfence } from "../rules/recover-others.js";
 import { retire } from "../rules/remove-members.js";
 import { listNext } from "../rules/revoke.js";
@@ -23,15 +31,15 @@ export const recovered: GoalKind<"recovered"> = {
   rules: [
     stopOldMembers,
     startStopped,
-    ...leadingTo("begun", "begin: from here on, the recovery has to be finished"),
-    ...leadingTo("alone", "record the cluster of one", makeAlone, prepareSurvivor),
-    ...leadingTo("checked", "record the check", startAlone, checkAlone),
+    ...leadingTo("begun", "begin: from here on, the recovery has to be finished", prepareFiles, stageSurvivor),
+    ...leadingTo("alone", "record the cluster of one", stopAll, exchangeSurvivor),
+    ...leadingTo("checked", "record the check", exchangeSurvivor, prepareSurvivor, startAlone, checkAlone),
     ...leadingTo(
       "compared",
-      "record that clients may return",
+      "record the comparison",
       setOthersAside,
       retire,
-      prepare,
+      prepareAll,
       listNext,
       ...rejoin,
       compareJoined,

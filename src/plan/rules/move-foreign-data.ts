@@ -1,5 +1,5 @@
 import { factsAbout, type Facts } from "../../observe/facts.js";
-import { logFolder } from "../../recovery/host-log.js";
+import { logFolder } from "../../salvage/folders.js";
 import { dataFolders } from "../../observe/question.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { Rule } from "../request.js";

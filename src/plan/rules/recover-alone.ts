@@ -1,12 +1,15 @@
-/** The first part of a recovery: all members stop, and the survivor becomes a cluster of one. */
+/** The first part of a recovery: the new data is made and tried, all members stop, and the survivor serves alone. */
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { factsAbout, withMember, type Facts } from "../../observe/facts.js";
+import { highest } from "../../observe/observation.js";
 import { bootstrapPath } from "../../observe/question.js";
-import { logFolder } from "../../recovery/host-log.js";
+import { isFenced, removedBy } from "../../observe/recovery-record.js";
+import { stagedPath } from "../../observe/restore-record.js";
+import { logFolder } from "../../salvage/folders.js";
 import type { Step } from "../../steps/kinds.js";
-import { reachable, type RecoveryRule } from "../recovery.js";
-import type { PlanRequest } from "../request.js";
-import { keptOnDisk } from "./move-foreign-data.js";
+import { stateOwnerOf } from "../desired.js";
+import { noting, reachable, type RecoveryRule } from "../recovery.js";
+import type { PlanRequest, Rule } from "../request.js";
 import { prepare } from "./prepare.js";
 import { runAs } from "./restore-open.js";
 
@@ -27,49 +30,86 @@ export function disabling({ spec }: PlanRequest, now: Facts, members: readonly M
     }));
 }
 
-export const makeAlone: RecoveryRule = (request, now, record, survivor) => {
-  const choice = request.diagnosis?.choice;
-  const member = survivor.name;
-  if (choice === undefined || now.found?.othersRemoved === true) return undefined;
-  if (now.found?.copied !== true) {
-    const steps = disabling(request, now, everyone(request.spec));
-    if (steps.length > 0) return { title: "stop and fence all members", steps };
-    return {
-      title: `keep a full copy of the data of ${member}`,
-      steps: [{ kind: "copy-data", member, copies: keptOnDisk(survivor, now, record.copy) }],
-    };
-  }
-  const { removes: ids, loss, lastTerm, lastIndex } = choice;
-  const log = { folder: logFolder(survivor), keep: String(loss.keep), last: `${lastTerm}/${lastIndex}` };
-  return {
-    title: `make ${member} a cluster of one`,
-    steps: ids.length === 0 ? [] : [{ kind: "remove-others", member, ids, ...log }],
+/** Adopted members get quorate's unit too: their own is disabled, and would not let them join. */
+export const prepareAll: Rule = (request, now) => {
+  const unaccepted = Object.entries(now.members).reduce(
+    (facts, [name, { adopted }]) => withMember(facts, name, { adopted: adopted && { ...adopted, config: "" } }),
+    now,
+  );
+  return prepare(request, unaccepted);
+};
+
+/** A release or a certificate that cannot be had must end the run while the survivor is as it was. */
+export const prepareFiles: RecoveryRule = (request, now) => ({
+  title: "prepare the hosts, while no member is changed",
+  steps: prepareAll(request, now)?.steps.filter(({ kind }) => kind !== "install-unit") ?? [],
+});
+
+export const stageSurvivor: RecoveryRule = ({ spec, diagnosis, version }, now, record, survivor) => {
+  const { choice, folders = [] } = diagnosis ?? {};
+  if (choice === undefined || factsAbout(now, survivor).staged === record.copy) return undefined;
+  const { memberId, database, snapshot, replaysV2 } = choice.source;
+  const { clusterId, revision, bumpTo, term = "1" } = record;
+  const keep = String(choice.loss.keep);
+  const removed = removedBy({ ...record, phase: "alone" });
+  const step: Step = {
+    kind: "copy-data",
+    member: survivor.name,
+    copies: folders.map(({ path, staged }) => ({ path, to: staged })),
+    order: { version, clusterId, memberId, database, snapshot, keep, replaysV2, revision, bumpTo, term, removed },
+    user: spec.service.user,
+    group: spec.service.group,
+    note: { path: stagedPath(survivor), text: record.copy, mode: "0644", ...stateOwnerOf(spec) },
   };
+  return { title: `make a cluster of one from a copy of ${survivor.name}`, steps: [step] };
+};
+
+export const stopAll: RecoveryRule = (request, now) =>
+  request.diagnosis?.choice && { title: "stop all members", steps: disabling(request, now, everyone(request.spec)) };
+
+export const exchangeSurvivor: RecoveryRule = ({ spec, diagnosis }, now, record, survivor) => {
+  if (factsAbout(now, survivor).staged !== record.copy) return undefined;
+  const { choice, folders = [] } = diagnosis ?? {};
+  const { user, group } = spec.service;
+  const step: Step = {
+    kind: "remove-others",
+    member: survivor.name,
+    folder: logFolder(survivor),
+    ids: record.removes,
+    keep: String(choice?.loss.keep ?? ""),
+    last: choice?.source.hasSoundLog === true ? `${choice.lastTerm}/${choice.lastIndex}` : "",
+    exchanges: folders.map((folder) => ({ ...folder, owner: user, group })),
+    stagedNote: stagedPath(survivor),
+    note: noting(spec, survivor, { ...record, phase: "alone" }),
+  };
+  return { title: `make ${survivor.name} a cluster of one`, steps: [step] };
 };
 
 /** The units of the others stay disabled while they have their old data. */
 export const prepareSurvivor: RecoveryRule = (request, now, _record, { name }) => ({
-  title: `fence ${name} from clients`,
-  steps: prepare(request, now)?.steps.filter(({ member }) => member === name) ?? [],
+  title: `write the unit of ${name}`,
+  steps: prepareAll(request, now)?.steps.filter(({ member }) => member === name) ?? [],
 });
 
 /** The survivor may be a member that an earlier recovery had removed. */
-export const startAlone: RecoveryRule = (request, now, _record, survivor) =>
+export const startAlone: RecoveryRule = (request, now, record, survivor) =>
   runAs(
     request.spec,
     request,
     withMember(now, survivor.name, { data: "ours" }),
     [survivor],
-    `start ${survivor.name} behind the fence`,
+    `start ${survivor.name} ${isFenced(record) ? "behind the fence" : "for clients"}`,
   );
 
-export const checkAlone: RecoveryRule = (_request, now, { revision, hash, bumpTo }, { name: member, peer }) => {
+export const checkAlone: RecoveryRule = (_request, now, record, { name: member, peer }) => {
+  const { hash, bumpTo } = record;
   const others = Object.keys(now.members).filter((name) => name !== member);
+  const revision = isFenced(record) ? record.revision : String(highest([BigInt(record.revision), BigInt(bumpTo)]));
   if (now.found?.survivorChecked !== true)
     return {
       title: "check the cluster of one",
       steps: [{ kind: "check-survivor", member, peerUrl: peer.url, others, revision, hash }],
     };
-  if (bumpTo === "0" || now.found.bumped === true) return undefined;
+  if (!isFenced(record) || bumpTo === "0" || now.found.bumped === true) return undefined;
   return { title: "skip revisions that clients may have seen", steps: [{ kind: "bump-revision", member, to: bumpTo }] };
 };

@@ -1,8 +1,9 @@
 /** The second part of a recovery, and the cases in which members only have to be started or stopped. */
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
+import { isFenced } from "../../observe/recovery-record.js";
 import type { Step } from "../../steps/kinds.js";
-import { reachable } from "../recovery.js";
+import { reachable, type RecoveryRule } from "../recovery.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { keptOnDisk } from "./move-foreign-data.js";
 import { disabling } from "./recover-alone.js";
@@ -33,8 +34,8 @@ export const compareJoined: Rule = (request, now) => {
   return { title: "compare the members' data", steps: [{ kind: "compare-data", member: members[0] ?? "", members }] };
 };
 
-export const unfence: Rule = (request, now) =>
-  runAs(request.spec, request, now, joined(request, now), "open the members to clients");
+export const unfence: RecoveryRule = (request, now, record) =>
+  isFenced(record) ? runAs(request.spec, request, now, joined(request, now), "open the members to clients") : undefined;
 
 const named = ({ spec, diagnosis }: PlanRequest, which: "stopped" | "old-members"): MemberSpec[] =>
   everyone(spec).filter(({ name }) => diagnosis?.case === which && diagnosis.members.includes(name));

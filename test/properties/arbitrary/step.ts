@@ -1,3 +1,4 @@
+import type { NoteRecovery } from "../../../src/steps/note-recovery.js";
 import fc from "fast-check";
 import { plannedClusterId } from "../../../src/observe/facts-of.js";
 import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/observe/question.js";
@@ -163,8 +164,40 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     bootstrap: `${paths.state}/bootstrap.env`,
     supervised: service.kind === "systemd",
   }),
-  "copy-data": (_, { paths }) => ({ copies: [{ path: paths.data, to: `${paths.data}.aside-1` }] }),
-  "remove-others": (_, { paths }) => ({ folder: `${paths.data}/member/wal`, ids: ["b"], keep: "9", last: "2/9" }),
+  "copy-data": (spec, { paths }) => ({
+    copies: [{ path: paths.data, to: `${paths.data}.aside-staged` }],
+    order: {
+      version: "3.5.30",
+      clusterId: plannedClusterId(spec),
+      memberId: "a",
+      database: "db",
+      snapshot: undefined,
+      keep: "9",
+      replaysV2: false,
+      revision: "7",
+      bumpTo: "17",
+      term: "12",
+      removed: ["b"],
+    },
+    user: "etcd",
+    group: "etcd",
+    note: { path: `${paths.state}/restore.staged`, text: "aside-1", mode: "0644", ...stateOwnerOf(spec) },
+  }),
+  "remove-others": (spec, member) => {
+    const { data, state } = member.paths;
+    const note = stepOf("note-recovery", spec, member) as NoteRecovery;
+    return {
+      folder: `${data}/member/wal`,
+      ids: ["b"],
+      keep: "9",
+      last: "2/9",
+      exchanges: [
+        { path: data, staged: `${data}.aside-staged`, aside: `${data}.aside-1`, owner: "etcd", group: "etcd" },
+      ],
+      stagedNote: `${state}/restore.staged`,
+      note: { ...note, record: { ...note.record, phase: "alone" } },
+    };
+  },
   "check-survivor": (spec, member) => ({
     ...{ peerUrl: member.peer.url, revision: "7", hash: "" },
     others: spec.members.filter((other) => other !== member).map(({ name }) => name),

@@ -1,0 +1,59 @@
+/** A file `TERM-INDEX.snap`: Raft's members at one index, and the v2 store (server/etcdserver/api/snap). */
+import { crc32c } from "./crc32c.js";
+import { bytesAt, fieldsOf, messageOf, numberAt, numbersIn } from "./fields.js";
+import type { LogPosition } from "./raft-log.js";
+import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+
+export interface RaftSnapshot extends LogPosition {
+  /** Member IDs. */
+  readonly voters: readonly string[];
+  readonly learners: readonly string[];
+  /** JSON. */
+  readonly v2Store: Uint8Array;
+}
+
+export const sixteenDigits = (number: bigint): string => number.toString(16).padStart(16, "0");
+
+export const snapshotName = ({ term, index }: LogPosition): string =>
+  `${sixteenDigits(term)}-${sixteenDigits(index)}.snap`;
+
+/** The database that came with a snapshot from the leader, until etcd renames it to `db`. */
+export const pendingDatabaseName = (index: bigint): string => `${sixteenDigits(index)}.snap.db`;
+
+/** The snapshots among the names in a folder, newest first. */
+export const snapshotsAmong = (names: Iterable<string>): string[] =>
+  [...names]
+    .filter((name) => /^[0-9a-f]{16}-[0-9a-f]{16}\.snap$/.test(name))
+    .sort()
+    .reverse();
+
+/** @returns undefined when the file is damaged; etcd then tries an older one */
+export function parseSnapshot(file: Uint8Array): RaftSnapshot | undefined {
+  const envelope = fieldsOf(file);
+  const content = bytesAt(envelope, 2);
+  if (content.length === 0 || BigInt(crc32c(content)) !== numberAt(envelope, 1)) return undefined;
+  const snapshot = fieldsOf(content);
+  const metadata = fieldsOf(bytesAt(snapshot, 2));
+  if (metadata === undefined) return undefined;
+  const idsAt = (field: number): string[] => numbersIn(bytesAt(metadata, 1), field).map((id) => id.toString(16));
+  return {
+    index: numberAt(metadata, 2),
+    term: numberAt(metadata, 3),
+    voters: idsAt(1),
+    learners: idsAt(2),
+    v2Store: bytesAt(snapshot, 1),
+  };
+}
+
+/** raftpb.ConfState. */
+export function confStateOf({ voters, learners }: RaftSnapshot): Uint8Array {
+  const writer = new BinaryWriter();
+  for (const id of voters) writer.tag(1, WireType.Varint).uint64(BigInt(`0x${id}`));
+  for (const id of learners) writer.tag(2, WireType.Varint).uint64(BigInt(`0x${id}`));
+  return writer.finish();
+}
+
+export function snapshotFile(snapshot: RaftSnapshot): Uint8Array {
+  const content = messageOf(snapshot.v2Store, messageOf(confStateOf(snapshot), snapshot.index, snapshot.term));
+  return messageOf(BigInt(crc32c(content)), content);
+}

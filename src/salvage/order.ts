@@ -1,0 +1,40 @@
+/** What is to be made of one member's files, and the result. Types only. */
+
+/** Plain data, since it is part of a plan. Numbers are decimal. */
+export interface SalvageOrder {
+  readonly version: string;
+  readonly clusterId: string;
+  readonly memberId: string;
+  /** Names in `member/snap`; undefined where the member has no sound one. */
+  readonly database: string | undefined;
+  readonly snapshot: string | undefined;
+  /** Index of the last entry to keep. */
+  readonly keep: string;
+  /** The log has requests of the v2 API after the snapshot, and no gap. */
+  readonly replaysV2: boolean;
+  /** The revision that was surveyed. */
+  readonly revision: string;
+  /** "0" for none. */
+  readonly bumpTo: string;
+  readonly term: string;
+  /** IDs of members that the new cluster must refuse. */
+  readonly removed: readonly string[];
+}
+
+/** A file of this machine. */
+export interface SalvagedFile {
+  readonly folder: "snap" | "wal";
+  readonly name: string;
+  readonly file: string;
+  readonly length: number;
+  /** Only for a file that is sent to another machine. */
+  readonly sha256: string | undefined;
+}
+
+/** The data of a cluster of one. */
+export interface Salvaged {
+  readonly files: readonly SalvagedFile[];
+  /** Start a copy of the files in a throw-away etcd, and check it. @throws QuorateError E_SCRATCH_ETCD */
+  tryOut(): Promise<void>;
+  remove(): Promise<void>;
+}
