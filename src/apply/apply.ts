@@ -44,6 +44,8 @@ export interface ApplyOptions {
   readonly signal?: AbortSignal;
   /** Wraps the stages in other work under the same lock, such as the clients of a drill. */
   readonly around?: (stages: () => Promise<StagesResult>, run: string) => Promise<StagesResult>;
+  /** Has the last word on how the run ends, before the journal records that. */
+  readonly conclude?: (ended: Ending & Pick<Report, "run" | "deviations">) => Promise<Ending>;
   /** Take over the lock if another run holds it. */
   readonly steal?: boolean;
 }
@@ -57,6 +59,8 @@ export interface Report {
   readonly stagesDone: number;
   readonly milliseconds: number;
 }
+
+export type Ending = Pick<Report, "outcome" | "failure">;
 
 export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone">;
 
@@ -129,7 +133,11 @@ export async function apply(options: ApplyOptions): Promise<Report> {
     const look = { world, watcher, expected, versions, before: observation };
     const deviations = result.outcome === "done" ? await observeFinally(look) : [];
     const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");
-    const outcome: Outcome = result.outcome === "done" && isShort ? "degraded" : result.outcome;
+    const ending: Ending = {
+      outcome: result.outcome === "done" && isShort ? "degraded" : result.outcome,
+      failure: result.failure,
+    };
+    const { outcome, failure } = (await options.conclude?.({ ...ending, run, deviations })) ?? ending;
     if (outcome === "done" && goals[plan.goal].fulfilsFile === true)
       await recordReached(world, spec, plan, watcher.facts());
     if (outcome === "done" && goals[plan.goal].clearsHosts === true) await world.ledger.forget();
@@ -139,10 +147,10 @@ export async function apply(options: ApplyOptions): Promise<Report> {
       outcome,
       milliseconds,
       deviations: deviations.length > 0 ? deviations : undefined,
-      failure: result.failure,
+      failure,
     });
     await journal.synced();
-    return { run, outcome, failure: result.failure, deviations, stagesDone: result.stagesDone, milliseconds };
+    return { run, outcome, failure, deviations, stagesDone: result.stagesDone, milliseconds };
   } finally {
     // The lock is released after the last journal lines, in the same round trip.
     const sent = acting ? sendJournal(options, hosts, journal) : undefined;

@@ -47,3 +47,13 @@ export function reportOf(subject: Subject, { clients, inflicted, troubles, doubt
     ...{ writes, reads, watchEvents, retried, failed, lost },
   };
 }
+
+/** Recorded before the fault and replaced at the end, so that a drill whose process is killed leaves a report. */
+export const unfinishedReport = (subject: Subject): DrillReport => ({
+  ...reportOf(subject, { inflicted: false, troubles: [], doubts: [] }),
+  findings: finding("unfinished", [
+    `the drill has not ended: it still runs, or its process was killed; \`quorate status\` shows whether ${subject.member} serves`,
+  ]),
+});
+
+export const isUnfinished = ({ findings }: DrillReport): boolean => findings.some(({ kind }) => kind === "unfinished");

@@ -2,14 +2,15 @@
 import type { Report } from "../apply/apply.js";
 import { wasInflicted } from "../drill/inflicted.js";
 import { drillPrefix, removeDrillKeys, startLoad } from "../drill/load.js";
-import { reportOf, type DrillEvidence } from "../drill/report.js";
+import { reportOf, unfinishedReport, type DrillEvidence } from "../drill/report.js";
+import { invariant } from "../errors/errors.js";
 import { servingUrl } from "../observe/observation.js";
 import { observe } from "../observe/observe.js";
 import { isFit } from "../plan/rules/reliable-members.js";
 import type { DrillReport } from "../records/drill-report.js";
 import type { World } from "../world/world.js";
 import { applyPlan, type ApplyPlanOptions } from "./apply-plan.js";
-import { endOfRun, underLoad } from "./under-load.js";
+import { endOfDrill, endOfRun, underLoad } from "./under-load.js";
 
 export { planDrill, type DrillOptions } from "./plan-drill.js";
 
@@ -29,22 +30,35 @@ export async function applyDrill(options: ApplyPlanOptions): Promise<Report & { 
   const member = plan.after.found?.drilled ?? "";
   const voters = spec.members.filter(({ name }) => isFit(plan.before, name));
   const urls = voters.map((one) => servingUrl(survey.observation, one));
+  const version = plan.before.members[member]?.version ?? plan.version;
+  const subject = { cluster: spec.name, at, fault, member, version };
   let evidence: Omit<DrillEvidence, "troubles"> = { inflicted: false, doubts: [] };
+  let drill: DrillReport | undefined;
   const report = await applyPlan({
     ...options,
     async around(stages, run) {
+      await recordDrill(ledger, unfinishedReport({ run, ...subject }));
       const before = await observe(spec, world, []);
       const { clients, ...result } = await underLoad(() => startLoad(spec, cluster, urls, run), stages, clock);
       const doubts = (await removeDrillKeys(cluster, urls)) ? [] : [`keys may be left below ${drillPrefix}`];
       evidence = { clients, doubts, inflicted: wasInflicted(fault, member, before, await observe(spec, world, [])) };
       return result;
     },
+    async conclude(ended) {
+      const { troubles, doubts } = endOfRun(ended);
+      drill = reportOf(
+        { run: ended.run, ...subject },
+        { ...evidence, troubles, doubts: [...evidence.doubts, ...doubts] },
+      );
+      await recordDrill(ledger, drill);
+      return endOfDrill(ended, drill);
+    },
   });
-  const { run } = report;
-  const { troubles, doubts: ofRun } = endOfRun(report);
-  const doubts = [...evidence.doubts, ...ofRun];
-  const version = plan.before.members[member]?.version ?? plan.version;
-  const drill = reportOf({ run, cluster: spec.name, at, fault, member, version }, { ...evidence, troubles, doubts });
-  await ledger.recordDrills([drill, ...(await ledger.drills())].slice(0, reportsKept));
+  invariant(drill !== undefined, "a run that has ended was concluded");
   return { ...report, drill };
+}
+
+async function recordDrill(ledger: World["ledger"], drill: DrillReport): Promise<void> {
+  const others = (await ledger.drills()).filter(({ run }) => run !== drill.run);
+  await ledger.recordDrills([drill, ...others].slice(0, reportsKept));
 }

@@ -1,11 +1,13 @@
 /** Performs the stages of a drill while clients use the cluster. */
-import type { Report, StagesResult } from "../apply/apply.js";
+import type { Ending, Report, StagesResult } from "../apply/apply.js";
 import { failureOf } from "../apply/step-events.js";
 import type { Deviation } from "../conformance/deviation.js";
 import type { DrillEvidence } from "../drill/report.js";
 import type { Workload } from "../drill/clients/workload.js";
 import { changeName, defaultLimits, type Verdict } from "../drill/verdict.js";
+import { adviceWord } from "../errors/advice.js";
 import { QuorateError, type ErrorCode } from "../errors/errors.js";
+import type { DrillReport } from "../records/drill-report.js";
 import type { Clock } from "../time/clock.js";
 
 /** Milliseconds for which the clients run before the fault, and after the member is back. */
@@ -53,4 +55,13 @@ export function endOfRun({
   const doubts = deviations.filter(({ unknown }) => unknown === true).map(inWords);
   if (failure !== undefined) (ofCluster.includes(failure.code) ? troubles : doubts).push(failure.message);
   return { troubles, doubts };
+}
+
+/** How the run of a drill ends in its journal: as "done" only when the drill has held. */
+export function endOfDrill({ outcome, failure }: Ending, { run, verdict, findings }: DrillReport): Ending {
+  if (verdict === "held" || failure !== undefined) return { outcome, failure };
+  if (verdict === "inconclusive") return { outcome: outcome === "done" ? "degraded" : outcome, failure };
+  const message = `the drill was violated: ${findings.map(({ kind }) => kind).join(", ")}`;
+  const next = `read the findings with \`quorate drills ${adviceWord(run)}\`, and run \`quorate status\``;
+  return { outcome: "failed", failure: failureOf(new QuorateError("E_DRILL_VIOLATED", message, { next })) };
 }

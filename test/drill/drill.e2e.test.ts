@@ -48,6 +48,7 @@ describe.each(sampled("drill/drill", testedVersions))("a drill on etcd %s", (ver
     await until(async () => (await cluster.quorate("health")).code === 0, 90_000);
     expect(pidOf(member)).not.toBe(pid);
     expect((await keys()).length).toBeGreaterThan(1);
+    expect(await reports()).toMatchObject([{ verdict: "inconclusive", member, findings: [{ kind: "unfinished" }] }]);
   });
 
   test("kills only the leader, holds, and removes the keys of all drills", async () => {
@@ -79,6 +80,12 @@ describe.each(sampled("drill/drill", testedVersions))("a drill on etcd %s", (ver
     expect(ended.stdout).toMatch(/^Drill violated: transfer-leadership.*^! lost-write/ms);
     expect(await cluster.nameOf("leader")).not.toBe(leader);
     expect(names.map(pidOf)).toEqual(pids);
+    const run = (await reports())[0]?.run;
+    const journal = readFileSync(join(cluster.folder, ".quorate", "trial", "runs", `${run}.jsonl`), "utf8");
+    expect(JSON.parse(journal.trim().split("\n").at(-1) ?? "")).toMatchObject({
+      outcome: "failed",
+      failure: { code: "E_DRILL_VIOLATED", message: expect.stringContaining("lost-write") },
+    });
   });
 
   test("is listed, newest first, and shown by the name of its run", async () => {
@@ -91,7 +98,7 @@ describe.each(sampled("drill/drill", testedVersions))("a drill on etcd %s", (ver
     await cluster.stopMember(await cluster.nameOf("follower"));
     const ended = await cluster.quorate("drill", "kill-leader", ...consent);
     expect([ended.code, ended.stderr]).toEqual([1, expect.stringContaining("E_NO_SPARE")]);
-    expect(await reports()).toHaveLength(2);
+    expect(await reports()).toHaveLength(3);
   });
 });
 
