@@ -5,6 +5,7 @@
 import type { Reachable, ServiceFact, UnitFact } from "../host/host.js";
 import type { ListedMember, MemberStatus } from "../etcd/cluster.js";
 import type { BackupState } from "../backup/state.js";
+import type { ClusterVerdict } from "../observe/verdict/verdict.js";
 import type { CertificateCheck } from "../pki/authority.js";
 
 export interface AdvisedCluster {
@@ -15,6 +16,8 @@ export interface AdvisedCluster {
   readonly listed: readonly AdvisedListing[] | undefined;
   /** Absent when the cluster file has no `backup`. */
   readonly backup?: Pick<BackupState, "overdue" | "problems"> | undefined;
+  /** Absent for a cluster that is not adopted yet. */
+  readonly verdict?: ClusterVerdict | undefined;
 }
 
 export interface AdvisedMember extends Partial<Pick<Reachable, "arch" | "machineId" | "clockSkew" | "moved">> {

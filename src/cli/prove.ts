@@ -5,6 +5,7 @@ import { adviceWord } from "../errors/advice.js";
 import { proveHealth, type Health } from "../observe/health.js";
 import { currentLink } from "../observe/question.js";
 import { healthJson, healthLine, healthSummary } from "../render/health-lines.js";
+import { verdictLines } from "../render/verdict-text.js";
 import type { World } from "../world/world.js";
 import { exit, fileOption, type Session } from "./session.js";
 
@@ -43,4 +44,5 @@ export function printHealth(session: Session, health: Health): void {
   else for (const member of health.members) session[member.healthy ? "print" : "note"](healthLine(member));
   // Standard output has only the lines that etcdctl prints too, so that scripts written for etcdctl work.
   if (health.remarks.length > 0 || !health.healthy) session.note(...healthSummary(health));
+  if (health.verdict !== undefined) session.note(...verdictLines("The cluster", health.verdict, session.layout));
 }

@@ -24,6 +24,7 @@ export const recordFormats = {
   "recovery.json": 2,
 
   "state of serve": 1,
+  "last valid cluster file": 1,
   "sessions.json": 1,
   "audit.jsonl": 1,
 

@@ -1,6 +1,7 @@
 /** Finds the cluster files that the settings name, and reads them. */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
+import { inspectFile, type FileState } from "../cluster-file/file-context.js";
 import { readNamed, readSpec } from "../cluster-file/load.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { decodeText } from "../cluster-file/text/document.js";
@@ -10,13 +11,20 @@ import type { MonitorOptions } from "./monitor.js";
 export interface ClusterFile {
   readonly spec: Spec;
   readonly text: string;
+  /** What was found at the paths that it names. */
+  readonly named: Readonly<Record<string, FileState>>;
 }
 
 /**
  * The path itself; or for a folder, its YAML files that have `members`, and the `cluster.yaml` of its subfolders.
  * @param known files that were found before; they count whatever their content is now
+ * @param wasValid the same for files that an earlier process has observed
  */
-export function clusterFilesAt(path: string, known: ReadonlySet<string>): string[] {
+export function clusterFilesAt(
+  path: string,
+  known: ReadonlySet<string>,
+  wasValid: (file: string) => boolean = () => false,
+): string[] {
   let names: string[];
   try {
     names = readdirSync(path).filter((name) => !name.startsWith("."));
@@ -28,7 +36,7 @@ export function clusterFilesAt(path: string, known: ReadonlySet<string>): string
   return names
     .sort()
     .map((name) => (/\.ya?ml$/.test(name) ? join(path, name) : join(path, name, "cluster.yaml")))
-    .filter((file) => existsSync(file) && (known.has(file) || mayBeClusterFile(file)));
+    .filter((file) => existsSync(file) && (known.has(file) || mayBeClusterFile(file) || wasValid(file)));
 }
 
 function mayBeClusterFile(file: string): boolean {
@@ -52,5 +60,7 @@ export function stampOf(file: string): string {
 /** @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file */
 export function readClusterFile(file: string, { cwd, env }: Pick<MonitorOptions, "cwd" | "env">): ClusterFile {
   const text = decodeText(readNamed(cwd, file), file);
-  return { text, spec: readSpec(text, { file, cwd, env }).spec };
+  const named: Record<string, FileState> = {};
+  const inspect = (path: string): FileState => (named[path] = inspectFile(path));
+  return { text, named, spec: readSpec(text, { file, cwd, env, inspect }).spec };
 }

@@ -1,6 +1,7 @@
 /** The clusters of a monitor, which come and go with their files. */
 import { digestOf } from "../files/digest.js";
 import { clusterFilesAt } from "./cluster-files.js";
+import { hasLastValid } from "./last-valid-file.js";
 import { watch } from "./watch.js";
 import { Watched, type Shared } from "./watched.js";
 
@@ -21,7 +22,8 @@ export class Fleet {
 
   scan(): void {
     const [before, known] = [this.#found, new Set(this.#byFile.keys())];
-    this.#found = new Set(this.paths.flatMap((path) => clusterFilesAt(path, known)));
+    const wasValid = (file: string): boolean => hasLastValid(this.shared.stateDir, file);
+    this.#found = new Set(this.paths.flatMap((path) => clusterFilesAt(path, known, wasValid)));
     for (const [file, watched] of this.#byFile) {
       if (this.#found.has(file)) watched.reload();
       // Only when it is missing twice: some editors remove a file before they write it.
@@ -55,7 +57,7 @@ export class Fleet {
     watched.log("warn", `no longer observed: ${watched.file} is gone`);
     this.#byFile.delete(watched.file);
     this.#unlist(watched);
-    const closed = watched.close().finally(() => this.#closing.delete(closed));
+    const closed = watched.remove().finally(() => this.#closing.delete(closed));
     this.#closing.add(closed);
   }
 

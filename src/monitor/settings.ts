@@ -43,6 +43,7 @@ export function pacesOf({ pace, notify, "plan-overdue": overdue }: MonitorSettin
   const ms = (duration: string): number => Math.max(100, parseDuration(duration) ?? 0);
   return {
     api: ms(pace?.api ?? "5s"),
+    clues: 3 * ms(pace?.api ?? "5s"),
     hosts: ms(pace?.hosts ?? "3m"),
     backups: ms(pace?.hosts ?? "3m"),
     hashes: ms(pace?.hashes ?? "1h"),

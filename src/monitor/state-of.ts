@@ -1,4 +1,5 @@
 /** Puts the state of a cluster together. Stale observations are left out, so that they are unknown and not wrong. */
+import { mostSevereFirst } from "../advise/advise.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { driftOf } from "./drift.js";
 import { withoutLogins } from "./problems.js";
@@ -19,11 +20,19 @@ export function stateOf(watched: Watched): ClusterState {
     members: (members ?? []).map((one) => ({
       ...{ ...one, learnerSince: memory.learners[one.name], host: hostStates?.[one.name] },
     })),
-    ...{ certificates, advice, archive: archiver.state, hashes: hashes.fresh, backups: backups.fresh?.state },
+    certificates,
+    advice: advice && mostSevereFirst([...advice, ...(backups.fresh?.advice ?? [])]),
+    archive: archiver.state,
+    hashes: hashes.fresh,
+    backups: backups.fresh?.state,
     ...{ leaderChanges: memory.leaderChanges, alerts: memory.alerts },
-    drift: plan && driftOf(plan, watched),
+    // The plan is that of the last valid file, which `quorate up` would not apply.
+    drift: plan === undefined || fileProblems.length > 0 ? undefined : driftOf(plan, watched),
     runs: watched.runs.rows,
-    drills: watched.drills ?? [],
+    // A drill is recorded as unfinished from its start.
+    drills: (watched.drills ?? []).filter(
+      ({ run, unfinished }) => unfinished !== true || !watched.runs.isRunning(run ?? ""),
+    ),
     schedules: schedulesOf(watched),
     settings: spec === undefined ? [] : settingsOf(spec),
     duty: watched.duty ?? { role: "undecided" },

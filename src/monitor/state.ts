@@ -16,6 +16,8 @@ export interface ClusterState {
   readonly fileProblems: readonly ProblemView[];
   /** down: no member answers a linearizable read. unknown: not observed, not lately, or without permission. */
   readonly health: "healthy" | "degraded" | "down" | "unknown";
+  /** What `quorate status` begins with. Its state is `health`. */
+  readonly verdict?: VerdictState | undefined;
   readonly observed: Readonly<Record<Source, Freshness>>;
   readonly clusterId?: string | undefined;
   readonly leader?: string | undefined;
@@ -27,6 +29,7 @@ export interface ClusterState {
   readonly hashes?: HashState | undefined;
   readonly certificates?: readonly CertificateState[] | undefined;
   readonly advice?: readonly AdviceState[] | undefined;
+  /** Also absent while the cluster file has problems. */
   readonly drift?: DriftState | undefined;
   /** The newest runs, newest first. `Monitor.runs` has all. */
   readonly runs: readonly RunRow[];
@@ -41,6 +44,20 @@ export interface ClusterState {
   /** Values of the cluster file, such as `etcd.version`. */
   readonly settings: readonly { readonly name: string; readonly value: string }[];
   readonly duty: Duty;
+}
+
+export interface VerdictState {
+  readonly summary: string;
+  /** Empty when the cluster is healthy, and when the cause is not known. */
+  readonly causes: readonly {
+    readonly id: string;
+    readonly members: readonly string[];
+    readonly what: string;
+    readonly evidence: readonly string[];
+    readonly next: string;
+  }[];
+  /** Absent when the cluster is healthy. */
+  readonly next?: string | undefined;
 }
 
 export type Source = "api" | "hosts" | "hashes" | "backups";
@@ -58,6 +75,8 @@ export interface Freshness {
 export interface QuorumState {
   readonly voters: number;
   readonly needed: number;
+  /** Voters that report their status, with or without a leader. */
+  readonly answering?: number | undefined;
   /** Voters that answer a linearizable read. */
   readonly live: number;
   /** `live - needed`, but negative only when no voter answers such a read. */
@@ -72,8 +91,10 @@ export interface MemberState {
   /** false: in etcd's member list, but not in the cluster file. */
   readonly desired: boolean;
   readonly voter?: boolean | undefined;
-  /** A voter answers a linearizable read; a learner answers and knows a leader. */
+  /** A voter answers a linearizable read, a learner answers and knows a leader; and there is no alarm. */
   readonly healthy?: boolean | undefined;
+  /** It is unhealthy only because an alarm stops all writes. */
+  readonly readOnly?: boolean | undefined;
   /** Why it is not healthy, or why that is unknown. */
   readonly why?: string | undefined;
   /** The member that it reports as the leader. */
@@ -191,6 +212,8 @@ export interface DrillState {
   readonly at: number;
   readonly verdict: "held" | "violated" | "inconclusive";
   readonly run?: string | undefined;
+  /** Its process ended before the drill did. */
+  readonly unfinished?: boolean | undefined;
   /** Lines of plain text. */
   readonly report: readonly string[];
 }

@@ -1,11 +1,13 @@
 /** One turn of each loop that observes a cluster. */
 import { digestOf } from "../files/digest.js";
+import { gatherEvidence } from "../observe/causes/gather.js";
+import type { Goal } from "../plan/plan.js";
 import { hashCheck } from "../use-cases/health.js";
 import { claimDuty, dutyLine } from "./duty.js";
 import { addPoint } from "./history.js";
 import { without } from "./notify/alerts.js";
 import { messageOf } from "./problems.js";
-import { observeApi, type ApiState } from "./observe/api.js";
+import { observeApi, type ApiState, type Clues } from "./observe/api.js";
 import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
 import { drillsOf } from "./observe/drills.js";
@@ -13,20 +15,30 @@ import { driftLine, hasDrifted } from "./drift.js";
 import type { Duty } from "./state.js";
 import type { Watched } from "./watched.js";
 
-const healthLine = ({ health, quorum, leader = "none" }: ApiState): string =>
-  quorum === undefined
-    ? "health unknown"
-    : `${health}: ${quorum.live} of ${quorum.voters} voters serve, leader ${leader}`;
+const healthLine = ({ health, verdict, leader = "none" }: ApiState): string =>
+  `${health}: ${verdict?.summary}; leader ${leader}`;
+
+/** Changes when a member's state does, which makes what its host showed outdated. */
+const memberStates = ({ members }: ApiState): string => members.map(({ role, healthy }) => `${role} ${healthy}`).join();
 
 export async function apiTurn(watched: Watched): Promise<void> {
   const before = watched.api.value;
+  const observe = (clues?: Clues): Promise<ApiState> =>
+    watched.observing((spec, world) => observeApi(spec, world, clues));
   const now = await watched.api.take(async () => {
-    const first = await watched.observing(observeApi);
+    const clues = watched.clues.fresh;
+    const first = await observe(clues);
+    const isNews = before === undefined || memberStates(first) !== memberStates(before);
+    if (isNews) watched.clues.forget();
     // Bad news is confirmed first: requests also time out when this process was stalled.
-    return first.health === "healthy" || first.health === before?.health ? first : watched.observing(observeApi);
+    const isConfirmed = first.health === before?.health && !(isNews && clues !== undefined);
+    return first.health === "healthy" || isConfirmed ? first : observe();
   });
   // Closed connections say nothing about the cluster.
   if (watched.signal.aborted) return;
+  if (now.health !== "healthy" && watched.clues.value === undefined) watched.wake("clues");
+  if (now.clusterId !== undefined && now.clusterId !== (watched.clusterId ?? now.clusterId)) forgetHashes(watched);
+  watched.clusterId = now.clusterId ?? watched.clusterId;
   const [{ memory }, at] = [watched, Date.now()];
   const { members, leader = memory.leader } = now;
   if (memory.leader !== undefined && leader !== memory.leader) memory.leaderChanges += 1;
@@ -42,6 +54,21 @@ export async function apiTurn(watched: Watched): Promise<void> {
   if (before === undefined) return;
   watched.wake("save", "hosts");
   if (now.health === "healthy" && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");
+}
+
+/** Reads the hosts with the members' logs, in which the next verdict finds its causes. */
+export async function cluesTurn(watched: Watched): Promise<void> {
+  if ((watched.api.fresh?.health ?? "healthy") === "healthy") return;
+  await watched.clues.take(async () => {
+    const { observation } = await watched.shared.limits.surveys(() => watched.observing(gatherEvidence));
+    return observation;
+  });
+}
+
+/** After a restore or a recovery, the compared data no longer exists. */
+function forgetHashes(watched: Watched): void {
+  watched.hashes.forget();
+  watched.wake("hashes");
 }
 
 export async function hostsTurn(watched: Watched): Promise<void> {
@@ -71,6 +98,8 @@ export async function backupsTurn(watched: Watched): Promise<void> {
 export const journalsTurn = (watched: Watched) =>
   watched.observing((spec, world) => watched.runs.readHosts(spec, world));
 
+const replacesData: readonly Goal[] = ["restored", "recovered", "rebuilt"];
+
 export async function runsTurn(watched: Watched): Promise<void> {
   const isFirst = watched.drills === undefined;
   if (isFirst) await journalsTurn(watched);
@@ -86,6 +115,8 @@ export async function runsTurn(watched: Watched): Promise<void> {
   const ended = changed.filter(({ row }) => row.outcome !== "running");
   if (ended.length > 0) watched.wake("backups");
   if (ended.some(({ events }) => events[0]?.type === "run-started")) watched.wake("records", "hosts", "duty");
+  if (ended.some(({ events: [first] }) => first?.type === "run-started" && replacesData.includes(first.plan?.goal)))
+    forgetHashes(watched);
   if (ended.length > 0 && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");
 }
 

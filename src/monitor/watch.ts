@@ -3,7 +3,17 @@ import { repeat } from "./loop.js";
 import { deliver, raiseAlerts } from "./notify/outbox.js";
 import { messageOf } from "./problems.js";
 import { runDue } from "./schedule/run-due.js";
-import { apiTurn, backupsTurn, dutyTurn, hashesTurn, hostsTurn, journalsTurn, recordsTurn, runsTurn } from "./turns.js";
+import {
+  apiTurn,
+  backupsTurn,
+  cluesTurn,
+  dutyTurn,
+  hashesTurn,
+  hostsTurn,
+  journalsTurn,
+  recordsTurn,
+  runsTurn,
+} from "./turns.js";
 import type { Watched } from "./watched.js";
 
 const liveRunMs = 1_000;
@@ -48,6 +58,7 @@ export function watch(watched: Watched, delayMs: number): void {
   // First, since a host answers in order, and the lease must not wait for an observation.
   loop("duty", () => paces.standby, dutyTurn);
   observer("api", () => paces.api, apiTurn);
+  withFile("clues", () => paces.clues, cluesTurn);
   observer("hosts", hostsPause, hostsTurn);
   observer("hashes", () => paces.hashes, hashesTurn);
   observer("backups", () => paces.backups, backupsTurn);

@@ -9,11 +9,12 @@ import type { World } from "../world/world.js";
 import { isTooNew } from "../files/record-format.js";
 import { readClusterFile, stampOf, type ClusterFile } from "./cluster-files.js";
 import { KeptWorld } from "./kept-world.js";
+import { readLastValid, removeLastValid, writeLastValid } from "./last-valid-file.js";
 import { limitOf, type Limit, type Loop } from "./loop.js";
 import { emptyMemory, readMemory, writeMemory, type Memory } from "./memory.js";
 import type { Log, MonitorOptions } from "./monitor.js";
 import type { Channel } from "./notify/channels.js";
-import type { ApiState } from "./observe/api.js";
+import type { ApiState, Clues } from "./observe/api.js";
 import type { VaultsState } from "./observe/backups.js";
 import type { HostsState } from "./observe/hosts.js";
 import { Reading } from "./observe/reading.js";
@@ -38,6 +39,10 @@ export class Watched {
   fileProblems: readonly ProblemView[] = [];
   readonly api: Reading<ApiState>;
   readonly hosts: Reading<HostsState>;
+  /** Read only while the cluster is not healthy. */
+  readonly clues: Reading<Clues>;
+  /** The last ID that a member reported. */
+  clusterId: string | undefined;
   readonly hashes: Reading<HashState>;
   readonly backups: Reading<VaultsState>;
   readonly archiver: Archiver = new Archiver(this);
@@ -68,10 +73,12 @@ export class Watched {
     const { paces } = shared;
     this.api = new Reading(paces.api);
     this.hosts = new Reading(paces.hosts);
+    this.clues = new Reading(paces.clues);
     this.hashes = new Reading(paces.hashes);
     this.backups = new Reading(paces.backups);
     this.kept = new KeptWorld((spec) => shared.open(spec, { observing: true }));
     this.reload();
+    this.loaded ??= this.#lastValid();
     this.memory = this.stored() ?? this.memory;
   }
 
@@ -92,11 +99,23 @@ export class Watched {
       if (read.text === this.loaded?.text) return;
       if (this.loaded !== undefined) this.log("info", `${this.file} has changed`);
       this.loaded = read;
+      void this.#store("the last valid file", () => writeLastValid(this.shared.stateDir, this.file, read));
       this.wake(...this.loops.keys());
     } catch (error) {
       const problems = fileProblemsOf(error);
       if (this.fileProblems.length === 0) this.log("warn", `${this.file}: ${problems[0]?.message}`);
       this.fileProblems = problems;
+    }
+  }
+
+  #lastValid(): ClusterFile | undefined {
+    try {
+      const kept = readLastValid(this.file, this.shared);
+      if (kept !== undefined) this.log("warn", `${this.file} is invalid: its last valid version is observed`);
+      return kept;
+    } catch (error) {
+      this.log("error", `the last valid version of ${this.file} cannot be used: ${messageOf(error)}`);
+      return undefined;
     }
   }
 
@@ -135,11 +154,15 @@ export class Watched {
     }
   }
 
-  /** Never rejects: a full disk must not prevent a notification. */
+  /** Never rejects. */
   async save(): Promise<void> {
-    if (!this.ownsMemory) return;
-    await this.#saving(() => writeMemory(this.#memoryPath, this.memory)).catch((error: unknown) =>
-      this.log("error", `the state cannot be saved: ${messageOf(error)}`),
+    if (this.ownsMemory) await this.#store("the state", () => writeMemory(this.#memoryPath, this.memory));
+  }
+
+  /** Never rejects: a full disk must not prevent a notification. */
+  async #store(what: string, write: () => Promise<void>): Promise<void> {
+    await this.#saving(write).catch((error: unknown) =>
+      this.log("error", `${what} cannot be saved: ${messageOf(error)}`),
     );
   }
 
@@ -153,5 +176,15 @@ export class Watched {
     await Promise.all([this.busy?.ended, this.archiver.stop()]);
     await Promise.all([...[...this.loops.values()].map((loop) => loop.stop()), this.kept.close()]);
     await this.save();
+    // Waits for a file that is still being written.
+    await this.#saving(async () => undefined);
+  }
+
+  /** For a cluster whose file is gone. */
+  async remove(): Promise<void> {
+    await Promise.all([
+      this.#store("the removal", () => removeLastValid(this.shared.stateDir, this.file)),
+      this.close(),
+    ]);
   }
 }

@@ -2,6 +2,7 @@
 import { milliseconds as now } from "../time/monotonic.js";
 import { within } from "../time/within.js";
 import { asEtcdError, EtcdError, type Alarm, type Cluster, type Member, type MemberStatus } from "../etcd/cluster.js";
+import type { ClusterVerdict } from "./verdict/verdict.js";
 
 export interface MemberHealth {
   readonly name: string;
@@ -14,6 +15,8 @@ export interface MemberHealth {
   readonly alarms: readonly Alarm[];
   /** undefined when the member did not report it. */
   readonly status: MemberStatus | undefined;
+  /** The failure of the connection, when the member gave no answer at all. */
+  readonly unreached?: EtcdError;
 }
 
 export interface Health {
@@ -24,6 +27,8 @@ export interface Health {
   readonly leader: string | undefined;
   /** Findings about the cluster as a whole or about single members: learners, disagreement, members that lag behind. */
   readonly remarks: readonly string[];
+  /** The state of the cluster with its causes, when `health` finds it not healthy. */
+  readonly verdict?: ClusterVerdict;
 }
 
 /** Milliseconds for one member, as etcdctl's command timeout. With a busy disk, a working member may need seconds. */
@@ -81,7 +86,8 @@ async function proveMember(
     error: withoutUrl(error.message, url),
   });
   // A refusal is an answer too: the member runs, and may still allow the read.
-  if (statusAnswer instanceof EtcdError && statusAnswer.kind !== "status") return failed(statusAnswer);
+  if (statusAnswer instanceof EtcdError && statusAnswer.kind !== "status")
+    return { ...failed(statusAnswer), unreached: statusAnswer };
   const proof = await read;
   if (proof instanceof EtcdError) return failed(proof);
   return { ...base, healthy: true, tookMilliseconds: proof.tookMilliseconds, error: undefined };

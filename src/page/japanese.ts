@@ -109,6 +109,13 @@ export const japanese = {
 
   // States
   healthy: "正常",
+  "rejects writes": "書き込み拒否中",
+  "none serves": "サービス中のメンバーなし",
+  Cause: "原因",
+  "not known": "不明",
+  "There is no plan while the cluster file is invalid.": "クラスターファイルが無効な間は計画を作成できません。",
+  "The cluster is observed with the last valid file. Nothing is run.":
+    "最後に有効だったファイルで監視を続けています。操作は実行されません。",
   unhealthy: "異常",
   degraded: "縮退",
   down: "ダウン",

@@ -21,6 +21,7 @@ export function healthJson(cluster: string, health: Health): object {
     healthy: health.healthy,
     leader: health.leader ?? null,
     remarks: health.remarks,
+    verdict: health.verdict,
     members: health.members.map(({ name, url, healthy, tookMilliseconds, error, alarms, status }) => ({
       member: name,
       url,

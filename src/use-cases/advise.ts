@@ -4,6 +4,7 @@ import { configurationFileOf, type Flags } from "../observe/flags.js";
 import { advise, type Advice } from "../advise/advise.js";
 import { advisedCluster, processOf } from "../advise/of-observation.js";
 import { observeEndpoints, observeTrust, withPublished } from "../observe/observe.js";
+import { observeVerdict } from "../observe/verdict/observe-answers.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { World } from "../world/world.js";
 import { backupSummary } from "./backup-summary.js";
@@ -21,7 +22,7 @@ export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
   const observation = await withPublished(spec, world, answered);
   const configurations = await readConfigurations(spec, world, hosts);
   const cluster = advisedCluster(spec, observation, (member, path) => configurations[`${member}:${path}`]);
-  return advise({ ...cluster, backup });
+  return advise({ ...cluster, backup, verdict: await observeVerdict(spec, world, observation) });
 }
 
 /** Read the configuration files that etcd runs with in adopted clusters. Without any, no host is asked again. */

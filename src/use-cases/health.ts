@@ -22,7 +22,10 @@ export async function health(spec: Spec, api: Api, deadline?: number): Promise<H
   const proved = await proveHealth(spec, api.cluster, deadline);
   const silent = proved.members.filter(({ status }) => status === undefined);
   const elsewhere = await endpointsElsewhere(spec, api, silent);
-  return elsewhere === undefined ? proved : proveHealth(elsewhere, api.cluster, deadline);
+  const found = elsewhere === undefined ? proved : await proveHealth(elsewhere, api.cluster, deadline);
+  if (found.healthy) return found;
+  const { verdictOnHealth } = await import("./health-verdict.js");
+  return { ...found, verdict: await verdictOnHealth(spec, api, found, deadline) };
 }
 
 /**

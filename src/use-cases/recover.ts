@@ -10,6 +10,7 @@ import { diagnose } from "../recovery/diagnose.js";
 import type { Diagnosed, Diagnosis } from "../recovery/diagnosis.js";
 import { versionOf, type RecoveryOptions, type Situation } from "../recovery/situation.js";
 import type { World } from "../world/world.js";
+import { explainRefusal } from "./explain-refusal.js";
 import { surveyDatabase } from "./survey-database.js";
 import { planOf, survey, type PlanOptions, type Survey } from "./survey.js";
 
@@ -46,7 +47,7 @@ async function planOnce(found: Survey, world: World, options: RecoveryOptions): 
   const since = Date.parse(formed?.at ?? "") || observation.at;
   const usualBump = revisionAfter([{ revision: 0n, at: since }], observation.at);
   const situation: Situation = { spec, observation, facts, options, hasQuorum, usualBump };
-  const { diagnosis: plain, survivors } = await diagnose(situation, world);
+  const { diagnosis: plain, survivors } = await explainRefusal(await diagnose(situation, world), spec, world);
   const diagnosis = withFolders(plain, found);
   const { members, record } = diagnosis;
   const by = (surveyed: Survey, planning: PlanOptions): PlannedRecovery => ({

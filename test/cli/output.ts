@@ -1,6 +1,7 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
 import { printedStepFields } from "../../src/deprecated/step-fields.js";
+import { verdict } from "./output-verdict.js";
 import { keyAnswers, keyDifference } from "./output-keys.js";
 import { diagnosis } from "../recovery/output.js";
 import { backupAnswers } from "./backup-output.js";
@@ -75,6 +76,7 @@ export const answers = {
   plan: answer({ ...plan, versionSource: text, digest: text }),
   health: answer({
     ...{ cluster: text, healthy: z.boolean(), leader: maybe, remarks: texts },
+    verdict: verdict.optional(),
     members: z.array(
       z.strictObject({
         ...{ member: text, url: text, healthy: z.boolean(), tookMilliseconds: z.number(), error: text.optional() },
@@ -100,6 +102,7 @@ export const answers = {
         unit: z.strictObject({ state: text, enabled: z.boolean(), restarts: z.number() }).optional(),
       }),
     ),
+    verdict,
     backup: z.strictObject(backupAnswers.status).optional(),
     unexpected: z.array(z.strictObject({ member: text, memberId: text, started: z.boolean() })),
   }),

@@ -98,6 +98,21 @@ describe("the first restarted member gets its earlier settings back, and no othe
         reported: [/etcd-host0 → etcd-host1/],
       },
       {
+        label: "it dials from an address that its certificate lacks",
+        async cause(host) {
+          const device = /dev (\S+)/.exec(await host.must("ip route get 10.64.3.8"))?.[1] ?? "";
+          await dropIn(host, [
+            `ExecStartPre=+/bin/ip address replace 10.64.3.77/32 dev ${device}`,
+            `ExecStartPre=+/bin/ip route replace 10.64.3.8/32 dev ${device} src 10.64.3.77`,
+          ]);
+        },
+        cure: async (host) => {
+          await noDropIn(host);
+          await host.must("ip route del 10.64.3.8/32 && ip address flush to 10.64.3.77/32");
+        },
+        reported: [/etcd-host0 dials its peers from 10\.64\.3\.77, which its peer certificate does not name/],
+      },
+      {
         label: "its certificate has expired",
         cause: (host) => otherCertificate(host, () => operator, "-days 0", host.address),
         cure: async (host) => void (await noDropIn(host)),

@@ -128,6 +128,31 @@ describe("cluster files", () => {
     await eventually(() => [receiver.about("file-invalid"), state().health]).toEqual([["firing"], "degraded"]);
   });
 
+  test.each([
+    ["has a mistake", "name: one\nmembers: ["],
+    ["no longer looks like one", ""],
+  ])("after a restart with one that %s, the last valid one is observed and alerts", async (_, text) => {
+    await monitor.close();
+    writeFileSync(at("one.yaml"), text);
+    await start();
+    for (const name of ["a", "b"]) world.machine(name).powerOff();
+    await eventually(() => [receiver.about("file-invalid"), receiver.about("cluster-down")]).toEqual([
+      ["firing"],
+      ["firing"],
+    ]);
+    expect(monitor.lines.join()).toContain("its last valid version is observed");
+    await expect(monitor.prepare("one", "apply")).rejects.toMatchObject({ code: "E_SPEC" });
+  });
+
+  test("an invalid one has no plan, not an empty one", async () => {
+    const text = readFileSync(at("one.yaml"), "utf8");
+    writeFileSync(at("one.yaml"), "name: [");
+    await eventually(() => state().fileProblems.length).toBeGreaterThan(0);
+    expect(state().drift).toBeUndefined();
+    writeFileSync(at("one.yaml"), text);
+    await eventually(() => state().drift?.plan.summary).toContain("Nothing to do");
+  });
+
   test("come and go in a folder, where other YAML files are ignored and equal names get different IDs", async () => {
     writeFileSync(at("serve.yaml"), "clusters: [.]\n");
     await site.add("one", "other.yml");
@@ -135,6 +160,22 @@ describe("cluster files", () => {
     rmSync(at("one.yaml"));
     await eventually(() => monitor.list().map(({ file }) => file)).toEqual([at("other.yml")]);
     expect(monitor.changes).toContainEqual({ type: "removed", id: "one" });
+  });
+});
+
+describe("the verdict", () => {
+  test("names stopped members as the cause, in the state and in the alert, and counts the survivor", async () => {
+    for (const name of ["a", "b"]) world.machine(name).supervisor.stop();
+    const summary = "no quorum: 1 of 3 voters answers, 2 are needed";
+    await eventually(state).toMatchObject({
+      health: "down",
+      verdict: { summary, next: "run `quorate up`, which starts stopped members" },
+      quorum: { answering: 1, live: 0 },
+      alerts: expect.arrayContaining([
+        expect.objectContaining({ message: `${summary}; etcd does not run on a and b` }),
+      ]),
+    });
+    await eventually(() => state().advice?.find(({ id }) => id === "member-down")?.why).toBe(summary);
   });
 });
 

@@ -1,10 +1,13 @@
 /** Backups that are overdue, damaged or out of reach. */
 import { adviceWord } from "../../errors/advice.js";
 import type { Advice, Check } from "../advice.js";
+import type { AdvisedCluster } from "../input.js";
 
 const source = "etcd.io/docs, op-guide/recovery";
 
-export const backups: Check = ({ backup: { overdue, problems } = { overdue: [], problems: [] } }) => [
+export const backups: Check = ({ backup }) => (backup === undefined ? [] : adviseOnBackups(backup));
+
+export const adviseOnBackups = ({ overdue, problems }: NonNullable<AdvisedCluster["backup"]>): Advice[] => [
   ...overdue.map((what): Advice => ({
     ...{ id: "backup-overdue", severity: "critical", what, source },
     why: "if the cluster is lost now, more writes may be lost than the cluster file allows for",

@@ -11,7 +11,7 @@ const lagTolerated = 5_000n;
 
 export const quorumAndMembers: Check = (cluster) => [
   size(cluster),
-  ...adviseIf(cluster, ({ api }) => api === "unknown", {
+  ...adviseIf(cluster, ({ api, silence }) => api === "unknown" && silence === undefined, {
     ...{ id: "not-asked", severity: "warn", what: "could not be asked for its status" },
     why: "there is no client certificate here yet, so most of what could be wrong is unknown",
     ...{ do: "create the cluster with `quorate up`, or bring the operator's records here", source: "quorate" },
@@ -60,7 +60,7 @@ function size(cluster: AdvisedCluster): Advice | undefined {
 }
 
 function absent(cluster: AdvisedCluster): Advice[] {
-  const { members, listed } = cluster;
+  const { members, listed, verdict } = cluster;
   const voters = votersOf(cluster);
   const serving = members.filter(({ api, status }) => api === "serving" && status?.isLearner !== true).length;
   const unasked = members.filter(({ api }) => api === "unknown").length;
@@ -68,9 +68,11 @@ function absent(cluster: AdvisedCluster): Advice[] {
   const state = `${serving} of ${voters} voters serve, ${quorumOf(voters)} are needed`;
   const down = members.flatMap(({ name, api, silence, unreachable }): Advice | [] => {
     if (api !== "silent") return [];
-    const why =
-      spare < 0 ? `${state}: there is no quorum` : spare === 0 ? `${state}: one more loss stops all writes` : state;
-    const what = [`does not serve`, silence, unreachable].filter((part) => part !== undefined).join("; ");
+    const cause = verdict?.causes.find((one) => one.members.includes(name));
+    const counted = spare === 0 ? `${state}: one more loss stops all writes` : state;
+    const why = spare < 0 ? (verdict?.summary ?? state) : counted;
+    const symptom = cause?.onlyQuorate === true ? "cannot be asked" : "does not serve";
+    const what = [symptom, cause?.what, silence, unreachable].filter((part) => part !== undefined).join("; ");
     const lost = spare < 0 ? "run `quorate recover`" : "replace it";
     const aid = `see \`quorate status\`, then \`quorate up\`; ${lost} if its host is gone for good`;
     return {
@@ -79,7 +81,7 @@ function absent(cluster: AdvisedCluster): Advice[] {
       member: name,
       what,
       why,
-      do: aid,
+      do: cause?.next ?? aid,
       source: health,
     };
   });
@@ -119,7 +121,7 @@ function absent(cluster: AdvisedCluster): Advice[] {
   return [...down, ...unobserved, ...unstarted, ...unexpected];
 }
 
-function agreement({ members }: AdvisedCluster): Advice | undefined {
+function agreement({ members, verdict }: AdvisedCluster): Advice | undefined {
   const reporting = members.flatMap(({ name, status }) => (status === undefined ? [] : [{ name, ...status }]));
   const words = (of: (one: (typeof reporting)[number]) => string): string =>
     reporting.map((one) => `${one.name} ${of(one)}`).join(", ");
@@ -139,9 +141,10 @@ function agreement({ members }: AdvisedCluster): Advice | undefined {
       what:
         leaders.size > 1
           ? `the members follow different leaders: ${words(({ leaderId }) => leaderId)}`
-          : "there is no leader",
+          : ["there is no leader", ...(verdict?.causes ?? []).map(({ what }) => what)].join("; "),
       why: "nothing is written, and reads that must be current fail",
-      ...{ do: "check that members reach each other's peer ports, then run this again", source: health },
+      do: verdict?.next ?? "read the members' logs",
+      source: health,
     };
   return undefined;
 }

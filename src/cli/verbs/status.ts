@@ -1,9 +1,11 @@
-/** `quorate status`: one line per member. */
+/** `quorate status`: the verdict with the next step, then one line per member. */
 import { observe } from "../../observe/observe.js";
+import { observeVerdict } from "../../observe/verdict/observe-answers.js";
 import { latestLine, troubleLines } from "../../render/backup-text.js";
 import { backupSummary } from "../../use-cases/backup-summary.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
 import { statusJson, statusTable, unexpectedLines } from "../../render/status-table.js";
+import { verdictLines } from "../../render/verdict-text.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
@@ -28,18 +30,17 @@ export const verb: Verb = {
   async run(session, _args, options: SecretOptions & { readonly output?: "wide" }) {
     return inWorld(session, options, async (spec, world) => {
       const [observation, backup] = await Promise.all([observe(spec, world, []), backupSummary(spec, world)]);
+      const verdict = await observeVerdict(spec, world, observation);
       const rows = statusRows(spec, observation);
       const unexpected = unexpectedRows(spec, observation);
       const serving = Object.values(observation.etcd).find((endpoint) => endpoint.state === "serving");
-      session.answer({ ...statusJson(spec.name, serving?.status.clusterId, rows, unexpected), backup });
+      session.answer({ ...statusJson(spec.name, serving?.status.clusterId, rows, unexpected), backup, verdict });
+      session.print(...verdictLines(spec.name, verdict, session.layout), "");
       session.print(...statusTable(rows, world.clock.now(), session.layout, options.output === "wide"));
       session.print(...unexpectedLines(unexpected));
       const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
       if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
-      const leaders = rows.filter(({ role }) => role === "leader").map(({ member }) => member);
-      const led = leaders.length === 1;
-      if (leaders.length > 1)
-        session.print(`${leaders.join(" and ")} lead separate clusters: run \`quorate recover\`.`);
+      const led = rows.filter(({ role }) => role === "leader").length === 1;
       const all = rows.every(({ role }) => role !== "silent" && role !== "unknown");
       if (!led || !all) return exit.trouble;
       return trouble.length === 0 ? exit.done : exit.degraded;

@@ -13,7 +13,7 @@ export const memberMetrics = whileFresh("api", [
   labelled("member_info", "Role and version of the member.", ({ members }) =>
     members.map(({ name, role, version = "" }) => [{ member: name, role, version }, 1]),
   ),
-  ofMember("member_healthy", "Whether the member serves.", ({ healthy }) => healthy),
+  ofMember("member_healthy", "Whether the member serves, and no alarm stops writes.", ({ healthy }) => healthy),
   ofMember("member_desired", "Whether the cluster file names the member.", ({ desired }) => desired),
   ofMember("member_read_seconds", "Duration of the last linearizable read.", ({ latencyMs }) => seconds(latencyMs)),
   ofMember("member_lag_entries", "Raft entries that the member has yet to apply.", ({ lag }) => lag),

@@ -32,17 +32,25 @@ const ofCertificates =
 const above = (value: number | undefined, limit: number | undefined, message: string): Finding =>
   value === undefined || limit === undefined ? undefined : value > limit && message;
 
+/** @param member to add only the causes that affect this member */
+function withCauses(message: string, verdict: ClusterState["verdict"], member?: string): string {
+  const causes = (verdict?.causes ?? []).filter(({ members }) => member === undefined || members.includes(member));
+  return [message, ...causes.map(({ what }) => what)].join("; ");
+}
+
 export const conditions: Readonly<Record<string, Condition>> = {
-  "cluster-down": critical("quorate status", ({ health }) =>
-    health === "unknown" ? undefined : health === "down" && "no member answers a linearizable read",
+  "cluster-down": critical("quorate status", ({ health, verdict }) =>
+    health === "unknown" ? undefined : health === "down" && withCauses(verdict?.summary ?? "no member serves", verdict),
   ),
   "member-down": warning("quorate status", (state, now) =>
     // While the cluster is down, a message for each member would add nothing.
     state.health === "down"
       ? undefined
-      : ofMembers(({ name, healthy, why }) =>
-          healthy === undefined ? undefined : !healthy && `${name} is not healthy: ${why}`,
-        )(state, now),
+      : ofMembers(({ name, healthy, readOnly, why }) => {
+          if (healthy === undefined) return undefined;
+          // The alarm has its own alert.
+          return !healthy && readOnly !== true && withCauses(`${name} is not healthy: ${why}`, state.verdict, name);
+        })(state, now),
   ),
   "member-behind": warning(
     "quorate status",
@@ -95,9 +103,10 @@ export const conditions: Readonly<Record<string, Condition>> = {
     "quorate plan",
     ({ file, fileProblems: [first] }) => first !== undefined && `${file} cannot be used: ${first.message}`,
   ),
-  "not-observed": warning("quorate status", ({ observed, members }) =>
+  "not-observed": warning("quorate status", ({ observed, members, verdict }) =>
     Object.entries(observed).map(([source, { at, stale, error }]) => {
-      const denied = source === "api" ? members.find(({ role }) => role === "unknown")?.why : undefined;
+      const hidden = source === "api" ? members.find(({ role }) => role === "unknown") : undefined;
+      const denied = hidden?.why && withCauses(hidden.why, verdict, hidden.name);
       const why = error ?? denied ?? (at === undefined ? undefined : stale && "the last observation is too old");
       return [source, why && `the ${source} cannot be observed: ${why}`];
     }),

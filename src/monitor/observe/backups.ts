@@ -1,15 +1,18 @@
 /** The backups in the vaults. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { adviseOnBackups } from "../../advise/judges/backups.js";
 import type { BackupRow as CatalogueRow } from "../../backup/rows.js";
 import { backupOf, defaultVault } from "../../cluster-file/backup-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { backupState } from "../../use-cases/backup-state.js";
 import type { World } from "../../world/world.js";
-import type { BackupRow, BackupsState } from "../state.js";
+import type { AdviceState, BackupRow, BackupsState } from "../state.js";
 
 export interface VaultsState {
   readonly state?: BackupsState;
+  /** What `quorate advise` says about these backups. */
+  readonly advice?: readonly AdviceState[];
   readonly due?: "backup" | "proof" | undefined;
   /** When `state.list` was read. */
   readonly listedAt?: number | undefined;
@@ -30,6 +33,7 @@ export async function observeVaults(spec: Spec, world: World, before: VaultsStat
   const { everyMs, to } = backupOf(spec);
   return {
     ...{ due, listedAt: keeps ? before.listedAt : Date.now() },
+    advice: spec.backup === undefined ? [] : adviseOnBackups({ overdue, problems }),
     error: problems.find(({ code }) => !code.startsWith("E_BACKUP_"))?.message,
     state: {
       ...{

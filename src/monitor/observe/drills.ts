@@ -1,4 +1,5 @@
 /** The newest drills in the operator's records. */
+import { isUnfinished } from "../../drill/report.js";
 import { drillLines } from "../../render/drill-text.js";
 import type { World } from "../../world/world.js";
 import type { DrillState } from "../state.js";
@@ -7,5 +8,6 @@ export const drillsOf = async (_: unknown, { ledger }: World): Promise<DrillStat
   (await ledger.drills()).slice(0, 20).map((drill) => ({
     ...{ name: `${drill.fault} ${drill.member}`, at: Date.parse(drill.at), run: drill.run },
     verdict: drill.verdict,
+    ...(isUnfinished(drill) && { unfinished: true }),
     report: drillLines(drill),
   }));

@@ -26,7 +26,8 @@ export async function observeHostsState(spec: Spec, world: World): Promise<Hosts
   const [surveyed, certificates, advice] = await Promise.all([
     survey(spec, world).catch(unknown),
     certificatesOf(spec, world).catch(unknown),
-    adviceOf(spec, world).catch(unknown),
+    // Advice about backups comes from the reading of the vaults, so that the two never disagree.
+    adviceOf({ ...spec, backup: undefined }, world).catch(unknown),
   ]);
   const hosts = surveyed?.observation.hosts ?? (await observeHosts(spec, world));
   const plan = surveyed && planOf(surveyed);

@@ -1,39 +1,35 @@
 /** The answers of one member as its state. */
-import type { Spec } from "../../cluster-file/spec.js";
 import { EtcdError } from "../../etcd/cluster.js";
 import { quotaOf } from "../../observe/database.js";
-import { freshest } from "../../observe/member-list.js";
-import { highest, servingIn, type Observation } from "../../observe/observation.js";
+import { highest, servingIn } from "../../observe/observation.js";
+import { nameOfId } from "../../observe/verdict/alarms.js";
+import type { Answers, MemberVerdict } from "../../observe/verdict/verdict.js";
 import { judgeVersion } from "../../release/policy.js";
 import { isExactVersion, isPrerelease } from "../../release/versions.js";
 import type { MemberState } from "../state.js";
 
-/** @param read result of the linearizable read; undefined when none was sent */
 export function memberState(
-  spec: Spec,
-  observation: Observation,
-  name: string,
-  read: { readonly tookMilliseconds: number } | EtcdError | undefined,
-  nameOf: (id: string) => string,
-): Omit<MemberState, "name" | "url" | "desired"> {
+  { spec, observation, reads }: Answers,
+  { name, voter, state, why }: MemberVerdict,
+): Omit<MemberState, "url" | "desired"> {
   const endpoint = observation.etcd[name];
-  if (endpoint === undefined || endpoint.state === "not-asked")
-    return { role: "unknown", why: "quorate has no client certificate yet" };
-  if (endpoint.state === "denied") return { role: "unknown", why: endpoint.why };
-  if (endpoint.state === "silent") return { role: "silent", healthy: false, why: endpoint.why };
+  if (state === "unknown") return { name, voter, why, role: "unknown" };
+  if (endpoint?.state !== "serving") return { name, voter, why, role: "silent", healthy: false };
   const { status } = endpoint;
-  const { memberId, leaderId, version, clusterId } = status;
-  const why = [
-    clusterId !== (freshest(observation)?.clusterId ?? clusterId) && `it belongs to the cluster ${clusterId}`,
-    leaderId === "0" && "it knows no leader",
-    read instanceof EtcdError && read.message,
-  ].find((reason) => reason !== false);
+  const { memberId, leaderId, version } = status;
+  const read = reads[name];
   const quota = quotaOf(spec, status);
   const newest = highest(servingIn(observation.etcd).map((one) => one.status.raftIndex));
   return {
-    ...{ memberId, version, why, healthy: why === undefined },
+    name,
+    voter,
+    memberId,
+    version,
+    why,
+    healthy: state === "healthy",
+    ...(state === "read-only" && { readOnly: true }),
     role: status.isLearner ? "learner" : leaderId === memberId ? "leader" : "follower",
-    follows: leaderId === "0" ? undefined : nameOf(leaderId),
+    follows: leaderId === "0" ? undefined : nameOfId(spec, observation, leaderId),
     versionVerdict: verdictOn(version),
     latencyMs: read instanceof EtcdError ? undefined : read && Math.round(read.tookMilliseconds * 100) / 100,
     lag: Math.max(0, Number(newest - status.raftAppliedIndex)),

@@ -9,19 +9,30 @@ export class Reading<T extends object> {
   value: T | undefined;
   #at: number | undefined;
   #error: string | undefined;
+  #forgotten = 0;
 
   constructor(private readonly everyMs: number) {}
 
   /** The earlier value stays when `observe` throws, and the error is thrown again. */
   async take(observe: () => Promise<T & { readonly error?: string | undefined }>): Promise<T> {
+    const forgotten = this.#forgotten;
     try {
       const value = await observe();
+      if (forgotten !== this.#forgotten) return value;
       [this.value, this.#at, this.#error] = [value, Date.now(), value.error];
       return value;
     } catch (error) {
       this.#error = messageOf(error);
       throw error;
     }
+  }
+
+  /** For a value that is known to be outdated. An observation that has begun already is dropped too. */
+  forget(): void {
+    this.#forgotten += 1;
+    this.value = undefined;
+    this.#at = undefined;
+    this.#error = undefined;
   }
 
   get staleAfterMs(): number {

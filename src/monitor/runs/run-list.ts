@@ -72,7 +72,7 @@ export class RunList {
     const local = await world.ledger.runs();
     const names = this.#names(local).filter((name) => before === undefined || name < before);
     const found = await journals(spec, world, names.slice(0, perPage), local);
-    return [...found].flatMap(([run, events]) => ifReadable(() => runRow(run, events, this.#runs(run))) ?? []);
+    return [...found].flatMap(([run, events]) => ifReadable(() => runRow(run, events, this.isRunning(run))) ?? []);
   }
 
   async view(spec: Spec, world: World, run: string): Promise<RunView | undefined> {
@@ -80,11 +80,11 @@ export class RunList {
     // The name comes from a request, and becomes part of a path.
     if (!this.#names(local).includes(run)) return undefined;
     const events = (await journals(spec, world, [run], local)).get(run) ?? [];
-    return ifReadable(() => runView(run, events, this.#runs(run)));
+    return ifReadable(() => runView(run, events, this.isRunning(run)));
   }
 
   readonly #names = (local: readonly string[]): string[] => [...new Set([...local, ...this.#onHosts])].sort().reverse();
-  readonly #runs = (run: string): boolean => this.own.has(run) || this.#known.get(run)?.row.outcome === "running";
+  readonly isRunning = (run: string): boolean => this.own.has(run) || this.#known.get(run)?.row.outcome === "running";
 }
 
 /** A job holds no lock. Its journal stays on its machine, where its process can be looked for. */

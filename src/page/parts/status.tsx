@@ -10,6 +10,7 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
   bad: [
     "down",
     "unhealthy",
+    "rejects writes",
     "critical",
     "failed",
     "violated",
@@ -59,10 +60,16 @@ export const failureNotice = (failure: Refusal | undefined) =>
     </div>
   );
 
-export const healthOf = ({ healthy }: MemberState): Word =>
-  healthy === undefined ? "unknown" : healthy ? "healthy" : "unhealthy";
+export const healthOf = ({ healthy, readOnly }: MemberState): Word => {
+  if (healthy === undefined) return "unknown";
+  if (readOnly === true) return "rejects writes";
+  return healthy ? "healthy" : "unhealthy";
+};
 
-export const quorumText = ({ live, voters, needed, spare }: QuorumState): string =>
-  t(spare < 0 ? "{0} of {1} voters, {2} needed" : "{0} of {1} voters, {3} to spare", live, voters, needed, spare);
+export const quorumText = ({ live, answering = live, voters, needed, spare }: QuorumState): string =>
+  spare < 0
+    ? t("{0} of {1} voters, {2} needed", answering, voters, needed) +
+      (answering < needed ? "" : `; ${t("none serves")}`)
+    : t("{0} of {1} voters, {3} to spare", live, voters, needed, spare);
 
 export const driftStatus = (drifted: boolean) => <Status is={drifted ? "differs from the file" : "matches the file"} />;

@@ -50,6 +50,9 @@ export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined
         ))}
       </nav>
       {cluster.fileProblems.map(problemNotice)}
+      {cluster.fileProblems.length > 0 && cluster.members.length > 0 && (
+        <p class="dim">{t("The cluster is observed with the last valid file. Nothing is run.")}</p>
+      )}
       {running.map(({ run, command }) => (
         <p class="notice dim">
           <Status is="running" /> <a href={linkTo(cluster.id, "runs", run)}>{command}</a>

@@ -9,6 +9,7 @@ import type { ViewProps } from "./view.js";
 export const Drift = ({ cluster, cluster: { drift } }: ViewProps) => (
   <Card title="What quorate up would do now">
     <Freshness cluster={cluster} source="hosts" />
+    {cluster.fileProblems.length > 0 && <p>{t("There is no plan while the cluster file is invalid.")}</p>}
     {drift && (
       <p class="row">
         {driftStatus(drift.drifted)}

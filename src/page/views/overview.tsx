@@ -5,6 +5,7 @@ import { Charts } from "../parts/history.js";
 import { Card, Facts, Table, when } from "../parts/layout.js";
 import { driftStatus, healthOf, Notice, quorumText, Status } from "../parts/status.js";
 import { Topology } from "../parts/topology.js";
+import { Verdict } from "../parts/verdict.js";
 import { linkTo } from "../route.js";
 import { t, type Word } from "../words.js";
 import { soonestFirst } from "./certificates.js";
@@ -12,6 +13,7 @@ import type { ViewProps } from "./view.js";
 
 export const Overview = ({ cluster, live }: ViewProps) => (
   <>
+    {!live.lost && <Verdict cluster={cluster} />}
     {cluster.alerts.map(({ kind, severity, message, next, since }) => (
       <Notice is={severity} message={message} next={`\`${next}\``}>
         <p class="dim">

@@ -24,8 +24,8 @@ export const memberRules: readonly AlertRule[] = [
   {
     ...{ alert: "QuorateMemberUnhealthy", severity: "warning", minutes: 3 },
     ...when(perMember, "quorate_member_healthy", "== 0", 0, 1),
-    summary: "<member> does not serve",
-    runbook: "Run `quorate logs <member>` for the cause, and `quorate up`.",
+    summary: "<member> is not healthy",
+    runbook: "Run `quorate status`, which begins with the cause and the next step.",
   },
   {
     ...{ alert: "QuorateMemberLagging", severity: "warning", minutes: 10 },

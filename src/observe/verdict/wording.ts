@@ -1,0 +1,83 @@
+/** The summary and the next step of a verdict. */
+import type { Cause } from "../causes/cause.js";
+import { readLogStep } from "../causes/explain.js";
+import { hasLeader, isStopped, namesText, silenceOf } from "../causes/symptoms.js";
+import { alarmKinds, type RaisedAlarm } from "./alarms.js";
+import { isServing } from "./members.js";
+import type { Answers, MemberVerdict, VerdictQuorum } from "./verdict.js";
+
+export interface Findings {
+  readonly answers: Answers;
+  readonly causes: readonly Cause[];
+  /** undefined when they are unknown. */
+  readonly alarms: readonly RaisedAlarm[] | undefined;
+  readonly members: readonly MemberVerdict[];
+  readonly voters: readonly MemberVerdict[];
+  readonly quorum: VerdictQuorum;
+  /** Members that lead, each with a quorum behind it. */
+  readonly leaders: readonly string[];
+}
+
+export function summaryOf(findings: Findings): string {
+  const { alarms, members, leaders, quorum } = findings;
+  if (leaders.length > 1) return `${namesText(leaders)} lead separate clusters`;
+  const isAlarmed = alarms !== undefined && alarms.length > 0;
+  if (quorum.live === 0 && !(isAlarmed && hasLeader(findings.answers))) return withoutService(findings);
+  return [
+    isAlarmed ? `the cluster rejects writes under the alarm ${alarmKinds(alarms)}` : counted(findings),
+    ...clause(members, "silent", "no answer from"),
+    ...(quorum.live > 0 ? clause(members, "failing", "no current data from") : []),
+    ...clause(members, "unknown", "quorate cannot ask"),
+    ...(alarms === undefined ? ["the alarms cannot be listed"] : []),
+  ].join("; ");
+}
+
+function counted({ quorum: { live, voters, spare }, members }: Findings): string {
+  const serving = `${live} of ${voters} ${voters === 1 ? "voter" : "voters"} ${live === 1 ? "serves" : "serve"}`;
+  if (members.some(({ state }) => state === "unknown")) return serving;
+  return `${serving}, ${spare === 0 ? "none" : spare} to spare`;
+}
+
+function clause(members: readonly MemberVerdict[], wanted: MemberVerdict["state"], words: string): string[] {
+  const names = members.filter(({ state }) => state === wanted).map(({ name }) => name);
+  return names.length === 0 ? [] : [`${words} ${namesText(names)}`];
+}
+
+/** Silence alone does not show that the quorum is lost: the members may serve others. */
+function withoutService(findings: Findings): string {
+  const { answers, voters, quorum } = findings;
+  const { answering, needed } = quorum;
+  const answer = `${answering} of ${quorum.voters} voters ${answering === 1 ? "answers" : "answer"}`;
+  if (isQuorumLost(findings))
+    return `no quorum: ${answer}, ${answering < needed ? `${needed} ${needed === 1 ? "is" : "are"} needed` : "and none knows a leader"}`;
+  if (answering > 0)
+    return `${answer}, and none ${hasLeader(answers) ? "serves a linearizable read" : "of these knows a leader"}`;
+  return voters.every(({ state }) => state === "unknown") ? "quorate cannot ask any member" : "no member answers";
+}
+
+/** So many voters are known to be without a leader or a process that the others are too few. */
+export function isQuorumLost({ answers, voters, quorum }: Findings): boolean {
+  const isOut = (name: string): boolean => {
+    const endpoint = answers.observation.etcd[name];
+    if (endpoint?.state === "serving") return endpoint.status.leaderId === "0";
+    const silence = silenceOf(answers, name);
+    return silence !== undefined && (silence.kind === "refused" || isStopped(answers, name));
+  };
+  return quorum.live === 0 && voters.filter(({ name }) => !isOut(name)).length < quorum.needed;
+}
+
+export function nextStepOf({ answers, causes, alarms = [], members, leaders }: Findings): string {
+  const [cause] = causes;
+  if (leaders.length > 1) return "run `quorate recover`";
+  // A member that is down matters first: the repair of an alarm needs all of them.
+  if (cause !== undefined) return cause.next;
+  if (alarms.some(({ kind }) => kind === "CORRUPT"))
+    return "run `quorate hash-check`, which names the member that differs";
+  if (alarms.some(({ kind }) => kind === "NOSPACE")) return "run `quorate recover-space`";
+  if (Object.keys(answers.observation.hosts).length === 0)
+    return "run `quorate status`, which also reads the hosts and the members' logs";
+  const ailing = members.filter((member) => !isServing(member));
+  const own = ailing.filter(({ name }) => answers.spec.members.some((member) => member.name === name));
+  const first = own.find(({ state }) => state === "silent") ?? own[0];
+  return first === undefined ? "run `quorate advise`" : readLogStep(first.name);
+}

@@ -1,0 +1,40 @@
+/** A verdict for people: the state, its causes with their evidence, and the next step. */
+import type { ClusterVerdict } from "../observe/verdict/verdict.js";
+import type { TextLayout } from "./error-text.js";
+import { wrap } from "./wrap.js";
+
+const looks = {
+  healthy: { sign: "✓", colour: "green" },
+  degraded: { sign: "!", colour: "yellow" },
+  unknown: { sign: "?", colour: "yellow" },
+  down: { sign: "✗", colour: "red" },
+} as const;
+
+const indent = 11;
+
+export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: TextLayout): string[] {
+  const { state, summary, causes, next } = verdict;
+  const { sign, colour } = looks[state];
+  const head = wrap(
+    `${cluster} is ${state === "unknown" ? "in an unknown state" : state}: ${summary}`,
+    layout.width - 2,
+  );
+  const lacksCause = causes.length === 0 && verdict.members.some((one) => ["silent", "failing"].includes(one.state));
+  return [
+    ...head.map((line, index) => `${index === 0 ? layout.style[colour](sign) : " "} ${layout.style.bold(line)}`),
+    ...(lacksCause ? labelled("cause", "not known", layout) : []),
+    ...causes.flatMap(({ what, evidence, next: own }) => [
+      ...labelled("cause", what, layout),
+      ...labelled("saw", evidence.join("\n"), layout),
+      ...labelled("next", own, layout),
+    ]),
+    ...(causes.some((cause) => cause.next === next) ? [] : labelled("next", next ?? "", layout)),
+  ];
+}
+
+function labelled(label: string, text: string, { style, width }: TextLayout): string[] {
+  if (text === "") return [];
+  return wrap(text, Math.max(20, width - indent)).map((line, index) =>
+    index === 0 ? `  ${style.dim(label.padEnd(indent - 2))}${line}` : `${" ".repeat(indent)}${line}`,
+  );
+}

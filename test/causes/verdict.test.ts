@@ -1,0 +1,99 @@
+/** The state of a cluster from the answers of its members. */
+import { expect, test } from "vitest";
+import { EtcdError } from "../../src/etcd/cluster.js";
+import { QuorateError } from "../../src/errors/errors.js";
+import { endpointAfter } from "../../src/observe/failed-request.js";
+import type { EndpointObservation, Observation } from "../../src/observe/observation.js";
+import { judgeCluster } from "../../src/observe/verdict/judge-cluster.js";
+import { plain } from "../../src/render/style.js";
+import { verdictLines } from "../../src/render/verdict-text.js";
+import { sampleSpec } from "../fake/sample-spec.js";
+import { answering, hanging, hostWith, refusing } from "./evidence.js";
+
+const spec = sampleSpec();
+const running = { a: hostWith("1"), b: hostWith("2"), c: hostWith("3") };
+const stopped = hostWith("0", { state: "stopped" });
+
+function verdictOn([a, b, c]: EndpointObservation[], hosts: Observation["hosts"] = running, read?: EtcdError) {
+  const etcd = { a: a!, b: b!, c: c! };
+  const readers = Object.entries(etcd).filter(([, one]) => one.state === "serving" && one.status.leaderId !== "0");
+  const reads = Object.fromEntries(readers.map(([name]) => [name, read ?? { tookMilliseconds: 1 }]));
+  return judgeCluster({ spec, reads, observation: { at: 0, hosts, etcd, trust: {} } });
+}
+
+const all = (leader: string, more = {}) => ["1", "2", "3"].map((id) => answering(id, leader, more));
+const [leader, follower] = all("1") as [EndpointObservation, EndpointObservation];
+const alarm = (kind: string) => all("1", { alarms: [{ memberId: "1", kind }] });
+const denied: EndpointObservation = { state: "denied", why: "etcdserver: permission denied" };
+const sshDenied = endpointAfter(new EtcdError("unreachable", "no", undefined, new QuorateError("E_SSH_DENIED", "no")));
+
+test.each<[string, EndpointObservation[], string]>([
+  ["all serve", all("1"), "healthy: 3 of 3 voters serve, 1 to spare"],
+  ["one hangs", [leader, follower, hanging], "degraded: 2 of 3 voters serve, none to spare; no answer from c"],
+  [
+    "only the leader can be reached",
+    [leader, hanging, hanging],
+    "degraded: 1 of 3 voters serves, none to spare; no answer from b and c",
+  ],
+  ["one survives", [answering("1", "0"), refusing, refusing], "down: no quorum: 1 of 3 voters answers, 2 are needed"],
+  ["none knows a leader", all("0"), "down: no quorum: 3 of 3 voters answer, and none knows a leader"],
+  [
+    "one is cut off with quorate",
+    [answering("1", "0"), hanging, hanging],
+    "down: 1 of 3 voters answers, and none of these knows a leader",
+  ],
+  ["all hang", [hanging, hanging, hanging], "down: no member answers"],
+  ["etcd refuses the login", [denied, denied, denied], "unknown: quorate cannot ask any member"],
+  ["SSH refuses the login", [sshDenied, sshDenied, sshDenied], "unknown: quorate cannot ask any member"],
+  ["SSH refuses one login", [leader, follower, sshDenied], "unknown: 2 of 3 voters serve; quorate cannot ask c"],
+  [
+    "two are down beside a refused login",
+    [denied, refusing, refusing],
+    "down: no quorum: 0 of 3 voters answer, 2 are needed",
+  ],
+  ["the database is full", alarm("NOSPACE"), "degraded: the cluster rejects writes under the alarm NOSPACE"],
+  ["two lead", [leader, follower, answering("3", "3")], "degraded: a and c lead separate clusters"],
+])("when %s", (_, endpoints, expected) => {
+  const { state, summary } = verdictOn(endpoints);
+  expect(`${state}: ${summary}`).toBe(expected);
+});
+
+test("under NOSPACE no member is healthy, and the quorum is whole", () => {
+  const { members, quorum, next } = verdictOn(alarm("NOSPACE"));
+  expect(members.map(({ state }) => state)).toEqual(["read-only", "read-only", "read-only"]);
+  expect([quorum?.live, next]).toEqual([3, "run `quorate recover-space`"]);
+});
+
+test("reads that fail under CORRUPT are no lost quorum", () => {
+  expect(verdictOn(alarm("CORRUPT"), running, new EtcdError("status", "corrupt cluster", 15))).toMatchObject({
+    state: "down",
+    summary: "the cluster rejects writes under the alarm CORRUPT",
+    next: expect.stringContaining("quorate hash-check"),
+  });
+});
+
+test("a refused SSH login has the advice of its error", () => {
+  expect(verdictOn([sshDenied, sshDenied, sshDenied]).causes).toMatchObject([
+    { id: "ssh-login", members: ["a", "b", "c"], next: expect.stringContaining("ssh-copy-id") },
+  ]);
+});
+
+test("a damaged member is rebuilt only while there is a quorum to rebuild it from", () => {
+  const hosts = { ...running, c: hostWith("3", { state: "failed", logTail: ["walpb: crc mismatch"] }) };
+  expect(verdictOn([leader, follower, refusing], hosts).next).toContain("`quorate rebuild c`");
+  expect(verdictOn([answering("1", "0"), refusing, refusing], hosts).next).toBe("run `quorate recover`");
+});
+
+test("a member without its data is not merely to be started", () => {
+  const empty = hostWith("0", { state: "stopped" }, { data: { kind: "absent" } });
+  const { causes } = verdictOn([answering("1", "0"), refusing, refusing], { ...running, b: stopped, c: empty });
+  expect(causes.map(({ id, members }) => `${id} ${members.join()}`)).toEqual(["data-missing c", "not-running b"]);
+});
+
+test("without evidence, the text says that the cause is not known", () => {
+  expect(verdictLines("prod", verdictOn([leader, follower, hanging]), { style: plain, width: 80 })).toEqual([
+    "! prod is degraded: 2 of 3 voters serve, none to spare; no answer from c",
+    "  cause    not known",
+    "  next     read the log with `quorate logs c`",
+  ]);
+});

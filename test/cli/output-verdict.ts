@@ -1,0 +1,30 @@
+/** The verdict in the JSON of `status` and `health`. */
+import { z } from "zod";
+
+const text = z.string();
+const count = z.number();
+
+export const verdict = z.strictObject({
+  state: z.enum(["healthy", "degraded", "down", "unknown"]),
+  summary: text,
+  causes: z.array(
+    z.strictObject({
+      id: text,
+      members: z.array(text),
+      what: text,
+      evidence: z.array(text),
+      next: text,
+      onlyQuorate: z.literal(true).optional(),
+    }),
+  ),
+  next: text.optional(),
+  quorum: z.strictObject({ voters: count, needed: count, answering: count, live: count, spare: count }).optional(),
+  members: z.array(
+    z.strictObject({
+      name: text,
+      voter: z.boolean().optional(),
+      state: z.enum(["healthy", "read-only", "failing", "silent", "unknown"]),
+      why: text.optional(),
+    }),
+  ),
+});

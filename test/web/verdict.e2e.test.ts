@@ -1,0 +1,97 @@
+/** The page, the metrics and the command line agree during real faults. The tests build on each other. */
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import type { ClusterState } from "../../src/monitor/state.js";
+import type { ClusterVerdict } from "../../src/observe/verdict/verdict.js";
+import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { freePorts } from "../support/free-ports.js";
+import { needProgram } from "../support/programs.js";
+import { expectText, expectUsable, newPage } from "./browser.js";
+import { launch, signIn } from "./chromium.js";
+import { ask, startServe, tokenIn } from "./served.js";
+
+const cluster = new DatabaseCluster("3.5.30");
+const file = join(cluster.folder, "cluster.yaml");
+const [port] = await freePorts(1);
+const url = `http://127.0.0.1:${port}`;
+let browser: Browser;
+let serving: ReturnType<typeof startServe>;
+
+beforeAll(async () => {
+  await cluster.start({ "quota-backend-bytes": String(16 << 20) });
+  writeFileSync(join(cluster.folder, "serve.yaml"), `listen: ${port}\npace: { api: 1s }\nnotify: { after: 1s }\n`);
+  serving = startServe(cluster, []);
+  browser = await launch(needProgram("chromium"));
+  await serving.printed(url);
+});
+
+afterAll(async () => {
+  await Promise.all([browser?.close(), serving?.end()]);
+  await cluster.leave();
+});
+
+const eventually = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 120_000, interval: 300 });
+const summary = async () => (await cluster.json<{ verdict: ClusterVerdict }>("status")).verdict.summary;
+
+async function state(): Promise<ClusterState> {
+  const { text } = await ask(`${url}/api/events/trial`, { token: tokenIn(cluster.folder, "viewer") });
+  return (JSON.parse(text) as { cluster: ClusterState }).cluster;
+}
+
+async function visit(): Promise<Page> {
+  const page = await newPage(browser, url);
+  await signIn(page, url, tokenIn(cluster.folder, "viewer"));
+  await page.getByRole("link", { name: "trial" }).press("Enter");
+  return page;
+}
+
+it("does not miss a backup in its advice while it lists a proven one", async () => {
+  await eventually(state).toMatchObject({ hashes: { verdict: "equal" }, advice: expect.any(Array) });
+  appendFileSync(file, "backup: { every: 1d }\n");
+  await eventually(async () => (await state()).backups?.latestProven).toBeDefined();
+  expect((await state()).advice?.map(({ id }) => id)).not.toContain("backup-overdue");
+});
+
+it("drops the hashes of the former cluster after a restore", async () => {
+  const before = await state();
+  await cluster.must("restore", "--yes", "--name", "trial");
+  await eventually(async () => (await state()).clusterId ?? before.clusterId).not.toBe(before.clusterId);
+  expect((await state()).hashes?.revision).not.toBe(before.hashes?.revision);
+  await eventually(state).toMatchObject({ health: "healthy", hashes: { verdict: "equal" } });
+});
+
+it("calls no member healthy under NOSPACE", async () => {
+  await expect(cluster.fill(64, 64)).rejects.toThrow(/database space exceeded/);
+  const page = await visit();
+  await expectText(page, /rejects writes under the alarm NOSPACE[^]*quorate recover-space/);
+  await expectText(page, await summary());
+  expect(await page.locator("main").innerText()).not.toContain("healthy");
+  expect((await cluster.quorate("health")).stderr).toContain("0 of 3 members healthy");
+  expect((await ask(`${url}/metrics`)).text).toContain('quorate_member_healthy{cluster="trial",member="etcd-0"} 0');
+  await eventually(async () => (await state()).alerts.map(({ kind }) => kind)).toContain("alarm");
+  expect((await state()).alerts.map(({ kind }) => kind)).not.toContain("member-down");
+  await expectUsable(page, "nospace");
+});
+
+it("counts one survivor in one way, also after a restart with an invalid file", async () => {
+  const text = readFileSync(file, "utf8");
+  await serving.end("SIGTERM");
+  for (const name of ["etcd-1", "etcd-2"]) await cluster.stopMember(name);
+  await eventually(summary).toBe("no quorum: 1 of 3 voters answers, 2 are needed");
+  writeFileSync(file, `${text}members: [`);
+  try {
+    serving = startServe(cluster, []);
+    await serving.printed(url);
+    const page = await visit();
+    await expectText(page, /no quorum: 1 of 3 voters answers[^]*Cause: etcd does not run on etcd-1 and etcd-2/);
+    await expectText(page, /observed with the last valid file[^]*critical/);
+    expect(await page.locator("main").innerText()).not.toContain("0 of 3");
+    await expectUsable(page, "survivor");
+    await page.getByRole("link", { name: "Plan" }).click();
+    await expectText(page, "There is no plan while the cluster file is invalid.");
+  } finally {
+    writeFileSync(file, text);
+  }
+});
