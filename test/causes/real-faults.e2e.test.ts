@@ -36,9 +36,17 @@ describe("on etcd 3.5", () => {
     writeFileSync(path, text);
   }
 
-  /** Signs a certificate again, with its key and its other extensions. */
-  const signAgain = (path: string, ...more: string[]): void =>
-    replace(path, execFileSync("openssl", ["x509", "-in", path, ...more], { encoding: "utf8", stdio: "pipe" }));
+  /** Signs a certificate again with its key and its extensions, so that it ended yesterday. */
+  function expire(path: string, ...signer: string[]): void {
+    const x509 = (input: string, ...args: string[]): string =>
+      execFileSync("openssl", ["x509", "-copy_extensions", "copy", ...args], {
+        input,
+        encoding: "utf8",
+        stdio: "pipe",
+      });
+    const request = x509(readFileSync(path, "utf8"), "-x509toreq", "-signkey", path.replace(/\.pem$/, "-key.pem"));
+    replace(path, x509(request, "-req", "-days", "-1", ...signer));
+  }
   const byCa = ["-CA", join(pki, "ca.pem"), "-CAkey", join(pki, "ca-key.pem")];
 
   test("two stopped members: status begins with the lost quorum, and its next step works", async () => {
@@ -56,7 +64,7 @@ describe("on etcd 3.5", () => {
   });
 
   test("expired certificates of the members", async () => {
-    for (const member of spec.members) signAgain(trustPaths(spec, member).texts.server, ...byCa, "-days", "-1");
+    for (const member of spec.members) expire(trustPaths(spec, member).texts.server, ...byCa);
     for (const verb of ["status", "health", "advise"]) {
       const said = await output(verb);
       expect(said).toContain("certificates of etcd-0, etcd-1 and etcd-2 have expired");
@@ -66,13 +74,13 @@ describe("on etcd 3.5", () => {
   });
 
   test("an expired CA", async () => {
-    signAgain(join(pki, "ca.pem"), "-signkey", join(pki, "ca-key.pem"), "-days", "-1");
+    expire(join(pki, "ca.pem"), "-signkey", join(pki, "ca-key.pem"));
     for (const verb of [["status"], ["health"], ["recover", "--dry-run"]])
       expect(await output(...verb)).toMatch(/the CA expired on .* next run `quorate certs rotate-ca`/);
   });
 
   test("an expired certificate of quorate leaves the state unknown", async () => {
-    signAgain(join(pki, "client", "live", "root.pem"), ...byCa, "-days", "-1");
+    expire(join(pki, "client", "live", "root.pem"), ...byCa);
     await output("status");
     expect(await verdict()).toMatchObject({ state: "unknown", causes: [{ id: "client-certificate" }] });
   });
@@ -84,7 +92,7 @@ describe("on etcd 3.5", () => {
     await cluster.etcdctl("auth", "enable");
     replace(
       file,
-      `${readFileSync(file, "utf8")}\ntls: { client: { cert: nobody/nobody.pem, key: nobody/nobody-key.pem } }\n`,
+      `${readFileSync(file, "utf8")}\ntls: { ca: { cert: ${pki}/ca.pem, key: ${pki}/ca-key.pem }, client: { cert: nobody/nobody.pem, key: nobody/nobody-key.pem } }\n`,
     );
     for (const verb of [["status"], ["health"], ["recover", "--dry-run"]])
       expect(await output(...verb)).toContain("refuses quorate's login as the user nobody");

@@ -56,7 +56,7 @@ it("does not miss a backup in its advice while it lists a proven one", async () 
 
 it("drops the hashes of the former cluster after a restore", async () => {
   const before = await state();
-  await cluster.must("restore", "--yes", "--name", "trial");
+  await cluster.must("restore", "--yes");
   await eventually(async () => (await state()).clusterId ?? before.clusterId).not.toBe(before.clusterId);
   expect((await state()).hashes?.revision).not.toBe(before.hashes?.revision);
   await eventually(state).toMatchObject({ health: "healthy", hashes: { verdict: "equal" } });
