@@ -1,85 +1,126 @@
-/** Backups to a folder, against `etcdctl snapshot save`. QUORATE_BENCH_MB replaces the size of 500 MB. */
-import { randomBytes } from "node:crypto";
-import { appendFileSync, rmSync } from "node:fs";
+/** Backups to a folder from three local members, against `etcdctl snapshot save`. */
+import { appendFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
-import { op } from "../../src/etcd/keys/txn.js";
-import { loadSpec, openClusterApi } from "../../src/index.js";
+import { openClient } from "../../test/etcd-client/client.js";
 import { execute } from "../../test/lab/execute.js";
+import { etcdFolder } from "../../test/support/etcd-binaries.js";
+import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
 import type { Case } from "../cases.js";
-import { LocalCluster, main } from "../local-cluster.js";
+import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
+import { LocalCluster, main, version } from "../local-cluster.js";
 import { takeTurns, type Figure } from "../measure.js";
 
-const megabytes = Number(process.env["QUORATE_BENCH_MB"] ?? 500);
+interface Variant {
+  readonly name: string;
+  readonly how: string;
+  /** The section `backup` of the cluster file. */
+  readonly settings: object;
+  readonly limit: number;
+}
+
+interface Run {
+  readonly tookMs: number;
+  readonly peakMegabytes: number;
+}
+
+const fewest = keyCounts[0] ?? 0;
+const most = keyCounts.at(-1) ?? 0;
+const leases = Math.ceil(most / 25);
+const plain: Variant = { name: "backup", how: "plain", settings: { compress: "none" }, limit: 1.3 };
+
 /** Makes quorate print its own status at its end, which has its peak memory. */
 const reporter = `data:text/javascript,import fs from "node:fs";
   process.on("exit", () => fs.writeSync(2, fs.readFileSync("/proc/self/status")))`;
 
-/** A quarter of each value is random text, so that gzip has work to do. */
-async function growTo(cluster: LocalCluster, size: number, valueBytes: number): Promise<void> {
-  const api = await openClusterApi(await loadSpec(cluster.file));
-  const member = api.cluster.member(cluster.clientUrls[0] ?? "");
-  const put = () =>
-    op.put(
-      randomBytes(8).toString("hex"),
-      randomBytes(valueBytes / 8)
-        .toString("hex")
-        .repeat(4),
-    );
-  const { kv } = await member.keys();
-  while ((await member.status(60_000)).dbSize < size * 1e6)
-    await kv.txn({ success: Array.from({ length: Math.min(128, 1e6 / valueBytes) }, put) }, { deadline: 60_000 });
-  await api.close();
-}
-
 export const backup: Case = {
   name: "backup",
-  title: `a backup of ${megabytes} MB to a folder`,
+  title: `a backup of ${most} keys to a folder`,
   needsLab: false,
   runs: 5,
   async measure(runs) {
-    const cluster = await LocalCluster.of(1);
-    const recipients = [await identityToRecipient(await generateX25519Identity())];
-    const [plain, sealed] = [{ compress: "none" }, { encrypt: { recipients } }];
-    const configure = (settings: object): void => {
-      cluster.write({ "quota-backend-bytes": "8GiB", "snapshot-count": 100 });
-      appendFileSync(cluster.file, `allow-single: true\nbackup: ${JSON.stringify({ to: ["saved"], ...settings })}\n`);
-    };
-    const clean = (): void => rmSync(join(cluster.folder, "saved"), { recursive: true, force: true });
-    async function ours(settings: object): Promise<{ took: number; peak: number }> {
-      configure(settings);
-      const argv = [process.execPath, "--import", reporter, main, "backup", "--no-verify"];
-      const { code, stderr, took } = await execute(argv, { cwd: cluster.folder, timeout: 600_000 }).finally(clean);
-      if (code !== 0) throw new Error(`quorate backup ended with ${code}\n${stderr}`);
-      return { took, peak: (Number(/VmHWM:\s*(\d+)/.exec(stderr)?.[1]) * 1024) / 1e6 };
-    }
-    const anchor = async (): Promise<number> =>
-      (await cluster.etcdctl("snapshot", "save", "saved").finally(clean)).took;
-    const ratio = async (name: string, limit: number, settings: object, how: string): Promise<Figure> => ({
-      ...{ name, kind: "ratio", limit, ...(await takeTurns(runs, async () => (await ours(settings)).took, anchor)) },
-      what: `\`quorate backup --no-verify\`, ${how} ÷ \`etcdctl snapshot save\`, ${megabytes} MB, whole processes`,
-    });
+    const encrypt = { recipients: [await identityToRecipient(await generateX25519Identity())] };
+    const sealed = { name: "backup-sealed", how: "compressed and encrypted", settings: { encrypt }, limit: 2 };
+    const cluster = await LocalCluster.of(3);
     try {
-      configure(plain);
+      configure(cluster, plain);
       await cluster.quorate("up", "--yes");
-      await growTo(cluster, megabytes / 10, 2_000);
-      const small = [(await ours(plain)).peak, (await ours(sealed)).peak];
-      await growTo(cluster, megabytes, 2_000);
+      const url = cluster.clientUrls[0] ?? "";
+      const identity = await cluster.identity();
+      await fillLikeKubernetes(url, identity, fewest);
+      const small = await backUp(cluster, sealed);
+      await fillLikeKubernetes(url, identity, most, fewest);
       const figures = [
-        await ratio("backup", 1.05, plain, "plain"),
-        await ratio("backup-sealed", 1.5, sealed, "compressed and encrypted"),
+        await compare(cluster, plain, runs),
+        await compare(cluster, sealed, runs),
+        memoryFigure(small, await backUp(cluster, sealed)),
       ];
-      await growTo(cluster, megabytes * 4, 100_000);
-      for (const [index, settings] of [plain, sealed].entries()) {
-        const [from, to] = [Math.round(small[index] ?? 0), Math.round((await ours(settings)).peak)];
-        figures.push({
-          ...{ name: `${figures[index]?.name}-memory`, kind: "count", limit: 64, ours: [to - from], anchor: [] },
-          what: `peak memory in MB with ${megabytes * 4} MB (${to}) − with ${megabytes / 10} MB (${from})`,
-        });
-      }
-      return figures;
+      await grantLeases(cluster);
+      return [...figures, await compare(cluster, { ...plain, name: "backup-leases", how: `${leases} leases` }, runs)];
     } finally {
       await cluster.discard();
     }
   },
 };
+
+function configure(cluster: LocalCluster, { settings }: Variant): void {
+  cluster.write({ "quota-backend-bytes": "8GiB", "snapshot-count": 100 });
+  appendFileSync(cluster.file, `backup: ${JSON.stringify({ to: ["saved"], ...settings })}\n`);
+}
+
+const removeSaved = (cluster: LocalCluster): void =>
+  rmSync(join(cluster.folder, "saved"), { recursive: true, force: true });
+
+async function backUp(cluster: LocalCluster, variant: Variant): Promise<Run> {
+  configure(cluster, variant);
+  const argv = [process.execPath, "--import", reporter, main, "backup", "--no-verify"];
+  const { code, stderr, took } = await execute(argv, { cwd: cluster.folder, timeout: 600_000 });
+  removeSaved(cluster);
+  if (code !== 0) throw new Error(`quorate backup ended with ${code}\n${stderr}`);
+  return { tookMs: took, peakMegabytes: Math.round((Number(/VmHWM:\s*(\d+)/.exec(stderr)?.[1]) * 1024) / 1e6) };
+}
+
+/** @returns milliseconds */
+async function saveByHand(cluster: LocalCluster): Promise<number> {
+  const identity = await cluster.identity();
+  // etcdctl saves from exactly one endpoint, and the exported environment names all.
+  const argv = [join(etcdFolder(version), "etcdctl"), `--endpoints=${cluster.clientUrls[0]}`];
+  for (const [flag, pem] of Object.entries({ cacert: identity.ca, cert: identity.cert, key: identity.key })) {
+    writeFileSync(join(cluster.folder, flag), pem, { mode: 0o600 });
+    argv.push(`--${flag}=${flag}`);
+  }
+  const { code, stderr, took } = await execute([...argv, "snapshot", "save", "saved"], { cwd: cluster.folder, timeout: 600_000 });
+  if (code !== 0) throw new Error(`etcdctl snapshot save ended with ${code}\n${stderr}`);
+  removeSaved(cluster);
+  return took;
+}
+
+async function compare(cluster: LocalCluster, variant: Variant, runs: number): Promise<Figure> {
+  const ours = async (): Promise<number> => (await backUp(cluster, variant)).tookMs;
+  return {
+    name: variant.name,
+    kind: "ratio",
+    limit: variant.limit,
+    ...(await takeTurns(runs, ours, () => saveByHand(cluster))),
+    what: `\`quorate backup --no-verify\`, ${variant.how} ÷ \`etcdctl snapshot save\`, ${most} keys, whole processes`,
+  };
+}
+
+const memoryFigure = ({ peakMegabytes: from }: Run, { peakMegabytes: to }: Run): Figure => ({
+  name: "backup-memory",
+  kind: "count",
+  limit: 64,
+  ours: [to - from],
+  anchor: [],
+  what: `peak memory in MB, compressed and encrypted, with ${most} keys (${to}) − with ${fewest} keys (${from})`,
+});
+
+async function grantLeases(cluster: LocalCluster): Promise<void> {
+  const identity = await cluster.identity();
+  const client = openClient(cluster.clientUrls[0] ?? "", { tls: async () => identity, deadline: 60_000 });
+  let left = leases;
+  const grant = async (): Promise<void> => {
+    while ((left -= 1) >= 0) await asSoonAsAllowed(() => client.lease.grant(86_400n));
+  };
+  await Promise.all(Array.from({ length: 100 }, grant)).finally(() => client.close());
+}

@@ -35,5 +35,9 @@ export interface Catalogue {
   readonly unreachable: readonly VaultProblem[];
 }
 
-/** Whether a copy without known damage exists. */
-export const isUsable = ({ copies }: Backup): boolean => copies.some(({ damage }) => damage === undefined);
+/** Whether it was taken with `--allow-stale` from a member that was not known to have the cluster's data. */
+export const isStale = ({ manifest }: Pick<Backup, "manifest">): boolean => manifest.stale !== undefined;
+
+/** Whether it counts as a backup of the cluster: it is not stale, and a copy without known damage exists. */
+export const isUsable = (backup: Backup): boolean =>
+  !isStale(backup) && backup.copies.some(({ damage }) => damage === undefined);

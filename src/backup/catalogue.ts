@@ -1,6 +1,6 @@
 /** The catalogue is read from the signed documents in the vaults. There is no index that could differ from them. */
 import type { Vault, VaultObject } from "../vault/vault.js";
-import type { Backup, Catalogue, Copy, Refused } from "./backup.js";
+import { isStale, type Backup, type Catalogue, type Copy, type Refused } from "./backup.js";
 import { asFailure, problemIn, type VaultProblem } from "./failure.js";
 import { manifestShape, proofShape, type Proof } from "./manifest.js";
 import { backupsFolder, byBackup, manifestOf, newestFirst, partsOf, proofNumbers, proofOf } from "./names.js";
@@ -43,7 +43,10 @@ async function readVault(store: Store, vault: Vault, recent: boolean): Promise<(
     .sort(([a], [b]) => newestFirst(a, b));
   const entries: (Found | Refused)[] = [];
   const suffices = (entry: Found | Refused): boolean =>
-    "manifest" in entry && entry.damage === undefined && (entry.proof !== undefined || !store.settings.verify);
+    "manifest" in entry &&
+    !isStale(entry) &&
+    entry.damage === undefined &&
+    (entry.proof !== undefined || !store.settings.verify);
   while (whole.length > 0 && !(recent && entries.some(suffices))) {
     const some = whole.splice(0, recent && entries.length === 0 ? 1 : parallel);
     entries.push(...(await Promise.all(some.map(([name, objects]) => readCopy(store, vault, name, objects)))).flat());

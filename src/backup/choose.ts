@@ -1,18 +1,19 @@
 import { QuorateError } from "../errors/errors.js";
-import type { Backup, Catalogue } from "./backup.js";
+import { isStale, type Backup, type Catalogue } from "./backup.js";
 import { errorOf } from "./failure.js";
 import { newestFirst, numberOf } from "./names.js";
 
 /**
  * "proven" and "latest" refuse when a newer backup may exist that cannot be read. Otherwise whoever can damage or cut
  * off a vault could choose an old state for the operator.
- * @param which "proven": the newest proven backup. "latest": the newest. Otherwise a name, or the number at its start
+ * @param which "proven": the newest proven backup. "latest": the newest. Otherwise a name, or the number at its start,
+ * which is the only way to choose a stale copy
  * @throws QuorateError E_BACKUP_ABSENT, or why a backup or a vault in the catalogue could not be read
  */
 export function chooseBackup({ backups, refused, unreachable }: Catalogue, which = "proven"): Backup {
   const isNamed = which !== "proven" && which !== "latest";
   const fits = ({ name }: { name: string }): boolean => !isNamed || name === which || numberOf(name) === Number(which);
-  const found = backups.filter(fits);
+  const found = backups.filter((backup) => fits(backup) && (isNamed || !isStale(backup)));
   const choices = new Set(found.map(({ name, manifest }) => (isNamed ? name : manifest.cluster)));
   if (choices.size > 1)
     throw new QuorateError("E_BACKUP_ABSENT", `"${which}" is ambiguous: ${[...choices].join(", ")}`, {
@@ -40,6 +41,11 @@ export function chooseBackup({ backups, refused, unreachable }: Catalogue, which
     throw error;
   }
   if (chosen !== undefined) return chosen;
+  const stale = isNamed ? undefined : backups.find(isStale);
+  if (found[0] === undefined && stale !== undefined)
+    throw new QuorateError("E_BACKUP_ABSENT", "there are only stale copies, which may lack writes or have wrong data", {
+      next: `to use the newest of them, name the backup ${stale.name}`,
+    });
   if (found[0] === undefined)
     throw new QuorateError("E_BACKUP_ABSENT", `there is no backup${isNamed ? ` ${which}` : ""}`);
   throw new QuorateError("E_BACKUP_ABSENT", "no backup is proven", {

@@ -3,67 +3,71 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Spec } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
-import { ifEtcdFails, type Member } from "../etcd/cluster.js";
+import { leasesIn } from "../etcd/database/leases.js";
+import type { Pages } from "../etcd/database/pages.js";
+import { authIn } from "../etcd/database/stored-auth.js";
+import { bucketsOf } from "../etcd/database/stored-members.js";
 import { ifThere } from "../files/if-there.js";
 import type { Authority } from "../pki/authority.js";
 import { pkiFolder } from "../pki/files.js";
 import type { BackupContext } from "./manifest.js";
 import type { Source } from "./source.js";
 
+export interface ContextRequest {
+  readonly spec: Spec;
+  readonly authority: Authority;
+  readonly source: Source;
+  /** The members whose versions are known. */
+  readonly answering: readonly Source[];
+  /** Of the snapshot. Users, roles and leases are read from them, since etcd would need a request for each one. */
+  readonly pages: Pages;
+  /** The source may have no leader to ask. */
+  readonly isStale: boolean;
+}
+
 /** Milliseconds for each request. */
 const deadline = 30_000;
+/** Of more leases than this, none is asked for its remaining time. */
+const mostTimedLeases = 64;
 
 /** @throws EtcdError */
-export async function contextOf(
-  spec: Spec,
-  authority: Authority,
-  member: Member,
-  all: readonly Source[],
-): Promise<BackupContext> {
-  const [clusterFile, listed, auth, leases, certificates] = await Promise.all([
-    readFile(spec.file, "utf8"),
-    member.memberList(deadline),
-    authOf(member).catch(ifEtcdFails(undefined)),
-    leasesOf(member),
-    certificatesOf(spec, authority),
-  ]);
-  const versionOf = (id: string) => all.find(({ status }) => status.memberId === id)?.status.version;
-  const members = listed.members.map((one) => ({ ...one, version: versionOf(one.id) }));
-  return { clusterFile, members, auth, leases, certificates };
-}
-
-/** A cluster may have many thousands of leases, so only some requests are open at a time. */
-async function forEach<T, R>(items: readonly T[], ask: (item: T) => Promise<R>): Promise<R[]> {
-  const answers: R[] = [];
-  for (let at = 0; at < items.length; at += 32) answers.push(...(await Promise.all(items.slice(at, at + 32).map(ask))));
-  return answers;
-}
-
-async function authOf({ auth }: Member): Promise<BackupContext["auth"]> {
-  const [enabled, users, roles] = await Promise.all([
-    auth.isEnabled(deadline),
-    auth.users(deadline),
-    auth.roles(deadline),
-  ]);
+export async function collectContext(request: ContextRequest): Promise<BackupContext> {
+  const { spec, authority, source, answering, pages } = request;
+  const versionOf = (id: string): string | undefined =>
+    answering.find(({ status }) => status.memberId === id)?.status.version;
+  const granted = ifKept(() => leasesIn(bucketsOf(pages)));
   return {
-    enabled,
-    users: await forEach(users, async (name) => ({ name, roles: await auth.rolesOf(name, deadline) })),
-    roles: await forEach(roles, async (name) => ({ name, grants: await auth.grants(name, deadline) })),
+    clusterFile: await readFile(spec.file, "utf8"),
+    members: source.listed.map((one) => ({ ...one, version: versionOf(one.id) })),
+    auth: ifKept(() => authIn(bucketsOf(pages))),
+    leases: await describeLeases(granted ?? new Map(), request),
+    ...(granted === undefined && { leasesOmitted: true }),
+    certificates: await certificatesOf(spec, authority),
   };
 }
 
-async function leasesOf(member: Member): Promise<BackupContext["leases"]> {
-  const { lease } = await member.keys();
-  const all = await forEach((await lease.leases({ deadline })).leases, ({ ID }) =>
-    lease.timeToLive(ID, {}, { deadline }),
-  );
-  return all
-    .filter(({ grantedTTL }) => grantedTTL > 0n)
-    .map(({ ID, grantedTTL, TTL }) => ({
-      id: `${ID}`,
-      grantedSeconds: Number(grantedTTL),
-      remainingSeconds: Number(TTL),
-    }));
+/** @returns undefined for a bucket that is too large to be kept from the stream */
+function ifKept<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+async function describeLeases(
+  granted: ReadonlyMap<bigint, bigint>,
+  { source, isStale }: ContextRequest,
+): Promise<BackupContext["leases"]> {
+  const { lease } = await source.member.keys();
+  const timed = isStale || granted.size > mostTimedLeases ? [] : [...granted.keys()];
+  const answers = await Promise.all(timed.map((id) => lease.timeToLive(id, {}, { deadline })));
+  return [...granted].map(([id, seconds], index) => ({
+    id: `${id}`,
+    grantedSeconds: Number(seconds),
+    remainingSeconds: Math.max(0, Number(answers[index]?.TTL ?? seconds)),
+  }));
 }
 
 async function certificatesOf({ members, tls }: Spec, authority: Authority): Promise<Record<string, string>> {
@@ -97,6 +101,6 @@ export async function caKeysOf(spec: Spec): Promise<Record<string, string>> {
       next: "take the backup where the key is, or remove `ca-key` from the cluster file",
     });
   return Object.fromEntries(
-    await forEach([...paths], async ([name, path]) => [name, await readFile(path, "base64")] as const),
+    await Promise.all([...paths].map(async ([name, path]) => [name, await readFile(path, "base64")] as const)),
   );
 }

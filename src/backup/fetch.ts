@@ -47,7 +47,8 @@ export function fetchSnapshot(store: Store, backup: Backup, path: string, transf
   });
 }
 
-const readJson = <T>(store: Store, backup: Backup, part: Part, shape: z.ZodMiniType<T>): Promise<T> =>
+/** @throws like `fetchSnapshot` */
+export const readJson = <T>(store: Store, backup: Backup, part: Part, shape: z.ZodMiniType<T>): Promise<T> =>
   fromAnyCopy(backup, async (vault) => {
     const { data } = shape.safeParse(jsonIn((await wholeOf(readPart(store, vault, part), 256 << 20)).toString()));
     if (data !== undefined) return data;

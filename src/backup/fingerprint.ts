@@ -12,9 +12,12 @@ export interface Fingerprint {
 /** Milliseconds. Hashing reads the whole database. */
 const deadline = 600_000;
 
-/** @throws EtcdError, also when the revision is compacted */
-export async function fingerprintAt(member: Member, revision: bigint): Promise<Fingerprint> {
-  const hashing = currentHash(member, revision);
+/** @param hashing the hash, if it was asked for already @throws EtcdError, also when the revision is compacted */
+export async function fingerprintAt(
+  member: Member,
+  revision: bigint,
+  hashing: Promise<KvHash> = currentHash(member, revision),
+): Promise<Fingerprint> {
   const all = { rangeEnd: "\0", revision, countOnly: true, serializable: true };
   const counting = member.keys().then(({ kv }) => kv.range("\0", all, { deadline }));
   const [{ hash, compactRevision }, { count }] = await Promise.all([hashing, counting]);
@@ -22,7 +25,7 @@ export async function fingerprintAt(member: Member, revision: bigint): Promise<F
 }
 
 /** For the revision of its last compaction, etcd 3.5 and later returns the hash that it had before that compaction. */
-async function currentHash(member: Member, revision: bigint): Promise<KvHash> {
+export async function currentHash(member: Member, revision: bigint): Promise<KvHash> {
   const hash = await hashAt(member, revision, deadline);
   if (revision <= 1n || hash.compactRevision === revision || !(await member.isCompacted(revision, deadline)))
     return hash;

@@ -25,7 +25,17 @@ export const manifestShape = z.object({
   ...{ revision: int64, compactRevision: int64, raftTerm: int64, raftIndex: int64 },
   /** The source's HashKV and key count at `revision`; at a slightly earlier one if it was compacted meanwhile. */
   source: z.object({ revision: int64, hashKv: z.int(), keys: z.int() }),
-  parts: z.object({ snapshot: partShape, context: partShape, caKeys: z.optional(partShape) }),
+  /** Present in a copy of `--allow-stale`: why its source was not known to have the cluster's data. */
+  stale: z.optional(z.string()),
+  /** Why the keys of the v2 API are missing, although the source may have had some. */
+  v2Missing: z.optional(z.string()),
+  parts: z.object({
+    snapshot: partShape,
+    context: partShape,
+    caKeys: z.optional(partShape),
+    /** The keys of the v2 API, if the source had any. */
+    v2: z.optional(partShape),
+  }),
 });
 
 const grant = z.object({ kind: z.enum(["read", "write", "readwrite"]), key: z.string(), end: z.string() });
@@ -40,7 +50,7 @@ export const contextShape = z.object({
       version: z.optional(z.string()),
     }),
   ),
-  /** Absent: etcd did not list them, as during a NOSPACE alarm. The database has them in any case. */
+  /** Absent: they could not be listed. The database has them in any case. */
   auth: z.optional(
     z.object({
       enabled: z.boolean(),
@@ -48,7 +58,10 @@ export const contextShape = z.object({
       roles: z.array(z.object({ name: z.string(), grants: z.readonly(z.array(grant)) })),
     }),
   ),
+  /** Of more than 64 leases, and in a stale copy, each has its granted time left, as after a restore. */
   leases: z.array(z.object({ id: int64, grantedSeconds: z.number(), remainingSeconds: z.number() })),
+  /** The database has too many leases to list them. */
+  leasesOmitted: z.optional(z.boolean()),
   /** Public certificates in PEM: `ca.pem`, `MEMBER/server.pem` and `MEMBER/peer.pem`. */
   certificates: z.record(z.string(), z.string()),
 });

@@ -12,6 +12,7 @@ import type { Store } from "./store.js";
 /**
  * Stream content into vaults, in constant memory.
  * @param name gets the endings `.gz` and `.age` as they apply
+ * @param contentDigest the content's SHA-256 in hex once it has ended, if the caller computes that anyway
  * @returns the part, which is in every vault that `failures` does not name
  * @throws the content's own errors; QuorateError E_BACKUP_KEY
  */
@@ -21,18 +22,20 @@ export async function writePart(
   name: string,
   content: Chunks,
   failures = new Map<Vault, QuorateError>(),
+  contentDigest?: () => string,
 ): Promise<{ part: Part; failures: Map<Vault, QuorateError> }> {
   const [envelope, hash] = [await keys.envelope(), createHash("sha256")];
   const part = { name: `${name}${settings.compress ? ".gz" : ""}${envelope ? ".age" : ""}`, size: 0, plainSize: 0 };
   let stream = tapped(content, ({ length }) => (part.plainSize += length));
   if (settings.compress) stream = gzipped(stream);
   if (envelope !== undefined) stream = encrypted(stream, envelope);
+  const known = settings.compress || envelope !== undefined ? undefined : contentDigest;
   stream = tapped(stream, (chunk) => {
-    hash.update(chunk);
+    if (known === undefined) hash.update(chunk);
     part.size += chunk.length;
   });
   await fanOut(vaults, part.name, stream, failures);
-  return { part: { ...part, sha256: hash.digest("hex") }, failures };
+  return { part: { ...part, sha256: known?.() ?? hash.digest("hex") }, failures };
 }
 
 const damaged = ({ url }: Vault, { name }: Part, how: string): QuorateError =>

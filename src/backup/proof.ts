@@ -1,7 +1,12 @@
 /** Checks that a snapshot file restores to what its source had. */
 import { QuorateError } from "../errors/errors.js";
-import { asEtcdError, type Member } from "../etcd/cluster.js";
-import { fingerprintAt } from "./fingerprint.js";
+import { asEtcdError, EtcdError, type KvHash, type Member } from "../etcd/cluster.js";
+import { withBoltFile } from "../etcd/database/bolt-file.js";
+import { hashKvOf } from "../etcd/database/hash-kv.js";
+import { storeState } from "../etcd/database/mvcc.js";
+import { CompactedError } from "../etcd/keys/api.js";
+import { Event_EventType } from "../etcd/proto/kv.js";
+import { currentHash, fingerprintAt } from "./fingerprint.js";
 import type { Manifest } from "./manifest.js";
 
 /** Milliseconds for each request. */
@@ -9,9 +14,10 @@ const deadline = 60_000;
 
 /**
  * Compare revision, HashKV and key count of a throw-away etcd that has just started with the manifest.
+ * @param file the snapshot that it serves
  * @throws QuorateError E_BACKUP_PROOF when they differ, E_SCRATCH_ETCD when they cannot be compared
  */
-export async function compareWithManifest(member: Member, manifest: Manifest): Promise<void> {
+export async function compareWithManifest(member: Member, manifest: Manifest, file?: string): Promise<void> {
   const demand = (what: string, expected: string | number, found: bigint | number): void => {
     if (`${expected}` === `${found}`) return;
     throw new QuorateError("E_BACKUP_PROOF", `the restored ${what} is ${found}, but the source had ${expected}`);
@@ -20,7 +26,7 @@ export async function compareWithManifest(member: Member, manifest: Manifest): P
     const [{ revision }, claimed] = [await member.status(deadline), BigInt(manifest.revision)];
     if (revision <= claimed || !(await onlyExpiredAfter(member, claimed, revision)))
       demand("revision", manifest.revision, revision);
-    const restored = await fingerprintAt(member, BigInt(manifest.source.revision));
+    const restored = await fingerprintAt(member, BigInt(manifest.source.revision), hashOf(member, manifest, file));
     demand("compacted revision", manifest.compactRevision, restored.compactRevision);
     demand("key count", manifest.source.keys, restored.keys);
     demand("HashKV", manifest.source.hashKv, restored.hashKv);
@@ -29,16 +35,37 @@ export async function compareWithManifest(member: Member, manifest: Manifest): P
   }
 }
 
-/** On a slow machine, short leases expire before the first request. That raises the revision, but only by deleting. */
+/**
+ * Short leases may expire before the first request. That raises the revision, but only by deleting their keys. A watch
+ * shows the lease of each deleted key in every version, which a list of keys without values does not.
+ */
 async function onlyExpiredAfter(member: Member, claimed: bigint, now: bigint): Promise<boolean> {
-  const { kv } = await member.keys();
-  const keysAt = async (revision: bigint) =>
-    (await kv.range("\0", { rangeEnd: "\0", revision, keysOnly: true }, { deadline })).kvs;
-  const [before, after] = [await keysAt(claimed), await keysAt(now)];
-  const unleased = (keys: typeof before): number => keys.filter(({ lease }) => lease === 0n).length;
-  return (
-    after.length < before.length &&
-    unleased(after) === unleased(before) &&
-    after.every(({ modRevision }) => modRevision <= claimed)
-  );
+  const client = await member.keys();
+  const all = { rangeEnd: "\0", startRevision: claimed + 1n, prevKv: true, fragment: true };
+  try {
+    for await (const { revision, events } of client.watch("\0", { ...all, signal: AbortSignal.timeout(deadline) })) {
+      if (!events.every(({ type, prevKv }) => type === Event_EventType.DELETE && (prevKv?.lease ?? 0n) !== 0n))
+        return false;
+      if (revision >= now) return true;
+    }
+  } catch (error) {
+    if (error instanceof CompactedError) return false;
+    throw error;
+  }
+  throw new EtcdError("deadline", `the changes after revision ${claimed} did not arrive`);
+}
+
+/** Once a lease has expired, most versions no longer hash the revision of the last compaction. The file still has it. */
+async function hashOf(member: Member, manifest: Manifest, file: string | undefined): Promise<KvHash> {
+  const revision = BigInt(manifest.source.revision);
+  const hash = await currentHash(member, revision).catch(asEtcdError);
+  const isLost = hash instanceof EtcdError || hash.compactRevision !== revision;
+  const isCompacted = manifest.source.revision === manifest.compactRevision;
+  if (isLost && isCompacted && file !== undefined && (await member.status(deadline)).revision > revision)
+    return withBoltFile(file, (opened) => ({
+      hash: hashKvOf(opened, revision),
+      compactRevision: storeState(opened).compactRevision,
+    }));
+  if (hash instanceof EtcdError) throw hash;
+  return hash;
 }

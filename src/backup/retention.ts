@@ -6,6 +6,8 @@ export interface RestorePoint {
   /** ISO 8601, in UTC. */
   readonly takenAt: string;
   readonly state: "proven" | "unproven" | "damaged";
+  /** A copy of `--allow-stale`. */
+  readonly isStale?: boolean;
 }
 
 const dayMs = 86_400_000;
@@ -28,8 +30,11 @@ export function reasonsToKeep(points: readonly RestorePoint[], keep: Keep | unde
   const reasons = new Map(points.map(({ name }) => [name, keep === undefined ? ["no rules"] : []]));
   const add = (point: RestorePoint | undefined, reason: string): void =>
     void reasons.get(point?.name ?? "")?.push(reason);
-  // A damaged backup must not take the place of a good one.
-  const good = points.filter(({ state }) => state !== "damaged");
+  // A stale copy may have writes that a recovery has lost since.
+  for (const point of points.filter(({ isStale }) => isStale).slice(0, 3)) add(point, "stale copy");
+  // Neither such a copy nor a damaged backup must take the place of a good one.
+  const backups = points.filter(({ isStale }) => isStale !== true);
+  const good = backups.filter(({ state }) => state !== "damaged");
   for (const rule of keepRules) {
     const periods = new Set<string | number>();
     for (const point of good) {
@@ -44,7 +49,7 @@ export function reasonsToKeep(points: readonly RestorePoint[], keep: Keep | unde
     "last proven",
   );
   // These may have the only copy of recent writes. There is a limit, since a timer repeats a failed backup often.
-  for (const point of points.slice(0, 3)) {
+  for (const point of backups.slice(0, 3)) {
     if (point.state !== "damaged") break;
     add(point, "no later good one");
   }

@@ -1,5 +1,5 @@
 /** Backups as plain JSON, for tables and for other programs. */
-import { isUsable, type Backup } from "./backup.js";
+import { isStale, isUsable, type Backup } from "./backup.js";
 import type { Manifest } from "./manifest.js";
 
 export interface BackupRow extends Pick<
@@ -13,8 +13,12 @@ export interface BackupRow extends Pick<
   readonly bytes: number;
   readonly databaseBytes: number;
   readonly keys: number;
+  /** True: it has keys of the v2 API. False: they could not be read. Absent: the source had none. */
+  readonly hasV2Keys?: boolean | undefined;
   readonly encrypted: boolean;
   readonly signed: boolean;
+  /** Present in a copy of `--allow-stale`: why it may not have the cluster's data. It never counts as proven. */
+  readonly stale?: string | undefined;
   /** ISO 8601; undefined: not proven. */
   readonly provenAt: string | undefined;
   /** Measured by the proof: from the first byte read to one serving member. */
@@ -35,11 +39,16 @@ export function rowsOf(backups: readonly Backup[], now: number): BackupRow[] {
     return {
       ...{ name, cluster, clusterId, takenAt, ageMs: now - Date.parse(takenAt), member, version, revision },
       ...{ bytes: parts.snapshot.size, databaseBytes: parts.snapshot.plainSize, keys: source.keys },
-      ...{ encrypted: parts.snapshot.name.endsWith(".age"), signed, provenAt: proof?.at, rtoMs: proof?.rtoMs },
+      ...((parts.v2 ?? backup.manifest.v2Missing) !== undefined && { hasV2Keys: parts.v2 !== undefined }),
+      encrypted: parts.snapshot.name.endsWith(".age"),
+      signed,
+      ...(isStale(backup) && { stale: backup.manifest.stale }),
+      provenAt: isStale(backup) ? undefined : proof?.at,
+      rtoMs: proof?.rtoMs,
       rpoMs: isUsable(backup) && gapMs >= 0 ? gapMs : undefined,
       copies: copies.map(({ vault, damage, ...copy }) => ({
         vault: vault.url,
-        proven: signed && !damage && !!copy.proof,
+        proven: signed && !isStale(backup) && !damage && !!copy.proof,
         damage,
       })),
     };

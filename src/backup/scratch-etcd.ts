@@ -1,13 +1,15 @@
 /** Restores a snapshot file with etcd's own tool, and serves it from a real etcd on loopback. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { stat } from "node:fs/promises";
+import { stat, writeFile } from "node:fs/promises";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../errors/errors.js";
 import { ifEtcdFails } from "../etcd/cluster.js";
 import { openCluster } from "../etcd/grpc-cluster.js";
+import { raftSnapshotWith } from "../etcd/v2/raft-snapshot.js";
+import type { V2Key } from "../etcd/v2/read-keys.js";
 import { workFolder } from "../files/work-folder.js";
 import { thisArch } from "../release/arch.js";
 import type { Release } from "../release/release.js";
@@ -20,7 +22,9 @@ import type { ScratchEtcd } from "./store.js";
 const timeoutMs = 30 * 60_000;
 /** Nobody dials the peer URL of a single member. */
 const peerUrl = "https://127.0.0.1:0";
+const token = "scratch";
 const identity = [
+  `--initial-cluster-token=${token}`,
   "--name=scratch",
   "--data-dir=data",
   `--initial-cluster=scratch=${peerUrl}`,
@@ -33,6 +37,8 @@ export async function startScratchEtcd(
   snapshot: string,
   version: string,
   flags: readonly string[] = [],
+  restoreFlags: readonly string[] = [],
+  v2Keys?: readonly V2Key[],
 ): Promise<ScratchEtcd> {
   const { path, binaries } = await release.fetch(version, thisArch());
   const folder = await workFolder();
@@ -47,16 +53,18 @@ export async function startScratchEtcd(
   };
   try {
     const tool = binaries.some(({ name }) => name === "etcdutl") ? "etcdutl" : "etcdctl";
-    const restore = run(tool, ["snapshot", "restore", snapshot, ...identity]);
+    const restore = run(tool, ["snapshot", "restore", snapshot, ...identity, ...restoreFlags]);
     const tls = await scratchTls(folder.path);
     if ((await within(timeoutMs, restore.ended, "late")) !== 0)
       throw restore.failure(`${tool} ${version} did not restore the snapshot`);
+    if (v2Keys !== undefined) await addV2Keys(join(folder.path, "data"), v2Keys);
     const url = `https://127.0.0.1:${await freePort()}`;
     const etcd = run("etcd", [
       ...[...identity, ...tls.flags, "--logger=zap", "--log-level=error", "--enable-grpc-gateway=false"],
       ...[`--listen-peer-urls=${peerUrl}`, `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
       ...["--heartbeat-interval=10", "--election-timeout=100"],
       `--quota-backend-bytes=${(await stat(snapshot)).size + 8 * 2 ** 30}`,
+      ...(v2Keys === undefined ? [] : ["--enable-v2"]),
       ...flags,
     ]);
     const cluster = openCluster({ tls: async () => tls.material });
@@ -71,6 +79,12 @@ export async function startScratchEtcd(
     await stop();
     throw error;
   }
+}
+
+/** In the way that a restore adds them to each member's new data. */
+async function addV2Keys(data: string, keys: readonly V2Key[]): Promise<void> {
+  const { name, bytes } = raftSnapshotWith(keys, { peerUrls: [peerUrl], token }, Date.now());
+  await writeFile(join(data, "member", "snap", name), bytes);
 }
 
 /** Run a program that is killed when its input ends, as it does when this process is killed. */

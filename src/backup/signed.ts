@@ -12,8 +12,8 @@ import { wholeOf } from "../vault/whole.js";
 import { createNew } from "./fan-out.js";
 import type { Store } from "./store.js";
 
-/** Raised when an older quorate would misread what is in a vault. */
-const format = 1;
+/** The newest that is read. A document names it only when a quorate that knows only format 1 would misread it. */
+const format = 2;
 const frame = z.object({ format: z.int(), object: z.string() });
 const seal = z.object({ key: z.string().check(z.regex(/^[0-9a-f]{16}$/)), ed25519: z.string() });
 
@@ -24,7 +24,7 @@ const fingerprintOf = (key: KeyObject): string => sha256Of(key.export({ type: "s
 /** The document is not encrypted. @throws QuorateError E_VAULT, E_VAULT_TAKEN, E_BACKUP_KEY */
 export async function writeSigned({ keys }: Store, vault: Vault, name: string, value: object): Promise<void> {
   const signer = await keys.signer();
-  const content = Buffer.from(`${JSON.stringify({ format, object: name, ...value })}\n`);
+  const content = Buffer.from(`${JSON.stringify({ format: 1, object: name, ...value })}\n`);
   const signature = {
     key: fingerprintOf(createPublicKey(signer)),
     ed25519: sign(null, content, signer).toString("base64"),
@@ -50,7 +50,7 @@ export async function readClaimed<T>({ keys }: Store, vault: Vault, name: string
   const json = jsonIn(content.toString());
   const [head, value] = [frame.safeParse(json).data, shape.safeParse(json).data];
   if (head !== undefined && head.format > format)
-    throw refuse("E_BACKUP_FORMAT", `has format ${head.format}; this quorate reads format ${format}`);
+    throw refuse("E_BACKUP_FORMAT", `has format ${head.format}; this quorate reads up to format ${format}`);
   if (head === undefined || value === undefined) throw refuse("E_BACKUP_DAMAGED", "cannot be parsed");
   if (head.object !== name) throw refuse("E_BACKUP_DAMAGED", "has the content of another object");
   const fault = signatureFault(content, bytes.subarray(content.length).toString(), await keys.trusted());

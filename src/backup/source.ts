@@ -1,40 +1,91 @@
-/** Chooses the member that a snapshot is taken from. */
-import { QuorateError } from "../errors/errors.js";
+/** Asks the members whether a snapshot can be taken from them. */
+import type { ListedMember } from "../cluster-file/spec.js";
+import { QuorateError, type ErrorCode } from "../errors/errors.js";
 import { asEtcdError, EtcdError, type Member, type MemberStatus } from "../etcd/cluster.js";
 
-export interface Source {
+export interface Candidate {
   readonly name: string;
   readonly member: Member;
+}
+
+export interface Source extends Candidate {
   readonly status: MemberStatus;
+  /** The cluster's members, as this one knows them. */
+  readonly listed: readonly ListedMember[];
+}
+
+/** A member that a backup did not use, and why. */
+export interface PassedOver {
+  readonly member: string;
+  readonly reason: "unreachable" | "learner" | "removed" | "cut-off" | "lags" | "alarm" | "differs" | "not-compared";
+  /** Goes on after the member's name: "does not answer: …". */
+  readonly message: string;
+}
+
+/** What the members of the cluster file have answered. */
+export interface Answers {
+  /** Each has answered a linearizable read, so it has applied every write that its cluster has acknowledged. */
+  readonly serving: readonly Source[];
+  /** These report their status, but fail such a read. */
+  readonly isolated: readonly (Source & { readonly failure: EtcdError })[];
+  readonly silent: readonly PassedOver[];
+}
+
+/** No member is known to have the cluster's data, so only a stale copy can be taken. */
+export class NoSoundSource extends QuorateError {
+  readonly passedOver: readonly PassedOver[];
+
+  constructor(code: ErrorCode, why: string, passedOver: readonly PassedOver[], canCopy = true) {
+    super(code, why, {
+      ...(passedOver.length > 0 && { found: passedOver.map((one) => `${one.member} ${one.message}`).join("; ") }),
+      ...(canCopy && { next: "`quorate backup --allow-stale` saves what one member has; then see `quorate status`" }),
+    });
+    this.passedOver = passedOver;
+  }
 }
 
 /** Milliseconds for each request. */
-const deadline = 5_000;
+export const deadline = 5_000;
 
-/**
- * The healthy members, the best source first: followers before the leader, then the most advanced. Each has answered a
- * linearizable read, so it has every write that was acknowledged before. A NOSPACE alarm does not prevent a backup.
- * @throws QuorateError E_NO_QUORUM, E_CORRUPT, E_SNAPSHOT
- */
-export async function sourcesAmong(members: readonly Omit<Source, "status">[]): Promise<[Source, ...Source[]]> {
-  const ask = async ({ name, member }: Omit<Source, "status">): Promise<Source> => {
-    await member.proveQuorum(deadline);
-    return { name, member, status: await member.status(deadline) };
+/** Never rejects because of a member. */
+export async function askMembers(candidates: readonly Candidate[]): Promise<Answers> {
+  const answers = await Promise.all(candidates.map((candidate) => ask(candidate)));
+  return {
+    serving: answers.flatMap((answer) => ("status" in answer && !("failure" in answer) ? [answer] : [])),
+    isolated: answers.filter((answer) => "failure" in answer),
+    silent: answers.filter((answer) => "reason" in answer),
   };
-  const answers = await Promise.all(members.map((one) => ask(one).catch(asEtcdError)));
-  const serving = answers.filter((answer): answer is Source => !(answer instanceof EtcdError));
-  if (serving[0] === undefined)
-    throw new QuorateError("E_NO_QUORUM", "no member answers a linearizable read, so no backup was taken", {
-      found: answers.map((answer) => asEtcdError(answer).message).join("; "),
-    });
-  if (new Set(serving.map(({ status }) => status.clusterId)).size > 1)
-    throw new QuorateError("E_SNAPSHOT", "the members belong to different clusters");
-  const alarms = serving.some(({ status }) => status.errors.length > 0) ? await serving[0].member.alarms(deadline) : [];
-  const corrupt = alarms.filter(({ kind }) => kind !== "NOSPACE").map(({ memberId }) => memberId);
-  const leads = ({ status }: Source): number => Number(status.leaderId === status.memberId);
-  const [best, ...rest] = serving
-    .filter(({ status }) => !corrupt.includes(status.memberId) && !corrupt.includes("0"))
-    .sort((a, b) => leads(a) - leads(b) || Number(b.status.raftAppliedIndex - a.status.raftAppliedIndex));
-  if (best === undefined) throw new QuorateError("E_CORRUPT", "a CORRUPT alarm concerns every member that answers");
-  return [best, ...rest];
+}
+
+async function ask({ name, member }: Candidate): Promise<Source | Answers["isolated"][number] | PassedOver> {
+  const read = await member.proveQuorum(deadline).catch(asEtcdError);
+  try {
+    if (read instanceof EtcdError && !read.sent) throw read;
+    const status = await member.status(deadline);
+    const listed = status.isLearner ? [] : (await member.memberList(deadline)).members;
+    return { name, member, status, listed, ...(read instanceof EtcdError && { failure: read }) };
+  } catch (error) {
+    return { member: name, reason: "unreachable", message: `does not answer: ${asEtcdError(error).message}` };
+  }
+}
+
+/** Whether a member has this revision once it has applied all that its cluster has acknowledged. @throws EtcdError */
+export async function reaches({ member }: Candidate, revision: bigint): Promise<boolean> {
+  await member.proveQuorum(deadline);
+  return (await member.status(deadline)).revision >= revision;
+}
+
+/** The sources of a stale copy: voters that answer at all, the one that has applied the most first. */
+export function lastResorts({ serving, isolated }: Answers): Source[] {
+  const voters = [...serving, ...isolated].filter(({ status }) => !status.isLearner);
+  const companions = ({ status }: Source): number =>
+    voters.filter((other) => other.status.clusterId === status.clusterId).length;
+  const isAlarmed = ({ status }: Source): number =>
+    Number(status.errors.some((error) => error.includes(`memberID:${BigInt(`0x${status.memberId}`)} alarm:CORRUPT`)));
+  return voters.sort(
+    (a, b) =>
+      companions(b) - companions(a) ||
+      isAlarmed(a) - isAlarmed(b) ||
+      Number(b.status.raftAppliedIndex - a.status.raftAppliedIndex),
+  );
 }

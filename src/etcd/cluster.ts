@@ -5,6 +5,7 @@
 import type { Grant } from "../cluster-file/grant.js";
 import type { ListedMember } from "../cluster-file/spec.js";
 import type { KeyClient } from "./keys/api.js";
+import type { V2Key } from "./v2/read-keys.js";
 
 export interface Cluster {
   /** The client API of the member that serves this URL. Connects on first use. */
@@ -65,8 +66,13 @@ export interface Member {
   readonly auth: MemberAuth;
   /** Keys, leases and watches, over the same connection. Their code is loaded at the first call. */
   keys(): Promise<KeyClient>;
-  /** Streams the database, followed by its SHA-256, which is checked. The signal aborts the stream. */
-  snapshot(signal?: AbortSignal): AsyncIterable<Uint8Array>;
+  /** The keys of the v2 API, which no snapshot has, in the order of their paths; undefined when it is not served. */
+  v2Keys?(deadline: number): Promise<V2Key[] | undefined>;
+  /**
+   * Streams the database, followed by its SHA-256. The signal aborts the stream.
+   * @param check false leaves the check of that digest to the caller
+   */
+  snapshot(signal?: AbortSignal, check?: boolean): AsyncIterable<Uint8Array>;
   /**
    * The members in this member's v3 store, which may differ from its member list. They are read from a whole snapshot,
    * which is transferred but not stored.

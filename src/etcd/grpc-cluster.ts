@@ -20,7 +20,7 @@ export function openCluster(options: ClusterOptions): Cluster {
       let known = members.get(clientUrl);
       if (known === undefined) {
         const connection = new Connection(clientUrl, options);
-        known = { connection, member: memberOf(connection) };
+        known = { connection, member: memberOf(connection, options) };
         members.set(clientUrl, known);
       }
       return known.member;
@@ -33,9 +33,10 @@ export function openCluster(options: ClusterOptions): Cluster {
   };
 }
 
-const memberOf = (connection: Connection): Member => ({
+const memberOf = (connection: Connection, options: ClusterOptions): Member => ({
   ...memberState(connection),
   ...memberChanges(connection),
   auth: memberAuth(connection),
   keys: async () => (await import("./keys/client.js")).keyClient(connection),
+  v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(connection.address.url, options, deadline),
 });

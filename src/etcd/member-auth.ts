@@ -1,6 +1,7 @@
 /** Users and roles at one member. */
 import type { Grant } from "../cluster-file/grant.js";
 import { EtcdError, type AuthChange, type MemberAuth } from "./cluster.js";
+import type { Permission } from "./proto/auth.js";
 import { AuthDefinition } from "./proto/rpc.js";
 import type { Connection } from "./transport/connection.js";
 import { serviceOf } from "./transport/request.js";
@@ -9,6 +10,12 @@ import { grpcStatus } from "./transport/status.js";
 const { methods } = AuthDefinition;
 /** In the order of etcd's Permission.Type. */
 const kinds: readonly Grant["kind"][] = ["read", "write", "readwrite"];
+
+export const grantOf = ({ permType, key, rangeEnd }: Permission): Grant => ({
+  kind: kinds[permType] ?? "readwrite",
+  key: Buffer.from(key).toString("latin1"),
+  end: Buffer.from(rangeEnd).toString("latin1"),
+});
 
 const authOf = (connection: Connection) => serviceOf(connection, AuthDefinition);
 type Auth = ReturnType<typeof authOf>;
@@ -21,11 +28,7 @@ export function memberAuth(connection: Connection): MemberAuth {
     async grants(role, deadline) {
       if (role === "root") return [];
       const { perm } = await auth(methods.roleGet, { role }, deadline);
-      return perm.map(({ permType, key, rangeEnd }) => ({
-        kind: kinds[permType] ?? "readwrite",
-        key: Buffer.from(key).toString("latin1"),
-        end: Buffer.from(rangeEnd).toString("latin1"),
-      }));
+      return perm.map((one) => grantOf(one));
     },
     users: async (deadline) => (await auth(methods.userList, {}, deadline)).users.toSorted(),
     rolesOf: async (name, deadline) => (await auth(methods.userGet, { name }, deadline)).roles.toSorted(),

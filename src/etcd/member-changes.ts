@@ -10,11 +10,10 @@ import {
   SnapshotRequest,
   type SnapshotResponse,
 } from "./proto/rpc.js";
+import { checkDigest } from "./snapshot-check.js";
 import type { Connection } from "./transport/connection.js";
 import { methodOf } from "./transport/method.js";
 import { serverStream, serviceOf } from "./transport/request.js";
-import { createHash } from "node:crypto";
-import { grpcStatus } from "./transport/status.js";
 
 type Changes =
   | ("addLearner" | "promoteMember" | "removeMember" | "updateMember" | "moveLeader" | "downgrade" | "disarm")
@@ -40,10 +39,11 @@ export function memberChanges(connection: Connection): Pick<Member, Changes> {
   const maintenance = serviceOf(connection, MaintenanceDefinition);
   const { memberAdd, memberPromote, memberRemove, memberUpdate } = ClusterDefinition.methods;
   const { alarm, defragment, downgrade, hashKV, moveLeader, snapshot } = MaintenanceDefinition.methods;
-  const snapshotOf = (signal?: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> =>
-    checkedSnapshot(
-      serverStream(connection, methodOf(MaintenanceDefinition, snapshot), SnapshotRequest.create(), { signal, idleMs }),
-    );
+  const snapshotOf = (signal?: AbortSignal, check = true): AsyncGenerator<Uint8Array, void, undefined> => {
+    const method = methodOf(MaintenanceDefinition, snapshot);
+    const answers = serverStream(connection, method, SnapshotRequest.create(), { signal, idleMs });
+    return check ? checkedSnapshot(answers) : blobsOf(answers);
+  };
   return {
     addLearner: async (peerUrl, deadline) =>
       void (await cluster(memberAdd, { peerURLs: [peerUrl], isLearner: true }, deadline)),
@@ -83,28 +83,12 @@ export function memberChanges(connection: Connection): Pick<Member, Changes> {
   };
 }
 
-const digestBytes = 32;
+type Answers = AsyncIterable<Pick<SnapshotResponse, "blob">>;
 
-/**
- * Passes on every byte that etcd sends. The last 32 are the SHA-256 of the others (v3rpc/maintenance.go); they are
- * passed on too, because `snapshot restore` checks them.
- * @throws EtcdError with status DATA_LOSS when the checksum does not match
- */
-export async function* checkedSnapshot(
-  answers: AsyncIterable<Pick<SnapshotResponse, "blob">>,
-): AsyncGenerator<Uint8Array, void, undefined> {
-  const hash = createHash("sha256");
-  // The last 32 bytes received may be the checksum, so they are hashed only when more data follows.
-  let tail: Uint8Array = Buffer.alloc(0);
-  for await (const { blob } of answers) {
-    const isLong = blob.length >= digestBytes;
-    if (isLong) hash.update(tail);
-    const joined: Uint8Array = isLong ? blob : Buffer.concat([tail, blob]);
-    const rest = Math.max(0, joined.length - digestBytes);
-    hash.update(joined.subarray(0, rest));
-    tail = joined.subarray(rest);
-    yield blob;
-  }
-  if (!hash.digest().equals(tail))
-    throw new EtcdError("status", "the snapshot does not match its own checksum", grpcStatus.DATA_LOSS);
+async function* blobsOf(answers: Answers): AsyncGenerator<Uint8Array, void, undefined> {
+  for await (const { blob } of answers) yield blob;
 }
+
+/** @throws like `checkDigest` */
+export const checkedSnapshot = (answers: Answers): AsyncGenerator<Uint8Array, void, undefined> =>
+  checkDigest(blobsOf(answers));

@@ -1,6 +1,8 @@
 /** Backups for people. */
+import type { Backup } from "../backup/backup.js";
 import type { VaultProblem } from "../backup/failure.js";
 import type { BackupRow } from "../backup/rows.js";
+import type { PassedOver } from "../backup/source.js";
 import type { BackupState } from "../backup/state.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
@@ -26,6 +28,22 @@ export const vaultProblemLines = (problems: readonly VaultProblem[], layout: Tex
     signedLines(layout.style.red("✗"), `${vault}: ${message} (${code})`, layout),
   );
 
+/** What an operator must know about a new backup, one paragraph each. */
+export function backupWarnings({ name, manifest }: Backup, passedOver: readonly PassedOver[]): string[] {
+  const { stale, v2Missing } = manifest;
+  const warnings = passedOver.map(({ member, reason, message }) => {
+    const next = reason === "differs" ? ` See \`quorate hash-check\`, then \`quorate rebuild ${member}\`.` : "";
+    return `${member} was not used: it ${message}.${next}`;
+  });
+  if (v2Missing !== undefined) warnings.push(`The keys of the v2 API are not in this backup: ${v2Missing}.`);
+  if (stale !== undefined)
+    warnings.push(
+      `This copy may lack writes or have wrong data: ${stale}. It does not count as a backup, and is restored only ` +
+        `by its name: \`quorate restore ${name}\`.`,
+    );
+  return warnings;
+}
+
 /** What is overdue or wrong; nothing when all is well. */
 export const troubleLines = (
   { overdue, problems }: Pick<BackupState, "overdue" | "problems">,
@@ -49,10 +67,11 @@ export function backupsTable(
   now: number,
   { style }: TextLayout,
 ): string[] {
-  const proof = ({ signed, provenAt, copies }: BackupRow): string => {
+  const proof = ({ signed, stale, provenAt, copies }: BackupRow): string => {
     if (!signed) return style.red("unsigned");
     if (provenAt !== undefined) return style.green(`${shortSpan(now - Date.parse(provenAt))} ago`);
-    return copies.every(({ damage }) => damage !== undefined) ? style.red("damaged") : style.yellow("no");
+    if (copies.every(({ damage }) => damage !== undefined)) return style.red("damaged");
+    return style.yellow(stale === undefined ? "no" : "stale");
   };
   const mixed = new Set(rows.map(({ cluster }) => cluster)).size > 1;
   const cells = rows.map((row) => ({
@@ -63,5 +82,8 @@ export function backupsTable(
     WHERE: row.copies.map(({ vault, damage }) => `${vaults.indexOf(vault) + 1}${damage ? "✗" : ""}`).join(","),
   }));
   const body = rows.length === 0 ? ["No backup was found."] : titledTable(cells, style);
-  return [...body, "", ...vaults.map((url, index) => `Vault ${index + 1}: ${url}`)];
+  const legend = rows.some(({ stale }) => stale !== undefined)
+    ? ["stale: may lack writes or have wrong data; restored only when it is named"]
+    : [];
+  return [...body, "", ...legend, ...vaults.map((url, index) => `Vault ${index + 1}: ${url}`)];
 }

@@ -57,12 +57,18 @@ async function* pruneVault(
     if (keptFor.length === 0 && !dryRun) for (const object of objects) await vault.remove(object.name);
     return { vault: vault.url, kind, name, bytes: objects.reduce((sum, { size }) => sum + size, 0), keptFor };
   }
-  const points = backups.flatMap(({ name, manifest: { takenAt }, copies }) =>
+  const points = backups.flatMap(({ name, manifest: { takenAt, stale }, copies }) =>
     copies
       .filter((copy) => copy.vault === vault)
       .map(
         ({ damage, proof, objects }) =>
-          ({ name, takenAt, objects, state: damage ? "damaged" : proof ? "proven" : "unproven" }) as const,
+          ({
+            name,
+            takenAt,
+            objects,
+            isStale: stale !== undefined,
+            state: damage ? "damaged" : proof ? "proven" : "unproven",
+          }) as const,
       ),
   );
   const reasons = reasonsToKeep(points, store.settings.keep);

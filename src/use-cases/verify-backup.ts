@@ -8,7 +8,9 @@ import { folderOf, partsOf, proofNumbers, proofOf } from "../backup/names.js";
 import { checkPart } from "../backup/parts.js";
 import { compareWithManifest } from "../backup/proof.js";
 import { writeSigned } from "../backup/signed.js";
+import { compareV2Keys, fetchV2Keys } from "../backup/v2-part.js";
 import { QuorateError } from "../errors/errors.js";
+import type { V2Key } from "../etcd/v2/read-keys.js";
 import { inWorkFolder } from "../files/work-folder.js";
 import type { BackupWorld } from "../world/world.js";
 
@@ -29,12 +31,17 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
   const [store, { clock }, { name, manifest }] = [await world.backups(), world, backup];
   const [proven, problems]: [Verified["proven"][number][], VaultProblem[]] = [[], []];
   let restoring: Promise<number> | undefined;
-  async function restore(file: string): Promise<number> {
+  async function restore(file: string, v2Keys: readonly V2Key[] | undefined): Promise<number> {
     transfer.progress?.(0, undefined, `restoring into a throw-away etcd ${manifest.version}`);
     const begun = clock.elapsed();
-    const scratch = await world.scratchEtcd(file, manifest.version);
+    const scratch = await world.scratchEtcd(file, manifest.version, [], [], v2Keys);
     const tookMs = clock.elapsed() - begun;
-    await compareWithManifest(scratch.member, manifest).finally(() => scratch.stop());
+    try {
+      await compareWithManifest(scratch.member, manifest, file);
+      if (v2Keys !== undefined) await compareV2Keys(scratch.member, v2Keys, () => clock.elapsed() - begun);
+    } finally {
+      await scratch.stop();
+    }
     return tookMs;
   }
   async function measure(copy: Copy, file: string): Promise<Omit<Proof, "at">> {
@@ -44,9 +51,10 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
     if (manifest.parts.caKeys !== undefined) await checkPart(copy.vault, manifest.parts.caKeys);
     const begun = clock.elapsed();
     await readContext(store, only);
+    const v2Keys = await fetchV2Keys(store, only);
     await fetchSnapshot(store, only, file, transfer);
     const fetchMs = Math.round(clock.elapsed() - begun);
-    return { fetchMs, rtoMs: fetchMs + Math.round(await (restoring ??= restore(file))) };
+    return { fetchMs, rtoMs: fetchMs + Math.round(await (restoring ??= restore(file, v2Keys))) };
   }
   async function record({ vault }: Copy, proof: Proof): Promise<void> {
     const [last = 0] = proofNumbers(await vault.list(folderOf(name)));

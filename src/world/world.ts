@@ -4,6 +4,7 @@
  */
 import type { ScratchEtcd, Store } from "../backup/store.js";
 import type { Cluster, Member, Through } from "../etcd/cluster.js";
+import type { V2Key } from "../etcd/v2/read-keys.js";
 import type { Host } from "../host/host.js";
 import type { Authority } from "../pki/authority.js";
 import type { Release } from "../release/release.js";
@@ -30,9 +31,17 @@ export interface World {
    * Restore a snapshot file of this machine into a throw-away etcd, and wait until it serves. Its leases run from then.
    * @param snapshot absolute path; the file is not changed
    * @param flags more flags for etcd, which override the usual ones
+   * @param restoreFlags more flags for `snapshot restore`
+   * @param v2Keys to be served by the v2 API
    * @throws QuorateError E_SCRATCH_ETCD, E_RELEASE_*
    */
-  scratchEtcd(snapshot: string, version: string, flags?: readonly string[]): Promise<ScratchEtcd>;
+  scratchEtcd(
+    snapshot: string,
+    version: string,
+    flags?: readonly string[],
+    restoreFlags?: readonly string[],
+    v2Keys?: readonly V2Key[],
+  ): Promise<ScratchEtcd>;
   /**
    * Make the data of a cluster of one on this machine, from the files of a member, which are only read.
    * @throws QuorateError E_CHANGED, E_HOST_*, E_RELEASE_*, E_SCRATCH_ETCD, E_SNAPSHOT

@@ -16,7 +16,7 @@ test.each<[string, string, (path: string, older: string) => void]>([
   ["altered", "E_BACKUP_SIGNATURE", edit('"keys":3', '"keys":4')],
   ["unsigned", "E_BACKUP_SIGNATURE", edit(/\n.*/s, "\n")],
   ["cut", "E_BACKUP_DAMAGED", (path) => truncateSync(path, 50)],
-  ["of a newer format", "E_BACKUP_FORMAT", edit('"format":1', '"format":2')],
+  ["of a newer format", "E_BACKUP_FORMAT", edit('"format":1', '"format":99')],
   ["that of an older backup", "E_BACKUP_DAMAGED", (path, older) => copyFileSync(older, path)],
   ["changed to lead out of the vault", "E_BACKUP_DAMAGED", edit('"name":"backups', '"name":"../backups')],
   ["changed to name another cluster", "E_BACKUP_SIGNATURE", edit('"trial"', '"other"')],

@@ -2,9 +2,8 @@
 import { randomBytes } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { compareWithManifest } from "../../src/backup/proof.js";
 import { EtcdError, type Member } from "../../src/etcd/cluster.js";
-import { backupRound, backupState, fetchSnapshot, takeBackup, verifyBackup, type World } from "../../src/index.js";
+import { backupRound, backupState, readContext, takeBackup, verifyBackup, type World } from "../../src/index.js";
 import { until } from "../support/until.js";
 import { BackupSite } from "./site.js";
 
@@ -64,17 +63,17 @@ test("a proof fails when revision, key count or hash differ, and retention then 
   });
 });
 
-test("a lease that expires in the throw-away etcd does not fail the proof", () =>
+test("many leases are all listed, without a request for each", () =>
   site.inWorld(async (spec, world, member) => {
-    const { kv, lease } = await member.keys();
-    await kv.put("leased", "", { lease: (await lease.grant(900n, 5n)).ID });
-    const { backup } = await takeBackup(spec, world, { verify: false });
-    await fetchSnapshot(await world.backups(), backup, site.at("leased.db"));
-    const scratch = await world.scratchEtcd(site.at("leased.db"), "3.5.30");
-    await (await scratch.member.keys()).lease.revoke(5n);
-    await expect(
-      compareWithManifest(scratch.member, backup.manifest).finally(() => scratch.stop()),
-    ).resolves.toBeUndefined();
+    const client = await member.keys();
+    const ids = Array.from({ length: 700 }, (_, index) => BigInt(1_000 + index));
+    await Promise.all(ids.map((id) => client.lease.grant(900n, id)));
+    const refuse = () => Promise.reject(new Error("a request for one lease or user"));
+    const keys = async () => ({ ...client, lease: { ...client.lease, timeToLive: refuse } });
+    const auth = { ...member.auth, rolesOf: refuse, grants: refuse };
+    const { backup } = await takeBackup(spec, through(world, { ...member, keys, auth }), { verify: false });
+    const { leases } = await readContext(await world.backups(), backup);
+    expect(leases).toEqual(ids.map((id) => ({ id: `${id}`, grantedSeconds: 900, remainingSeconds: 900 })));
   }));
 
 test("a file that is no snapshot is reported in etcd's words", () =>

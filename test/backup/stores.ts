@@ -30,7 +30,7 @@ export async function storeWith(backup: object = {}, options: StoreOptions = {},
 export async function putBackup(
   store: Store,
   number: number,
-  { at = Date.now(), proven = true, cluster = "trial" } = {},
+  { at = Date.now(), proven = true, cluster = "trial", stale = false } = {},
 ): Promise<string> {
   const [name, takenAt] = [newName(number, at), new Date(at).toISOString()];
   const part = async (file: string) =>
@@ -38,6 +38,7 @@ export async function putBackup(
   const manifest = {
     ...{ cluster, clusterId: "c1", takenAt, member: "a", version: "3.5.30", tool: "0.1.0", revision: "7" },
     ...{ compactRevision: "0", raftTerm: "2", raftIndex: "9", source: { revision: "7", hashKv: 1, keys: 3 } },
+    ...(stale && { format: 2, stale: "no quorum" }),
     parts: { snapshot: await part("snapshot.db"), context: await part("context.json") },
   };
   for (const vault of store.vaults) {

@@ -10,12 +10,15 @@ const row = z.strictObject({
   ...{ name: text, cluster: text, clusterId: text, takenAt: text, ageMs: number, member: text, version: text },
   ...{ revision: text, bytes: number, databaseBytes: number, keys: number, encrypted: flag, signed: flag },
   ...{ provenAt: text.optional(), rtoMs: number.optional(), rpoMs: number.optional() },
+  stale: text.optional(),
+  hasV2Keys: flag.optional(),
   copies: z.array(z.strictObject({ vault: text, proven: flag, damage: text.optional() })),
 });
+const passedOver = z.array(z.strictObject({ member: text, reason: text, message: text }));
 const trouble = { overdue: z.array(text), problems };
 
 export const backupAnswers = {
-  take: { backup: row.optional(), tookMs: number.optional(), proven, removed: decisions, problems },
+  take: { backup: row.optional(), tookMs: number.optional(), proven, removed: decisions, problems, passedOver },
   verify: { name: text, proven, problems },
   prune: { dryRun: flag, decisions, problems },
   list: { vaults: z.array(text), backups: z.array(row), due: z.enum(["backup", "proof"]).optional(), ...trouble },

@@ -1,4 +1,5 @@
 /** `quorate backup verify [NAME]`. */
+import { isStale } from "../../backup/backup.js";
 import { readCatalogue } from "../../backup/catalogue.js";
 import { chooseBackup } from "../../backup/choose.js";
 import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
@@ -20,8 +21,8 @@ export const run = (session: Session, [which = "latest"]: readonly string[], opt
     const { revision, source } = backup.manifest;
     session.answer({ ...verified, problems });
     session.print(
-      `Backup ${backup.name}: revision ${revision}, ${source.keys} keys`,
-      ...provenLines(verified, session.layout),
+      `${isStale(backup) ? "Stale copy" : "Backup"} ${backup.name}: revision ${revision}, ${source.keys} keys`,
+      ...provenLines(verified, session.layout, isStale(backup)),
     );
     if (!backup.signed) session.warn("! Its manifest has no trusted signature, so the result is not recorded.");
     session.note(...vaultProblemLines(problems, session.layout));
@@ -29,10 +30,11 @@ export const run = (session: Session, [which = "latest"]: readonly string[], opt
     return problems.length === 0 ? exit.done : exit.degraded;
   });
 
-export function provenLines({ proven }: Verified, layout: TextLayout): string[] {
+/** @param stale such a copy is only shown to be equal to its source, which proves nothing about the cluster */
+export function provenLines({ proven }: Verified, layout: TextLayout, stale = false): string[] {
   if (proven.length === 0) return [`${layout.style.red("✗")} not proven`];
   return proven.flatMap(({ vault, rtoMs }) => {
     const text = `a throw-away etcd served the same revision, HashKV and key count after ${elapsed(rtoMs)}`;
-    return signedLines(layout.style.green("✓"), `proven from ${vault}: ${text}`, layout);
+    return signedLines(layout.style.green("✓"), `${stale ? "restored" : "proven"} from ${vault}: ${text}`, layout);
   });
 }

@@ -6,7 +6,11 @@ import { declareVault } from "../vault-options.js";
 import { examples, type Verb } from "../verb.js";
 
 const actions = {
-  take: { args: 0, options: [...keys, "vault", "ifDue", "noVerify"], load: () => import("../backup/take.js") },
+  take: {
+    args: 0,
+    options: [...keys, "vault", "ifDue", "noVerify", "allowStale"],
+    load: () => import("../backup/take.js"),
+  },
   verify: { args: 1, options: reading, load: () => import("../backup/verify.js") },
   schedule: {
     args: 0,
@@ -26,6 +30,7 @@ export const verb: Verb = {
       .argument("[arguments...]", "verify [BACKUP]; ls [PREFIX]; cat KEY; diff [BACKUP] [BACKUP or living]")
       .option("--if-due", "do only what `backup.every` and `backup.verify-every` ask for now")
       .option("--no-verify", "do not prove the new backup")
+      .option("--allow-stale", "without a quorum or a sound member: save a marked copy anyway")
       .option("--dry-run", "with prune or schedule: show what would be done");
     declareJob(command, "with schedule");
     command.option("--from <backup>", "with ls or cat: a name, a number, proven, or latest (default)");
@@ -34,6 +39,7 @@ export const verb: Verb = {
     examples(command, [
       ["quorate backup", "store in every vault, prove, and prune"],
       ["quorate backup --if-due", "for cron, CI and timers"],
+      ["quorate backup --allow-stale", "save what is left, before a repair"],
       ["quorate backup schedule", "install a systemd timer for that"],
       ["quorate backup verify 12", "prove backup number 12 again"],
       ["quorate backup prune --dry-run", "what `backup.keep` would remove"],
@@ -44,7 +50,7 @@ export const verb: Verb = {
     ]);
     command.addHelpText(
       "after",
-      "\nExit codes: 0 done, 3 not in every vault, 1 not stored or not proven.\n`diff` exits with 2 when keys differ.",
+      "\nExit codes: 0 done, 3 not in every vault or without its v2 keys, 1 not stored\nor not proven. `diff` exits with 2 when keys differ.",
     );
   },
 

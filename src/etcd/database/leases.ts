@@ -4,7 +4,7 @@ import type { BoltFile } from "./bolt-file.js";
 import type { Entry } from "./bolt-tree.js";
 
 /** The granted TTL in seconds by lease ID. @throws RangeError for a damaged file */
-export function leasesIn(file: BoltFile): Map<bigint, bigint> {
+export function leasesIn(file: Pick<BoltFile, "entries">): Map<bigint, bigint> {
   const leases = new Map<bigint, bigint>();
   for (const { key, value } of file.entries("lease"))
     for (const reader = new BinaryReader(value); reader.pos < reader.len;) {

@@ -1,6 +1,6 @@
 /**
  * Reads an etcd database file (bbolt) from a stream. The file may be gigabytes long, so only those pages are kept that
- * can lead to a small bucket with short, printable keys. Layout: bbolt, internal/common/{page,meta}.go.
+ * can lead to another bucket than `key`. Layout: bbolt, internal/common/{page,meta}.go.
  */
 import { PageStream } from "./page-stream.js";
 
@@ -21,12 +21,14 @@ export const bucketFlag = 0x01;
 
 export const magic = 0xed0cdaed;
 export const metaBytes = 80;
-/** Bytes. A database file that etcd has written does not have this many pages to keep. */
+/** Bytes. A database file that etcd has written does not have this many pages with names. */
 const keptLimit = 64 * 2 ** 20;
 /** Matches the names of buckets and users and the IDs of members, but not key revisions or lease IDs. */
 const readable = /^[\x20-\x7e]+$/;
+/** Bytes of other pages, such as those of leases. A bucket with more cannot be read from the stream. */
+const othersLimit = 32 * 2 ** 20;
 const longestName = 255;
-/** A node of names has at most this many pages after its first. */
+/** A kept node has at most this many pages after its first. */
 const mostOverflow = 255;
 
 /** @throws RangeError when the stream is not an etcd database file */
@@ -53,6 +55,7 @@ export class Sieve {
   #root: { readonly page: bigint; readonly transaction: bigint } | undefined;
   readonly #kept = new Map<number, Buffer[]>();
   #keptBytes = 0;
+  #othersBytes = 0;
   /** The last page of each kept node that has not ended. A free page may overlap a page in use. */
   readonly #flowing = new Map<number, number>();
 
@@ -96,7 +99,7 @@ export class Sieve {
     if ((kind !== pageKind.leaf && kind !== pageKind.branch) || Number(u64(this, page, 0)) !== number) return;
     const node = { number, isLeaf: kind === pageKind.leaf, count: u16(this, page, 10) };
     this.#onNode?.(node, stream);
-    this.#keepIfNamed(stream, node, page);
+    this.#keepUnlessChanges(stream, node, page);
   }
 
   #seeMeta(page: Buffer): void {
@@ -106,28 +109,36 @@ export class Sieve {
       this.#root = { page: u64(this, page, 32), transaction };
   }
 
-  /** Keeps an empty node, and one whose first key is a name. */
-  #keepIfNamed(stream: PageStream, { number, isLeaf, count }: StreamedNode, page: Buffer): void {
+  /** Judges a node by its first key. */
+  #keepUnlessChanges(stream: PageStream, { number, isLeaf, count }: StreamedNode, page: Buffer): void {
     if (count === 0) return this.#keep(number, page.subarray(0, headerBytes));
     const keyAt = headerBytes + u32(this, page, headerBytes + (isLeaf ? 4 : 0));
     const length = u32(this, page, headerBytes + (isLeaf ? 8 : 4));
     const overflow = u32(this, page, 12);
     if (length === 0 || length > longestName || overflow > mostOverflow) return;
     if (keyAt + length > (1 + overflow) * page.length) return;
-    let isName: boolean | undefined;
+    let isWanted: boolean | undefined;
     // Behind a long list of entries, the first key is in a later page. The node is kept until that shows.
     stream.read(number * page.length + keyAt, length, (key) => {
-      isName = readable.test(key.toString("latin1"));
-      if (!isName) this.#drop(number);
+      isWanted = this.#admit(key, (1 + overflow) * page.length);
+      if (!isWanted) this.#drop(number);
     });
-    if (isName === false) return;
+    if (isWanted === false) return;
     this.#keep(number, page);
     if (overflow > 0) this.#flowing.set(number, number + overflow);
   }
 
+  #admit(firstKey: Buffer, nodeBytes: number): boolean {
+    if (isRevision(firstKey)) return false;
+    if (readable.test(firstKey.toString("latin1"))) return true;
+    if (this.#othersBytes + nodeBytes > othersLimit) return false;
+    this.#othersBytes += nodeBytes;
+    return true;
+  }
+
   #keep(number: number, page: Buffer): void {
     this.#keptBytes += page.length;
-    if (this.#keptBytes > keptLimit)
+    if (this.#keptBytes - this.#othersBytes > keptLimit)
       throw new RangeError("this is not an etcd database file: it has more than 64 MiB of bucket and name pages");
     this.#kept.set(number, [...(this.#kept.get(number) ?? []), Buffer.from(page)]);
   }
@@ -138,6 +149,10 @@ export class Sieve {
     this.#flowing.delete(number);
   }
 }
+
+/** Two numbers of 64 bits with "_" between them, and "t" behind them for a deletion. */
+const isRevision = (key: Buffer): boolean =>
+  (key.length === 17 || key.length === 18) && key[0] === 0 && key[8] === 0x5f;
 
 type ByteOrder = Pick<Pages, "littleEndian">;
 

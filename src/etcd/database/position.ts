@@ -2,7 +2,7 @@
  * Finds the revision of a snapshot while it streams by, since etcd does not say at which one it took it. It is the
  * last key of the bucket "key" (server/storage/mvcc/kvstore.go, restore). One number per page is enough to find that.
  */
-import { elementBytes, headerBytes, Sieve, u32, u64 } from "./pages.js";
+import { elementBytes, headerBytes, Sieve, u32, u64, type Pages } from "./pages.js";
 import { bucketsIn } from "./bolt-tree.js";
 import { bucketOf, sourceOf } from "./stored-members.js";
 
@@ -18,8 +18,8 @@ export interface Position {
 /** The revision of a database without keys. */
 const firstRevision = 1n;
 
-/** Both functions throw RangeError when the stream is not an etcd database. */
-export function positionReader(): { push(bytes: Uint8Array): void; end(): Position } {
+/** All three functions throw RangeError when the stream is not an etcd database. */
+export function positionReader(): { push(bytes: Uint8Array): void; end(): Position; pages(): Pages } {
   /** By page: the revision of a leaf's last key, or the negated number of a branch's last child. */
   let lastOf = new BigInt64Array(1024);
   const sieve: Sieve = new Sieve(({ number, isLeaf, count }, stream) => {
@@ -40,6 +40,7 @@ export function positionReader(): { push(bytes: Uint8Array): void; end(): Positi
   });
   return {
     push: (bytes) => sieve.push(bytes),
+    pages: () => sieve.end(),
     end() {
       const pages = sieve.end();
       const meta = bucketOf(pages, "meta");

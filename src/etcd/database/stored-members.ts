@@ -4,6 +4,7 @@
  * (server/etcdserver/api/membership/store.go).
  */
 import type { StoredMembers } from "../cluster.js";
+import type { BoltFile } from "./bolt-file.js";
 import { entriesOf, type PageSource, type Slice } from "./bolt-tree.js";
 import { pagesOf, type Pages } from "./pages.js";
 
@@ -27,6 +28,11 @@ function isLearner(value: Buffer): boolean {
 export function bucketOf(pages: Pages, name: string): ReadonlyMap<string, Buffer> {
   return new Map([...entriesOf(sourceOf(pages), name)].map(({ key, value }) => [key.toString("latin1"), value]));
 }
+
+/** The buckets of a streamed file, in the way of a file on the disk. */
+export const bucketsOf = (pages: Pages): Pick<BoltFile, "entries"> => ({
+  entries: (bucket, backwards) => entriesOf(sourceOf(pages), bucket, backwards),
+});
 
 export function sourceOf(pages: Pages): PageSource {
   const page = (number: number): Slice => {

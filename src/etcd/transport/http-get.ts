@@ -4,8 +4,15 @@ import type { ConnectionOptions } from "./connection.js";
 import { dial } from "./dial.js";
 import { connectFailure } from "./failure.js";
 
-/** Maximum length of a response in characters; etcd sends no response this long. */
-const longest = 8_000_000;
+/** A response with another status than 200. */
+export class HttpStatusError extends Error {
+  readonly status: number | undefined;
+
+  constructor(status: number | undefined) {
+    super(`status ${status}`);
+    this.status = status;
+  }
+}
 
 const timedOut = (): Error => Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" });
 
@@ -13,6 +20,7 @@ const timedOut = (): Error => Object.assign(new Error("no answer in time"), { co
  * The request does not keep the process alive, so the caller needs a timer of its own while it waits.
  * @param deadline milliseconds after which the connection is closed
  * @param secured called when the TLS handshake is complete on this side
+ * @param longest the most characters of a response
  * @returns the text of a response with status 200
  * @throws EtcdError when the connection fails; another Error for any other failure
  */
@@ -22,6 +30,7 @@ export async function httpGet(
   { tls, through }: Pick<ConnectionOptions, "tls" | "through">,
   deadline: number,
   secured: () => void = () => undefined,
+  longest = 8_000_000,
 ): Promise<string> {
   const address = parseAddress(url);
   const socketPath = await through?.(address);
@@ -36,16 +45,21 @@ export async function httpGet(
         return socket.once("error", (error) => reject(connectFailure(address.origin, error)));
       },
     });
+    // Rejected first, since the socket would report the error as one of the connection.
+    const fail = (error: Error): void => {
+      reject(error);
+      asked.destroy(error);
+    };
     const timer = setTimeout(() => asked.destroy(timedOut()), deadline).unref();
     asked.once("close", () => clearTimeout(timer));
     asked.once("error", reject);
     asked.once("response", (response) => {
       let text = "";
-      if (response.statusCode !== 200) asked.destroy(new Error(`status ${response.statusCode}`));
+      if (response.statusCode !== 200) fail(new HttpStatusError(response.statusCode));
       response.setEncoding("utf8");
       response.on("data", (chunk: string) => {
         text += chunk;
-        if (text.length > longest) asked.destroy(new Error("the answer is too long"));
+        if (text.length > longest) fail(new Error("the answer is too long"));
       });
       response.once("end", () => resolve(text));
       response.once("error", reject);

@@ -6,6 +6,7 @@ import type { Transfer } from "../../backup/fetch.js";
 import { backupOf, type BackupSpec } from "../../cluster-file/backup-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { sha256Of } from "../../files/digest.js";
+import { backupWarnings } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
 import { backupRound, type Round } from "../../use-cases/backup-round.js";
 import { backupState } from "../../use-cases/backup-state.js";
@@ -55,6 +56,7 @@ function planOf(member: string, { to, verify, keep }: BackupSpec): PlanView {
 const linesOf = ({ taken, verified, pruned, problems }: Round): string[] =>
   [
     taken?.backup.copies.map(({ vault }) => `saved ${taken.backup.name} to ${vault.url}`),
+    taken && backupWarnings(taken.backup, taken.passedOver ?? []),
     verified?.proven.map(({ vault, rtoMs }) => `proven: ${verified.name} of ${vault} restores in ${elapsed(rtoMs)}`),
     pruned?.decisions.flatMap((one) =>
       one.keptFor.length > 0 ? [] : `removed ${one.kind} ${one.name} from ${one.vault}`,
