@@ -89,7 +89,10 @@ async function saveByHand(cluster: LocalCluster): Promise<number> {
     writeFileSync(join(cluster.folder, flag), pem, { mode: 0o600 });
     argv.push(`--${flag}=${flag}`);
   }
-  const { code, stderr, took } = await execute([...argv, "snapshot", "save", "saved"], { cwd: cluster.folder, timeout: 600_000 });
+  const { code, stderr, took } = await execute([...argv, "snapshot", "save", "saved"], {
+    cwd: cluster.folder,
+    timeout: 600_000,
+  });
   if (code !== 0) throw new Error(`etcdctl snapshot save ended with ${code}\n${stderr}`);
   removeSaved(cluster);
   return took;

@@ -28,6 +28,7 @@ export interface RestoreOptions extends PlanningFlags, ChangeOptions, MomentOpti
   readonly snapshot?: string;
   readonly dryRun?: boolean;
   readonly anew?: boolean;
+  readonly dropV2?: boolean;
   readonly fence?: boolean;
   readonly bumpRevision?: bigint;
 }

@@ -55,6 +55,8 @@ export type HostAction =
       readonly data: string;
       readonly wal: string | undefined;
     })
+  /** Overwrite the Raft snapshot, which has the v2 store, in what was unpacked in `data`. */
+  | { readonly do: "replace-raft-snapshot"; readonly data: string; readonly content: RaftSnapshotFile }
   /** Move the content of `path` to `aside`, and what was unpacked in `staged` to `path`. */
   | (Owner & { readonly do: "exchange-data"; readonly path: string; readonly staged: string; readonly aside: string })
   | { readonly do: "reload-units" }
@@ -101,3 +103,11 @@ export type HostAction =
       readonly algorithm: string;
       readonly csr: (pem: string) => void;
     });
+
+/** A file of the operator's machine, and its name in `member/snap`. */
+export interface RaftSnapshotFile {
+  readonly name: string;
+  readonly file: string;
+  readonly length: number;
+  readonly sha256: string;
+}

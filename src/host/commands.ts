@@ -25,6 +25,7 @@ import { exchangeData, unpackSnapshot } from "./restore-commands.js";
 import { disableUnit, enableUnit, reloadUnits, startUnit, stopUnit } from "./systemd-commands.js";
 import { QuorateError } from "../errors/errors.js";
 import { enterFolder } from "./enter-folder.js";
+import { replaceRaftSnapshot } from "./v2-commands.js";
 
 /** A member that is a plain process on this machine: the paths of its run script and of quorate's own folder. */
 export interface LocalMember {
@@ -114,6 +115,8 @@ function commandFor(
       return replaceEnd(action);
     case "unpack-snapshot":
       return unpackSnapshot(action, local !== undefined);
+    case "replace-raft-snapshot":
+      return replaceRaftSnapshot(action);
     case "exchange-data":
       return exchangeData(action);
     case "reload-units":

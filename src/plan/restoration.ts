@@ -2,6 +2,7 @@
 import { fenced } from "../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
 import { invariant } from "../errors/errors.js";
+import type { RaftSnapshotFile } from "../host/action.js";
 import type { Reachable } from "../host/host.js";
 import type { Facts } from "../observe/facts.js";
 import { restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
@@ -12,7 +13,14 @@ import type { PlanRequest } from "./request.js";
 export interface Restoration {
   readonly record: RestoreRecord;
   /** The checked file on this machine, and the bump (decimal) that it still needs; undefined when a restore continues. */
-  readonly snapshot: { readonly file: string; readonly length: number; readonly bump: string } | undefined;
+  readonly snapshot:
+    | {
+        readonly file: string;
+        readonly length: number;
+        readonly bump: string;
+        readonly raftSnapshot?: RaftSnapshotFile | undefined;
+      }
+    | undefined;
   /** Some host records that the members were checked: clients may have written since, so no data is replaced. */
   readonly isChecked: boolean;
   /** Whether clients are kept out until then. */
@@ -28,6 +36,8 @@ export interface Restoration {
 export interface PreparedRestore extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot">> {
   /** Milliseconds that the restore into a throw-away etcd took; absent when a restore continues. */
   readonly measuredMs?: number;
+  /** What becomes of the keys of the v2 API, in words. */
+  readonly v2Outcome?: string | undefined;
   readonly hasLater?: boolean | undefined;
   /** The revision of the old cluster; absent when no member serves. */
   readonly oldRevision?: bigint | undefined;

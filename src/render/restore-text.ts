@@ -23,6 +23,7 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore): string[] {
   const network = spec.service.kind === "process" ? "" : ", with 1 Gbit/s to the hosts";
   const rows = {
     data: `revision ${revision}, ${count(record.keys, "key")}${snapshot ? `, ${size(snapshot.length)}` : ""}`,
+    ...(prepared.v2Outcome !== undefined && { "v2 keys": prepared.v2Outcome }),
     lost: `every later write${oldRevision === undefined ? "" : `; the cluster is at revision ${oldRevision}`}`,
     ...(prepared.hasLater === true && { note: "the vault has later data; `--revision latest` restores that" }),
     revision:

@@ -8,6 +8,7 @@ import { revisionAfter, type KnownRevision } from "../plan/revision-bump.js";
 import { compareVersions } from "../release/versions.js";
 import type { World } from "../world/world.js";
 import { contentOf, fitSnapshot } from "./fit-snapshot.js";
+import { prepareV2Keys } from "./prepare-v2-keys.js";
 import type { RestoreSource } from "./restore-source.js";
 import type { Survey } from "./survey.js";
 
@@ -19,6 +20,8 @@ export interface RestoreChoices {
   readonly anew?: boolean | undefined;
   /** False lets clients in before the members are checked. */
   readonly fence?: boolean | undefined;
+  /** Leave out the backup's keys of the v2 API. Without this, a cluster that would not serve them is refused. */
+  readonly dropV2?: boolean | undefined;
   /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
   readonly bumpRevision?: bigint | undefined;
 }
@@ -62,13 +65,15 @@ export async function prepareRestore(
     ...{ asked: choices.source.asked, source: fetched.title, version, at, keys },
     ...{ revision: String(content.revision), bumpedTo: String(bumpedTo) },
   };
+  const v2 = await prepareV2Keys(spec, fetched, record, choices);
   const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
   // A host may have the record of another cluster with the same name.
   const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
   const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])];
   return {
     record,
-    snapshot,
+    snapshot: snapshot && { ...snapshot, raftSnapshot: v2.raftSnapshot },
+    v2Outcome: v2.outcome,
     own: own.filter((id) => id !== undefined),
     measuredMs,
     hasLater: fetched.hasLater,

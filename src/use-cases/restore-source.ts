@@ -11,7 +11,9 @@ import { readCatalogue } from "../backup/catalogue.js";
 import { chooseBackup } from "../backup/choose.js";
 import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
 import { compareWithManifest } from "../backup/proof.js";
+import { fetchV2Keys } from "../backup/v2-part.js";
 import { QuorateError } from "../errors/errors.js";
+import type { V2Key } from "../etcd/v2/read-keys.js";
 import { endsWithDigest } from "../files/snapshot-digest.js";
 import type { KnownRevision } from "../plan/revision-bump.js";
 import type { BackupWorld } from "../world/world.js";
@@ -37,6 +39,8 @@ export interface FetchedSnapshot {
   readonly version?: string;
   /** The number of keys that a restore must give. */
   readonly keys?: number | undefined;
+  /** The keys of the v2 API, which only a backup can have. */
+  readonly v2Keys?: readonly V2Key[] | undefined;
   /** Milliseconds in which exactly these bytes were restored with that version; absent when they never were. */
   readonly provenMs?: number;
 }
@@ -67,7 +71,7 @@ export const backupSource = (world: BackupWorld, name?: string): RestoreSource =
     await fetchSnapshot(store, backup, file, transfer);
     const keys = manifest.source.revision === manifest.revision ? manifest.source.keys : undefined;
     const hasLater = catalogue.backups[0] !== backup || (await readChain(backup)).segments.length > 0;
-    const fetched = { ...described(backup, catalogue), file, keys, hasLater };
+    const fetched = { ...described(backup, catalogue), file, keys, hasLater, v2Keys: await fetchV2Keys(store, backup) };
     if (proof !== undefined) return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs };
     return { ...fetched, provenMs: await proveFile(world, file, manifest) };
   },
@@ -86,7 +90,15 @@ export const momentSource = (
     listen?.(reached);
     const base = described(reached.backup, await readCatalogue(store));
     const title = `${base.title} at revision ${manifest.revision}`;
-    return { ...base, title, file, keys: manifest.source.keys, provenMs: await proveFile(world, file, manifest) };
+    const v2Keys = await fetchV2Keys(store, reached.backup);
+    return {
+      ...base,
+      title,
+      file,
+      v2Keys,
+      keys: manifest.source.keys,
+      provenMs: await proveFile(world, file, manifest),
+    };
   },
 });
 
@@ -95,12 +107,15 @@ async function proveFile(world: BackupWorld, file: string, manifest: Manifest): 
   const begun = world.clock.elapsed();
   const scratch = await world.scratchEtcd(file, manifest.version);
   const tookMs = world.clock.elapsed() - begun;
-  await compareWithManifest(scratch.member, manifest).finally(() => scratch.stop());
+  await compareWithManifest(scratch.member, manifest, file).finally(() => scratch.stop());
   return tookMs;
 }
 
 const described = ({ name, manifest }: Backup, { backups }: Catalogue): Omit<FetchedSnapshot, "file"> => ({
-  ...{ title: `backup ${name} of ${manifest.cluster}`, at: Date.parse(manifest.takenAt) },
+  ...{
+    title: `${manifest.stale === undefined ? "backup" : "the stale copy"} ${name} of ${manifest.cluster}`,
+    at: Date.parse(manifest.takenAt),
+  },
   ...{ clusterId: manifest.clusterId, version: manifest.version },
   others: backups.map(({ manifest: other }) => ({ revision: BigInt(other.revision), at: Date.parse(other.takenAt) })),
 });

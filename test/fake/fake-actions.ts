@@ -80,6 +80,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     if (place !== path) machine.files.makeFolder(place, "0755", "root", "root");
   },
   "unpack-snapshot": unpackSnapshot,
+  // The fake etcd has no v2 store.
+  "replace-raft-snapshot": () => undefined,
   "exchange-data": exchangeData,
   "reload-units": ({ supervisor }) => supervisor.reload(),
   enable: ({ supervisor }, { unit }) => supervisor.enable(unit),
@@ -148,6 +150,8 @@ export function describeAction(action: HostAction): string {
     case "kill":
     case "stop":
       return `${action.do} ${action.unit}`;
+    case "replace-raft-snapshot":
+      return `add v2 keys in ${action.data}`;
     case "unpack-snapshot":
       return `restore a snapshot in ${action.data}`;
     case "receive-file":

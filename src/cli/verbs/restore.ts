@@ -16,6 +16,7 @@ export const verb: Verb = {
       .option("--from <vault>", "read this vault; without a cluster file, write that of the backup")
       .addOption(snapshot.conflicts(["from", "revision", "time"]))
       .option("--dry-run", "check the backup, and print the plan with its expected time")
+      .option("--drop-v2", "leave out the backup's keys of the v2 API")
       .option("--anew", "give up an unfinished restore, and begin again")
       .option(
         "--bump-revision <number>",

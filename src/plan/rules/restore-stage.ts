@@ -27,7 +27,7 @@ export const stageEverywhere: Rule = (request, now) => {
   const { spec, version } = request;
   const { record, snapshot, folders } = restorationOf(request);
   if (snapshot === undefined) return undefined;
-  const { file, length, bump } = snapshot;
+  const { file, length, bump, raftSnapshot } = snapshot;
   const steps = membersAt(request, now, undefined)
     .filter(({ name }) => now.members[name]?.staged !== record.token)
     .map((member): Step => {
@@ -44,6 +44,7 @@ export const stageEverywhere: Rule = (request, now) => {
       return {
         ...{ kind: "stage-data", member: member.name },
         unpack: { tool, flags, snapshot: { file, length }, data, wal, owner, group },
+        ...(raftSnapshot && { raftSnapshot }),
         note: { path: stagedPath(member), mode: "0644", text: record.token, ...stateOwnerOf(spec) },
       };
     });
