@@ -191,7 +191,7 @@ export interface BackupRow {
   readonly bytes: number;
   readonly revision: string;
   readonly vaults: readonly string[];
-  readonly proof: "proven" | "failed" | "none";
+  readonly proof: "proven" | "failed" | "none" | "stale copy";
   readonly provenAt?: number | undefined;
   /** How long the restore of the proof took. */
   readonly rtoMs?: number | undefined;

@@ -121,6 +121,7 @@ export const japanese = {
   down: "ダウン",
   unknown: "不明",
   none: "なし",
+  "stale copy": "古い可能性のあるコピー",
   "none known": "確認できません",
   "no alarms": "アラームなし",
   critical: "重大",

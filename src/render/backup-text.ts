@@ -4,6 +4,7 @@ import type { VaultProblem } from "../backup/failure.js";
 import type { BackupRow } from "../backup/rows.js";
 import type { PassedOver } from "../backup/source.js";
 import type { BackupState } from "../backup/state.js";
+import { adviceWord } from "../errors/advice.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
@@ -32,7 +33,7 @@ export const vaultProblemLines = (problems: readonly VaultProblem[], layout: Tex
 export function backupWarnings({ name, manifest }: Backup, passedOver: readonly PassedOver[]): string[] {
   const { stale, v2Missing } = manifest;
   const warnings = passedOver.map(({ member, reason, message }) => {
-    const next = reason === "differs" ? ` See \`quorate hash-check\`, then \`quorate rebuild ${member}\`.` : "";
+    const next = reason === "differs" ? ` See \`quorate hash-check\`, then \`quorate rebuild ${adviceWord(member)}\`.` : "";
     return `${member} was not used: it ${message}.${next}`;
   });
   if (v2Missing !== undefined) warnings.push(`The keys of the v2 API are not in this backup: ${v2Missing}.`);

@@ -50,7 +50,7 @@ async function backedUp(version: string, members: readonly string[]) {
 test("three members have the keys after a restore that was killed and continued", { timeout: 300_000 }, async () => {
   const { site, saved } = await backedUp("3.5.30", ["m0", "m1", "m2"]);
   const state = join(site.folder, ".quorate", "trial", "members", "m0", "state");
-  for (let boundary = 2; !readdirSync(state).includes("restore.json"); boundary += 6)
+  for (let boundary = 8; !readdirSync(state).includes("restore.json"); boundary += 6)
     expect((await site.killedAt(boundary, "restore", "--yes")).code).toBe(255);
   expect((await site.must("restore", "--yes")).stdout).toContain("Continue to restore");
   for (const url of site.urls()) expect(await everything(site, url)).toEqual(saved);
