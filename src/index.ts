@@ -153,6 +153,7 @@ export type { Outcome } from "./apply/events.js";
 
 export { runArchive, type ArchiveOptions } from "./use-cases/archive.js";
 export { archiveLag, archiveState, verifyArchive } from "./use-cases/archive-state.js";
+export { mergeArchive, type MergedArchive } from "./use-cases/archive-merge.js";
 export type { ArchiveEvent, ChainRow, Reached } from "./archive/events.js";
 export type { Moment } from "./archive/moment.js";
 export { withBackupKeys } from "./archive/replayed.js";

@@ -5,8 +5,9 @@ import { fingerprintAt } from "../backup/fingerprint.js";
 import { checkPart } from "../backup/parts.js";
 import type { Store } from "../backup/store.js";
 import type { Member } from "../etcd/cluster.js";
-import { chainOf, type Chain } from "./chain.js";
-import { readHeader } from "./read-segment.js";
+import type { Chain } from "./chain.js";
+import type { Segment } from "./listing.js";
+import { isSameSegment, readHeader } from "./read-segment.js";
 
 export interface Position {
   readonly backup: Backup;
@@ -27,22 +28,25 @@ export const canBeContinued = (backup: Backup): boolean => backup.signed && isUs
  * The end of a chain, before any gap and before a damaged last segment, so that these are written again.
  * @throws QuorateError E_VAULT
  */
-export async function positionIn(store: Store, { backup, segments }: Chain): Promise<Position> {
-  const epoch = 1 + segments.reduce((most, one) => Math.max(most, one.epoch), 0);
-  for (let left = segments; ;) {
-    const { end: revision } = chainOf(backup, left);
-    const last = left.find((one) => one.last === revision);
-    if (last === undefined)
-      return { backup, epoch, revision, seenAt: Date.parse(backup.manifest.takenAt), fingerprint: undefined };
-    try {
-      const { part, seenAt, fingerprint } = await readHeader(store, last);
-      await checkPart(last.vault, part);
-      return { backup, epoch, revision, seenAt: Date.parse(seenAt), fingerprint };
-    } catch (error) {
-      if (asFailure(error).code === "E_VAULT") throw error;
-      left = left.filter((one) => one !== last);
-    }
+export async function positionIn(store: Store, { backup, segments, end }: Chain): Promise<Position> {
+  let epoch = 1;
+  for (const segment of segments) epoch = Math.max(epoch, segment.epoch + 1);
+  const start = BigInt(backup.manifest.revision);
+  const damaged: Segment[] = [];
+  for (let revision = end; revision > start;) {
+    const candidates = segments.containing(revision);
+    for (const last of candidates.filter((one) => !damaged.some((other) => isSameSegment(one, other))))
+      try {
+        const { part, seenAt, fingerprint } = await readHeader(store, last);
+        await checkPart(last.vault, part);
+        return { backup, epoch, revision: last.last, seenAt: Date.parse(seenAt), fingerprint };
+      } catch (error) {
+        if (asFailure(error).code === "E_VAULT") throw error;
+        damaged.push(last);
+      }
+    revision = candidates.reduce((lowest, { first }) => (first < lowest ? first : lowest), revision - 1n);
   }
+  return { backup, epoch, revision: start, seenAt: Date.parse(backup.manifest.takenAt), fingerprint: undefined };
 }
 
 /**

@@ -1,54 +1,92 @@
 /** Reads a segment: a signed header, and content that is compressed and encrypted like a backup. */
+import type { KeyObject } from "node:crypto";
+import { basename } from "node:path";
 import * as z from "zod/mini";
 import { asFailure } from "../backup/failure.js";
 import { partShape } from "../backup/manifest.js";
-import { readPart } from "../backup/parts.js";
+import { storedBytes } from "../backup/parts.js";
 import { readSigned } from "../backup/signed.js";
 import type { Store } from "../backup/store.js";
 import { adviceWord } from "../errors/advice.js";
 import { QuorateError } from "../errors/errors.js";
 import { wholeOf } from "../vault/whole.js";
-import type { Chain, Segment } from "./chain.js";
-import { decodeContent, type Content } from "./transactions.js";
+import type { Chain } from "./chain.js";
+import type { Segment } from "./listing.js";
+import { decodePiece, pieceOf, splitPieces, type Piece } from "./pieces.js";
+import { contains } from "./segment-name.js";
+import type { Content } from "./transactions.js";
 
 /** The signature also covers the name, with the backup and the revisions. Time and fingerprint are of the last one. */
-const headerShape = z.object({ seenAt: z.iso.datetime(), fingerprint: z.string(), part: partShape });
+export const headerShape = z.object({ seenAt: z.iso.datetime(), fingerprint: z.string(), part: partShape });
 export type Header = z.infer<typeof headerShape>;
+
+/** A keyring reads its files at each call, which would take longer than the rest of a small segment. */
+export const trusting = (store: Store, keys: readonly KeyObject[]): Store => ({
+  ...store,
+  keys: { ...store.keys, trusted: async () => keys },
+});
 
 /** Needs no identity. @throws like `readSigned` */
 export const readHeader = (store: Store, { vault, name }: Segment): Promise<Header> =>
   readSigned(store, vault, name, headerShape);
 
-/** @throws like `readSigned` and `readPart`; QuorateError E_ARCHIVE_BROKEN */
-export async function readContent(store: Store, segment: Segment): Promise<Content> {
-  const { part } = await readHeader(store, segment);
-  const content = decodeContent(await wholeOf(readPart(store, segment.vault, part), part.plainSize + 1));
-  if (content.transactions[0]?.revision === segment.first && content.transactions.at(-1)?.revision === segment.last)
-    return content;
-  throw new QuorateError("E_ARCHIVE_BROKEN", `${segment.name} does not contain the revisions of its name`);
+/** The content, after it was compared with its header. Needs no identity. @throws E_VAULT, E_BACKUP_DAMAGED */
+export async function readPieces({ vault, isMerged }: Segment, { part }: Header): Promise<Piece[]> {
+  const stored = await wholeOf(storedBytes(vault, part), part.size);
+  return isMerged ? splitPieces(part.name, stored) : [pieceOf(basename(part.name), stored, part.plainSize)];
 }
 
+/** The content of the earliest writer that has this revision. @throws like `decodePiece` */
+export async function contentAt(store: Store, pieces: readonly Piece[], revision: bigint): Promise<Content> {
+  let failure: QuorateError | undefined;
+  for (const piece of pieces.filter((one) => contains(one, revision)).sort((one, other) => one.epoch - other.epoch)) {
+    const content = await decodePiece(store, piece).catch(asFailure);
+    if (!(content instanceof QuorateError)) return content;
+    failure ??= content;
+  }
+  throw failure ?? new QuorateError("E_BACKUP_DAMAGED", `a segment lacks revision ${revision}, which its name has`);
+}
+
+/** A merge can replace a segment, and a later merge that one. */
+const mostListings = 3;
+
 /**
- * Tries every segment that has this revision, in every vault.
+ * Tries every segment that has this revision, in every vault, and then those that have taken their place.
+ * @param order of the attempts; by default that of `Segments.containing`
  * @throws QuorateError E_ARCHIVE_BROKEN, E_VAULT, E_BACKUP_KEY, E_BACKUP_FORMAT
  */
 export async function fromAnySegment<T>(
   { segments }: Chain,
   revision: bigint,
   read: (segment: Segment) => Promise<T>,
+  order: (one: Segment, other: Segment) => number = () => 0,
 ): Promise<T> {
-  let failure: QuorateError | undefined;
-  for (const segment of segments.filter(({ first, last }) => first <= revision && revision <= last)) {
-    const result = await read(segment).catch(asFailure);
-    if (!(result instanceof QuorateError)) return result;
-    const details = {
-      where: segment.vault.url,
-      next: `choose \`--revision ${adviceWord(String(segment.first - 1n))}\` or an earlier one, or a later backup`,
-    };
-    const isBroken = result.code === "E_BACKUP_DAMAGED" || result.code === "E_BACKUP_SIGNATURE";
-    failure ??= isBroken ? new QuorateError("E_ARCHIVE_BROKEN", result.message, details) : result;
+  const tried: Segment[] = [];
+  let failure = new QuorateError("E_NOT_ARCHIVED", `no segment has revision ${revision}`);
+  for (let listings = 1; ; listings += 1) {
+    const failures: QuorateError[] = [];
+    for (const segment of segments.containing(revision).sort(order)) {
+      if (tried.some((one) => isSameSegment(one, segment))) continue;
+      tried.push(segment);
+      const result = await read(segment).catch(asFailure);
+      if (!(result instanceof QuorateError)) return result;
+      failures.push(inArchive(result, segment));
+    }
+    failure = failures[0] ?? failure;
+    if (listings === mostListings || !failures.some(({ code }) => code === "E_VAULT")) throw failure;
+    await segments.listAgain();
   }
-  throw failure ?? new QuorateError("E_NOT_ARCHIVED", `no segment has revision ${revision}`);
+}
+
+export const isSameSegment = (one: Segment, other: Segment): boolean =>
+  one.vault === other.vault && one.name === other.name;
+
+function inArchive(error: QuorateError, { vault, first }: Segment): QuorateError {
+  if (error.code !== "E_BACKUP_DAMAGED" && error.code !== "E_BACKUP_SIGNATURE") return error;
+  return new QuorateError("E_ARCHIVE_BROKEN", error.message, {
+    where: vault.url,
+    next: `choose \`--revision ${adviceWord(String(first - 1n))}\` or an earlier one, or a later backup`,
+  });
 }
 
 /** When the last revision of a chain was received, in ISO 8601. @throws like `fromAnySegment` */

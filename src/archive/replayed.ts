@@ -10,10 +10,13 @@ import { inWorkFolder } from "../files/work-folder.js";
 import { indexedKeys } from "../keys/indexed-keys.js";
 import type { KeySet } from "../keys/key-set.js";
 import { Spool } from "../keys/spool.js";
+import { milliseconds } from "../time/monotonic.js";
+import { contentsIn } from "./contents.js";
 import type { Reached } from "./events.js";
 import { findMoment, type Moment } from "./moment.js";
-import { fromAnySegment, readContent } from "./read-segment.js";
 import { Replay } from "./replay.js";
+
+const progressEveryMs = 100;
 
 /** @throws like `findMoment`, `fetchSnapshot` and `fromAnySegment` */
 export async function withReplay<T>(
@@ -32,12 +35,13 @@ export async function withReplay<T>(
       file = openBoltFile(join(folder, "snapshot.db"));
       const replay = new Replay(file, spool, start);
       let seenAt = Date.parse(backup.manifest.takenAt);
-      while (replay.revision < revision) {
+      let shownAt = -Infinity;
+      for await (const { transactions, leases } of contentsIn(store, chain, { first: start + 1n, last: revision })) {
         stopIfAborted(moment.signal);
-        moment.progress?.(0, undefined, `replaying revision ${replay.revision + 1n} of ${revision}`);
-        const { transactions, leases } = await fromAnySegment(chain, replay.revision + 1n, (one) =>
-          readContent(store, one),
-        );
+        if (milliseconds() - shownAt >= progressEveryMs) {
+          shownAt = milliseconds();
+          moment.progress?.(0, undefined, `replaying revision ${replay.revision + 1n} of ${revision}`);
+        }
         for (const [id, ttl] of leases) replay.leases.set(id, ttl);
         for (const transaction of transactions.filter(
           (one) => one.revision > replay.revision && one.revision <= revision,

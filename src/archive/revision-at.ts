@@ -1,8 +1,13 @@
 import type { Store } from "../backup/store.js";
-import type { Chain, Segment } from "./chain.js";
+import type { Chain } from "./chain.js";
+import type { Segment } from "./listing.js";
 import type { Found } from "./moment.js";
-import { fromAnySegment, readContent } from "./read-segment.js";
-import type { Content } from "./transactions.js";
+import type { Piece } from "./pieces.js";
+import { contentAt, fromAnySegment, isSameSegment, readHeader, readPieces } from "./read-segment.js";
+
+/** Of two writers that have a revision, the earlier one has received it first. A merged segment has what both stored. */
+const earliestFirst = (one: Segment, other: Segment): number =>
+  Number(other.isMerged) - Number(one.isMerged) || one.epoch - other.epoch;
 
 /**
  * The last revision that a writer had received at a time, by bisection.
@@ -11,19 +16,24 @@ import type { Content } from "./transactions.js";
  * @throws like `fromAnySegment`
  */
 export async function revisionAt(store: Store, chain: Chain, time: number): Promise<Found | undefined> {
-  // Of two writers that have a revision, the earlier one has received it first.
-  const earliest = { ...chain, segments: chain.segments.toSorted((one, other) => one.epoch - other.epoch) };
-  let [low, high] = [BigInt(chain.backup.manifest.revision) + 1n, chain.end];
+  let low = BigInt(chain.backup.manifest.revision) + 1n;
+  let high = chain.end;
   let nextSeenAt: string | undefined;
-  let last: { readonly segment: Segment; readonly content: Content } | undefined;
+  let last: { readonly segment: Segment; readonly pieces: readonly Piece[] } | undefined;
   while (low <= high) {
     const middle = (low + high) / 2n;
-    last = await fromAnySegment(earliest, middle, async (segment) =>
-      last?.segment === segment ? last : { segment, content: await readContent(store, segment) },
-    );
-    const seenAt = last.content.transactions[Number(middle - last.segment.first)]?.seenAt ?? time;
+    const read = async (segment: Segment) => {
+      if (last === undefined || !isSameSegment(last.segment, segment))
+        last = { segment, pieces: await readPieces(segment, await readHeader(store, segment)) };
+      return contentAt(store, last.pieces, middle);
+    };
+    const { transactions } = await fromAnySegment(chain, middle, read, earliestFirst);
+    const seenAt = transactions.find(({ revision }) => revision === middle)?.seenAt ?? time;
     if (seenAt <= time) low = middle + 1n;
-    else [high, nextSeenAt] = [middle - 1n, new Date(seenAt).toISOString()];
+    else {
+      high = middle - 1n;
+      nextSeenAt = new Date(seenAt).toISOString();
+    }
   }
   return nextSeenAt === undefined ? undefined : { chain, revision: high, nextSeenAt };
 }

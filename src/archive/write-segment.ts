@@ -6,8 +6,10 @@ import { writeSigned } from "../backup/signed.js";
 import type { Store } from "../backup/store.js";
 import { invariant, type QuorateError } from "../errors/errors.js";
 import type { Vault } from "../vault/vault.js";
-import { chainFolder, readChain, type Segment } from "./chain.js";
+import { readChain } from "./chain.js";
+import type { Segment } from "./listing.js";
 import { readHeader, type Header } from "./read-segment.js";
+import { chainFolder, stemOf } from "./segment-name.js";
 import { encodeContent, fingerprintOf, type Content } from "./transactions.js";
 
 /** The header comes last: without it, the content is not a segment. @returns the vaults that failed */
@@ -20,9 +22,8 @@ export async function writeSegment(
 ): Promise<Map<Vault, QuorateError>> {
   const [first, last] = [content.transactions[0], content.transactions.at(-1)];
   invariant(first !== undefined && last !== undefined, "a segment has a transaction");
-  const revisions = [first, last].map(({ revision }) => String(revision).padStart(12, "0")).join("-");
-  // Writers that start together have the same epoch.
-  const stem = `${chainFolder(name)}e${String(epoch).padStart(4, "0")}-${revisions}-${randomBytes(4).toString("hex")}`;
+  const id = randomBytes(4).readUInt32BE();
+  const stem = chainFolder(name) + stemOf({ epoch, first: first.revision, last: last.revision, id });
   const { part, failures } = await writePart(store, vaults, `${stem}.events`, [encodeContent(content)]);
   const header: Header = {
     seenAt: new Date(last.seenAt).toISOString(),
@@ -35,7 +36,7 @@ export async function writeSegment(
   return failures;
 }
 
-/** Copy to each vault of a backup the segments that only others have. @returns the vaults that failed */
+/** Copy to each vault of a backup the revisions that only others have. @returns the vaults that failed */
 export async function levelVaults(store: Store, backup: Backup): Promise<Map<Vault, QuorateError>> {
   const failures = new Map<Vault, QuorateError>();
   if (backup.copies.length < 2) return failures;
@@ -45,9 +46,11 @@ export async function levelVaults(store: Store, backup: Backup): Promise<Map<Vau
     await checkPart(segment.vault, part);
     for (const name of [part.name, segment.name]) await to.create(name, segment.vault.read(name));
   };
-  for (const { vault } of backup.copies) {
-    const present = new Set(segments.filter((one) => one.vault === vault).map(({ name }) => name));
-    for (const segment of segments.filter(({ name }) => !present.has(name))) {
+  for (const listing of segments.listings) {
+    const { vault } = listing;
+    // Each vault merges by itself, so the same revisions can have different names.
+    for (const segment of segments) {
+      if (listing.covers(segment)) continue;
       const failure = await copy(segment, vault).catch(asFailure);
       if (failure !== undefined) failures.set(vault, failure);
       if (failure?.code === "E_VAULT") break;

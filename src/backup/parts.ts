@@ -42,7 +42,7 @@ const damaged = ({ url }: Vault, { name }: Part, how: string): QuorateError =>
   new QuorateError("E_BACKUP_DAMAGED", `${name} is not what was stored: ${how}`, { where: url });
 
 /** The bytes as they are in the vault. @throws QuorateError E_VAULT; E_BACKUP_DAMAGED at the end */
-async function* storedBytes(vault: Vault, part: Part, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
+export async function* storedBytes(vault: Vault, part: Part, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
   const hash = createHash("sha256");
   let size = 0;
   for await (const chunk of vault.read(part.name, signal)) {

@@ -1,6 +1,7 @@
 /** Backups as plain JSON, for tables and for other programs. */
 import { isStale, isUsable, type Backup } from "./backup.js";
 import type { Manifest } from "./manifest.js";
+import { offlineClassOf } from "./offline.js";
 
 export interface BackupRow extends Pick<
   Manifest,
@@ -25,7 +26,13 @@ export interface BackupRow extends Pick<
   readonly rtoMs: number | undefined;
   /** The longest span of writes that were in no backup while this was the newest one; undefined: damaged or unknown. */
   readonly rpoMs: number | undefined;
-  readonly copies: readonly { readonly vault: string; readonly proven: boolean; readonly damage: string | undefined }[];
+  readonly copies: readonly {
+    readonly vault: string;
+    readonly proven: boolean;
+    readonly damage: string | undefined;
+    /** The storage class from which the store must restore this copy first. */
+    readonly offlineIn?: string | undefined;
+  }[];
 }
 
 /** @param backups the newest first @param now milliseconds since the epoch */
@@ -44,12 +51,13 @@ export function rowsOf(backups: readonly Backup[], now: number): BackupRow[] {
       signed,
       ...(isStale(backup) && { stale: backup.manifest.stale }),
       provenAt: isStale(backup) ? undefined : proof?.at,
-      rtoMs: proof?.rtoMs,
+      rtoMs: copies.every((copy) => offlineClassOf(copy) !== undefined) ? undefined : proof?.rtoMs,
       rpoMs: isUsable(backup) && gapMs >= 0 ? gapMs : undefined,
       copies: copies.map(({ vault, damage, ...copy }) => ({
         vault: vault.url,
         proven: signed && !isStale(backup) && !damage && !!copy.proof,
         damage,
+        offlineIn: offlineClassOf(copy),
       })),
     };
   });

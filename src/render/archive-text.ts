@@ -1,5 +1,6 @@
 /** The archive, as text. */
 import type { ArchiveEvent, ChainRow, Reached } from "../archive/events.js";
+import type { MergeRow } from "../archive/merge.js";
 import { elapsed } from "./duration.js";
 import { count } from "./plan-text.js";
 import { size } from "./size.js";
@@ -38,4 +39,17 @@ export function chainLines(chains: readonly ChainRow[], style: Style): string[] 
     SIZE: size(bytes),
   }));
   return titledTable(rows, style);
+}
+
+export function mergedLines(chains: readonly MergeRow[]): string[] {
+  if (chains.length === 0) return ["Nothing was merged: no chain has enough small segments of this signing key."];
+  return [...new Set(chains.map(({ vault }) => vault))].flatMap((url) => [
+    url,
+    ...chains
+      .filter(({ vault }) => vault === url)
+      .flatMap(({ backup, read, written, removed, keptFor }) => [
+        `  ${backup}: ${count(read, "segment")} became ${written}; ${count(removed, "object")} removed`,
+        ...(keptFor === undefined ? [] : [`    replaced objects stay: ${keptFor}`]),
+      ]),
+  ]);
 }

@@ -79,7 +79,10 @@ export function backupsTable(
     NAME: row.name,
     ...(mixed && { CLUSTER: row.cluster }),
     ...{ AGE: shortSpan(row.ageMs), SIZE: size(row.bytes), REVISION: row.revision, PROVEN: proof(row) },
-    ...{ RTO: row.rtoMs === undefined ? "-" : elapsed(row.rtoMs), RPO: shortSpan(row.rpoMs) },
+    ...{
+      RTO: row.rtoMs === undefined ? (row.copies[0]?.offlineIn ?? "-") : elapsed(row.rtoMs),
+      RPO: shortSpan(row.rpoMs),
+    },
     WHERE: row.copies.map(({ vault, damage }) => `${vaults.indexOf(vault) + 1}${damage ? "✗" : ""}`).join(","),
   }));
   const body = rows.length === 0 ? ["No backup was found."] : titledTable(cells, style);

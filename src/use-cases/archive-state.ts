@@ -4,6 +4,7 @@ import { readChain } from "../archive/chain.js";
 import type { ChainRow } from "../archive/events.js";
 import { findMoment, type Moment } from "../archive/moment.js";
 import { endTime } from "../archive/read-segment.js";
+import type { Segments } from "../archive/segments.js";
 import { snapshotAt, type Replayed } from "../archive/snapshot-at.js";
 import { isUsable } from "../backup/backup.js";
 import { readCatalogue } from "../backup/catalogue.js";
@@ -36,17 +37,26 @@ export async function archiveState(
         code: "E_NOT_ARCHIVED",
         message: `revisions ${end + 1n} to ${afterGap - 1n} of ${backup.name} are missing`,
       });
-    const sizes = [...new Map(segments.map(({ name, bytes }) => [name, bytes])).values()];
     chains.push({
       backup: backup.name,
       first: backup.manifest.compactRevision.replace(/^0$/, "1"),
       last: `${end}`,
       lastAt: await endTime(store, chain).catch((error: unknown) => void problems.push(problemIn({ url }, error))),
-      segments: sizes.length,
-      bytes: sizes.reduce((sum, bytes) => sum + bytes, 0),
+      ...sizeOf(segments),
     });
   }
   return { chains, problems };
+}
+
+/** Vaults merge by themselves, so this is the size in the one that has the most bytes. */
+function sizeOf({ listings }: Segments): Pick<ChainRow, "segments" | "bytes"> {
+  let largest = { segments: 0, bytes: 0 };
+  for (const listing of listings) {
+    let bytes = 0;
+    for (const segment of listing) bytes += segment.bytes;
+    if (bytes >= largest.bytes) largest = { segments: listing.length, bytes };
+  }
+  return largest;
 }
 
 /** The number of revisions that the cluster has after the archive's. @throws like `findMoment`; E_NO_QUORUM */

@@ -3,6 +3,8 @@ import { firstChain, readChain } from "../archive/chain.js";
 import type { ArchiveEvent } from "../archive/events.js";
 import { follow, type Writer } from "../archive/follow.js";
 import { Lag } from "../archive/lag.js";
+import { segmentsPerStep } from "../archive/merge-groups.js";
+import { Merger } from "../archive/merger.js";
 import { canBeContinued, demandSameHistory, HistoryLost, positionIn, type Position } from "../archive/position.js";
 import { levelVaults } from "../archive/write-segment.js";
 import type { Backup } from "../backup/backup.js";
@@ -34,6 +36,9 @@ const intervalsPerReview = 12;
 const [firstPauseMs, longestPauseMs, snapshotPauseMs] = [250, 15_000, 300_000];
 /** New backups in a row after which a writer stops racing against compaction for a while. */
 const mostSnapshots = 3;
+const reviewsPerMerge = segmentsPerStep / intervalsPerReview;
+/** With `once`, a long chain is merged over several runs, since the next run waits for this one. */
+const mostSegmentsOnce = 1_000;
 
 /**
  * Runs until the signal aborts. Failures of members and vaults are reported as events.
@@ -57,7 +62,25 @@ export async function runArchive(spec: Spec, world: Needs, options: ArchiveOptio
     lag: new Lag(),
     member: () => currentMember(spec, world),
   };
+  const merger = new Merger(writer);
+  try {
+    await keepFollowing(spec, world, { ...writer, merger, once });
+    if (once) await merger.finish();
+  } finally {
+    await merger.stop();
+  }
+}
+
+interface RunningWriter extends Writer {
+  readonly merger: Merger;
+  readonly once: boolean;
+}
+
+async function keepFollowing(spec: Spec, world: Needs, writer: RunningWriter): Promise<void> {
+  const { store, clock, signal, emit, warn, intervalMs, merger, once } = writer;
+  const mostSegments = once ? mostSegmentsOnce : undefined;
   const lost = new Map<string, string>();
+  let reviews = 0;
   let [pauseMs, snapshots] = [firstPauseMs, 0];
   let position: Position | undefined;
   const isStopped = (): boolean => signal?.aborted === true;
@@ -88,6 +111,10 @@ export async function runArchive(spec: Spec, world: Needs, options: ArchiveOptio
         await follow(writer, member, position, once ? newest : clock.elapsed() + intervalsPerReview * intervalMs);
         if (isStopped()) return;
         position = await reviewed(writer, member, position);
+        if (position.backup.name !== backup.name) merger.start(backup, { isComplete: true, mostSegments });
+        else if (once || (reviews % reviewsPerMerge === 0 && !merger.isBusy))
+          merger.start(position.backup, { isComplete: false, mostSegments });
+        reviews += 1;
         [pauseMs, snapshots] = [firstPauseMs, 0];
         if (once && position.backup.name === announced) return;
       }
@@ -123,13 +150,14 @@ async function storedPosition(writer: Writer, lost: ReadonlyMap<string, string>)
 }
 
 /** Moves to a newer backup once that is proven, so that replays stay short and retention can remove the older one. */
-async function reviewed(writer: Writer, member: Member, position: Position): Promise<Position> {
+async function reviewed(writer: RunningWriter, member: Member, position: Position): Promise<Position> {
   const { store } = writer;
   const isOwn = ({ name }: Backup): boolean => name === position.backup.name;
   const recent = await backupsOf(writer, true);
   const own = recent.find(isOwn) ?? (await backupsOf(writer)).find(isOwn);
   if (own === undefined) throw new HistoryLost(`backup ${position.backup.name} is damaged or unavailable`);
-  for (const error of (await levelVaults(store, own)).values()) writer.warn(error);
+  // A merge may remove a segment while it is copied.
+  if (!writer.merger.isBusy) for (const error of (await levelVaults(store, own)).values()) writer.warn(error);
   const newer = recent.find(
     ({ name, proof }) => newestFirst(name, own.name) < 0 && (proof !== undefined || !store.settings.verify),
   );

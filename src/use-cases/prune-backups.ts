@@ -1,10 +1,13 @@
 /** Applies the retention rules to each vault by itself, so that no vault relies on what another one holds. */
+import { measureChains, objectsToAsk, removeChain, type ChainSize } from "../archive/remove-chain.js";
 import { readCatalogue } from "../backup/catalogue.js";
 import type { Backup } from "../backup/backup.js";
 import { problemIn, type VaultProblem } from "../backup/failure.js";
 import { archiveFolder, backupsFolder, byBackup, manifestOf } from "../backup/names.js";
 import { reasonsToKeep } from "../backup/retention.js";
 import type { Store } from "../backup/store.js";
+import { concurrencyOf, removeInBatches } from "../vault/in-bulk.js";
+import { inParallel } from "../vault/in-parallel.js";
 import type { Vault, VaultObject } from "../vault/vault.js";
 import type { World } from "../world/world.js";
 
@@ -51,11 +54,12 @@ async function* pruneVault(
   backups: readonly Backup[],
   dryRun: boolean,
 ): AsyncGenerator<Decision> {
-  async function settle(kind: Decision["kind"], name: string, objects: readonly VaultObject[], keptFor: string[] = []) {
-    for (const object of objects)
-      if (keptFor.length === 0 && (await vault.isLocked(object.name))) keptFor.push("locked");
-    if (keptFor.length === 0 && !dryRun) for (const object of objects) await vault.remove(object.name);
-    return { vault: vault.url, kind, name, bytes: objects.reduce((sum, { size }) => sum + size, 0), keptFor };
+  async function settle(subject: Subject, keptFor: string[] = []): Promise<Decision> {
+    const { kind, name, objects, chain } = subject;
+    if (keptFor.length === 0 && (await hasLock(vault, subject))) keptFor.push("locked");
+    if (keptFor.length === 0 && !dryRun) await remove(vault, subject);
+    const bytes = objects.reduce((sum, { size }) => sum + size, chain?.bytes ?? 0);
+    return { vault: vault.url, kind, name, bytes, keptFor };
   }
   const points = backups.flatMap(({ name, manifest: { takenAt, stale }, copies }) =>
     copies
@@ -72,22 +76,43 @@ async function* pruneVault(
       ),
   );
   const reasons = reasonsToKeep(points, store.settings.keep);
-  const chains = byBackup(await vault.list(archiveFolder));
+  const chains = await measureChains(vault);
   reasons.get(points.find(({ name }) => chains.has(name))?.name ?? "")?.push("start of the archive");
-  for (const { name, objects } of points) {
-    // A chain goes as a whole and from its end, so that an interruption leaves no link without the earlier ones.
-    const chain = chains.get(name)?.toReversed() ?? [];
-    // The manifest goes before its parts for the same reason.
-    const ordered = objects.toSorted(
-      (a, b) => Number(b.name === manifestOf(name)) - Number(a.name === manifestOf(name)),
-    );
-    yield await settle("backup", name, [...chain, ...ordered], reasons.get(name));
-  }
+  for (const { name, objects } of points)
+    yield await settle({ kind: "backup", name, objects, chain: chains.get(name) }, reasons.get(name));
   const listed = await vault.list(backupsFolder);
   // Ages are measured against the vault's newest object, since this machine's clock may differ.
   const before = listed.reduce((newest, { modifiedAt }) => Math.max(newest, modifiedAt), 0) - unfinishedAfterMs;
   for (const [name, objects] of byBackup(listed))
     if (objects.every((object) => object.name !== manifestOf(name) && object.modifiedAt < before))
-      yield await settle("unfinished", name, objects);
+      yield await settle({ kind: "unfinished", name, objects });
   if (!dryRun) for (const folder of [backupsFolder, archiveFolder]) await vault.sweep(folder, unfinishedAfterMs);
+}
+
+/** What one decision is about. */
+interface Subject extends Pick<Decision, "kind" | "name"> {
+  readonly objects: readonly VaultObject[];
+  readonly chain?: ChainSize | undefined;
+}
+
+async function hasLock(vault: Vault, { name, objects, chain }: Subject): Promise<boolean> {
+  let isLocked = false;
+  const look = async (object: VaultObject): Promise<void> => {
+    if (!isLocked && (await vault.isLocked(object.name))) isLocked = true;
+  };
+  await inParallel(objects, concurrencyOf(vault), look);
+  if (!isLocked && chain !== undefined)
+    await inParallel(await objectsToAsk(vault, name, chain), concurrencyOf(vault), look);
+  return isLocked;
+}
+
+/** Nothing goes before what depends on it: first the chain, then the manifest, then its parts. */
+async function remove(vault: Vault, { name, objects, chain }: Subject): Promise<void> {
+  if (chain !== undefined) await removeChain(vault, name);
+  const names = objects.map((object) => object.name);
+  if (names.includes(manifestOf(name))) await vault.remove(manifestOf(name));
+  await removeInBatches(
+    vault,
+    names.filter((one) => one !== manifestOf(name)),
+  );
 }

@@ -12,7 +12,7 @@ const row = z.strictObject({
   ...{ provenAt: text.optional(), rtoMs: number.optional(), rpoMs: number.optional() },
   stale: text.optional(),
   hasV2Keys: flag.optional(),
-  copies: z.array(z.strictObject({ vault: text, proven: flag, damage: text.optional() })),
+  copies: z.array(z.strictObject({ vault: text, proven: flag, damage: text.optional(), offlineIn: text.optional() })),
 });
 const passedOver = z.array(z.strictObject({ member: text, reason: text, message: text }));
 const trouble = { overdue: z.array(text), problems };

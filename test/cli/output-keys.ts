@@ -45,5 +45,18 @@ export const keyAnswers = {
     problems: z.array(z.strictObject({ vault: text, code: text, message: text })),
     lagRevisions: number.nullable(),
   }),
+  "archive merge": line({
+    chains: z.array(
+      z.strictObject({
+        vault: text,
+        backup: text,
+        read: number,
+        written: number,
+        removed: number,
+        keptFor: text.optional(),
+      }),
+    ),
+    problems: z.array(z.strictObject({ vault: text, code: text, message: text })),
+  }),
   "archive verify": line({ backup: text, revision: text, replayed: number, keys: number }),
 };

@@ -62,6 +62,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   "archive follow": ["runArchive"],
   "archive status": ["archiveState", "archiveLag"],
   "archive verify": ["verifyArchive", "snapshotAt"],
+  "archive merge": ["mergeArchive"],
   "archive schedule": ["installJob"],
   explain: ["explain"],
 };

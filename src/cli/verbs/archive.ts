@@ -15,6 +15,7 @@ const actions = {
   },
   status: { args: 0, options: readingOptions, load: () => import("../archive/status.js") },
   verify: { args: 0, options: [...readingOptions, "revision", "time"], load: () => import("../archive/verify.js") },
+  merge: { args: 0, options: [...keyOptions, "vault"], load: () => import("../archive/merge.js") },
   schedule: { args: 0, options: [...keyOptions, ...scheduling], load: () => import("../archive/schedule.js") },
 } satisfies Record<string, Action>;
 
@@ -33,6 +34,7 @@ export const verb: Verb = {
       ["quorate archive schedule --every 60", "or a timer"],
       ["quorate archive status", "restorable revisions, and the lag"],
       ["quorate archive verify", "replay, and check in a throw-away etcd"],
+      ["quorate archive merge", "merge the small segments of every chain"],
     ]);
   },
 
