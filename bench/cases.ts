@@ -3,6 +3,7 @@ import type { Figure } from "./measure.js";
 import { backup } from "./cases/backup.js";
 import { defragment } from "./cases/defragment.js";
 import { archive } from "./cases/archive.js";
+import { archiveMonth } from "./cases/archive-month.js";
 import { formation } from "./cases/formation.js";
 import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
@@ -38,6 +39,7 @@ export const cases: readonly Case[] = [
   recover,
   renew,
   archive,
+  archiveMonth,
   defragment,
   backup,
   restore,
