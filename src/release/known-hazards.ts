@@ -24,6 +24,8 @@ export interface Hazard {
   /** mixed: members run different lines. too-mixed: lines that are more than one minor apart. */
   readonly shape?: "mixed" | "too-mixed";
   readonly severity: "refuse" | "warn";
+  /** It is seldom met or does little harm, so `advise` lists it as a note. */
+  readonly minor?: true;
   /** The operator can accept it under `etcd.accept`. */
   readonly acceptable?: true;
   /** What can happen, as text for the user. */
@@ -39,7 +41,7 @@ const line35: readonly Range[] = [{ from: "3.5.0", below: "3.6.0" }];
 const line36: readonly Range[] = [{ from: "3.6.0", below: "3.7.0" }];
 const line37: readonly Range[] = [{ from: "3.7.0", below: "3.8.0" }];
 
-type Fault = Pick<Hazard, "id" | "text" | "source"> & {
+type Fault = Pick<Hazard, "id" | "text" | "source" | "minor"> & {
   readonly running: NonNullable<Hazard["running"]>;
   readonly next?: string;
 };
@@ -98,6 +100,21 @@ const known: readonly Fault[] = [
     running: [{ from: "3.6.0", below: "3.6.6" }],
     text: "the quota in a member's status is not the one that it applies",
     source: "etcd-io/etcd#20790",
+    minor: true,
+  },
+  {
+    id: "defragment-unsynced",
+    running: [{ below: "3.5.37" }, { from: "3.6.0", below: "3.6.18" }, { from: "3.7.0", below: "3.7.5" }],
+    text: "a power loss soon after defragmentation can bring back a member's earlier database, without the later writes",
+    source: "etcd 3.5.37, 3.6.18 and 3.7.5, backend/backend.go",
+    minor: true,
+  },
+  {
+    id: "snapshot-unsynced",
+    running: [{ below: "3.5.35" }, { from: "3.6.0", below: "3.6.15" }, { from: "3.7.0", below: "3.7.2" }],
+    text: "a power loss soon after a member got a snapshot from the leader can lose that file, which its log relies on",
+    source: "etcd 3.5.35, 3.6.15 and 3.7.2, api/snap/db.go",
+    minor: true,
   },
 ];
 
@@ -149,6 +166,15 @@ export const knownHazards: readonly Hazard[] = [
     text: "earlier 3.6 patches may not work together with 3.7 while both run",
     next: "move every member to 3.6.11 or later first; supply such a release, or accept the risk with gate-3.7 under `etcd.accept`",
     source: "etcd.io/docs v3.7, upgrades/upgrade_3_7",
+  },
+  {
+    id: "old-log-entries-3.7",
+    triggers: ["upgrade"],
+    target: [{ from: "3.7.0", below: "3.7.4" }],
+    severity: "warn",
+    text: "3.7.0 to 3.7.3 panic when they replay a log entry in which 3.5 recorded a member's attributes or the version",
+    next: "if this cluster has ever run 3.5, upgrade to 3.7.4 or later instead",
+    source: "etcd 3.7.4, etcdserver/apply/apply.go",
   },
   {
     id: "downgrade-to-3.4",

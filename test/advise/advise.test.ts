@@ -202,9 +202,11 @@ describe("members", () => {
 
 describe("versions", () => {
   it.each([
-    ["3.7.1", []],
-    ["3.6.16", []],
-    ["3.5.33", []],
+    ["3.7.5", []],
+    ["3.6.18", []],
+    ["3.5.37", []],
+    ["3.6.16", ["note defragment-unsynced"]],
+    ["3.5.33", ["note defragment-unsynced", "note snapshot-unsynced"]],
     ["3.5.30", ["warn watch-too-wide", "warn handshake-stall", "warn crl-bypass"]],
     ["3.6.4", ["critical first-3.6"]],
     ["3.5.2", ["critical data-inconsistency-3.5"]],
@@ -216,9 +218,9 @@ describe("versions", () => {
   });
 
   it("that differ between members are listed", () => {
-    const mixed = advise(withStatus("b", { version: "3.7.1" }));
+    const mixed = advise(withStatus("b", { version: "3.7.5" }));
     expect(mixed.map(({ id, severity, what }) => `${severity} ${id}: ${what}`)).toEqual([
-      "warn mixed-lines: members run 3.6.16, 3.7.1",
+      "warn mixed-lines: members run 3.6.18, 3.7.5",
     ]);
   });
 });

@@ -13,7 +13,7 @@ const tls = {
   "peer-cert-allowed-cn": "peers",
 };
 
-export function healthyMember(name: string, version = "3.6.16"): AdvisedMember {
+export function healthyMember(name: string, version = "3.6.18"): AdvisedMember {
   const gates = "CompactHashCheck=true,InitialCorruptCheck=true";
   return {
     name,

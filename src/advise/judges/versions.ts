@@ -55,7 +55,7 @@ function isSpared({ id }: Hazard, { settings }: AdvisedMember): boolean {
   return id === "handshake-stall" && settings["cert-file"] === undefined && settings["peer-cert-file"] === undefined;
 }
 
-const adviceOf = ({ id, severity, text, next, source }: Hazard, what: string): Advice => ({
+const adviceOf = ({ id, severity, minor, text, next, source }: Hazard, what: string): Advice => ({
   ...{ id, what, why: text, do: next, source },
-  severity: severity === "refuse" ? "critical" : id === "quota-misreported" ? "note" : "warn",
+  severity: severity === "refuse" ? "critical" : minor === true ? "note" : "warn",
 });
