@@ -61,6 +61,7 @@ export async function mergeChain(
       else keptFor = failure.message;
     }
   }
+  let tried = 0;
   let inUse: readonly Segment[] = [];
   try {
     for (const merged of outermostIn(listing)) {
@@ -72,8 +73,9 @@ export async function mergeChain(
       for (const merged of written) await removeReplaced(merged);
       row.written += written.length;
       if (written.length > 0) row.read += inUse.length;
-      options.progress?.(row.read);
-      if (row.read >= mostSegments) break;
+      tried += inUse.length;
+      options.progress?.(tried);
+      if (tried >= mostSegments) break;
     }
   } catch (error) {
     if (asFailure(error).code !== "E_VAULT" || !(await isAnyGone(listing, inUse, signal))) throw error;

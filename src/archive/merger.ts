@@ -2,7 +2,6 @@
 import type { Backup } from "../backup/backup.js";
 import { asFailure } from "../backup/failure.js";
 import { QuorateError } from "../errors/errors.js";
-import { awaitedLater } from "../files/write-stream.js";
 import type { Writer } from "./follow.js";
 import { mergeChain, type ChainMergeOptions } from "./merge.js";
 
@@ -12,6 +11,7 @@ export class Merger {
   readonly #signal: AbortSignal;
   #queue: Promise<void> = Promise.resolve();
   #waiting = 0;
+  #failure: Error | undefined;
 
   constructor(writer: Pick<Writer, "store" | "warn" | "signal">) {
     this.#writer = writer;
@@ -22,8 +22,9 @@ export class Merger {
     return this.#waiting > 0;
   }
 
-  /** Failures of vaults become warnings. */
+  /** Failures of vaults become warnings. @throws any other error of an earlier merge */
   start(backup: Backup, options: Pick<ChainMergeOptions, "isComplete" | "mostSegments">): void {
+    if (this.#failure !== undefined) throw this.#failure;
     const { store, warn } = this.#writer;
     const merge = async (): Promise<void> => {
       for (const { vault } of backup.copies)
@@ -32,7 +33,8 @@ export class Merger {
         });
     };
     this.#waiting += 1;
-    this.#queue = awaitedLater(this.#queue.then(merge).finally(() => (this.#waiting -= 1)));
+    this.#queue = this.#queue.then(merge).finally(() => (this.#waiting -= 1));
+    this.#queue.catch((error: Error) => (this.#failure = error));
   }
 
   /** Resolves when every merge that was started has ended. */

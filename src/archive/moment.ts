@@ -61,12 +61,10 @@ const candidates = ({ backups }: Catalogue, latest: Backup): Backup[] =>
 async function furthest(store: Store, own: Chain, older: readonly Backup[]): Promise<Chain> {
   const { clusterId, takenAt } = own.backup.manifest;
   const other = await firstChain(older.filter(({ manifest }) => manifest.clusterId === clusterId));
-  const last = other?.segments.spans.sort((one, later) => Number(one.last - later.last)).at(-1);
+  const last = other?.segments.newest;
   if (other === undefined || last === undefined || (other.end <= own.end && last.last <= own.end)) return own;
   if ((await endTime(store, { ...other, end: last.last })) < takenAt) return own;
-  return other.end > own.end
-    ? other
-    : { ...own, afterGap: own.afterGap ?? (last.first > own.end ? last.first : own.end + 1n) };
+  return other.end > own.end ? other : { ...own, afterGap: own.afterGap ?? last.first };
 }
 
 async function atTime(store: Store, backups: readonly Backup[], time: number): Promise<Found> {

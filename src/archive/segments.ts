@@ -27,6 +27,12 @@ export class Segments {
     return this.#listings.flatMap(({ spans }) => spans).sort((one, other) => Number(one.first - other.first));
   }
 
+  /** The one that begins last. */
+  get newest(): Segment | undefined {
+    const ofEach = this.#listings.flatMap((listing) => listing.at(-1) ?? []);
+    return ofEach.sort((one, other) => Number(one.first - other.first)).at(-1);
+  }
+
   *[Symbol.iterator](): Generator<Segment> {
     for (const listing of this.#listings) yield* listing;
   }

@@ -18,6 +18,12 @@ interface Source {
   readonly pieces: readonly Piece[];
 }
 
+/** Sources without a gap, by first revision, and the one that has their last revision. */
+interface Run {
+  readonly sources: Source[];
+  furthest: Source;
+}
+
 export interface MergeOptions {
   readonly signal?: AbortSignal | undefined;
   /** Gets the segments that are damaged. They are left out. */
@@ -52,7 +58,7 @@ export async function writeMerged(
   options: MergeOptions,
 ): Promise<Segment[]> {
   const sources = await inParallel(group, concurrencyOf(listing.vault), (one) => readOwn(store, one, options));
-  const runs: { sources: Source[]; furthest: Source }[] = [];
+  const runs: Run[] = [];
   for (const source of sources.filter((one) => one !== undefined)) {
     const run = runs.at(-1);
     if (run === undefined || source.segment.first > run.furthest.segment.last + 1n)
@@ -66,19 +72,15 @@ export async function writeMerged(
   for (const run of runs) {
     const span = { first: run.sources[0]?.segment.first ?? 0n, last: run.furthest.segment.last };
     if (run.sources.length > 1 && run.sources.every(({ segment }) => replaces(span, segment)))
-      written.push(await writeRun(store, listing, run.sources, run.furthest));
+      written.push(await writeRun(store, listing, run, options.signal));
   }
   return written;
 }
 
 /** The name depends only on the content, so a merge that is repeated continues with the objects that it finds. */
-async function writeRun(
-  store: Store,
-  listing: Listing,
-  sources: readonly Source[],
-  furthest: Source,
-): Promise<Segment> {
+async function writeRun(store: Store, listing: Listing, run: Run, signal?: AbortSignal): Promise<Segment> {
   const { vault, backup } = listing;
+  const { sources, furthest } = run;
   const distinct = new Map(sources.flatMap(({ pieces }) => pieces).map((piece) => [piece.name, piece]));
   const pieces = [...distinct.values()].sort((one, other) => Number(one.first - other.first));
   const content = joinPieces(pieces);
@@ -89,7 +91,7 @@ async function writeRun(
   const stem = chainFolder(backup) + stemOf({ epoch, first, last, id: Number.parseInt(sha256.slice(0, 8), 16) });
   const part = { name: `${stem}.merged`, size: content.length, plainSize: content.length, sha256 };
   const name = `${stem}.merged.jsonl`;
-  await vault.create(part.name, [content]);
+  await vault.create(part.name, [content], signal);
   await writeSigned(store, vault, name, { ...furthest.header, part }).catch((error: unknown) => {
     if (asFailure(error).code !== "E_VAULT_TAKEN") throw error;
   });

@@ -25,7 +25,8 @@ async function inMemory(last = 29) {
     merge: (through: Vault = vault, isComplete = true) =>
       mergeChain(chain.store, through, chain.backup, { isComplete, warn }),
     values: (between?: () => Promise<unknown>) => valuesIn(chain.store, chain.backup, between),
-    names: (part = "") => [...vault.objects.keys()].filter((name) => name.startsWith("archive/") && name.includes(part)),
+    names: (part = "") =>
+      [...vault.objects.keys()].filter((name) => name.startsWith("archive/") && name.includes(part)),
   };
 }
 
