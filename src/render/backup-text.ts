@@ -33,7 +33,8 @@ export const vaultProblemLines = (problems: readonly VaultProblem[], layout: Tex
 export function backupWarnings({ name, manifest }: Backup, passedOver: readonly PassedOver[]): string[] {
   const { stale, v2Missing } = manifest;
   const warnings = passedOver.map(({ member, reason, message }) => {
-    const next = reason === "differs" ? ` See \`quorate hash-check\`, then \`quorate rebuild ${adviceWord(member)}\`.` : "";
+    const next =
+      reason === "differs" ? ` See \`quorate hash-check\`, then \`quorate rebuild ${adviceWord(member)}\`.` : "";
     return `${member} was not used: it ${message}.${next}`;
   });
   if (v2Missing !== undefined) warnings.push(`The keys of the v2 API are not in this backup: ${v2Missing}.`);
