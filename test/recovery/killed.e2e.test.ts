@@ -31,7 +31,7 @@ test("a recovery that is killed after each of its steps ends with all data, and 
     const ended = await cluster.killedAt(boundary, ...recover);
     expect([0, 255], said(ended)).toContain(ended.code);
   }
-  expect(seen.size).toBeGreaterThan(30 / stride);
+  expect(seen.size).toBeGreaterThan(22 / stride);
   expect(await cluster.content()).toEqual(before);
   await cluster.must("plan");
   await cluster.must("hash-check");

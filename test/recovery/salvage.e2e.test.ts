@@ -5,10 +5,11 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { AlarmType, compare, op } from "../etcd-client/client.js";
-import { presentVersions } from "../support/etcd-binaries.js";
+import { etcdVersionsHere } from "../support/etcd-binaries.js";
 import { sampled } from "../support/sample.js";
 import { BrokenCluster } from "./broken-cluster.js";
 
+const versions = etcdVersionsHere(["3.4.23", "3.5.30", "3.6.16", "3.7.3"]);
 const recover = ["recover", "--yes", "--name", "trial"];
 const all = ["etcd-0", "etcd-1", "etcd-2"];
 
@@ -64,7 +65,7 @@ test.concurrent("a promoted member counts as a voter, although the database of 3
   expect(await cluster.content()).toEqual(before);
 });
 
-describe.concurrent.each(sampled("recovery/salvage", presentVersions))("with etcd %s", (version) => {
+describe.concurrent.each(sampled("recovery/salvage", versions))("with etcd %s", (version) => {
   test.concurrent("the best database is used when no log is sound, and a pending one is sound", async () => {
     const cluster = await started(version, { "snapshot-count": "20" });
     const older = await keepDatabase(cluster, "etcd-0");
@@ -98,34 +99,38 @@ describe.concurrent.each(sampled("recovery/salvage", presentVersions))("with etc
     await cluster.must("hash-check");
   });
 
-  test.concurrent("entries that the database lacks are applied before the bump, under NOSPACE and with users", async () => {
-    const cluster = await started(version);
-    const older = await keepDatabase(cluster, "etcd-0");
-    await cluster.etcdctl("user", "add", "root:secret");
-    await cluster.etcdctl("user", "grant-role", "root", "root");
-    await cluster.etcdctl("auth", "enable");
-    await cluster.withClient(async ({ kv, maintenance }) => {
-      const { header: first } = await kv.put("guarded", "first");
-      const unchanged = compare.modRevision("guarded", "=", first?.revision ?? 0n);
-      await kv.txn({ compare: [unchanged], success: [op.put("guarded", "second")] });
-      await kv.put("deleted", "");
-      const { header: last } = await kv.deleteRange("deleted");
-      await kv.compact(last?.revision ?? 0n, { physical: true });
-      await maintenance.activateAlarm(first?.memberId ?? 0n, AlarmType.NOSPACE);
-    });
-    const before = await cluster.content();
-    const { revision } = await header(cluster);
-    for (const name of all) await cluster.stopMember(name);
-    cluster.wipe("etcd-1", "etcd-2");
-    copyFileSync(older, snapOf(cluster, "etcd-0"));
-    await cluster.must(...recover, "--bump-revision", "1");
-    expect(await cluster.content()).toEqual(before);
-    expect((await header(cluster)).revision).toBeGreaterThan(revision);
-    expect(await cluster.etcdctl("user", "get", "root")).toContain("Roles: root");
-    await expect(cluster.etcdctl("get", "guarded", "--user", "root:wrong")).rejects.toThrow(/authentication failed/);
-    await cluster.etcdctl("put", "after", "the recovery");
-    await cluster.must("backup");
-  });
+  test.concurrent.each(sampled(`recovery/salvage/${version}`, ["older", "missing"]))(
+    "the log is applied before the bump, under NOSPACE and with users, when the database is %s",
+    async (fate) => {
+      const cluster = await started(version);
+      const older = await keepDatabase(cluster, "etcd-0");
+      await cluster.etcdctl("user", "add", "root:secret");
+      await cluster.etcdctl("user", "grant-role", "root", "root");
+      await cluster.etcdctl("auth", "enable");
+      await cluster.withClient(async ({ kv, maintenance }) => {
+        const { header: first } = await kv.put("guarded", "first");
+        const unchanged = compare.modRevision("guarded", "=", first?.revision ?? 0n);
+        await kv.txn({ compare: [unchanged], success: [op.put("guarded", "second")] });
+        await kv.put("deleted", "");
+        const { header: last } = await kv.deleteRange("deleted");
+        await kv.compact(last?.revision ?? 0n, { physical: true });
+        await maintenance.activateAlarm(first?.memberId ?? 0n, AlarmType.NOSPACE);
+      });
+      const before = await cluster.content();
+      const { revision } = await header(cluster);
+      for (const name of all) await cluster.stopMember(name);
+      cluster.wipe("etcd-1", "etcd-2");
+      if (fate === "older") copyFileSync(older, snapOf(cluster, "etcd-0"));
+      else rmSync(snapOf(cluster, "etcd-0"));
+      await cluster.must(...recover, "--bump-revision", "1");
+      expect(await cluster.content()).toEqual(before);
+      expect((await header(cluster)).revision).toBeGreaterThan(revision);
+      expect(await cluster.etcdctl("user", "get", "root")).toContain("Roles: root");
+      await expect(cluster.etcdctl("get", "guarded", "--user", "root:wrong")).rejects.toThrow(/authentication failed/);
+      await cluster.etcdctl("put", "after", "the recovery");
+      await cluster.must("backup");
+    },
+  );
 });
 
 test.concurrent.each(sampled("recovery/v2", ["3.4.23", "3.5.30"]))(
