@@ -45,7 +45,7 @@
  * // upgrade: the text of the cluster file with another version, for up to apply
  * const text = withVersion(await readFile(spec.file, "utf8"), await upgradeTarget("3.6", spec, world));
  * @example
- * // restore: in a world that was opened with { behindFence: true }
+ * // restore; to continue one that has a fence, open the world with { behindFence: true }
  * const surveyor = restoreSurveyor(world, { source: backupSource(world), folder: "/var/tmp/private" });
  * const restoring = await settledPlan(spec, world, { goal: "restored" }, surveyor.closer);
  * await apply({ spec, world, survey: restoring.surveyed, plan: restoring.plan, command: "my-program" });
@@ -115,6 +115,7 @@ export type { BackupState } from "./backup/state.js";
 export type { Store, StoreOptions } from "./backup/store.js";
 export type { Vault } from "./vault/vault.js";
 export { restoreSurveyor, type RestoreSurveyor } from "./use-cases/survey-restore.js";
+export { withWayBack } from "./use-cases/undo-restore.js";
 export { backupSource, momentSource, snapshotSource, type RestoreSource } from "./use-cases/restore-source.js";
 export type { PreparedRestore } from "./plan/restoration.js";
 export type { RestoreChoices } from "./use-cases/prepare-restore.js";

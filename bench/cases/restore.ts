@@ -1,5 +1,5 @@
-/** Restores a cluster whose data is lost, from a proven backup in a folder. */
-import { appendFileSync, readdirSync } from "node:fs";
+/** Restores a cluster from a proven backup in a folder: while it serves, and when its data is lost. */
+import { appendFileSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { must } from "../../test/lab/execute.js";
 import { createLab } from "../../test/lab/lab.js";
@@ -7,11 +7,14 @@ import { Operator, said } from "../../test/lab/operator.js";
 import { etcdFolder } from "../../test/support/etcd-binaries.js";
 import { BareCluster } from "../anchors/bare-cluster.js";
 import type { Case } from "../cases.js";
-import { fill } from "../fill.js";
+import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
 import { LocalCluster, version } from "../local-cluster.js";
-import { takeTurns, timed } from "../measure.js";
+import { takeTurns, type Figure } from "../measure.js";
+import { outageDuring, untilFirstWrite } from "../outage.js";
 
 const backupIn = (folder: string): string => `backup: { to: [${join(folder, "vault")}], compress: none }\n`;
+
+const anchor = "`etcdutl snapshot restore` three times in parallel, a start and the first write";
 
 export const restore: Case = {
   name: "restore",
@@ -23,33 +26,73 @@ export const restore: Case = {
     try {
       appendFileSync(cluster.file, backupIn(cluster.folder));
       await cluster.quorate("up", "--yes");
-      await fill(cluster.clientUrls[0] ?? "", await cluster.identity());
-      await cluster.quorate("backup");
-      const stored = readdirSync(join(cluster.folder, "vault"), { recursive: true, encoding: "utf8" });
-      const snapshot = join(cluster.folder, "vault", stored.find((name) => name.endsWith(".db")) ?? "");
-      const loseAll = (): Promise<unknown> => Promise.all(cluster.names.map((name) => cluster.lose(name)));
-      const ours = async (): Promise<number> => {
-        const { took } = await cluster.quorate("restore", "--yes");
-        await loseAll();
-        return took;
-      };
-      await loseAll();
-      const local = await takeTurns(runs, ours, () => byHand(snapshot));
-      return [
-        {
-          ...{ name: "restore-local", kind: "ratio", limit: 1.2, ...local },
-          what: "`quorate restore` of three local members ÷ `etcdutl snapshot restore` three times in parallel, and a start",
-        },
-        {
-          ...{ name: "restore-hosts", kind: "time", limit: 120_000, ours: await onHosts(snapshot, runs), anchor: [] },
-          what: "`quorate restore` on three hosts that have lost all data, until their health is checked",
-        },
-      ];
+      const figures: Figure[] = [];
+      for (const [index, count] of keyCounts.entries()) {
+        await fillLikeKubernetes(cluster.clientUrls[0] ?? "", await cluster.identity(), count, keyCounts[index - 1]);
+        await cluster.quorate("backup");
+        figures.push(await outageOf(cluster, count, runs));
+      }
+      figures.push(await afterLoss(cluster, runs));
+      figures.push({
+        name: "restore-hosts",
+        kind: "time",
+        limit: 120_000,
+        ours: await onHosts(latestSnapshot(cluster), runs),
+        anchor: [],
+        what: "`quorate restore` on three hosts that have lost all data, until their health is checked",
+      });
+      return figures;
     } finally {
       await cluster.discard();
     }
   },
 };
+
+function latestSnapshot({ folder }: LocalCluster): string {
+  const stored = readdirSync(join(folder, "vault"), { recursive: true, encoding: "utf8" });
+  return join(folder, "vault", stored.toSorted().findLast((name) => name.endsWith(".db")) ?? "");
+}
+
+/** Each restore keeps the old data, which would fill the disk. */
+function removeOldData({ folder, names }: LocalCluster): void {
+  for (const home of names.map((name) => join(folder, ".quorate", "bench", "members", name)))
+    for (const old of readdirSync(home).filter((name) => name.includes(".aside-")))
+      rmSync(join(home, old), { recursive: true });
+}
+
+async function outageOf(cluster: LocalCluster, count: number, runs: number): Promise<Figure> {
+  const identity = await cluster.identity();
+  const ours = async (): Promise<number> => {
+    const outage = await outageDuring(cluster.clientUrls, identity, () => cluster.quorate("restore", "--yes"));
+    removeOldData(cluster);
+    return outage;
+  };
+  return {
+    name: `restore-outage-${count}`,
+    kind: "ratio",
+    // With a small database, both sides mostly wait for an election.
+    limit: count >= 500_000 ? 0.7 : 1.5,
+    ...(await takeTurns(runs, ours, () => byHand(latestSnapshot(cluster)))),
+    what: `time without writes during \`quorate restore\` of ${count} keys ÷ ${anchor}`,
+  };
+}
+
+async function afterLoss(cluster: LocalCluster, runs: number): Promise<Figure> {
+  const loseAll = (): Promise<unknown> => Promise.all(cluster.names.map((name) => cluster.lose(name)));
+  const ours = async (): Promise<number> => {
+    const { took } = await cluster.quorate("restore", "--yes");
+    await loseAll();
+    return took;
+  };
+  await loseAll();
+  return {
+    name: "restore-local",
+    kind: "ratio",
+    limit: 1.2,
+    ...(await takeTurns(runs, ours, () => byHand(latestSnapshot(cluster)))),
+    what: `\`quorate restore\` of three local members that have lost all data ÷ ${anchor}`,
+  };
+}
 
 async function byHand(snapshot: string): Promise<number> {
   const bare = await BareCluster.of(join(etcdFolder(version), "etcd"), 3);
@@ -65,10 +108,10 @@ async function byHand(snapshot: string): Promise<number> {
           `--initial-advertise-peer-urls=${member.peer}`,
         ]);
         bare.exec(member);
-        await bare.serving(member);
       }),
     );
-  return timed(restoreAll).finally(() => bare.remove());
+  const urls = bare.members.map(({ client }) => client);
+  return untilFirstWrite(urls, bare.identity, restoreAll).finally(() => bare.remove());
 }
 
 async function onHosts(snapshot: string, runs: number): Promise<number[]> {

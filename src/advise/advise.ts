@@ -5,6 +5,7 @@ import { backups } from "./judges/backups.js";
 import { database } from "./judges/database.js";
 import { exposure } from "./judges/exposure.js";
 import { quorumAndMembers } from "./judges/quorum.js";
+import { restore } from "./judges/restore.js";
 import { settings } from "./judges/settings.js";
 import { timing } from "./judges/timing.js";
 import { upkeep } from "./judges/upkeep.js";
@@ -12,7 +13,17 @@ import { versions } from "./judges/versions.js";
 
 export type { Advice } from "./advice.js";
 
-const judges: readonly Check[] = [quorumAndMembers, database, exposure, settings, timing, upkeep, versions, backups];
+const judges: readonly Check[] = [
+  quorumAndMembers,
+  database,
+  exposure,
+  settings,
+  timing,
+  upkeep,
+  versions,
+  backups,
+  restore,
+];
 const order: readonly Advice["severity"][] = ["critical", "warn", "note"];
 
 export const advise = (cluster: AdvisedCluster): Advice[] =>

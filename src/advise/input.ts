@@ -38,6 +38,17 @@ export interface AdvisedMember extends Partial<Pick<Reachable, "arch" | "machine
   readonly trust?: AdvisedTrust | undefined;
   readonly unit?: AdvisedUnit | undefined;
   readonly files: readonly AdvisedFile[];
+  readonly restore?: RestoreNeeds | undefined;
+}
+
+/** What a restore would find on a member's host. */
+export interface RestoreNeeds {
+  /** On the disk of its data. */
+  readonly freeBytes: number | undefined;
+  /** The number of members that share that disk; undefined unless they are local. */
+  readonly localMembers: number | undefined;
+  /** An address from which it dials a peer and that its next peer certificate lacks, and how to add it. */
+  readonly unnamedSource: { readonly address: string; readonly next: string } | undefined;
 }
 
 /** IDs as etcd prints them; the member knows no leader if `leaderId` is "0". */

@@ -5,10 +5,12 @@ import type { HostObservation, ProcessFact, Reachable } from "../host/host.js";
 import type { EndpointObservation, Observation, ServingEndpoint } from "../observe/observation.js";
 import { trustPaths } from "../observe/question.js";
 import { desiredOf, settledSpec } from "../plan/desired.js";
+import { effectiveSettings } from "../plan/etcd-settings.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
 import type { AdvisedCluster, AdvisedFile, AdvisedMember, AdvisedUnit } from "./input.js";
 import { freshest } from "../observe/member-list.js";
 
+const isStartCheck = /initial-corrupt-check$|^feature-gates$/;
 const day = 86_400_000;
 
 /**
@@ -71,15 +73,19 @@ function hostPart(
     process && flagsInForce(process.arguments, process.environment, (path) => configurationOf(member.name, path));
   const version = endpoint?.state === "serving" ? endpoint.status.version : undefined;
   const { config } = host.service;
+  const asAsked =
+    version === undefined || config === undefined
+      ? undefined
+      : config === desiredOf(spec, member, version, host.arch).config;
+  // Restored members are started once without the check at the start, which their units have again.
+  const atNextStart = asAsked === true && version !== undefined ? effectiveSettings(version, spec.etcd.settings) : [];
+  const inForce = Object.entries(flags ?? {}).map(([name, { value }]) => [name, value] as const);
   return {
     ...{ machineId: host.machineId, arch: host.arch, clockSkew: host.clockSkew, moved: host.moved },
     unit: unitPart(spec, member, host),
     files: advisedFiles(member.paths.data, spec.tls === undefined ? [] : trustPaths(spec, member).keys, host.stats),
-    settings: flags && Object.fromEntries(Object.entries(flags).map(([name, { value }]) => [name, value])),
-    asAsked:
-      version === undefined || config === undefined
-        ? undefined
-        : config === desiredOf(spec, member, version, host.arch).config,
+    settings: flags && Object.fromEntries([...inForce, ...atNextStart.filter(([name]) => isStartCheck.test(name))]),
+    asAsked,
   };
 }
 

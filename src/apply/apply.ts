@@ -16,12 +16,14 @@ import { refused } from "../plan/plan.js";
 import { everyPlace, memberNamed, type Spec } from "../cluster-file/spec.js";
 import type { World } from "../world/world.js";
 import type { Emit, Failure, Listener, Outcome } from "./events.js";
+import { causeNow } from "./explain-failure.js";
 import { Journal } from "./journal.js";
 import { holderOf, takeLock } from "./lock.js";
 import { observeFinally } from "./final-observation.js";
 import { confirm, performStage, type StageContext } from "./perform-stage.js";
 import { recordReached, recordKnownMembers, recordUnexpectedMembers } from "./known-members.js";
 import { keepsQuorum } from "./quorum-watch.js";
+import { Silence } from "./silence.js";
 import { failureOf, emitRest, type Begun } from "./step-events.js";
 import { Watcher } from "./watcher.js";
 
@@ -60,6 +62,8 @@ export interface Report {
   readonly milliseconds: number;
 }
 
+const finalCheck = { title: "compare the cluster with its file", steps: [] };
+
 export type Ending = Pick<Report, "outcome" | "failure">;
 
 export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone">;
@@ -79,8 +83,10 @@ export async function apply(options: ApplyOptions): Promise<Report> {
   const emit: Emit = (body) => {
     const event = { at: new Date(world.clock.now()).toISOString(), run, ...body };
     journal.record(event);
+    silence.hear(body);
     options.listen?.(event);
   };
+  const silence = new Silence({ emit, findCause: () => causeNow(spec, world) });
   const holder = holderOf(options.command, run, begun);
   const hosts = reachableHosts(options);
   const observed: Record<string, HostObservation> = {};
@@ -126,12 +132,13 @@ export async function apply(options: ApplyOptions): Promise<Report> {
           emit,
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
         },
+        silence,
         signal,
       );
     const result = await (options.around?.(stages, run) ?? stages());
     const { versions, expected } = options;
     const look = { world, watcher, expected, versions, before: observation };
-    const deviations = result.outcome === "done" ? await observeFinally(look) : [];
+    const deviations = result.outcome === "done" ? await silence.during(finalCheck, () => observeFinally(look)) : [];
     const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");
     const ending: Ending = {
       outcome: result.outcome === "done" && isShort ? "degraded" : result.outcome,
@@ -161,6 +168,7 @@ export async function apply(options: ApplyOptions): Promise<Report> {
 async function runStages(
   plan: Plan,
   stageContext: StageContext,
+  silence: Silence,
   signal: AbortSignal | undefined,
 ): Promise<StagesResult> {
   let stagesDone = 0;
@@ -180,8 +188,10 @@ async function runStages(
       }
       stageContext.emit({ type: "stage-started", stage: index, title: stage.title });
       const before = unconfirmed.length;
-      await performStage(index, stage, stageContext, unconfirmed);
-      if (unconfirmed.length === before || stage === plan.stages.at(-1)) await confirmAll();
+      await silence.during(stage, async () => {
+        await performStage(index, stage, stageContext, unconfirmed);
+        if (unconfirmed.length === before || stage === plan.stages.at(-1)) await confirmAll();
+      });
       stageContext.emit({ type: "stage-done", stage: index, quorum: await quorumNow() });
       stagesDone += 1;
     }

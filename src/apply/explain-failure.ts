@@ -19,6 +19,12 @@ export async function explainFailure(error: unknown, spec: Spec, world: World): 
   return new QuorateError(error.code, `${error.message}. ${text}`, { ...error.details, next });
 }
 
+/** @returns why members are not connected, in words; undefined when that is not known */
+export async function causeNow(spec: Spec, world: World): Promise<string | undefined> {
+  const causes = await causesNow(spec, world);
+  return causes.length === 0 ? undefined : explainCauses(causes, "MEMBER").text;
+}
+
 async function causesNow(spec: Spec, world: World): Promise<Cause[]> {
   try {
     return findConnectionCauses(await gatherEvidence(spec, world));

@@ -1,16 +1,16 @@
 /** Plan, ask, apply and report the restore of a whole cluster. */
 import { resolve } from "node:path";
+import { longestSilenceMs } from "../apply/silence.js";
+import type { Spec } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
 import { inWorkFolder } from "../files/work-folder.js";
 import type { RestoreRecord } from "../observe/restore-record.js";
-import { refused } from "../plan/plan.js";
 import { reachedLines } from "../render/archive-text.js";
-import { planLines } from "../render/plan-text.js";
+import { elapsed } from "../render/duration.js";
 import { restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
-import { planJson } from "../render/run-json.js";
 import { backupSource, momentSource, snapshotSource, type RestoreSource } from "../use-cases/restore-source.js";
-import { settledPlan } from "../use-cases/settled-plan.js";
 import { restoreSurveyor } from "../use-cases/survey-restore.js";
+import type { Survey } from "../use-cases/survey.js";
 import type { World } from "../world/world.js";
 import { demandConsent } from "./ask.js";
 import { withProgress } from "./backup/progress.js";
@@ -18,6 +18,8 @@ import type { MomentOptions } from "./moment-options.js";
 import { planAndApply } from "./plan-and-apply.js";
 import { planningOf, type PlanningFlags } from "./planning-flags.js";
 import { prove } from "./prove.js";
+import { printRestorePlan } from "./restore-plan.js";
+import { offerWayBack } from "./restore-undo.js";
 import { exit, type Session } from "./session.js";
 import type { VaultOptions } from "./vault-options.js";
 import type { ChangeOptions } from "./verb.js";
@@ -29,46 +31,77 @@ export interface RestoreOptions extends PlanningFlags, ChangeOptions, MomentOpti
   readonly dryRun?: boolean;
   readonly anew?: boolean;
   readonly dropV2?: boolean;
+  readonly undo?: boolean;
   readonly fence?: boolean;
+  readonly skipHostChecks?: boolean;
   readonly bumpRevision?: bigint;
 }
 
+/** The restore that is continued has fenced members, which this world does not reach. */
+class FenceNeeded extends Error {}
+
 /** @returns the exit code */
-export const restoreCluster = (session: Session, name: string | undefined, options: RestoreOptions): Promise<number> =>
-  inWorkFolder((folder) =>
-    inWorld(session, { ...options, judge: true, behindFence: true }, async (spec, world) => {
-      let record: RestoreRecord | undefined;
-      const { asked, fetch } = sourceOf(session, world, name, options);
-      const source = { asked, fetch: () => withProgress(session, (transfer) => fetch(folder, transfer)) };
-      const choices = { ...options, folder, source };
-      const surveyor = restoreSurveyor(world, choices, (prepared) => {
-        ({ record } = prepared);
-        session.event({ type: "restore", ...restoreJson(spec, prepared) });
-        session.print(...restoreLines(spec, prepared));
-      });
-      const [{ closer }, planning] = [surveyor, planningOf(spec, options)];
-      if (options.dryRun === true) {
-        const { surveyed, plan } = await settledPlan(spec, world, { ...planning, goal: "restored" }, closer);
-        session.event({ type: "restore-plan", ...planJson(plan) });
-        session[refused(plan) ? "note" : "print"](
-          ...planLines(plan, { ...session.layout, versionSource: surveyed.versionSource }),
-        );
-        return refused(plan) ? exit.trouble : exit.done;
-      }
-      const { code } = await planAndApply(session, spec, world, {
-        ...{ goal: "restored", planning, closer, steal: options.stealLock },
-        consent: () =>
-          demandConsent(session, `Replace the data of cluster "${spec.name}"?`, {
-            ...options,
-            preview: "quorate restore --dry-run",
-          }),
-      });
-      if (code === exit.done && record !== undefined) session.print(...restoredLines(record));
-      const proven = await prove(session, spec, world, code);
-      if (code === exit.done || code === exit.degraded) await surveyor.conclude();
-      return proven;
-    }),
-  );
+export async function restoreCluster(
+  session: Session,
+  name: string | undefined,
+  options: RestoreOptions,
+): Promise<number> {
+  const run = (chosen: RestoreOptions): Promise<number> =>
+    inWorkFolder((folder) =>
+      inWorld(session, { ...chosen, judge: true, behindFence: chosen.fence === true }, (spec, world) =>
+        restoreIn({ session, spec, world, folder }, name, chosen),
+      ),
+    );
+  return run(options).catch((error: unknown) => {
+    if (error instanceof FenceNeeded) return run({ ...options, fence: true });
+    throw error;
+  });
+}
+
+interface Place {
+  readonly session: Session;
+  readonly spec: Spec;
+  readonly world: World;
+  readonly folder: string;
+}
+
+async function restoreIn(place: Place, name: string | undefined, options: RestoreOptions): Promise<number> {
+  const { session, spec, world, folder } = place;
+  let record: RestoreRecord | undefined;
+  const { asked, fetch } = sourceOf(session, world, name, options);
+  const source = { asked, fetch: () => withProgress(session, (transfer) => fetch(folder, transfer)) };
+  const surveyor = restoreSurveyor(world, { ...options, folder, source }, (prepared) => {
+    if (prepared.fence === true && options.fence !== true) throw new FenceNeeded();
+    ({ record } = prepared);
+    session.event({ type: "restore", ...restoreJson(spec, prepared) });
+    session.print(...restoreLines(spec, prepared));
+  });
+  const closer = (surveyed: Survey): Promise<Survey> =>
+    reportingWait(session, "the snapshot is fetched, and tried in a throw-away etcd", surveyor.closer(surveyed));
+  const request = { goal: "restored", planning: planningOf(spec, options), closer } as const;
+  if (options.dryRun === true) return printRestorePlan(session, spec, world, request);
+  const { code, report } = await planAndApply(session, spec, world, {
+    ...request,
+    steal: options.stealLock,
+    consent: () =>
+      demandConsent(session, `Replace the data of cluster "${spec.name}"?`, {
+        ...options,
+        preview: "quorate restore --dry-run",
+      }),
+  });
+  if (code === exit.done && record !== undefined) session.print(...restoredLines(record));
+  if (report?.outcome === "failed") await offerWayBack(session, spec, world);
+  const proven = await prove(session, spec, world, code);
+  if (code === exit.done || code === exit.degraded) await surveyor.conclude();
+  return proven;
+}
+
+/** Says that the work goes on, as long as it does. */
+async function reportingWait<T>(session: Session, what: string, work: Promise<T>): Promise<T> {
+  const begun = Date.now();
+  const timer = setInterval(() => session.note(`${what} (${elapsed(Date.now() - begun)})`), longestSilenceMs);
+  return work.finally(() => clearInterval(timer));
+}
 
 function sourceOf(session: Session, world: World, name: string | undefined, options: RestoreOptions): RestoreSource {
   const { revision, time } = options;

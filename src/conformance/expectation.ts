@@ -2,6 +2,7 @@
 import type { EndpointObservation, Observation } from "../observe/observation.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { Goal } from "../plan/plan.js";
+import type { RestoreResult } from "../plan/restoration.js";
 
 export interface Expectation {
   /** The cluster file, with the former members of the operator's records. */
@@ -15,8 +16,8 @@ export interface Expectation {
   readonly clusterId?: string | undefined;
   /** Members and places whose hosts will not return, as the operator says. */
   readonly givenUp?: readonly string[] | undefined;
-  /** The cluster that a restore was to make, and its first revision (decimal). */
-  readonly restored?: { readonly clusterId: string; readonly bumpedTo: string } | undefined;
+  /** The cluster that a restore was to make, or to bring back. */
+  readonly restored?: RestoreResult | undefined;
   /** The case that a recovery was to solve, the members that it names, and its record. */
   readonly recovered?:
     | {

@@ -18,7 +18,7 @@ import {
   renewalDeviations,
   alarmDeviations,
 } from "./upkeep.js";
-import { restoreDeviations } from "./restored.js";
+import { restoreDeviations, undoDeviations } from "./restored.js";
 import { recoveryDeviations } from "./recovered.js";
 import { userDeviations } from "./users.js";
 
@@ -50,6 +50,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   renewed: [service, (expected, { observation }) => renewalDeviations(expected, observation)],
   drilled: [service, alarms],
   restored: [asFileSays, restoreDeviations],
+  "restore-undone": [undoDeviations],
   restarted: [service],
   compacted: [service, alarms, compactionDeviations],
   defragmented: [service, alarms, (_expected, { observation }) => fragmentDeviations(observation)],

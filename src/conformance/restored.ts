@@ -3,6 +3,7 @@ import { readMarker } from "../observe/member-marker.js";
 import { reachableHost } from "../observe/observation.js";
 import { deviates, notSeen, type Deviation } from "./deviation.js";
 import type { Evidence, Expectation } from "./expectation.js";
+import { serviceDeviations } from "./members-serve.js";
 
 export function restoreDeviations({ spec, restored }: Expectation, { observation }: Evidence): Deviation[] {
   if (restored === undefined) return [notSeen(undefined, "a restored cluster", "no restore was named")];
@@ -22,4 +23,19 @@ export function restoreDeviations({ spec, restored }: Expectation, { observation
       ? others
       : [...others, deviates(name, `revision ${restored.bumpedTo} or later`, `${status.revision}`)];
   });
+}
+
+/** After a restore was undone: the members have their old data, and those that served before serve again. */
+export function undoDeviations({ spec, restored }: Expectation, { observation }: Evidence): Deviation[] {
+  const { clusterId, undoing } = restored ?? {};
+  if (undoing === undefined) return [notSeen(undefined, "the cluster of before a restore", "no restore was named")];
+  const expected = `data of cluster ${clusterId}`;
+  const data = Object.entries(undoing).flatMap(([name, { served }]) => {
+    const found = reachableHost(observation, name)?.data;
+    if (found === undefined) return [notSeen(name, expected, "its host cannot be reached")];
+    const id = found.kind === "member" ? found.clusterId : "none";
+    return id === clusterId || !served ? [] : [deviates(name, expected, id)];
+  });
+  const members = spec.members.filter(({ name }) => undoing[name]?.served === true);
+  return [...data, ...serviceDeviations({ ...spec, members }, observation)];
 }

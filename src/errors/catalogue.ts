@@ -218,6 +218,8 @@ export const catalogue = define({
   E_SCHEDULE: { title: "a systemd unit on this machine could not be managed", next: "choose --system or --user; without systemd, let cron run the command that --dry-run shows" },
   E_SCRATCH_ETCD: { title: "a snapshot could not be served by a throw-away etcd", next: "read etcd's message; if space is lacking, set TMPDIR to a folder with room for twice the database" },
   E_RESTORE_CHECK: { title: "the members do not have the restored data", next: "run `quorate restore` to check again, or `quorate restore --anew`" },
+  E_RESTORE_TRIAL: { title: "the restored cluster would not work on this host", next: "correct the cause, and run the same command again; no member was stopped" },
+  E_RESTORE_UNDO: { title: "there is no restore that can be undone", next: "see `quorate status`; `quorate restore` continues an unfinished restore" },
   E_OLD_MEMBER: { title: "a member of the old cluster cannot be stopped", next: "stop that etcd, and run the same command again" },
   E_RESTORE_SOURCE: { title: "the snapshot cannot be restored into this cluster", next: "choose another backup or snapshot" },
   E_DEFRAGMENT: { title: "a member was not defragmented", next: "see `quorate status`, and run the same command again" },

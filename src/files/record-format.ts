@@ -21,6 +21,7 @@ export const recordFormats = {
 
   "member.json": 1,
   "restore.json": 1,
+  "restore.before.json": 1,
   "recovery.json": 2,
 
   "state of serve": 1,

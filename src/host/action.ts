@@ -1,5 +1,12 @@
 import type { LockHolder, OwnedPath, Owner } from "./host.js";
 
+/** The way from a host to a port. What the host has no program to find out is undefined. */
+export interface Route {
+  readonly source: string | undefined;
+  /** "open", "refused", or why no answer came. */
+  readonly connection: string | undefined;
+}
+
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
   | { readonly do: "make-user"; readonly name: string; readonly group: string; readonly home: string }
@@ -59,6 +66,41 @@ export type HostAction =
   | { readonly do: "replace-raft-snapshot"; readonly data: string; readonly content: RaftSnapshotFile }
   /** Move the content of `path` to `aside`, and what was unpacked in `staged` to `path`. */
   | (Owner & { readonly do: "exchange-data"; readonly path: string; readonly staged: string; readonly aside: string })
+  /** Undo `exchange-data`: move the new data in `path` to `undone`, and the content of `aside` back. */
+  | {
+      readonly do: "return-data";
+      readonly path: string;
+      readonly aside: string;
+      readonly undone: string;
+      /** The folder that records whether new data has entered `path`; undefined when that is known. */
+      readonly staged: string | undefined;
+    }
+  /**
+   * Start the unit or run script with this text, wait until its etcd is ready, and leave nothing of it running.
+   * The answer is undefined when it became ready, and otherwise the end of its log.
+   */
+  | {
+      readonly do: "try-unit";
+      readonly unit: string;
+      readonly text: string;
+      /** A folder for the run script and its log. */
+      readonly path: string;
+      readonly answer: (log: string | undefined) => void;
+    }
+  /** For each target, the address from which this host dials it and, with `connects`, the result of a TCP connection. */
+  | {
+      readonly do: "probe-routes";
+      readonly targets: readonly { readonly address: string; readonly port: number }[];
+      readonly connects: boolean;
+      readonly answer: (routes: readonly Route[]) => void;
+    }
+  /** The addresses of the names, and the names of the address, as this host resolves them; undefined when it cannot. */
+  | {
+      readonly do: "resolve";
+      readonly names: readonly string[];
+      readonly address: string;
+      readonly answer: (words: readonly string[] | undefined) => void;
+    }
   | { readonly do: "reload-units" }
   | { readonly do: "enable"; readonly unit: string }
   | { readonly do: "disable"; readonly unit: string }

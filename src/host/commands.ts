@@ -21,8 +21,10 @@ import { lease } from "./lease-command.js";
 import { startProcess, stopProcess } from "./process-commands.js";
 import { receiveFile } from "./receive-file.js";
 import { quotePath, quote, quoteAccount } from "./quote.js";
-import { exchangeData, unpackSnapshot } from "./restore-commands.js";
+import { exchangeData, returnData, unpackSnapshot } from "./restore-commands.js";
+import { probeRoutes, resolveNames } from "./route-commands.js";
 import { disableUnit, enableUnit, reloadUnits, startUnit, stopUnit } from "./systemd-commands.js";
+import { tryRunScript, tryUnit } from "./trial-commands.js";
 import { QuorateError } from "../errors/errors.js";
 import { enterFolder } from "./enter-folder.js";
 import { replaceRaftSnapshot } from "./v2-commands.js";
@@ -119,6 +121,14 @@ function commandFor(
       return replaceRaftSnapshot(action);
     case "exchange-data":
       return exchangeData(action);
+    case "return-data":
+      return returnData(action);
+    case "try-unit":
+      return local === undefined ? tryUnit(action) : tryRunScript(action);
+    case "probe-routes":
+      return probeRoutes(action);
+    case "resolve":
+      return resolveNames(action);
     case "reload-units":
       return reloadUnits();
     case "enable":

@@ -12,6 +12,9 @@ const opened = (path: string, descriptor: number): string =>
 
 const held = (descriptor: number): string => `/proc/self/fd/${descriptor}`;
 
+/** Lists what belongs to the data in the current folder. */
+const dataEntries = "find . -mindepth 1 -maxdepth 1 ! -name lost+found ! -name 'member.aside-*'";
+
 /** The tool checks the snapshot's SHA-256 itself. @param here the host is this machine, so nothing is sent */
 export function unpackSnapshot(action: Extract<HostAction, { do: "unpack-snapshot" }>, here: boolean): Command {
   const { snapshot, data, wal, owner, group } = action;
@@ -45,7 +48,6 @@ export function unpackSnapshot(action: Extract<HostAction, { do: "unpack-snapsho
  */
 export function exchangeData(action: Extract<HostAction, { do: "exchange-data" }>): Command {
   const { path, staged, aside, owner, group } = action;
-  const old = "find . -mindepth 1 -maxdepth 1 ! -name lost+found ! -name 'member.aside-*'";
   const script = [
     "set -eu",
     enterFolder,
@@ -54,9 +56,9 @@ export function exchangeData(action: Extract<HostAction, { do: "exchange-data" }
     `[ -d new ] || [ -d moving ] || i ${quote(`the restored data in ${staged} is gone`)}`,
     `n ${quoteOwnPath(path)}; [ "$u" != 0 ] || chown -- ${quoteAccount(owner)}:${quoteAccount(group)} .`,
     `if [ -d ${held(8)}/new ]; then`,
-    `  if [ -n "$(${old})" ]; then ${opened(aside, 9)}; e ${quotePath(path)}`,
-    `    ${old} -exec mv -nt ${held(9)}/ -- {} +; sync -- . ${held(9)}/. ${quotePath(posix.dirname(aside))}; fi`,
-    `  [ -z "$(${old})" ] || i ${quote(`${aside} holds data already`)}`,
+    `  if [ -n "$(${dataEntries})" ]; then ${opened(aside, 9)}; e ${quotePath(path)}`,
+    `    ${dataEntries} -exec mv -nt ${held(9)}/ -- {} +; sync -- . ${held(9)}/. ${quotePath(posix.dirname(aside))}; fi`,
+    `  [ -z "$(${dataEntries})" ] || i ${quote(`${aside} holds data already`)}`,
     `  mv -T -- ${held(8)}/new ${held(8)}/moving; sync -- ${held(8)}/.`,
     "fi",
     `find ${held(8)}/moving -mindepth 1 -maxdepth 1 -exec mv -nt . -- {} +`,
@@ -64,4 +66,29 @@ export function exchangeData(action: Extract<HostAction, { do: "exchange-data" }
     `sync -- . ..; ${restoreLabels(quotePath(path))}`,
   ];
   return { intent: `move the restored data to ${path}`, script: script.join("\n") };
+}
+
+/** `undone` gets its name when the new entries have left, so a repeated command never takes old ones for new. */
+export function returnData({ path, aside, undone, staged }: Extract<HostAction, { do: "return-data" }>): Command {
+  const part = `${undone}.part`;
+  const hasEntered = staged === undefined ? ":" : `[ -d ${quotePath(posix.join(staged, "moving"))} ]`;
+  const script = [
+    "set -eu",
+    enterFolder,
+    `in_the_way() { echo "$1" >&2; exit ${scriptStatus.inTheWay}; }`,
+    `if [ ! -d ${quotePath(undone)} ] && ${hasEntered}; then`,
+    `  ${opened(part, 9)}; e ${quoteOwnPath(path)}`,
+    `  ${dataEntries} -exec mv -nt ${held(9)}/ -- {} +`,
+    `  [ -z "$(${dataEntries})" ] || in_the_way ${quote(`${part} holds data already`)}`,
+    `  sync -- . ${held(9)}/.; e ${quotePath(posix.dirname(undone))}`,
+    `  mv -T -- ${quote(posix.basename(part))} ${quote(posix.basename(undone))}; sync -- .`,
+    "fi",
+    `[ -d ${quotePath(aside)} ] || exit 0`,
+    `${opened(aside, 8)}; e ${quoteOwnPath(path)}`,
+    `find ${held(8)}/. -mindepth 1 -maxdepth 1 -exec mv -nt . -- {} +`,
+    `[ -z "$(ls -A ${held(8)}/.)" ] || in_the_way ${quote(`${path} is not empty`)}`,
+    `sync -- . ${held(8)}/.; e ${quotePath(posix.dirname(aside))}; rmdir -- ${quote(posix.basename(aside))}`,
+    restoreLabels(quotePath(path)),
+  ];
+  return { intent: `move the old data back to ${path}`, script: script.join("\n") };
 }

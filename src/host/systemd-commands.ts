@@ -46,7 +46,7 @@ export function startUnit(unit: string): Command {
  */
 export function stopUnit(unit: string, graceSeconds: number): Command {
   const name = quoteUnit(unit);
-  const grace = Math.max(1, Math.ceil(graceSeconds));
+  const grace = Math.max(0.1, graceSeconds);
   const script = [
     `if ! m=$(timeout ${grace} systemctl stop ${name} 2>&1) && ! ${unlessMissing(name)}; then`,
     `  systemctl kill --signal=KILL ${name} 2>/dev/null`,

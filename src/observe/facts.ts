@@ -53,6 +53,8 @@ export interface Findings {
   readonly comparedFor?: string | undefined;
   /** The same for the second comparison, right before the first member starts that version. */
   readonly comparedAgainFor?: string | undefined;
+  /** Members whose hosts have passed the trial before a restore. */
+  readonly tried?: readonly string[] | undefined;
   /** Token of the restore whose members were checked. */
   readonly restored?: string | undefined;
   /** Members whose data has no keys of the v2 API. */
@@ -145,7 +147,7 @@ export interface MemberFacts {
   /** Token of the restore whose data lies ready beside the member's; absent when there is none. */
   readonly staged?: string | undefined;
   /** The unfinished restore that the host records; absent when there is none. */
-  readonly restore?: Pick<PhasedRecord, "token" | "phase"> | undefined;
+  readonly restore?: Pick<PhasedRecord, "token" | "phase" | "undone"> | undefined;
   /** Progress of the recovery that the host has a record of. */
   readonly recoveryNoted?: number | undefined;
   /** Its data or its process is that of a member that a recovery has removed. */

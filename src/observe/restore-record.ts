@@ -4,7 +4,7 @@ import type { MemberSpec, Spec } from "../cluster-file/spec.js";
 import { parseRecord } from "../files/record-format.js";
 import { reachableHost, type Observation } from "./observation.js";
 
-/** begun: the old data is in place. replaced: the new data is. checked: the members agree, and may serve clients. */
+/** begun: the old data is in place. replaced: the new data is. checked: the members may serve clients. */
 export const restorePhases = ["begun", "replaced", "checked", "done"] as const;
 export type RestorePhase = (typeof restorePhases)[number];
 
@@ -27,7 +27,17 @@ export interface RestoreRecord {
   readonly version: string;
   /** Milliseconds since the epoch. */
   readonly at: number;
+  /** The data was started with its bump before the restore began. Earlier releases did not do that. */
+  readonly tried?: true;
+  /** The operator asked for the fence. */
+  readonly fenced?: true;
+  /** The restore is being undone or, in the phase "done", was undone. */
+  readonly undone?: true;
 }
+
+/** A restore that was not tried beforehand may have been bumped from an earlier revision than its data's. */
+export const lowestRevision = ({ tried, revision, bumpedTo }: RestoreRecord): bigint =>
+  tried === true || bumpedTo === revision ? BigInt(bumpedTo) : BigInt(bumpedTo) - BigInt(revision);
 
 export type PhasedRecord = RestoreRecord & { readonly phase: RestorePhase };
 
@@ -36,8 +46,13 @@ export const restoreRecordPath = ({ paths }: MemberSpec): string => join(paths.s
 /** Contains the token of the restore whose data lies ready beside the member's. */
 export const stagedPath = ({ paths }: MemberSpec): string => join(paths.state, "restore.staged");
 
+/** Contains what a host had before an unfinished restore. */
+export const keptPath = ({ paths }: MemberSpec): string => join(paths.state, "restore.before.json");
+
+type RequiredField = Exclude<keyof PhasedRecord, "tried" | "fenced" | "undone">;
+
 /** Some fields become parts of paths. */
-const forms: Readonly<Record<keyof PhasedRecord, RegExp>> = {
+const forms: Readonly<Record<RequiredField, RegExp>> = {
   ...{ token: /^[\w-]+$/, clusterId: /^[0-9a-f]+$/, replaces: /^\w+$/, version: /^\d+\.\d+\.\d+$/ },
   ...{ number: /^\d+$/, revision: /^\d+$/, bumpedTo: /^\d+$/, keys: /^\d+$/, at: /^\d+$/, asked: /^/, source: /^/ },
   phase: new RegExp(`^(${restorePhases.join("|")})$`),
@@ -49,7 +64,7 @@ export function restoreOn(observation: Observation, member: MemberSpec): PhasedR
   if (text === undefined) return undefined;
   const record = parseRecord("restore.json", text).value as PhasedRecord;
   try {
-    const fields = Object.keys(forms) as (keyof PhasedRecord)[];
+    const fields = Object.keys(forms) as RequiredField[];
     return fields.every((field) => forms[field].test(record[field].toString())) ? record : undefined;
   } catch {
     return undefined;
@@ -62,7 +77,10 @@ export function latestRestore(
   observation: Observation,
 ): { readonly record: RestoreRecord; readonly phases: readonly RestorePhase[] } | undefined {
   const all = members.flatMap((member) => restoreOn(observation, member) ?? []);
-  const [latest] = all.toSorted((one, other) => other.number - one.number);
+  // One host that has begun to undo the restore decides for all.
+  const [latest] = all.toSorted(
+    (one, other) => other.number - one.number || Number(other.undone === true) - Number(one.undone === true),
+  );
   if (latest === undefined) return undefined;
   const { phase: _phase, ...record } = latest;
   return { record, phases: all.filter(({ token }) => token === record.token).map(({ phase }) => phase) };

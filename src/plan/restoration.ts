@@ -5,9 +5,9 @@ import { invariant } from "../errors/errors.js";
 import type { RaftSnapshotFile } from "../host/action.js";
 import type { Reachable } from "../host/host.js";
 import type { Facts } from "../observe/facts.js";
-import { restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
+import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
 import type { RecordFile } from "../steps/note-restore.js";
-import { stateOwnerOf } from "./desired.js";
+import { desiredOf, stateOwnerOf, type Desired } from "./desired.js";
 import type { PlanRequest } from "./request.js";
 
 export interface Restoration {
@@ -21,10 +21,13 @@ export interface Restoration {
         readonly raftSnapshot?: RaftSnapshotFile | undefined;
       }
     | undefined;
-  /** Some host records that the members were checked: clients may have written since, so no data is replaced. */
+  /** Some host records that the members may serve: clients may have written since, so no data is replaced. */
   readonly isChecked: boolean;
-  /** Whether clients are kept out until then. */
+  /** Whether the members first start where clients cannot reach them, and are checked there. */
   readonly fence: boolean;
+  readonly skipHostChecks?: boolean | undefined;
+  /** Only when the restore is undone: the members that it has changed, by name. */
+  readonly undoing?: Readonly<Record<string, Undoing>>;
   /** IDs of the clusters whose data may be moved aside. */
   readonly own: readonly string[];
   /** By member: its data folder, and that of its log if it is a separate one. */
@@ -33,7 +36,20 @@ export interface Restoration {
   readonly lost: readonly string[];
 }
 
-export interface PreparedRestore extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot">> {
+/** What undoing a restore does to one member. */
+export interface Undoing {
+  /** Where its old data is kept; empty when it had none. */
+  readonly from: readonly string[];
+  /** Its old process has never stopped. */
+  readonly keepsRunning: boolean;
+  /** It ran before the restore. */
+  readonly starts: boolean;
+  /** It served clients before the restore. */
+  readonly served: boolean;
+}
+
+export interface PreparedRestore
+  extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot" | "fence">> {
   /** Milliseconds that the restore into a throw-away etcd took; absent when a restore continues. */
   readonly measuredMs?: number;
   /** What becomes of the keys of the v2 API, in words. */
@@ -55,6 +71,22 @@ export function restoreFolders({ paths }: MemberSpec, host: Reachable | undefine
   return [of(paths.data, paths.data), ...(paths.wal === undefined ? [] : [of(paths.wal, paths.walDir ?? paths.wal)])];
 }
 
+/** The cluster that is there when a restore has ended, or was undone. */
+export interface RestoreResult {
+  readonly clusterId: string;
+  /** The lowest revision (decimal) that it may have. */
+  readonly bumpedTo: string;
+  /** Only when the restore is undone: what each changed member had before. */
+  readonly undoing?: Restoration["undoing"];
+}
+
+export function resultOf(restoration: Restoration | undefined): RestoreResult | undefined {
+  if (restoration === undefined) return undefined;
+  const { record, undoing } = restoration;
+  if (undoing !== undefined) return { clusterId: record.replaces, bumpedTo: "0", undoing };
+  return { clusterId: record.clusterId, bumpedTo: String(lowestRevision(record)) };
+}
+
 export function restorationOf({ restoration }: PlanRequest): Restoration {
   invariant(restoration !== undefined, "a restore is planned without its survey");
   return restoration;
@@ -68,20 +100,29 @@ export const membersAt = (request: PlanRequest, now: Facts, phase: RestorePhase 
   });
 
 export const isChecked = (request: PlanRequest, now: Facts): boolean =>
-  restorationOf(request).isChecked || now.found?.restored !== undefined;
+  restorationOf(request).isChecked ||
+  now.found?.restored !== undefined ||
+  membersAt(request, now, "checked").length > 0;
 
 /** With this check, members that start together wait for each other's hashes, seven seconds per member. */
 export const startCheck = "experimental-initial-corrupt-check";
 
-/** The spec with which the members run until quorate has compared their hashes. */
-export const specUntilChecked = (request: PlanRequest): Spec =>
-  restorationOf(request).fence ? behindFence(request.spec) : request.spec;
+/** Without etcd's own check, unless the cluster file sets it. */
+export function withoutStartCheck(spec: Spec): Spec {
+  if (/initial-?corrupt-?check/i.test(JSON.stringify(spec.etcd.settings))) return spec;
+  return { ...spec, etcd: { ...spec.etcd, settings: { ...spec.etcd.settings, [startCheck]: "false" } } };
+}
 
-/** Fenced, and without etcd's own check unless the cluster file sets it. */
-export function behindFence(spec: Spec): Spec {
-  const isSet = /initial-?corrupt-?check/i.test(JSON.stringify(spec.etcd.settings));
-  const settings = { ...spec.etcd.settings, ...(!isSet && { [startCheck]: "false" }) };
-  return fenced({ ...spec, etcd: { ...spec.etcd, settings } });
+export const behindFence = (spec: Spec): Spec => fenced(withoutStartCheck(spec));
+
+/**
+ * The unit for a start of all members at once. The check that it leaves out has no effect after the start, so the
+ * process reports the configuration of the usual unit, which replaces this one without a restart.
+ */
+export function forStartTogether(spec: Spec, member: MemberSpec, version: string, arch: string): Desired {
+  const usual = desiredOf(spec, member, version, arch);
+  const { unit, config } = desiredOf(withoutStartCheck(spec), member, version, arch);
+  return { ...usual, unit: { ...unit, text: unit.text.replaceAll(config, usual.config) } };
 }
 
 export const recordFile = (request: PlanRequest, member: MemberSpec, phase: RestorePhase): RecordFile => ({

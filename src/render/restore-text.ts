@@ -9,11 +9,12 @@ import { size } from "./size.js";
 /** The assumed speed of this machine's network, in bytes per millisecond: 1 Gbit/s. */
 const uploadSpeed = 110_000;
 
-/** Milliseconds. Each member restores once and starts twice; the constants are stops, elections and the final check. */
-export function expectedMs({ members, service }: Spec, { snapshot, measuredMs }: PreparedRestore): number | undefined {
+/** Milliseconds. Each member restores once and starts once; the constants are trials, elections and the final check. */
+export function expectedMs({ members, service }: Spec, prepared: PreparedRestore): number | undefined {
+  const { snapshot, measuredMs, fence } = prepared;
   if (snapshot === undefined || measuredMs === undefined) return undefined;
   if (service.kind === "process") return 3_000 + members.length * measuredMs;
-  return 15_000 + 2 * measuredMs + (members.length * snapshot.length) / uploadSpeed;
+  return 15_000 + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
 }
 
 export function restoreLines(spec: Spec, prepared: PreparedRestore): string[] {

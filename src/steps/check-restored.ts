@@ -3,7 +3,7 @@ import type { Member } from "../etcd/cluster.js";
 import { prefixRange } from "../etcd/keys/bytes.js";
 import { withFindings } from "../observe/facts.js";
 import { compareHashes } from "../observe/hashes.js";
-import type { RestoreRecord } from "../observe/restore-record.js";
+import { lowestRevision, type RestoreRecord } from "../observe/restore-record.js";
 import { comparePasswords } from "./restored-passwords.js";
 import type { StepBase, StepKind } from "./step.js";
 
@@ -44,10 +44,10 @@ export const checkRestored: StepKind<CheckRestored> = {
 async function faultsOf(name: string, member: Member, record: RestoreRecord): Promise<string[]> {
   await member.proveQuorum(deadlineMs);
   const { clusterId, revision, errors } = await member.status(deadlineMs);
-  const first = BigInt(record.bumpedTo);
-  if (clusterId !== record.clusterId || revision < first)
+  if (clusterId !== record.clusterId || revision < lowestRevision(record))
     return [`${name}: cluster ${clusterId} at revision ${revision}`];
-  // Leases may have expired since, so the keys are counted at the first revision, unless etcd has compacted it.
+  const first = revision < BigInt(record.bumpedTo) ? revision : BigInt(record.bumpedTo);
+  // Clients may have written since, so the keys are counted at the first revision, unless etcd has compacted it.
   const isGone = revision > first && (await member.isCompacted(first + 1n, deadlineMs));
   const keys = isGone ? record.keys : await countKeys(member, first);
   return [...errors, ...(keys === record.keys ? [] : [`${keys} keys`])].map((fault) => `${name}: ${fault}`);

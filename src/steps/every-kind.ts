@@ -36,6 +36,8 @@ export { saveSnapshot } from "./save-snapshot.js";
 export { stageData } from "./stage-data.js";
 export { noteRestore } from "./note-restore.js";
 export { exchangeData } from "./exchange-data.js";
+export { returnData } from "./return-data.js";
+export { tryHost } from "./try-host.js";
 export { checkRestored } from "./check-restored.js";
 export { startMember } from "./start-member.js";
 export { stopMember } from "./stop-member.js";

@@ -9,6 +9,7 @@ import type { Spec } from "../cluster-file/spec.js";
 import type { World } from "../world/world.js";
 import { backupSummary } from "./backup-summary.js";
 import { observeHosts, textOn, type Hosts } from "./observe-hosts.js";
+import { restoreNeeds } from "./restore-needs.js";
 
 /** @returns the most severe advice first; it includes hosts and members that do not answer */
 export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
@@ -22,7 +23,9 @@ export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
   const observation = await withPublished(spec, world, answered);
   const configurations = await readConfigurations(spec, world, hosts);
   const cluster = advisedCluster(spec, observation, (member, path) => configurations[`${member}:${path}`]);
-  return advise({ ...cluster, backup, verdict: await observeVerdict(spec, world, observation) });
+  const needs = await Promise.all(spec.members.map((member) => restoreNeeds(spec, world, observation, member)));
+  const members = cluster.members.map((member, index) => ({ ...member, restore: needs[index] }));
+  return advise({ ...cluster, members, backup, verdict: await observeVerdict(spec, world, observation) });
 }
 
 /** Read the configuration files that etcd runs with in adopted clusters. Without any, no host is asked again. */

@@ -7,6 +7,7 @@ import { snapshotContent, writeCleanSnapshot, type SnapshotContent } from "../ba
 import { commonNameIn } from "../observe/auth.js";
 import { quotaOf } from "../observe/database.js";
 import type { Restoration } from "../plan/restoration.js";
+import { bumpFlags } from "../plan/revision-bump.js";
 import { compareVersions, lineOf } from "../release/versions.js";
 import { failsAs } from "../steps/ask-cluster.js";
 import { countKeys } from "../steps/check-restored.js";
@@ -22,6 +23,8 @@ interface Fitting {
   readonly bumpedTo: bigint;
   readonly folder: string;
 }
+
+const statusDeadlineMs = 60_000;
 
 const unfit = ({ title }: FetchedSnapshot, why: string, next?: string): QuorateError =>
   new QuorateError("E_RESTORE_SOURCE", `${title} cannot be restored: ${why}`, { next });
@@ -40,7 +43,7 @@ export const contentOf = (fetched: FetchedSnapshot): Promise<SnapshotContent> =>
 export async function fitSnapshot(
   fitting: Fitting,
 ): Promise<Pick<Restoration, "snapshot"> & { keys: number; measuredMs: number }> {
-  const { spec, world, fetched, content, version, bumpedTo, folder } = fitting;
+  const { spec, fetched, content, version, bumpedTo, folder } = fitting;
   await demandUsable(fitting);
   const quota = quotaOf(spec, { dbSizeQuota: 0n }) ?? Infinity;
   const isOtherLine = lineOf(content.clusterVersion ?? version) !== lineOf(version);
@@ -62,17 +65,32 @@ export async function fitSnapshot(
       `its ${snapshot.length} bytes fill the quota of ${quota}`,
       "raise `quota-backend-bytes` in the cluster file",
     );
-  if (!isCopied && fetched.version === version && fetched.provenMs !== undefined && fetched.keys !== undefined)
+  const isAsProven = !isCopied && bump === 0n && fetched.version === version;
+  if (isAsProven && fetched.provenMs !== undefined && fetched.keys !== undefined)
     return { snapshot, keys: fetched.keys, measuredMs: fetched.provenMs };
+  return { snapshot, ...(await trySnapshot(fitting, file, snapshot.bump)) };
+}
+
+/** Does on this machine what every host will do, with the same bytes, tool and bump. */
+async function trySnapshot(
+  { world, fetched, version, bumpedTo }: Fitting,
+  file: string,
+  bump: string,
+): Promise<{ keys: number; measuredMs: number }> {
   const begun = world.clock.elapsed();
-  const scratch = await world.scratchEtcd(file, version);
+  const scratch = await world.scratchEtcd(file, version, [], bumpFlags(bump));
   const measuredMs = world.clock.elapsed() - begun;
-  const keys = await countKeys(scratch.member, revision)
-    .catch(failsAs("E_SCRATCH_ETCD", "the restored keys could not be counted", fetched.title))
-    .finally(() => scratch.stop());
-  if (keys !== (fetched.keys ?? keys))
-    throw unfit(fetched, `etcd ${version} finds ${keys} of its ${fetched.keys} keys`);
-  return { snapshot, keys, measuredMs };
+  const failed = failsAs("E_SCRATCH_ETCD", "the restored data could not be read", fetched.title);
+  try {
+    const { revision } = await scratch.member.status(statusDeadlineMs).catch(failed);
+    if (revision < bumpedTo) throw unfit(fetched, `etcd ${version} starts at revision ${revision}, not at ${bumpedTo}`);
+    const keys = await countKeys(scratch.member, bumpedTo).catch(failed);
+    if (keys !== (fetched.keys ?? keys))
+      throw unfit(fetched, `etcd ${version} finds ${keys} of its ${fetched.keys} keys`);
+    return { keys, measuredMs };
+  } finally {
+    await scratch.stop();
+  }
 }
 
 async function demandUsable({ spec, world, fetched, content, version }: Fitting): Promise<void> {

@@ -18,10 +18,15 @@ export interface RestoreChoices {
   readonly folder: string;
   /** Give up an unfinished restore. */
   readonly anew?: boolean | undefined;
-  /** False lets clients in before the members are checked. */
+  /**
+   * Keep clients out until the started members are checked, which needs a second start and a world that was opened with
+   * `behindFence`. By default only a restore that was begun with the fence has it.
+   */
   readonly fence?: boolean | undefined;
   /** Leave out the backup's keys of the v2 API. Without this, a cluster that would not serve them is refused. */
   readonly dropV2?: boolean | undefined;
+  /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
+  readonly skipHostChecks?: boolean | undefined;
   /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
   readonly bumpRevision?: bigint | undefined;
 }
@@ -60,10 +65,20 @@ export async function prepareRestore(
     folder: choices.folder,
   });
   const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
-  const record = {
-    ...{ token, number: (earlier?.number ?? 0) + 1, clusterId: plannedClusterId({ ...spec, token }), replaces: old },
-    ...{ asked: choices.source.asked, source: fetched.title, version, at, keys },
-    ...{ revision: String(content.revision), bumpedTo: String(bumpedTo) },
+  const record: RestoreRecord = {
+    token,
+    number: (earlier?.number ?? 0) + 1,
+    clusterId: plannedClusterId({ ...spec, token }),
+    replaces: old,
+    asked: choices.source.asked,
+    source: fetched.title,
+    version,
+    at,
+    keys,
+    revision: String(content.revision),
+    bumpedTo: String(bumpedTo),
+    tried: true,
+    ...(choices.fence === true && { fenced: true }),
   };
   const v2 = await prepareV2Keys(spec, fetched, record, choices);
   const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
@@ -76,6 +91,7 @@ export async function prepareRestore(
     v2Outcome: v2.outcome,
     own: own.filter((id) => id !== undefined),
     measuredMs,
+    fence: choices.fence === true,
     hasLater: fetched.hasLater,
     oldRevision: live[0]?.revision,
   };

@@ -27,13 +27,13 @@ export function restoreSurveyor(
   return {
     async closer(surveyed) {
       if (prepared === undefined) {
-        const reached = surveyed.spec.members.filter(({ name }) => reachableHost(surveyed.observation, name));
-        if (choices.fence !== false) await Promise.all(reached.map(async ({ name }) => world.checkFence?.(name)));
         const record = choices.anew === true ? undefined : toContinue(surveyed, choices.source.asked);
-        prepared = record === undefined ? await prepareRestore(surveyed, world, choices) : { record, own: [] };
+        const fence = choices.fence ?? (record !== undefined && wasFenced(record));
+        if (fence && (record === undefined || !isCheckedOnAHost(surveyed, record))) await checkFences(surveyed, world);
+        prepared = record === undefined ? await prepareRestore(surveyed, world, choices) : { record, own: [], fence };
         chosen(prepared);
       }
-      return withRestoration(surveyed, world, prepared, choices.fence ?? true);
+      return withRestoration(surveyed, world, prepared, choices);
     },
     async conclude() {
       if (prepared === undefined) return;
@@ -42,6 +42,20 @@ export function restoreSurveyor(
     },
   };
 }
+
+/** Data that was not tried beforehand is checked behind the fence. */
+const wasFenced = ({ tried, fenced }: RestoreRecord): boolean => fenced === true || tried !== true;
+
+/** @throws QuorateError E_FENCE */
+async function checkFences({ spec, observation }: Survey, world: World): Promise<void> {
+  const reached = spec.members.filter(({ name }) => reachableHost(observation, name));
+  await Promise.all(reached.map(async ({ name }) => world.checkFence?.(name)));
+}
+
+const isCheckedOnAHost = ({ spec, observation }: Survey, { token }: RestoreRecord): boolean =>
+  spec.members
+    .map((member) => restoreOn(observation, member))
+    .some((found) => found?.token === token && (found.phase === "checked" || found.phase === "done"));
 
 /** Milliseconds for which a run that was killed after its last step is taken for the one that the operator means. */
 const unreportedMs = 3_600_000;
@@ -56,6 +70,10 @@ function toContinue({ spec, observation, formed }: Survey, asked: string): Resto
     const isMeant = (asked === "" || asked === record.asked) && observation.at - record.at < unreportedMs;
     return isOwn && serves && isMeant ? record : undefined;
   }
+  if (record.undone === true)
+    throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is partly undone`, {
+      next: "`quorate restore --undo` continues that",
+    });
   if (asked === "" || asked === record.asked) return record;
   throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
     next: "`quorate restore` continues it; to give it up for this one, add --anew",
@@ -66,9 +84,9 @@ async function withRestoration(
   surveyed: Survey,
   world: World,
   prepared: PreparedRestore,
-  fence: boolean,
+  { skipHostChecks }: RestoreChoices,
 ): Promise<Survey> {
-  const { record, snapshot, own } = prepared;
+  const { record, snapshot, own, fence = false } = prepared;
   const { version, token } = record;
   const { members } = factsOf(surveyed.spec, surveyed.observation, [], surveyed.formed);
   const present = surveyed.spec.former.filter(({ name }) => members[name] !== undefined && !members[name].occupied);
@@ -84,13 +102,20 @@ async function withRestoration(
       restoreFolders(member, reachableHost(observation, member.name), token),
     ]),
   );
-  const isChecked = spec.members
-    .map((member) => restoreOn(observation, member))
-    .some((found) => found?.token === token && (found.phase === "checked" || found.phase === "done"));
+  const isChecked = isCheckedOnAHost({ ...surveyed, observation }, record);
   return {
     ...{ ...surveyed, spec, observation, version, versions: [version], hops: [version], from: version },
     ...{ blocked: undefined, pathWarnings: [], later: undefined },
     ...(version !== surveyed.version && { versionSource: "that of the backup", warnings: [] }),
-    restoration: { record, snapshot, own, fence, isChecked, folders, lost: lost.map(({ name }) => name) },
+    restoration: {
+      record,
+      snapshot,
+      own,
+      fence,
+      skipHostChecks,
+      isChecked,
+      folders,
+      lost: lost.map(({ name }) => name),
+    },
   };
 }

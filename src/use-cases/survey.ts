@@ -25,7 +25,7 @@ import { isEmpty, refused, type Goal, type Plan, type Problem } from "../plan/pl
 import { withUpkeep, type Upkeep } from "../plan/upkeep.js";
 import { oldestFirst } from "../release/versions.js";
 import type { PlanRequest } from "../plan/request.js";
-import type { Restoration } from "../plan/restoration.js";
+import { resultOf, type Restoration } from "../plan/restoration.js";
 import { withFormer, withPlaces } from "../cluster-file/former-members.js";
 import { rememberTrust } from "./remember-trust.js";
 import { findUpgradePath, type UpgradePath } from "./upgrade.js";
@@ -207,7 +207,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const moveAside = options.moveAside ?? [];
   const facts = withUpkeep(factsOf(spec, observation, versions, formed, saved), upkeep);
   const clusterId =
-    surveyed.restoration?.record.clusterId ?? (facts.formed === "no" ? plannedClusterId(spec) : facts.formed);
+    resultOf(surveyed.restoration)?.clusterId ?? (facts.formed === "no" ? plannedClusterId(spec) : facts.formed);
   const pathWarnings: Problem[] = warnings.map((message) => ({
     ...{ code: "E_VERSION_RISKY", member: undefined, message, severity: "warn" },
   }));
@@ -262,7 +262,7 @@ export const expectationOf = (surveyed: Survey, { goal = "running", only, remove
     only,
     givenUp: remove?.map((word) => nameOf(word, readListing(surveyed.spec, surveyed.observation))),
   },
-  restored: surveyed.restoration?.record,
+  restored: resultOf(surveyed.restoration),
   recovered: surveyed.diagnosis,
   clusterId: surveyed.formed?.clusterId,
   ...{ rebuild: surveyed.upkeep?.rebuild, compactTo: surveyed.upkeep?.compactTo },

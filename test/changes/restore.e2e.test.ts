@@ -7,8 +7,8 @@ import { AlarmType } from "../etcd-client/client.js";
 import { sampledPoints } from "../support/sample.js";
 import { ChangingSite } from "./site.js";
 
-/** Before and after each of 31 steps. */
-const boundaries = 62;
+/** Before and after each of 28 steps. */
+const boundaries = 56;
 
 describe("quorate restore", () => {
   let site: ChangingSite;
@@ -52,6 +52,36 @@ describe("quorate restore", () => {
     await site.must("restore", "--yes", "--json");
     expect([kept(), await site.keys("k/")]).toEqual([before + 1, ["k/before"]]);
     await site.must("plan");
+  });
+
+  test("is undone after the new members have served, and keeps their data too", async () => {
+    await site.put("k/later");
+    const script = readFileSync(join(dirname(site.dataOf("m0")), "run"), "utf8");
+    expect((await site.killedAt(boundaries - 13, "restore", "--yes")).code).toBe(255);
+    expect(await site.keys("k/")).toEqual(["k/before"]);
+    expect((await site.must("restore", "--undo", "--yes")).stdout).toContain("the revision goes back");
+    expect(await site.keys("k/")).toEqual(["k/before", "k/later"]);
+    expect(readFileSync(join(dirname(site.dataOf("m0")), "run"), "utf8")).toBe(script);
+    expect(readdirSync(dirname(site.dataOf("m0"))).filter((name) => name.endsWith("-undone"))).toHaveLength(1);
+    await site.must("plan");
+    expect(said(await site.quorate("restore", "--undo", "--yes"))).toContain("E_RESTORE_UNDO");
+  });
+
+  test("finds a setting with which etcd does not start, before any member stops", async () => {
+    const before = site.process("m0")?.pid;
+    site.write({ settings: { ...settings, "auth-token": "jwt,pub-key=/absent.pem,sign-method=RS256" } });
+    const refused = said(await site.quorate("restore", "--yes"));
+    site.write({ settings });
+    expect(refused).toMatch(/E_RESTORE_TRIAL[^]*auth/);
+    expect(site.process("m0")?.pid).toBe(before);
+    await site.must("plan");
+  });
+
+  test("continues behind the fence when it was begun there, and leaves nothing for advise", async () => {
+    expect((await site.killedAt(30, "restore", "--yes", "--fence")).code).toBe(255);
+    expect((await site.must("restore", "--yes")).stdout).toContain("behind the fence");
+    expect(await site.keys("k/")).toEqual(["k/before"]);
+    expect(said(await site.quorate("advise"))).not.toContain("corrupt data");
   });
 
   test("drops the alarms of the backup, and keeps the revision on request", async () => {

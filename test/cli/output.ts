@@ -239,6 +239,7 @@ export const events = [
     ...{ measuredMs: z.number().optional(), expectedMs: z.number().optional() },
   }),
   answer({ type: z.literal("restore-plan"), ...plan }),
+  answer({ type: z.literal("restore-undoable"), command: text }),
   answer({ type: z.literal("adopted"), cluster: text, file: text }),
   answers.advise.extend({
     ...{ type: z.literal("found"), version: text.optional(), clusterId: text.optional(), file: text },

@@ -52,6 +52,7 @@ export interface Attempt {
 
 const commands: Readonly<Record<Goal, string>> = {
   restored: "quorate restore",
+  "restore-undone": "quorate restore --undo",
   running: "quorate up",
   stopped: "quorate stop",
   absent: "quorate destroy",

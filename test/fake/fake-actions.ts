@@ -5,7 +5,7 @@ import type { HostAction } from "../../src/host/host.js";
 import { sha256Of } from "../../src/files/digest.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";
-import { exchangeData, unpackSnapshot } from "./fake-restore.js";
+import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";
 import { Killed } from "./killed.js";
 
 /** @returns bytes sent @throws QuorateError E_HOST_COMMAND, E_HOST_DIGEST or E_HOST_IN_THE_WAY */
@@ -83,6 +83,11 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   // The fake etcd has no v2 store.
   "replace-raft-snapshot": () => undefined,
   "exchange-data": exchangeData,
+  "return-data": returnData,
+  "try-unit": (_machine, { answer }) => answer(undefined),
+  "probe-routes": ({ member }, { targets, answer }) =>
+    answer(targets.map(() => ({ source: member.peer.address, connection: "open" }))),
+  resolve: (_machine, { answer }) => answer([]),
   "reload-units": ({ supervisor }) => supervisor.reload(),
   enable: ({ supervisor }, { unit }) => supervisor.enable(unit),
   disable: ({ supervisor }) => supervisor.disable(),
@@ -156,6 +161,9 @@ export function describeAction(action: HostAction): string {
       return `restore a snapshot in ${action.data}`;
     case "receive-file":
       return `write ${action.name} in ${action.staged}`;
+    case "probe-routes":
+    case "resolve":
+      return action.do;
     case "link":
       return `link ${action.path} to ${action.target}`;
     case "move-aside":

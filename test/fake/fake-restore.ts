@@ -11,6 +11,7 @@ import type { FakeMachine } from "./fake-machine.js";
 export const sampleRestore = (spec: Spec, token = "restore-1"): RestoreRecord => ({
   ...{ token, number: 1, clusterId: plannedClusterId({ ...spec, token }), replaces: plannedClusterId(spec) },
   ...{ asked: "", source: "a sample", revision: "1", bumpedTo: "1", keys: 0, version: spec.etcd.version ?? "", at: 0 },
+  tried: true,
 });
 
 export function unpackSnapshot({ files }: FakeMachine, action: Extract<HostAction, { do: "unpack-snapshot" }>): void {
@@ -39,4 +40,17 @@ export function exchangeData({ files }: FakeMachine, action: Extract<HostAction,
     }
   }
   files.rename(`${staged}/new`, `${staged}/moving`);
+}
+
+export function returnData({ files }: FakeMachine, action: Extract<HostAction, { do: "return-data" }>): void {
+  const { path, aside, undone, staged } = action;
+  const moveAll = (from: string, to: string): void => {
+    for (const name of files.isFolder(from) ? files.names(from) : []) files.rename(`${from}/${name}`, `${to}/${name}`);
+  };
+  if (!files.isFolder(undone) && (staged === undefined || files.isFolder(`${staged}/moving`))) {
+    files.makeFolder(undone, "0700", "root", "root");
+    moveAll(path, undone);
+  }
+  moveAll(aside, path);
+  files.remove(aside);
 }

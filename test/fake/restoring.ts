@@ -7,6 +7,7 @@ import type { KeyClient } from "../../src/etcd/keys/api.js";
 import type { RestoreChoices } from "../../src/use-cases/prepare-restore.js";
 import { restoreSurveyor } from "../../src/use-cases/survey-restore.js";
 import type { Survey } from "../../src/use-cases/survey.js";
+import { withWayBack } from "../../src/use-cases/undo-restore.js";
 import { attempt, type Attempt, type AttemptOptions } from "./attempt.js";
 import { FakeWorld, type FakeSession } from "./fake-world.js";
 import { sampleSpec, type SampleSpecOptions } from "./sample-spec.js";
@@ -45,6 +46,9 @@ export const restoring =
 
 export const restore = (world: FakeWorld, options: Options = {}): Promise<Attempt> =>
   attempt(world, { ...options, goal: "restored", closer: restoring(options) });
+
+export const undo = (world: FakeWorld, options: AttemptOptions = {}): Promise<Attempt> =>
+  attempt(world, { ...options, goal: "restore-undone", closer: withWayBack });
 
 export const killedIn = (title: string): AttemptOptions => ({
   onEvent: (event, session) => void (event.type === "stage-started" && event.title.startsWith(title) && session.kill()),

@@ -1,13 +1,17 @@
-/** The real script that exchanges a member's data, from each state in which a power loss can leave it. */
+/** The real scripts that exchange and return a member's data, from each state in which a power loss can leave it. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { exchangeData } from "../../src/host/restore-commands.js";
+import { exchangeData, returnData } from "../../src/host/restore-commands.js";
+
+type Paths = Record<"path" | "staged" | "aside", string>;
+const exchange = (paths: Paths) => exchangeData({ do: "exchange-data", ...paths, owner: "root", group: "root" });
+const undo = (paths: Paths) => returnData({ do: "return-data", ...paths, undone: `${paths.aside}-undone` });
 
 /** @returns the exit status, and the files afterwards */
-function exchanged(files: readonly string[], path = "data"): [number | null, string[]] {
+function exchanged(files: readonly string[], path = "data", command = exchange): [number | null, string[]] {
   const root = mkdtempSync(join(tmpdir(), "quorate-exchange-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const file of files) {
@@ -16,7 +20,7 @@ function exchanged(files: readonly string[], path = "data"): [number | null, str
   }
   symlinkSync(join(root, "data"), join(root, "link"));
   const paths = { path: join(root, path), staged: join(root, "staged"), aside: join(root, "aside") };
-  const { script } = exchangeData({ do: "exchange-data", ...paths, owner: "root", group: "root" });
+  const { script } = command(paths);
   const { status } = spawnSync("sh", ["-c", `u=$(id -u); (${script}) && (${script})`]);
   const found = readdirSync(root, { recursive: true, encoding: "utf8" });
   return [status, found.filter((name) => /^(?!link).*\d$/.test(name)).sort()];
@@ -38,4 +42,19 @@ it.each([
 ])("fails and moves nothing when %s", (_, files) => {
   const [status, after] = exchanged(files);
   expect([status === 0, after]).toEqual([false, files]);
+});
+
+it.each([
+  ["aside/old1", "aside/old2", "data/new1", "data/new2"],
+  ["aside/old1", "aside/old2", "aside-undone.part/new1", "data/new2"],
+  ["data/old1", "aside/old2", "aside-undone/new1", "aside-undone/new2"],
+])("returns the old data and keeps the new, from %s %s %s %s", (...files) => {
+  const returned = ["aside-undone/new1", "aside-undone/new2", "data/old1", "data/old2"];
+  for (const path of ["data", "link"])
+    expect(exchanged([...files, "staged/moving/.keep"], path, undo)).toEqual([0, returned]);
+});
+
+it("returns old data that was only partly moved aside", () => {
+  const files = ["aside/old1", "data/old2", "staged/new/new1"];
+  expect(exchanged(files, "data", undo)).toEqual([0, ["data/old1", "data/old2", "staged/new/new1"]]);
 });

@@ -21,7 +21,7 @@ disaster(
 );
 
 disaster(
-  "Power is lost in the middle of a restore, twice",
+  "Power is lost in the middle of a restore with `--fence`, twice",
   "`up` is refused; no client gets in, not even on a member's host; `restore` continues; the old data is kept",
   async (scene) => {
     const { lab, operator, clients } = scene;
@@ -33,7 +33,7 @@ disaster(
       await scene.fails("E_UNFINISHED", "up", "--yes");
     };
     // The old members have stopped; in the next run, the data has been exchanged.
-    expect((await operator.killedAt(18, "restore", "--yes")).code).toBe(255);
+    expect((await operator.killedAt(24, "restore", "--yes", "--fence")).code).toBe(255);
     const acknowledged = clients.written.length;
     await blackout();
     expect(await pids(scene)).toEqual(["0", "0", "0"]);
@@ -75,14 +75,14 @@ disaster(
 
 disaster(
   "A new disk is mounted for the data, and sshd forwards no ports",
-  "refused before any change; with `--no-fence` the data is restored onto that disk",
+  "`--fence` is refused before any change; without it, the data is restored onto that disk",
   async (scene) => {
     const [revision, host] = [await backUp(scene), scene.lab.host("etcd-host2")];
     await scene.wipe();
     await host.must("mount -t tmpfs -o size=1g disk /var/lib/etcd && mkdir /var/lib/etcd/lost+found");
     await host.must("sed -i '1i AllowTcpForwarding no' /etc/ssh/sshd_config && systemctl restart ssh");
-    await scene.fails("E_FENCE", "restore", "--yes");
-    await scene.must("restore", "--yes", "--no-fence");
+    await scene.fails("E_FENCE", "restore", "--yes", "--fence");
+    await scene.must("restore", "--yes");
     await scene.clients.expectKept(revision);
     expect(await host.must("ls /var/lib/etcd")).toBe("lost+found\nmember\n");
   },

@@ -31,7 +31,7 @@ beforeAll(async () => {
   await add("plaintext", plain);
   await add("to TLS", plain, sampleSpec({ members: 1 }));
   for (const stage of stages) {
-    await restore(world, killedIn(stage));
+    await restore(world, { fence: true, ...killedIn(stage) });
     await add(stage, world);
   }
   await restore(world);
@@ -87,7 +87,12 @@ const texts = (change: (path: string, text: string) => string) =>
 
 const cases: Record<string, [Base, ...Change[]]> = {
   "a running cluster": ["running"],
-  "local members, without the fence": ["local", choose({ fence: false })],
+  "local members, behind the fence, without a trial": ["local", choose({ fence: true, skipHostChecks: true })],
+  "the file sets the start check, without the fence": [
+    "running",
+    etcd({ settings: { "experimental-initial-corrupt-check": "true" } }),
+  ],
+  "continued behind the fence, with --no-fence": ["start the members behind", choose({ fence: false })],
   "a new host, with 3.4": ["new", (surveyed) => ({ ...surveyed, version: "3.4.37", hops: ["3.4.37"], from: "3.4.37" })],
   "no TLS, no version, and a lost host": ["plaintext", etcd({ version: undefined }), choose({ lost: ["z"] })],
   "TLS is new in the file": ["to TLS"],

@@ -40,6 +40,22 @@ describe("the check of restored members", () => {
     if (fault === undefined) await expect(ran).resolves.toBeUndefined();
     else await expect(ran).rejects.toMatchObject({ details: { found: expect.stringContaining(fault) } });
   });
+
+  it.each([
+    [49n, "fulfilled"],
+    [48n, "rejected"],
+  ])("of a restore that an earlier release bumped from no key, at revision %i: %s", async (revision, status) => {
+    const { tried: _, ...earlier } = record;
+    const range = async (_key: unknown, options: { revision: bigint }) =>
+      options.revision === revision ? { count: 3n } : refused();
+    const { context } = recordingWorld({
+      "member.status": { clusterId: record.clusterId, revision, errors: [] },
+      "member.keys": { kv: { range } },
+      "member.hashKv": { hash: 1, compactRevision: 0n },
+    });
+    const check = step("check-restored", { record: earlier });
+    expect(await Promise.allSettled([kindOf(check).run(check, context, undefined)])).toMatchObject([{ status }]);
+  });
 });
 
 it.each<[string, string, Answers, string | undefined]>([

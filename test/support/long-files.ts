@@ -24,7 +24,7 @@ export const groups = {
     ["lab/changes-tls", "lab/disasters-restore", "lab/linked-data"],
     ["lab/drift", "lab/disasters-forgeries", "lab/changes-hosts", "lab/clients"],
     ["lab/changes-trust", "lab/records", "lab/disasters-hosts"],
-    ["lab/disasters-quorum", "lab/vault-ssh"],
+    ["lab/disasters-quorum", "lab/vault-ssh", "lab/restore-trial"],
     ["lab/changes-back", "lab/disasters-versions", "lab/backup-schedule"],
     ["lab/adopt", "lab/disasters-five", "lab/jump-host"],
     ["lab/changes-members", "lab/disasters-archive", "lab/ssh-host"],

@@ -3,6 +3,7 @@ import { Option } from "commander";
 import { restoreCluster, type RestoreOptions } from "../restore-cluster.js";
 import { inheritRecords } from "../restore-from.js";
 import { choosesKeys, declareIntoLiving, intoLiving, type IntoLivingOptions } from "../restore-into-living.js";
+import { undoRestore } from "../restore-undo.js";
 import { declareMoment } from "../moment-options.js";
 import { declareSecrets } from "../secrets.js";
 import { declareVault } from "../vault-options.js";
@@ -11,6 +12,7 @@ import { collect, declareChange, examples, revision, type Verb } from "../verb.j
 export const verb: Verb = {
   declare(command) {
     const snapshot = new Option("--snapshot <file>", "restore this snapshot file, not a backup");
+    const undo = new Option("--undo", "give up an unfinished restore, and return to the old data and units");
     command
       .argument("[backup]", "its name or number, or `latest`; by default the latest proven one")
       .option("--from <vault>", "read this vault; without a cluster file, write that of the backup")
@@ -18,12 +20,17 @@ export const verb: Verb = {
       .option("--dry-run", "check the backup, and print the plan with its expected time")
       .option("--drop-v2", "leave out the backup's keys of the v2 API")
       .option("--anew", "give up an unfinished restore, and begin again")
+      .addOption(
+        undo.conflicts(["anew", "from", "snapshot", "revision", "time", "bumpRevision", "prefix", "intoLiving"]),
+      )
       .option(
         "--bump-revision <number>",
         "add this to the revision, not the computed amount; 0 keeps the history",
         revision,
       )
-      .option("--no-fence", "let clients in before the members are checked")
+      .option("--fence", "keep clients out until the started members are checked; needs a second start")
+      .option("--no-fence", "start the members once; the default, unless the restore was begun with the fence")
+      .option("--skip-host-checks", "do not try units, certificates and peer connections before the old members stop")
       .option(
         "--move-aside <member>",
         "rename another cluster's data that is in this member's way; repeatable",
@@ -39,12 +46,14 @@ export const verb: Verb = {
       ["quorate restore", "the latest proven backup; or continue"],
       ["quorate restore --revision 4711", "any moment that the archive has"],
       ["quorate restore --snapshot a.db", "a file of `etcdctl snapshot save`"],
+      ["quorate restore --undo", "back to the old data, if the new cluster fails"],
       ["quorate restore --from /mnt/vault", "on a new machine, with --signing-key"],
     ]);
   },
 
   async run(session, [name], flags: RestoreOptions & IntoLivingOptions) {
     const options = { ...flags, vault: flags.from === undefined ? undefined : [flags.from] };
+    if (options.undo === true) return undoRestore(session, name, options);
     if (choosesKeys(options)) return intoLiving(session, name, options);
     if (options.from !== undefined) await inheritRecords(session, name, options);
     return restoreCluster(session, name, options);

@@ -12,3 +12,4 @@ export { stopped } from "./stopped.js";
 export { writable } from "./writable.js";
 export { keysWritten } from "./keys-written.js";
 export { recovered } from "./recovered.js";
+export { restoreUndone } from "./restore-undone.js";

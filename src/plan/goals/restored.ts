@@ -14,14 +14,16 @@ import {
   retireOld,
   stopOld,
 } from "../rules/restore-exchange.js";
-import { checkMembers, endRestore, noteChecked, openToClients, startFenced } from "../rules/restore-open.js";
+import { checkFenced, checkOpen, endRestore, noteChecked, openToClients, startFenced } from "../rules/restore-open.js";
 import { installTools, stageEverywhere } from "../rules/restore-stage.js";
+import { tryHosts } from "../rules/restore-trial.js";
 import { listNext } from "../rules/revoke.js";
 import type { GoalKind } from "./goal.js";
 
-/** After the check, clients may write, so nothing of this is ever done again. */
+/** Once a host records that clients may return, they may write, so nothing of this is ever done again. */
 const untilChecked = [
   installTools,
+  tryHosts,
   stageEverywhere,
   beginRestore,
   stopOld,
@@ -30,7 +32,7 @@ const untilChecked = [
   listNext,
   exchangeEverywhere,
   startFenced,
-  checkMembers,
+  checkFenced,
 ].map(
   (rule): Rule =>
     (request, now) =>
@@ -40,7 +42,7 @@ const untilChecked = [
 /** The members of the file are a new cluster with the data of a snapshot. */
 export const restored: GoalKind<"restored"> = {
   goal: "restored",
-  rules: [...untilChecked, noteChecked, openToClients, endRestore],
+  rules: [...untilChecked, noteChecked, openToClients, checkOpen, endRestore],
   hazards: [
     unitHazards,
     everyHostHazards,

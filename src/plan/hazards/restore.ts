@@ -49,13 +49,19 @@ export const continuationHazards: HazardCheck = ({ spec, request, observation, f
 /** Two files of the write-ahead log, which etcd allocates at once. */
 const logBytes = 128 * 2 ** 20;
 
-/** A host holds the snapshot and the data that is made of it; local members share one disk and read one snapshot. */
+/**
+ * A host holds the snapshot and the data that is made of it; local members share one disk and read one snapshot.
+ * @param localMembers their number; undefined on a host
+ * @returns bytes
+ */
+export const roomToRestore = (snapshotBytes: number, localMembers: number | undefined): number =>
+  localMembers === undefined ? 2 * snapshotBytes + logBytes : localMembers * (snapshotBytes + logBytes);
+
 export const roomHazards: HazardCheck = ({ spec, request, observation }) => {
   const { snapshot } = restorationOf(request);
   if (snapshot === undefined) return [];
   return spec.members.flatMap(({ name, host, paths }): Problem[] => {
-    const needed =
-      host.kind === "local" ? spec.members.length * (snapshot.length + logBytes) : 2 * snapshot.length + logBytes;
+    const needed = roomToRestore(snapshot.length, host.kind === "local" ? spec.members.length : undefined);
     const free = reachableHost(observation, name)?.disks[paths.data]?.freeBytes ?? needed;
     const [has, needs] = [free, needed].map((bytes) => Math.round(bytes / 2 ** 20));
     const message = `${paths.data} on ${name} has ${has} MiB free; the restore needs ${needs} MiB beside the old data`;

@@ -6,28 +6,45 @@ import { bootstrapPath, keptUnitPath } from "../../observe/question.js";
 import type { Step } from "../../steps/kinds.js";
 import { desiredOf } from "../desired.js";
 import type { Rule } from "../request.js";
-import { membersAt, recordFile, restorationOf, specUntilChecked } from "../restoration.js";
+import { behindFence, forStartTogether, membersAt, recordFile, restorationOf } from "../restoration.js";
 import { retire } from "./remove-members.js";
 import { preparations } from "./restore-stage.js";
 
 export const beginRestore: Rule = (request, now) => ({
-  title: "begin: from here on, the restore has to be finished",
-  steps: membersAt(request, now, undefined).map((member) => ({
-    ...{ kind: "note-restore", member: member.name, ...recordFile(request, member, "begun"), remove: [] },
-    disable: request.spec.service.kind === "systemd" ? member.unit : undefined,
-  })),
+  title: "begin: from here on, the restore has to be finished or undone",
+  steps: membersAt(request, now, undefined).map((member) => {
+    const { process, serving, restore } = factsAbout(now, member);
+    const folders = restorationOf(request).folders[member.name] ?? [];
+    return {
+      kind: "note-restore",
+      member: member.name,
+      ...recordFile(request, member, "begun"),
+      remove: [],
+      disable: request.spec.service.kind === "systemd" ? member.unit : undefined,
+      keep: { folders, ran: process === "up", served: serving === "yes", isAnew: restore !== undefined },
+    };
+  }),
 });
 
 /**
- * The leader stops last, or it would wait for another member to take over. Members with the new data stop too: a reboot
- * starts them, and the exchange expects a cluster in which none serves.
+ * Seconds from SIGTERM to SIGKILL. etcd would wait seven seconds for its watchers, and a leader as long for another
+ * member to take over. What a member has acknowledged is in its log, and within 100 ms in its database too.
  */
+export const shortGraceSeconds = 0.3;
+
+/** Members with the new data stop too: a reboot starts them, and the exchange expects a cluster in which none serves. */
 export const stopOld: Rule = (request, now) => {
   if (membersAt(request, now, "begun").length === 0) return undefined;
   const running = everyone(request.spec).filter((member) => factsAbout(now, member).process !== "stopped");
-  const followers = running.filter((member) => !factsAbout(now, member).leader);
-  const [title, next] = followers.length > 0 ? ["stop the old members", followers] : ["stop the old leader", running];
-  return { title, steps: next.map(({ name, unit }) => ({ kind: "stop-member", member: name, unit })) };
+  return {
+    title: "stop the old members",
+    steps: running.map(({ name, unit }) => ({
+      kind: "stop-member",
+      member: name,
+      unit,
+      graceSeconds: shortGraceSeconds,
+    })),
+  };
 };
 
 /** The member list of the new cluster has none of the former members. */
@@ -52,13 +69,16 @@ export const installCertificates: Rule = (request, now) => ({
 });
 
 export const exchangeEverywhere: Rule = (request, now) => {
-  const spec = specUntilChecked(request);
+  const { spec, version } = request;
   const { folders, fence } = restorationOf(request);
+  const hidden = behindFence(spec);
   const { user, group } = spec.service;
   const steps = membersAt(request, now, "begun").map((member): Step => {
     const { name, paths } = member;
     const { arch, mount, data, adopted } = factsAbout(now, member);
-    const { unit, owner } = desiredOf(spec, memberNamed(spec, name), request.version, arch);
+    const { unit, owner } = fence
+      ? desiredOf(hidden, memberNamed(hidden, name), version, arch)
+      : forStartTogether(spec, member, version, arch);
     return {
       ...{ kind: "exchange-data", member: name, ...recordFile(request, member, "replaced") },
       folders: (folders[name] ?? []).map((folder) => ({ ...folder, owner: user, group })),

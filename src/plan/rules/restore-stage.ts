@@ -1,13 +1,16 @@
 /** The first part of a restore: every host gets the new data, while the old cluster is left alone. */
 import { join } from "node:path";
-import type { Facts } from "../../observe/facts.js";
-import { releasePath } from "../../observe/question.js";
+import { memberNamed } from "../../cluster-file/spec.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
+import { dataFolders, releasePath } from "../../observe/question.js";
 import { stagedPath } from "../../observe/restore-record.js";
 import { lineOf } from "../../release/versions.js";
 import type { Step } from "../../steps/kinds.js";
+import type { PrepareHost } from "../../steps/prepare-host.js";
 import { stateOwnerOf } from "../desired.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { membersAt, restorationOf } from "../restoration.js";
+import { bumpFlags } from "../revision-bump.js";
 import { prepare } from "./prepare.js";
 
 /** What `up` would install for new members: there is no upgrade path from the version that the old ones run. */
@@ -20,8 +23,21 @@ export function preparations(request: PlanRequest, now: Facts): readonly Step[] 
 
 export const installTools: Rule = (request, now) => ({
   title: "prepare the hosts",
-  steps: preparations(request, now).filter(({ kind }) => kind === "prepare-host" || kind === "install-release"),
+  steps: preparations(request, now).flatMap((step) => {
+    if (step.kind === "prepare-host") return sparingOldData(step, request, now);
+    return step.kind === "install-release" ? [step] : [];
+  }),
 });
+
+/** The data folders of a running member get another owner only after it has stopped. */
+function sparingOldData(step: PrepareHost, { spec }: PlanRequest, now: Facts): Step[] {
+  const member = memberNamed(spec, step.member);
+  const { process, directories: present } = factsAbout(now, member);
+  if (process !== "up") return [step];
+  const directories = step.directories.filter(({ path }) => !dataFolders(member).includes(path));
+  const isAmiss = directories.some(({ path, mode, owner, group }) => present[path] !== `${mode} ${owner}:${group}`);
+  return step.newUser || isAmiss ? [{ ...step, directories }] : [];
+}
 
 export const stageEverywhere: Rule = (request, now) => {
   const { spec, version } = request;
@@ -37,7 +53,7 @@ export const stageEverywhere: Rule = (request, now) => {
         `--initial-advertise-peer-urls=${member.peer.url}`,
         `--initial-cluster=${spec.members.map(({ name, peer }) => `${name}=${peer.url}`).join(",")}`,
         `--initial-cluster-token=${record.token}`,
-        ...(bump === "0" ? [] : [`--bump-revision=${bump}`, "--mark-compacted"]),
+        ...bumpFlags(bump),
       ];
       const tool = join(releasePath(member, version), lineOf(version) === "3.4" ? "etcdctl" : "etcdutl");
       const { user: owner, group } = spec.service;

@@ -1,0 +1,73 @@
+/** Says what a run waits for, so that it is never silent for long. */
+import type { Stage } from "../plan/plan.js";
+import { kindOf } from "../steps/kinds.js";
+import type { Emit, EventBody } from "./events.js";
+
+/** Below ten seconds, with room for a busy machine. */
+export const longestSilenceMs = 8_000;
+
+/** Events that only some views show. */
+const quiet: readonly EventBody["type"][] = ["step-started", "step-progress"];
+
+export interface SilenceOptions {
+  readonly emit: Emit;
+  /** Why started members do not serve; undefined when that is not known. */
+  readonly findCause: () => Promise<string | undefined>;
+}
+
+/** Its timer runs beside the world's clock: a step may wait for a host or a download without ever using that. */
+export class Silence {
+  readonly #options: SilenceOptions;
+  /** The titles of the steps that have begun and not ended, by their IDs. */
+  readonly #open = new Map<string, { readonly member: string; readonly title: string }>();
+  #timer: NodeJS.Timeout | undefined;
+  #subject = "";
+  #startsMembers = false;
+  #cause: string | undefined;
+  #isAsking = false;
+
+  constructor(options: SilenceOptions) {
+    this.#options = options;
+  }
+
+  /** To be called with every event of the run. */
+  hear(event: EventBody): void {
+    if (event.type === "step-started") this.#open.set(event.step, event);
+    if (event.type === "step-done" || event.type === "step-failed") this.#open.delete(event.step);
+    if (!quiet.includes(event.type)) this.#timer?.refresh();
+  }
+
+  /** Reports while the work lasts. @param stage its title is named while no step is open */
+  async during<T>({ title, steps }: Pick<Stage, "title" | "steps">, work: () => Promise<T>): Promise<T> {
+    this.#subject = title;
+    this.#startsMembers = steps.some((step) => /start/.test(kindOf(step).process ?? ""));
+    this.#cause = undefined;
+    this.#timer = setInterval(() => this.#report(), longestSilenceMs).unref();
+    try {
+      return await work();
+    } finally {
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+    }
+  }
+
+  #report(): void {
+    const open = [...this.#open.values()];
+    const parts = [...new Set(open.map(({ title }) => title))].map((title) => {
+      const members = open.filter((step) => step.title === title).map(({ member }) => member);
+      return `${title} (${members.join(", ")})`;
+    });
+    this.#options.emit({ type: "waiting", message: `still waiting: ${parts.join("; ") || this.#subject}` });
+    if (this.#startsMembers && !this.#isAsking) void this.#reportCause();
+  }
+
+  async #reportCause(): Promise<void> {
+    const timer = this.#timer;
+    this.#isAsking = true;
+    const cause = await this.#options.findCause().catch(() => undefined);
+    this.#isAsking = false;
+    if (timer !== this.#timer || cause === undefined || cause === this.#cause) return;
+    this.#cause = cause;
+    this.#options.emit({ type: "waiting", message: cause });
+  }
+}

@@ -1,0 +1,43 @@
+import { factsAbout } from "../../observe/facts.js";
+import { servingIn } from "../../observe/observation.js";
+import { latestRestore } from "../../observe/restore-record.js";
+import type { HazardCheck } from "../hazards.js";
+import { reachHazards } from "../hazards/reach.js";
+import { refuse, type Problem } from "../plan.js";
+import { restorationOf } from "../restoration.js";
+import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.js";
+import type { GoalKind } from "./goal.js";
+
+/** A restored member that quorate cannot stop would serve clients beside the old cluster. */
+const everyHost: HazardCheck = (context) =>
+  reachHazards(context).map((problem) => ({ ...problem, severity: "refuse" }));
+
+const sameRestore: HazardCheck = ({ spec, request, observation }) =>
+  latestRestore(spec, observation)?.record.token === restorationOf(request).record.token
+    ? []
+    : [refuse("E_CHANGED", undefined, "another run has begun a restore meanwhile")];
+
+/** Once the new members could start, clients may have used them. */
+const laterWrites: HazardCheck = ({ spec, request, observation, facts }): Problem[] => {
+  const { record } = restorationOf(request);
+  const couldServe = spec.members.some((member) => {
+    const phase = factsAbout(facts, member).restore?.phase;
+    return phase === "checked" || (phase === "replaced" && record.fenced !== true);
+  });
+  if (!couldServe) return [];
+  const { revision } =
+    servingIn(observation.etcd).find(({ status }) => status.clusterId === record.clusterId)?.status ?? {};
+  const writes = revision === undefined ? "any writes" : `${revision - BigInt(record.bumpedTo)} revisions`;
+  const message = `${writes} since the restore will be only in the folders *-undone, and the revision goes back`;
+  const next = "afterwards, restart the clients that have used the restored cluster";
+  return [{ ...refuse("E_RESTORE_UNDO", undefined, message, next), severity: "warn" }];
+};
+
+/** The members have the data and the units of before an unfinished restore. */
+export const restoreUndone: GoalKind<"restore-undone"> = {
+  goal: "restore-undone",
+  rules: [noteUndoing, stopRestored, returnEverywhere],
+  hazards: [everyHost, sameRestore, laterWrites],
+  nothingToDo: (cluster, but) => `Nothing to do: the restore of ${cluster} is undone${but}.`,
+  fences: true,
+};

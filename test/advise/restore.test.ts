@@ -1,0 +1,19 @@
+import { expect, it } from "vitest";
+import { advise } from "../../src/advise/advise.js";
+import type { RestoreNeeds } from "../../src/advise/input.js";
+import { withMember } from "./healthy-cluster.js";
+
+const mebibyte = 2 ** 20;
+const unnamedSource = { address: "10.0.0.9", next: "name it" };
+
+// The database has 20 MiB, and a new log takes 128.
+it.each<[string, Partial<RestoreNeeds>, string[]]>([
+  ["just enough room", { freeBytes: 168 * mebibyte }, []],
+  ["too little room", { freeBytes: 167 * mebibyte }, ["restore-no-room"]],
+  ["too little room for three local members", { freeBytes: 443 * mebibyte, localMembers: 3 }, ["restore-no-room"]],
+  ["an unknown disk", {}, []],
+  ["a source address that will not be named", { unnamedSource }, ["restore-source-address"]],
+])("a host with %s", (_, needs, ids) => {
+  const restore = { freeBytes: undefined, localMembers: undefined, unnamedSource: undefined, ...needs };
+  expect(advise(withMember("b", { restore })).map(({ id }) => id)).toEqual(ids);
+});

@@ -1,0 +1,32 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { EventBody } from "../../src/apply/events.js";
+import { Silence } from "../../src/apply/silence.js";
+import type { Step } from "../../src/steps/kinds.js";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+async function saidDuring(kind: Step["kind"], work: (silence: Silence) => Promise<unknown>): Promise<string[]> {
+  const said: string[] = [];
+  const emit = (event: EventBody): void => void (event.type === "waiting" && said.push(event.message));
+  const silence = new Silence({ emit, findCause: async () => "b refuses a" });
+  await silence.during({ title: "the stage", steps: [{ kind } as Step] }, () => work(silence));
+  await vi.advanceTimersByTimeAsync(60_000);
+  return said;
+}
+
+it("names the open steps within every ten seconds, or else the stage, and nothing afterwards", async () => {
+  const said = await saidDuring("stage-data", async (silence) => {
+    await vi.advanceTimersByTimeAsync(10_000);
+    for (const member of ["a", "b"]) silence.hear({ type: "step-started", step: member, member, title: "copy" });
+    await vi.advanceTimersByTimeAsync(10_000);
+    silence.hear({ type: "step-done", step: "a", member: "a", milliseconds: 1, already: false });
+    await vi.advanceTimersByTimeAsync(10_000);
+  });
+  expect(said).toEqual(["still waiting: the stage", "still waiting: copy (a, b)", "still waiting: copy (b)"]);
+});
+
+it("names a cause once while members start", async () => {
+  const said = await saidDuring("start-member", () => vi.advanceTimersByTimeAsync(20_000));
+  expect(said).toEqual(["still waiting: the stage", "b refuses a", "still waiting: the stage"]);
+});
