@@ -21,10 +21,10 @@ const etcdctl = (url: string, words: string[], input = "") =>
 
 test.each([
   [["--quota-backend-bytes=20480"], "database space exceeded"],
-  [["--max-request-bytes=2"], "request is too large"],
+  [["--max-request-bytes=512"], "request is too large"],
   [["--max-txn-ops=0"], "too many operations"],
   [["--quota-backend-bytes=53248", "--max-request-bytes=1024", "--max-txn-ops=1"], "SUCCESS"],
-])("with %j, a transaction with one put ends with: %s", async (flags, answer) => {
+])("with %j, a transaction with one put of 700 bytes ends with: %s", async (flags, answer) => {
   const folder = await mkdtemp(join(tmpdir(), "quorate-limits-"));
   const [url = "", peer] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
   const urls = [`--listen-client-urls=${url}`, `--advertise-client-urls=${url}`, `--listen-peer-urls=${peer}`];
@@ -36,5 +36,5 @@ test.each([
     await rm(folder, { recursive: true, force: true });
   });
   await until(async () => (await etcdctl(url, ["endpoint", "health"])).includes("is healthy"));
-  expect(await etcdctl(url, ["txn"], "\nput key value\n\n\n")).toContain(answer);
+  expect(await etcdctl(url, ["txn"], `\nput key ${"x".repeat(700)}\n\n\n`)).toContain(answer);
 });

@@ -14,7 +14,7 @@ const room = 32_768;
 
 /** The least value with which ordinary requests pass, and what fails below it. */
 const floors = [
-  { name: "max-request-bytes", least: 1_024, fails: "nearly every write as too large", usual: "1.5MiB" },
+  { name: "max-request-bytes", least: 1_024, fails: "all but the smallest requests", usual: "1.5MiB" },
   { name: "max-txn-ops", least: 1, fails: "every transaction", usual: "128" },
 ] as const;
 
