@@ -5,6 +5,7 @@ import { deadline, NoSoundSource, reaches, type PassedOver, type Source } from "
 import { asEtcdError, EtcdError, type KvHash } from "../etcd/cluster.js";
 import { judgeHashes, type HashComparison, type MemberHash } from "../observe/hashes.js";
 import type { Clock } from "../time/clock.js";
+import { within } from "../time/within.js";
 
 export interface Agreement {
   /** The members of the majority that has the same data. */
@@ -16,6 +17,8 @@ export interface Agreement {
 /** Members apply a compaction at slightly different times, and their hashes are not comparable meanwhile. */
 const attempts = 4;
 const pauseMs = 300;
+/** How long the others may take once a majority agrees. A member whose disk hangs must not hold back the backup. */
+const graceMs = 30_000;
 
 /**
  * @param known the source's hash at the majority's revision, which the backup needs anyway
@@ -67,7 +70,7 @@ const isOpen = ({ agreeing, odd, members }: HashComparison, { name }: Source): b
   !agreeing.includes(name) && !odd.includes(name) && members.some(({ why }) => why !== undefined);
 
 async function compareAt(
-  { serving, voters }: Majority,
+  { serving, voters, quorum }: Majority,
   revision: bigint,
   hash: (one: Source) => Promise<KvHash>,
 ): Promise<HashComparison> {
@@ -76,9 +79,26 @@ async function compareAt(
     const member = { ...unasked, name: one.name, version: one.status.version };
     return answer instanceof EtcdError ? { ...member, why: answer.message } : { ...member, ...answer };
   });
+  await majorityOrAll(hashes, quorum);
+  const inTime = hashes.map((answer, index) =>
+    within(graceMs, answer, { ...unasked, name: serving[index]?.name ?? "", why: "its hash did not arrive in time" }),
+  );
   // Voters that do not serve count for the size of a majority.
   const others = Array.from({ length: Math.max(0, voters - serving.length) }, () => unasked);
-  return judgeHashes(revision, [...(await Promise.all(hashes)), ...others]);
+  return judgeHashes(revision, [...(await Promise.all(inTime)), ...others]);
+}
+
+/** Resolves once a majority has the same hash, or all have answered. */
+function majorityOrAll(answers: readonly Promise<MemberHash>[], quorum: number): Promise<unknown> {
+  const arrived: number[] = [];
+  return new Promise((resolve, reject) => {
+    const counted = answers.map(async (answer) => {
+      const { hash } = await answer;
+      if (hash !== undefined) arrived.push(hash);
+      if (arrived.filter((other) => other === hash).length >= quorum) resolve(undefined);
+    });
+    Promise.all(counted).then(resolve, reject);
+  });
 }
 
 const unasked: MemberHash = {

@@ -6,7 +6,7 @@ import type { Reached } from "../archive/events.js";
 import type { Moment } from "../archive/moment.js";
 import { snapshotAt } from "../archive/snapshot-at.js";
 import type { Manifest } from "../backup/manifest.js";
-import type { Backup, Catalogue } from "../backup/backup.js";
+import { isStale, type Backup, type Catalogue } from "../backup/backup.js";
 import { readCatalogue } from "../backup/catalogue.js";
 import { chooseBackup } from "../backup/choose.js";
 import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
@@ -70,7 +70,8 @@ export const backupSource = (world: BackupWorld, name?: string): RestoreSource =
     const { manifest, proof } = backup;
     await fetchSnapshot(store, backup, file, transfer);
     const keys = manifest.source.revision === manifest.revision ? manifest.source.keys : undefined;
-    const hasLater = catalogue.backups[0] !== backup || (await readChain(backup)).segments.length > 0;
+    const newer = catalogue.backups.slice(0, catalogue.backups.indexOf(backup));
+    const hasLater = newer.some((one) => !isStale(one)) || (await readChain(backup)).segments.length > 0;
     const fetched = { ...described(backup, catalogue), file, keys, hasLater, v2Keys: await fetchV2Keys(store, backup) };
     if (proof !== undefined) return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs };
     return { ...fetched, provenMs: await proveFile(world, file, manifest) };

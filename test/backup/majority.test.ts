@@ -1,9 +1,12 @@
 /** Which members may be the source of a backup, by what they answer. */
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { majorityAmong } from "../../src/backup/majority.js";
 import { askMembers, lastResorts } from "../../src/backup/source.js";
 import { EtcdError, type Member } from "../../src/etcd/cluster.js";
 import { compareSources, hasMajorityReached } from "../../src/use-cases/compare-sources.js";
+
+/** In place of a hash: the member does not answer that request. */
+const never = -1;
 
 const usual = {
   clusterId: "c1",
@@ -29,7 +32,7 @@ function ask(changes: Changes) {
       },
       status: async () => ({ ...status, memberId: name }),
       memberList: async () => ({ members: lists.map((id) => ({ id, isLearner: false })) }),
-      hashKv: async () => ({ hash, compactRevision: 0n }),
+      hashKv: async () => (hash === never ? new Promise(() => undefined) : { hash, compactRevision: 0n }),
       isCompacted: async () => false,
     };
     return { name, member: member as unknown as Member };
@@ -60,6 +63,14 @@ test.each<[string, string, Changes]>([
   const { majority, agreement } = await compare(changes);
   expect(agreement.agreeing.map(({ name }) => name)).toEqual(["b", "c"]);
   expect([...majority.passedOver, ...agreement.passedOver]).toMatchObject([{ member: "a", reason }]);
+});
+
+test("a member that never gives its hash does not hold back the others", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const comparing = compare({ b: { hash: never } });
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect((await comparing).agreement.passedOver).toMatchObject([{ member: "b", reason: "not-compared" }]);
 });
 
 test("a revision that only one member has is not the majority's", async () => {

@@ -77,4 +77,6 @@ test("a cluster without the v2 API is restored only with --drop-v2", { timeout: 
   expect(readFileSync(join(vault, part), "latin1")).toMatch(/^age-encryption/);
   flipByte(join(vault, part));
   expect(said(await site.quorate("backup", "verify"))).toContain("E_BACKUP_DAMAGED");
+  // etcd 3.4 now runs on pages that quorate has written.
+  expect((await site.must("backup")).stdout).toMatch(/with the keys of the v2 API.*proven from/s);
 });

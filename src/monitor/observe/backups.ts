@@ -50,6 +50,13 @@ export async function observeVaults(spec: Spec, world: World, before: VaultsStat
 
 const rowOf = ({ name, takenAt, bytes, revision, copies, provenAt, rtoMs, stale }: CatalogueRow): BackupRow => ({
   ...{ name, at: Date.parse(takenAt), bytes, revision, rtoMs, vaults: copies.map(({ vault }) => vault) },
-  proof: provenAt !== undefined ? "proven" : copies.some(({ damage }) => damage !== undefined) ? "failed" : stale === undefined ? "none" : "stale copy",
+  proof:
+    provenAt !== undefined
+      ? "proven"
+      : copies.some(({ damage }) => damage !== undefined)
+        ? "failed"
+        : stale === undefined
+          ? "none"
+          : "stale copy",
   provenAt: provenAt === undefined ? undefined : Date.parse(provenAt),
 });
