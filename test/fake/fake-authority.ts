@@ -46,6 +46,7 @@ export class FakeAuthority implements Authority {
   readonly #sets = new Map<string, Stored>();
   #places: ReadonlyMap<string, string> = new Map();
   #hasTls = true;
+  #expired: Record<string, string> | undefined;
   issued = 0;
   /** While true, new leaf certificates are due for renewal at once. */
   shortLived = false;
@@ -76,6 +77,15 @@ export class FakeAuthority implements Authority {
     this.#generation += 1;
     this.#desired = this.#next();
     this.#trusted = [...this.#trusted, this.#desired];
+    if (this.#expired === undefined) return;
+    this.#signing = this.#desired;
+    this.#client = undefined;
+    void this.client();
+  }
+
+  /** The CA that signs has ended at this time (milliseconds since the epoch), so its successor signs at once. */
+  expireCa(at: number): void {
+    this.#expired = { [tagOf(this.#make())]: new Date(at).toISOString() };
   }
 
   /**
@@ -115,6 +125,7 @@ export class FakeAuthority implements Authority {
       trusted: tags(...this.#trusted),
       signing: tags(this.#signing),
       waiting: this.#trusted.length > 1 ? this.waiting : [],
+      ...(this.#expired !== undefined && { expired: this.#expired }),
     };
   }
 
