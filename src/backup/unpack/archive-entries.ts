@@ -1,0 +1,94 @@
+/** Reads the entries of a tar or a zip, one after the other. Nothing is written here. */
+import { once } from "node:events";
+import { promisify } from "node:util";
+import { crc32 } from "node:zlib";
+import type { ReadEntry } from "tar";
+import type { Entry, Options, ZipFile } from "yauzl";
+import { quoted, Unusable } from "./found-file.js";
+
+export interface ArchiveEntry {
+  readonly name: string;
+  /** Milliseconds since the epoch; undefined when the archive does not say. */
+  readonly at: number | undefined;
+  /** undefined for anything but a regular file, such as a link. It has to be read to its end. */
+  readonly content: AsyncIterable<Buffer> | undefined;
+}
+
+export type Visit = (entry: ArchiveEntry) => Promise<void>;
+
+const regularFiles = new Set(["File", "OldFile", "ContiguousFile"]);
+
+/** @throws the errors of the parser, of `content` and of `visit`; Unusable */
+export async function visitTar(content: AsyncIterable<Buffer>, visit: Visit): Promise<void> {
+  const { Parser } = await import("tar");
+  const parser = new Parser({ strict: true });
+  const failed = new AbortController();
+  const { signal } = failed;
+  const fail = (error: unknown): void => failed.abort(error);
+  let visits = Promise.resolve();
+  let hasEnd = false;
+  const onEntry = (entry: ReadEntry): void => {
+    // The parser reads neither of GNU tar's forms of a sparse file.
+    if (entry.type === "SparseFile" || entry.path.includes("GNUSparseFile."))
+      fail(new Unusable(`has the sparse file ${quoted(entry.path)}`, "unpack it with tar, and name the folder"));
+    const isFile = regularFiles.has(entry.type);
+    if (!isFile) entry.resume();
+    const found = { name: entry.path, at: entry.mtime?.getTime(), content: isFile ? entry : undefined };
+    visits = visits.then(() => (signal.aborted ? undefined : visit(found))).catch(fail);
+  };
+  parser.on("entry", onEntry).on("ignoredEntry", onEntry).on("error", fail);
+  parser.on("eof", () => (hasEnd = true));
+  const ended = once(parser, "end", { signal }).catch(fail);
+  try {
+    for await (const chunk of content) {
+      signal.throwIfAborted();
+      // What follows the end is padding. It is still read, since gzip has its checksum there.
+      if (!hasEnd && !parser.write(chunk) && !hasEnd) await once(parser, "drain", { signal });
+    }
+  } catch (error) {
+    fail(error);
+  }
+  // This also ends an entry that is cut, so that its visit closes its file.
+  parser.end();
+  await ended;
+  await visits;
+  signal.throwIfAborted();
+  if (!hasEnd) throw new Unusable("is cut: the end of the tar is missing");
+}
+
+/** @throws the errors of the reader and of `visit`; Unusable */
+export async function visitZip(path: string, visit: Visit): Promise<void> {
+  const { default: yauzl } = await import("yauzl");
+  const zip = await promisify<string, Options, ZipFile>(yauzl.open)(path, { lazyEntries: true, autoClose: false });
+  try {
+    for (let count = 0; count < zip.entryCount; count += 1) {
+      const next = once(zip, "entry");
+      zip.readEntry();
+      const [entry] = (await next) as [Entry];
+      const content = isRegular(entry) ? contentOf(zip, entry) : undefined;
+      await visit({ name: entry.fileName, at: entry.getLastModDate().getTime(), content });
+    }
+  } finally {
+    zip.close();
+  }
+}
+
+/** The upper half of the attributes is the mode, if the zip was made on Unix. */
+function isRegular({ fileName, externalFileAttributes }: Entry): boolean {
+  const kind = (externalFileAttributes >>> 16) & 0o170000;
+  return !fileName.endsWith("/") && kind !== 0o120000;
+}
+
+/** The reader checks the size of an entry, and leaves its checksum to the caller. */
+async function* contentOf(zip: ZipFile, entry: Entry): AsyncGenerator<Buffer> {
+  if (entry.isEncrypted()) throw new Unusable("is an encrypted zip", "unpack it, and name what is in it");
+  const stream = await new Promise<AsyncIterable<Buffer>>((resolve, reject) =>
+    zip.openReadStream(entry, (error, opened) => (error === null ? resolve(opened) : reject(error))),
+  );
+  let checksum = 0;
+  for await (const chunk of stream) {
+    checksum = crc32(chunk, checksum);
+    yield chunk;
+  }
+  if (checksum !== entry.crc32) throw new Unusable(`is damaged: the checksum of ${quoted(entry.fileName)} is wrong`);
+}
