@@ -8,6 +8,7 @@ import type { RestoreRecord } from "../observe/restore-record.js";
 import { reachedLines } from "../render/archive-text.js";
 import { elapsed } from "../render/duration.js";
 import { restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
+import { wrap } from "../render/wrap.js";
 import { backupSource, momentSource, snapshotSource, type RestoreSource } from "../use-cases/restore-source.js";
 import { restoreSurveyor } from "../use-cases/survey-restore.js";
 import type { Survey } from "../use-cases/survey.js";
@@ -28,6 +29,7 @@ import { inWorld } from "./world.js";
 export interface RestoreOptions extends PlanningFlags, ChangeOptions, MomentOptions, VaultOptions {
   readonly from?: string;
   readonly snapshot?: string;
+  readonly skipHashCheck?: boolean;
   readonly dryRun?: boolean;
   readonly anew?: boolean;
   readonly dropV2?: boolean;
@@ -105,9 +107,17 @@ async function reportingWait<T>(session: Session, what: string, work: Promise<T>
 
 function sourceOf(session: Session, world: World, name: string | undefined, options: RestoreOptions): RestoreSource {
   const { revision, time } = options;
+  if (options.skipHashCheck === true && options.snapshot === undefined)
+    throw new QuorateError("E_USAGE", "--skip-hash-check is only for --snapshot");
   if ((revision ?? time) !== undefined)
     return momentSource(world, { name, revision, time }, (reached) => session.note(...reachedLines(reached)));
   if (options.snapshot === undefined) return backupSource(world, name);
-  if (name === undefined) return snapshotSource(resolve(session.terminal.cwd, options.snapshot));
+  const listen = (notes: readonly string[]): void =>
+    session.warn(
+      ...notes.flatMap((note) =>
+        wrap(note, session.layout.width - 2).map((line, at) => `${at === 0 ? "!" : " "} ${line}`),
+      ),
+    );
+  if (name === undefined) return snapshotSource(resolve(session.terminal.cwd, options.snapshot), options, listen);
   throw new QuorateError("E_USAGE", "name either a backup or a file with --snapshot");
 }

@@ -1,6 +1,5 @@
 /** Where the snapshot of a restore comes from: a file, a backup, or a backup with its archive. */
-import { stat } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { readChain } from "../archive/chain.js";
 import type { Reached } from "../archive/events.js";
 import type { Moment } from "../archive/moment.js";
@@ -11,10 +10,9 @@ import { readCatalogue } from "../backup/catalogue.js";
 import { chooseBackup } from "../backup/choose.js";
 import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
 import { compareWithManifest } from "../backup/proof.js";
+import { unpackSnapshot, type UnpackOptions } from "../backup/unpack/unpack-snapshot.js";
 import { fetchV2Keys } from "../backup/v2-part.js";
-import { QuorateError } from "../errors/errors.js";
 import type { V2Key } from "../etcd/v2/read-keys.js";
-import { endsWithDigest } from "../files/snapshot-digest.js";
 import type { KnownRevision } from "../plan/revision-bump.js";
 import type { BackupWorld } from "../world/world.js";
 
@@ -45,18 +43,21 @@ export interface FetchedSnapshot {
   readonly provenMs?: number;
 }
 
-/** A file that `etcdctl snapshot save` or an upgrade has saved. @param file absolute path */
-export const snapshotSource = (file: string): RestoreSource => ({
+/**
+ * A snapshot, a copied database, a data folder, or a gz, zip or tar of these.
+ * @param file absolute path
+ * @param listen called with what the operator has to know, such as writes that only the folder's log has
+ */
+export const snapshotSource = (
+  file: string,
+  options: Pick<UnpackOptions, "skipHashCheck"> = {},
+  listen?: (notes: readonly string[]) => void,
+): RestoreSource => ({
   asked: file,
-  async fetch() {
-    const found = await stat(file).catch(() => undefined);
-    if (found?.isFile() !== true) throw new QuorateError("E_RESTORE_SOURCE", `there is no file ${file}`);
-    if (await endsWithDigest(file))
-      return { file, title: `the snapshot ${basename(file)}`, at: found.mtimeMs, others: [] };
-    throw new QuorateError(
-      "E_RESTORE_SOURCE",
-      `${file} is cut, changed or no snapshot: it does not end with its SHA-256`,
-    );
+  async fetch(folder) {
+    const { notes, ...snapshot } = await unpackSnapshot(file, folder, { skipHashCheck: options.skipHashCheck });
+    listen?.(notes);
+    return { ...snapshot, others: [] };
   },
 });
 

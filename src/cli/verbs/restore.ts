@@ -11,12 +11,16 @@ import { collect, declareChange, examples, revision, type Verb } from "../verb.j
 
 export const verb: Verb = {
   declare(command) {
-    const snapshot = new Option("--snapshot <file>", "restore this snapshot file, not a backup");
+    const snapshot = new Option(
+      "--snapshot <file>",
+      "restore this snapshot, db or data folder, also in a gz, zip or tar",
+    );
     const undo = new Option("--undo", "give up an unfinished restore, and return to the old data and units");
     command
       .argument("[backup]", "its name or number, or `latest`; by default the latest proven one")
       .option("--from <vault>", "read this vault; without a cluster file, write that of the backup")
       .addOption(snapshot.conflicts(["from", "revision", "time"]))
+      .option("--skip-hash-check", "with --snapshot: accept a database without etcd's digest")
       .option("--dry-run", "check the backup, and print the plan with its expected time")
       .option("--drop-v2", "leave out the backup's keys of the v2 API")
       .option("--anew", "give up an unfinished restore, and begin again")
