@@ -46,16 +46,27 @@ test.each<[string, EndpointObservation[], string]>([
   ["etcd refuses the login", [denied, denied, denied], "unknown: quorate cannot ask any member"],
   ["SSH refuses the login", [sshDenied, sshDenied, sshDenied], "unknown: quorate cannot ask any member"],
   ["SSH refuses one login", [leader, follower, sshDenied], "unknown: 2 of 3 voters serve; quorate cannot ask c"],
-  [
-    "two are down beside a refused login",
-    [denied, refusing, refusing],
-    "down: no quorum: 0 of 3 voters answer, 2 are needed",
-  ],
+  ["all refuse connections, as behind a fence", [refusing, refusing, refusing], "down: no member answers"],
   ["the database is full", alarm("NOSPACE"), "degraded: the cluster rejects writes under the alarm NOSPACE"],
   ["two lead", [leader, follower, answering("3", "3")], "degraded: a and c lead separate clusters"],
 ])("when %s", (_, endpoints, expected) => {
   const { state, summary } = verdictOn(endpoints);
   expect(`${state}: ${summary}`).toBe(expected);
+});
+
+test("two stopped members are a lost quorum, although the third cannot be asked", () => {
+  expect(verdictOn([denied, refusing, refusing], { ...running, b: stopped, c: stopped })).toMatchObject({
+    state: "down",
+    summary: "no quorum: 0 of 3 voters answer, 2 are needed",
+  });
+});
+
+test("a member that listens under another supervisor is not stopped", () => {
+  const pod = hostWith("0", { state: "stopped" }, { listeners: [{ port: 2379, pid: 7, command: "etcd" }] });
+  expect(verdictOn([hanging, hanging, hanging], { a: pod, b: pod, c: pod })).toMatchObject({
+    summary: "no member answers",
+    causes: [],
+  });
 });
 
 test("under NOSPACE no member is healthy, and the quorum is whole", () => {

@@ -1,4 +1,3 @@
-import { reachableHost } from "../observation.js";
 import type { CauseFinder } from "./cause.js";
 import { dataMissing } from "./data-missing.js";
 import { processFailed } from "./process-failed.js";
@@ -9,9 +8,7 @@ export const notRunning: CauseFinder = (evidence) => {
   const explained = [...dataMissing(evidence), ...processFailed(evidence)].flatMap(({ members }) => members);
   const members = silentMembers(evidence)
     .map(({ member }) => member.name)
-    .filter((name) => isStopped(evidence, name) && !explained.includes(name))
-    // A member that another supervisor runs has no unit of quorate.
-    .filter((name) => reachableHost(evidence.observation, name)?.listeners.length === 0);
+    .filter((name) => isStopped(evidence, name) && !explained.includes(name));
   if (members.length === 0) return [];
   return [
     {

@@ -20,10 +20,10 @@ export const silentMembers = (evidence: Evidence): { member: MemberSpec; silence
 export const hasLeader = ({ observation }: Evidence): boolean =>
   servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");
 
-/** Its host was observed, and runs no process of it. */
+/** Its host was observed, and runs no process of it. Under another supervisor, only its ports show that it runs. */
 export function isStopped({ observation }: Evidence, name: string): boolean {
-  const service = reachableHost(observation, name)?.service;
-  return service !== undefined && (service.state === "stopped" || service.state === "failed");
+  const host = reachableHost(observation, name);
+  return host?.listeners.length === 0 && (host.service.state === "stopped" || host.service.state === "failed");
 }
 
 /** The ID that the member reports, or else the one in its data. */

@@ -57,11 +57,13 @@ function withoutService(findings: Findings): string {
 
 /** So many voters are known to be without a leader or a process that the others are too few. */
 export function isQuorumLost({ answers, voters, quorum }: Findings): boolean {
+  // A fence or a firewall refuses connections too, so a refusal counts only beside a member without a leader.
+  const missesLeader = quorum.answering > 0 && !hasLeader(answers);
   const isOut = (name: string): boolean => {
     const endpoint = answers.observation.etcd[name];
     if (endpoint?.state === "serving") return endpoint.status.leaderId === "0";
     const silence = silenceOf(answers, name);
-    return silence !== undefined && (silence.kind === "refused" || isStopped(answers, name));
+    return silence !== undefined && (isStopped(answers, name) || (missesLeader && silence.kind === "refused"));
   };
   return quorum.live === 0 && voters.filter(({ name }) => !isOut(name)).length < quorum.needed;
 }
