@@ -51,6 +51,19 @@ describe("three hosts behind a jump host", () => {
     }
   });
 
+  test("are in an unknown state, and not without a quorum, when the login is refused", async () => {
+    const options = { members, jump: "root@gate", folder: operator.folder };
+    const refused = await Operator.of(lab, { ...options, user: "nobody" });
+    try {
+      for (const verb of ["status", "health"])
+        expect(JSON.parse((await refused.quorate([verb, "--json"])).stdout)).toMatchObject({
+          verdict: { state: "unknown", causes: [{ id: "ssh-login", members }] },
+        });
+    } finally {
+      await Operator.of(lab, options);
+    }
+  });
+
   test.each(sampled("lab/jump-host", [["restore", "--yes"], recover]))(
     "get their data back with `%s`, also for a login that needs sudo",
     async (...verb) => {
