@@ -38,8 +38,8 @@ export function sshVault(spec: SshVaultSpec): VaultAdapter {
     (await wholeOf(commands.run(script, words, signal, input), 256 << 20)).toString();
   return {
     url: spec.url,
-    // sshd allows ten commands at once on one connection, and a writer shares it with a merge.
-    concurrency: 4,
+    // sshd allows ten commands at once: the connection's own, six for the catalogue, and these of a merge.
+    concurrency: 3,
     async create(name, content, signal) {
       const [temporary, folder, hash] = [temporaryName(at(name)), dirname(at(name)), createHash("sha256")];
       async function* hashed(): AsyncGenerator<Uint8Array> {
@@ -51,9 +51,10 @@ export function sshVault(spec: SshVaultSpec): VaultAdapter {
       try {
         await ask(`mkdir -p "$2" && cat >"$1"`, [temporary, folder], signal, hashed());
         const words = [temporary, at(name), hash.digest("hex"), folder, spec.path];
-        const result = await ask(publish, words, signal).catch((error: unknown) =>
-          ask(confirm, words, signal).catch(() => Promise.reject(error)),
-        );
+        const result = await ask(publish, words, signal).catch((error: unknown) => {
+          signal?.throwIfAborted();
+          return ask(confirm, words, signal).catch(() => Promise.reject(error));
+        });
         return result === "created" ? result : "exists";
       } catch (error) {
         if (signal?.aborted !== true) await ask(remove, [temporary], signal).catch(() => undefined);
