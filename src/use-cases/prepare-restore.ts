@@ -41,7 +41,7 @@ export async function prepareRestore(
   const fetched = await choices.source.fetch(choices.folder);
   const content = await contentOf(fetched);
   const earlier = latestRestore(spec, observation)?.record;
-  const old = factsOf(spec, observation, [], formed).formed;
+  const { formed: old, recovery } = factsOf(spec, observation, [], formed);
   const { version: taken = surveyed.version } = fetched;
   const version =
     spec.etcd.version ?? (old === "no" || compareVersions(taken, surveyed.version) > 0 ? taken : surveyed.version);
@@ -52,6 +52,8 @@ export async function prepareRestore(
     ...fetched.others,
     ...live,
     ...bumps(surveyed, earlier),
+    // Another operator may have recovered the cluster since the backup.
+    ...(recovery === undefined ? [] : [{ revision: BigInt(recovery.bumpTo), at: observation.at }]),
   ];
   const bumpedTo =
     choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
