@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { QuorateErrors } from "../errors/errors.js";
 import { readSpecFile } from "../cluster-file/load.js";
 import { warningLines } from "../render/error-text.js";
+import { explainExpiry } from "../use-cases/explain-expiry.js";
 import { openBackups, openClusterApi, openWorld, type ClusterApi, type OpenOptions } from "../world/open.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { BackupWorld, World } from "../world/world.js";
@@ -49,6 +50,8 @@ export async function inWorld<T>(
   });
   try {
     return await work(spec, world);
+  } catch (error) {
+    throw await explainExpiry(error, spec, world);
   } finally {
     await world.close();
   }
@@ -60,6 +63,8 @@ export async function inCluster<T>(session: Session, work: (spec: Spec, api: Clu
   const api = await openClusterApi(spec);
   try {
     return await work(spec, api);
+  } catch (error) {
+    throw await explainExpiry(error, spec, api);
   } finally {
     await api.close();
   }

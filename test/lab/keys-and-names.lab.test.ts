@@ -26,9 +26,10 @@ test("a plan warns where sudo records its input, and with keys made on the hosts
 
   await appendFile(operator.file, "tls: { keys: host }\n");
   expect(await run("up", "--yes")).not.toContain("E_SUDO_LOGS_INPUT");
-  const logsWith = async (text: string) => (await lab.hosts[0]!.exec(`grep -rl '${text}' /var/log/sudo-io`)).stdout;
-  expect(await logsWith("BEGIN CERTIFICATE")).toContain("stdin");
-  expect(await logsWith("PRIVATE KEY")).toBe("");
+  const logsWith = async (text: string) => (await lab.hosts[0]!.exec(`grep -rlF -e '${text}' /var/log/sudo-io`)).stdout;
+  const lineOf = async (name: string) => (await lab.hosts[0]!.must(`sed -n 3p /etc/*/*/lab/live/${name}`)).trim();
+  expect(await logsWith(await lineOf("peer.pem"))).toContain("stdin");
+  expect(await logsWith(await lineOf("peer-key.pem"))).toBe("");
 });
 
 test("a restore keeps the names of adopted peer certificates, also of members that no longer run", async () => {

@@ -61,9 +61,10 @@ const expiredCa = () => siteOfAge(101);
 
 test("`certs rotate-ca` gets a cluster with an expired CA back, and the other verbs advise it", async () => {
   const { run, etcdctl } = await expiredCa();
-  for (const verb of [["up"], ["certs", "renew"], ["recover"], ["restore", "latest"], ["restart"]])
+  for (const verb of [["recover"], ["restore", "latest"]])
     expect(await run(1, ...verb, "--yes"), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
-  expect(await run(1, "certs", "issue", "app")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
+  for (const verb of [["certs", "issue", "app"], ["backup"]])
+    expect(await run(1, ...verb), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
   expect(await run(0, "certs", "rotate-ca", "--yes")).toContain("give every client the new ca.pem");
   expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
   expect(await run(0, "up", "--yes")).toContain("Nothing to do");

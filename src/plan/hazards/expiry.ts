@@ -3,6 +3,7 @@ import { reachableHost, servingIn } from "../../observe/observation.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
 import { strandedMembers } from "../rules/replace-expired-ca.js";
+import { replacesExpiredCa } from "../trust-phase.js";
 
 /** Refusals that make all other hazards meaningless. */
 export const expiryHazards: HazardCheck = (context) => {
@@ -24,8 +25,12 @@ export const expiryHazards: HazardCheck = (context) => {
 
 /** What a plan that replaces an expired CA means for the clients. */
 export const replacementHazards: HazardCheck = (context) => {
-  if (strandedMembers(context.request, context.facts).length === 0) return [];
-  const message = `the former CA expired on ${expiryOf(context)}: its members restart together, and open connections end`;
+  const { request, facts } = context;
+  const restarts = strandedMembers(request, facts).length > 0;
+  const hasOld = Object.values(facts.members).some(({ issuer }) => issuer === "former");
+  if (!restarts && !(hasOld && replacesExpiredCa(request, facts))) return [];
+  const effect = restarts ? "; the members restart together, and open connections end" : "";
+  const message = `the former CA expired on ${expiryOf(context)}${effect}`;
   const next = "give every client the new ca.pem and a new certificate: `quorate certs issue NAME`";
   return [{ code: "E_CERT_EXPIRED", member: undefined, message, severity: "warn", next }];
 };

@@ -1,0 +1,35 @@
+/** Members whose certificates have expired look like a cluster without a quorum to a command that only asks them. */
+import type { MemberSpec, Spec } from "../cluster-file/spec.js";
+import { QuorateError } from "../errors/errors.js";
+import { certificatesIn, validityOf } from "../pki/pem.js";
+import { servedCertificate } from "../pki/served.js";
+import type { World } from "../world/world.js";
+
+type Api = Pick<World, "authority" | "through" | "clock">;
+
+/** Milliseconds for a listener to show its certificate. */
+const dialTimeoutMs = 2_000;
+
+/** @returns E_CERT_EXPIRED in place of E_NO_QUORUM if a quorum of members presents expired certificates; else the error */
+export async function explainExpiry(error: unknown, spec: Spec, api: Api): Promise<unknown> {
+  if (spec.tls === undefined || !(error instanceof QuorateError) || error.code !== "E_NO_QUORUM") return error;
+  const ends = await Promise.all(spec.members.map((member) => readServedEnd(member, api)));
+  const expired = spec.members.filter((_, index) => (ends[index] ?? Infinity) < api.clock.now());
+  if (expired.length * 2 <= spec.members.length) return error;
+  const anchors = await api.authority.trustAnchors();
+  const isCa = anchors.expired !== undefined;
+  const replace =
+    spec.tls.ca.kind === "own" ? "run `quorate certs rotate-ca`" : "name a valid CA, and run `quorate up`";
+  const renew = `${spec.tls.supplied === undefined ? "" : "replace the supplied files, and "}run \`quorate certs renew\``;
+  const message = `the certificates of ${expired.map(({ name }) => name).join(", ")} have expired${isCa ? ", and so has the CA" : ""}`;
+  return new QuorateError("E_CERT_EXPIRED", message, { next: isCa ? replace : renew, cause: error });
+}
+
+/** @returns when the certificate that clients see ends, in milliseconds since the epoch; undefined if none is shown */
+async function readServedEnd({ client }: MemberSpec, { authority, through }: Api): Promise<number | undefined> {
+  const { address: host, port } = client;
+  const socket = await through?.({ host, port }).catch(() => undefined);
+  const [pem] = (await servedCertificate(host, port, await authority.storedClient(), dialTimeoutMs, socket)).chain;
+  const [leaf] = pem === undefined ? [] : certificatesIn(pem, client.url);
+  return leaf && validityOf(leaf).notAfter.getTime();
+}
