@@ -28,6 +28,7 @@ const fewest = keyCounts[0] ?? 0;
 const most = keyCounts.at(-1) ?? 0;
 const leases = Math.ceil(most / 25);
 const plain: Variant = { name: "backup", how: "plain", settings: { compress: "none" }, limit: 1.3 };
+const compressed: Variant = { name: "backup-gzip", how: "compressed, as by default", settings: {}, limit: 1.3 };
 
 /** Makes quorate print its own status at its end, which has its peak memory. */
 const reporter = `data:text/javascript,import fs from "node:fs";
@@ -40,7 +41,7 @@ export const backup: Case = {
   runs: 5,
   async measure(runs) {
     const encrypt = { recipients: [await identityToRecipient(await generateX25519Identity())] };
-    const sealed = { name: "backup-sealed", how: "compressed and encrypted", settings: { encrypt }, limit: 2 };
+    const sealed = { name: "backup-sealed", how: "compressed and encrypted", settings: { encrypt }, limit: 1.5 };
     const cluster = await LocalCluster.of(3);
     try {
       configure(cluster, plain);
@@ -48,12 +49,15 @@ export const backup: Case = {
       const url = cluster.clientUrls[0] ?? "";
       const identity = await cluster.identity();
       await fillLikeKubernetes(url, identity, fewest);
-      const small = await backUp(cluster, sealed);
+      const smallPlain = await backUp(cluster, plain);
+      const smallSealed = await backUp(cluster, sealed);
       await fillLikeKubernetes(url, identity, most, fewest);
       const figures = [
         await compare(cluster, plain, runs),
+        await compare(cluster, compressed, runs),
         await compare(cluster, sealed, runs),
-        memoryFigure(small, await backUp(cluster, sealed)),
+        memoryFigure(plain, smallPlain, await backUp(cluster, plain)),
+        memoryFigure(sealed, smallSealed, await backUp(cluster, sealed)),
       ];
       await grantLeases(cluster);
       return [...figures, await compare(cluster, { ...plain, name: "backup-leases", how: `${leases} leases` }, runs)];
@@ -109,13 +113,13 @@ async function compare(cluster: LocalCluster, variant: Variant, runs: number): P
   };
 }
 
-const memoryFigure = ({ peakMegabytes: from }: Run, { peakMegabytes: to }: Run): Figure => ({
-  name: "backup-memory",
+const memoryFigure = ({ name, how }: Variant, { peakMegabytes: from }: Run, { peakMegabytes: to }: Run): Figure => ({
+  name: `${name}-memory`,
   kind: "count",
   limit: 64,
   ours: [to - from],
   anchor: [],
-  what: `peak memory in MB, compressed and encrypted, with ${most} keys (${to}) − with ${fewest} keys (${from})`,
+  what: `peak memory in MB, ${how}, with ${most} keys (${to}) − with ${fewest} keys (${from})`,
 });
 
 async function grantLeases(cluster: LocalCluster): Promise<void> {
