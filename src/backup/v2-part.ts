@@ -32,7 +32,10 @@ const deadline = 30_000;
 /** Whether this version of etcd can serve the v2 API at all. */
 export const canServeV2 = (version: string): boolean => compareVersions(version, "3.6.0") < 0;
 
-export const enablesV2 = ({ etcd }: Spec): boolean => etcd.settings["enable-v2"] === "true";
+const enablesV2 = ({ etcd }: Spec): boolean => etcd.settings["enable-v2"] === "true";
+
+/** Whether a cluster of this file and version serves the v2 API. */
+export const servesV2 = (spec: Spec, version: string): boolean => canServeV2(version) && enablesV2(spec);
 
 /**
  * The source is asked whatever the cluster file says, since an adopted member may have settings of its own. A failure

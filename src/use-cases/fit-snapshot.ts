@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Spec } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
 import { snapshotContent, writeCleanSnapshot, type SnapshotContent } from "../backup/restore-edits.js";
+import { servesV2 } from "../backup/v2-part.js";
 import { commonNameIn } from "../observe/auth.js";
 import { quotaOf } from "../observe/database.js";
 import type { Restoration } from "../plan/restoration.js";
@@ -73,12 +74,13 @@ export async function fitSnapshot(
 
 /** Does on this machine what every host will do, with the same bytes, tool and bump. */
 async function trySnapshot(
-  { world, fetched, version, bumpedTo }: Fitting,
+  { spec, world, fetched, version, bumpedTo }: Fitting,
   file: string,
   bump: string,
 ): Promise<{ keys: number; measuredMs: number }> {
   const begun = world.clock.elapsed();
-  const scratch = await world.scratchEtcd(file, version, [], bumpFlags(bump));
+  const v2Keys = servesV2(spec, version) ? fetched.v2Keys : undefined;
+  const scratch = await world.scratchEtcd(file, version, [], bumpFlags(bump), v2Keys);
   const measuredMs = world.clock.elapsed() - begun;
   const failed = failsAs("E_SCRATCH_ETCD", "the restored data could not be read", fetched.title);
   try {

@@ -1,7 +1,7 @@
 /** What a restore does about the keys of the v2 API. They become part of the new data, so no later step can lose them. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { canServeV2, enablesV2 } from "../backup/v2-part.js";
+import { canServeV2, servesV2 } from "../backup/v2-part.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
 import { raftSnapshotWith } from "../etcd/v2/raft-snapshot.js";
@@ -25,7 +25,7 @@ export async function prepareV2Keys(
   { version, token, at }: Pick<RestoreRecord, "version" | "token" | "at">,
   { folder, dropV2 }: RestoreChoices,
 ): Promise<PreparedV2Keys> {
-  const isServed = canServeV2(version) && enablesV2(spec);
+  const isServed = servesV2(spec, version);
   if (v2Keys === undefined) return isServed ? { outcome: "none in this source, so the v2 API starts empty" } : {};
   const amount = `${v2Keys.length} with their directories`;
   if (dropV2 === true) return { outcome: `${amount}, which are left out` };
