@@ -42,7 +42,9 @@ function quotaCell({ dbSize, dbSizeQuota }: StatusRow): string {
 
 function certificateCell({ certificate }: StatusRow, now: number): string {
   if (certificate?.notAfter === undefined) return "-";
-  return `${until(Date.parse(certificate.notAfter), now)}${certificate.state === "ok" ? "" : `, ${certificate.state}`}`;
+  const end = Date.parse(certificate.notAfter);
+  // "expired" says it all, and keeps the table within 80 columns.
+  return certificate.state === "ok" || end < now ? until(end, now) : `${until(end, now)}, ${certificate.state}`;
 }
 
 function unitCell({ unit, host }: StatusRow): string {

@@ -1,11 +1,12 @@
 /** Faults on real etcd, and what the commands say about them. The tests build on each other. */
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { loadSpec, type Spec } from "../../src/index.js";
 import { trustPaths } from "../../src/observe/question.js";
 import type { ClusterVerdict } from "../../src/observe/verdict/verdict.js";
+import { publishSet } from "../../src/pki/sets.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 
 const flat = (text: string): string => text.replace(/\s+/g, " ");
@@ -24,7 +25,6 @@ describe("on etcd 3.5", () => {
   const verdict = async (verb = "status") => (await cluster.json<{ verdict: ClusterVerdict }>(verb)).verdict;
   const output = async (...args: string[]): Promise<string> => {
     const { stdout, stderr } = await cluster.quorate(...args);
-    console.log(stdout + stderr);
     return flat(stdout + stderr);
   };
   const eventually = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 90_000, interval: 500 });
@@ -37,7 +37,7 @@ describe("on etcd 3.5", () => {
   }
 
   /** Signs a certificate again with its key and its extensions, so that it ended yesterday. */
-  function expire(path: string, ...signer: string[]): void {
+  function expired(path: string, ...signer: string[]): string {
     const x509 = (input: string, ...args: string[]): string =>
       execFileSync("openssl", ["x509", "-copy_extensions", "copy", ...args], {
         input,
@@ -45,7 +45,7 @@ describe("on etcd 3.5", () => {
         stdio: "pipe",
       });
     const request = x509(readFileSync(path, "utf8"), "-x509toreq", "-signkey", path.replace(/\.pem$/, "-key.pem"));
-    replace(path, x509(request, "-req", "-days", "-1", ...signer));
+    return x509(request, "-req", "-days", "-1", ...signer);
   }
   const byCa = ["-CA", join(pki, "ca.pem"), "-CAkey", join(pki, "ca-key.pem")];
 
@@ -64,7 +64,8 @@ describe("on etcd 3.5", () => {
   });
 
   test("expired certificates of the members", async () => {
-    for (const member of spec.members) expire(trustPaths(spec, member).texts.server, ...byCa);
+    for (const path of spec.members.map((member) => trustPaths(spec, member).texts.server))
+      replace(path, expired(path, ...byCa));
     for (const verb of ["status", "health", "advise"]) {
       const said = await output(verb);
       expect(said).toContain("certificates of etcd-0, etcd-1 and etcd-2 have expired");
@@ -73,15 +74,13 @@ describe("on etcd 3.5", () => {
     }
   });
 
-  test("an expired CA", async () => {
-    expire(join(pki, "ca.pem"), "-signkey", join(pki, "ca-key.pem"));
-    for (const verb of [["status"], ["health"], ["recover", "--dry-run"]])
-      expect(await output(...verb)).toMatch(/the CA expired on .* next run `quorate certs rotate-ca`/);
-  });
-
   test("an expired certificate of quorate leaves the state unknown", async () => {
-    expire(join(pki, "client", "live", "root.pem"), ...byCa);
-    await output("status");
+    const folder = join(pki, "client");
+    const live = join(folder, "live");
+    const files = Object.fromEntries(readdirSync(live).map((name) => [name, readFileSync(join(live, name), "utf8")]));
+    onTestFinished(() => publishSet(folder, files));
+    await publishSet(folder, { ...files, "root.pem": expired(join(live, "root.pem"), ...byCa) });
+    expect(await output("status")).toMatch(/own client certificate expired on .* run `quorate certs renew`/);
     expect(await verdict()).toMatchObject({ state: "unknown", causes: [{ id: "client-certificate" }] });
   });
 

@@ -69,6 +69,14 @@ test("a member that listens under another supervisor is not stopped", () => {
   });
 });
 
+test("a user whom etcd does not know is a refused login, and no silence", () => {
+  const unknownUser = endpointAfter(new EtcdError("status", "etcdserver: user name not found", 9));
+  expect(verdictOn([unknownUser, unknownUser, unknownUser])).toMatchObject({
+    state: "unknown",
+    causes: [{ id: "login-refused" }],
+  });
+});
+
 test("under NOSPACE no member is healthy, and the quorum is whole", () => {
   const { members, quorum, next } = verdictOn(alarm("NOSPACE"));
   expect(members.map(({ state }) => state)).toEqual(["read-only", "read-only", "read-only"]);

@@ -21,7 +21,7 @@ export const loginRefused: CauseFinder = ({ spec, observation, client }) => {
       next:
         user === undefined
           ? "quorate logs in only with a client certificate: use one whose common name is a user with the role root"
-          : "with etcdctl and a login that works, give that user the role root; or use the certificate of a user who has it",
+          : "use the certificate of a user with the role root (`tls.client`), or create that user with this role",
       onlyQuorate: true,
     },
   ];
