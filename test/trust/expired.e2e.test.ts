@@ -65,6 +65,8 @@ test("`certs rotate-ca` gets a cluster with an expired CA back, and the other ve
     expect(await run(1, ...verb, "--yes"), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
   for (const verb of [["certs", "issue", "app"], ["backup"]])
     expect(await run(1, ...verb), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
+  for (const verb of ["status", "health"])
+    expect(await run(1, verb)).toMatch(/cause the CA expired on .* next run `quorate certs rotate-ca`/);
   expect(await run(0, "certs", "rotate-ca", "--yes")).toContain("give every client the new ca.pem");
   expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
   expect(await run(0, "up", "--yes")).toContain("Nothing to do");

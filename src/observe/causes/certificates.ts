@@ -27,8 +27,12 @@ export const hasExpired = ({ validTo }: X509Certificate, now: number): boolean =
 export const endOf = ({ validTo }: X509Certificate): string =>
   `${new Date(validTo).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
-/** How members get new certificates: quorate cannot issue them when they are supplied, or without the CA's key. */
-export function howToReissue({ spec: { tls } }: Evidence, command: string): string {
-  const canSign = tls?.supplied === undefined && (tls?.ca.kind !== "given" || tls.ca.key !== undefined);
-  return canSign ? `run \`${command}\`` : "get new ones from their issuer, name them under `tls`, and run `quorate up`";
+/** quorate issues no certificates when they are supplied, or without the CA's key. */
+export const canIssue = ({ spec: { tls } }: Evidence): boolean =>
+  tls?.supplied === undefined && (tls?.ca.kind !== "given" || tls.ca.key !== undefined);
+
+export function howToReissue(evidence: Evidence, command: string): string {
+  return canIssue(evidence)
+    ? `run \`${command}\``
+    : "get new ones from their issuer, name them under `tls`, and run `quorate up`";
 }

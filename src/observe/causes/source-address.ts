@@ -2,6 +2,7 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import { adviceWord } from "../../errors/advice.js";
 import { reachableHost } from "../observation.js";
 import type { Cause, CauseFinder, Evidence } from "./cause.js";
+import { canIssue } from "./certificates.js";
 import { dialLine, failedDials, failuresOf } from "./dials.js";
 import type { Rejection } from "./peer-log.js";
 import { isLinked } from "./symptoms.js";
@@ -33,6 +34,9 @@ export const sourceAddress: CauseFinder = (evidence) => {
     });
     if (found === undefined) return [];
     const { by, rejection } = found;
+    const otherWay = canIssue(evidence)
+      ? `add ${rejection.source} to \`tls.sans\` and run \`quorate up\``
+      : `supply a peer certificate that also names ${rejection.source}`;
     return [
       {
         id: "source-address",
@@ -41,7 +45,7 @@ export const sourceAddress: CauseFinder = (evidence) => {
         evidence: [`log of ${by.name}, rejecting ${rejection.source}: ${rejection.error}`, ...dialTo(by)],
         next:
           `make its host dial from ${member.peer.address} (\`ip route get ${adviceWord(by.peer.address)}\` there ` +
-          `shows the source), or give it a peer certificate that also names ${rejection.source}`,
+          `shows the source), or ${otherWay}`,
       },
     ];
   });
