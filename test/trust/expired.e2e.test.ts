@@ -99,6 +99,8 @@ test("`certs renew` gets a cluster with expired certificates back without a rest
 
 test("replaced supplied certificates are served, also with a byte order mark and with a new CA", async () => {
   const { operator, spec, run } = await site("{ ca: { cert: ca.pem }, certificates: { cert: e.pem, key: e-key.pem } }");
+  const read = (name: string) => readFileSync(join(operator.folder, name), "utf8");
+  const write = (name: string, text: string) => writeFileSync(join(operator.folder, name), text);
   function supply() {
     const pair = opensslLeaf(operator.folder, "ca", "e", { names: "IP:127.0.0.1" });
     const { fingerprint256 } = new X509Certificate(readFileSync(pair.cert));
@@ -118,8 +120,19 @@ test("replaced supplied certificates are served, also with a byte order mark and
     expect(await run(0, ...verb, "--yes")).not.toContain("restart it");
     expect(await served()).toEqual([next]);
   }
+  const oldPair = ["e.pem", "e-key.pem"].map((name) => [name, read(name)] as const);
+  const oldCa = read("ca.pem");
   opensslCa(operator.folder, "ca", ["-subj", "/CN=next"]);
+  const newCa = read("ca.pem");
+  supply();
+  expect(await run(1, "up", "--yes")).toContain("with both CAs in the CA's file");
+  for (const [name, text] of oldPair) write(name, text);
+  write("ca.pem", oldCa + newCa);
+  await run(0, "up", "--yes");
+  write("ca.pem", newCa + oldCa);
   const last = supply();
+  await run(0, "up", "--yes");
+  write("ca.pem", newCa);
   await run(0, "up", "--yes");
   expect(await served()).toEqual([last]);
   expect(await run(0, "up", "--yes")).toContain("Nothing to do");

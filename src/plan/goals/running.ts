@@ -9,7 +9,14 @@ import { closedHazards, ownerHazards, unitHazards } from "../hazards/places.js";
 import { formHazards, reachHazards } from "../hazards/reach.js";
 import { settingsHazards } from "../etcd-settings.js";
 import { circleHazards, nameHazards } from "../hazards/swapped.js";
-import { clientHazards, listHazards, tlsHazards, tlsOffHazards, trustHazards } from "../hazards/trust.js";
+import {
+  clientHazards,
+  listHazards,
+  suppliedClientHazards,
+  tlsHazards,
+  tlsOffHazards,
+  trustHazards,
+} from "../hazards/trust.js";
 import { writeLimitHazards } from "../hazards/write-limits.js";
 import { auth } from "../rules/auth.js";
 import { adoptCa, forgetCa, proveTrust } from "../rules/change-ca.js";
@@ -79,6 +86,7 @@ export const running: GoalKind<"running"> = {
     pendingHazards,
     trustHazards,
     replacementHazards,
+    suppliedClientHazards,
     listHazards,
     tlsOffHazards,
     clientHazards,
