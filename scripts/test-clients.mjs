@@ -30,7 +30,7 @@ export function installClients() {
   const packages = [`kubernetes-server=${kubernetes}`, "python=3.12", "pip"];
   const commands = [
     ["micromamba", "create", "--yes", "--quiet", "--prefix", folder, "--channel", "conda-forge", ...packages],
-    [clients.python, "-m", "pip", "install", "--quiet", `patroni[etcd3]==${patroni}`],
+    [clients.python, "-m", "pip", "install", "--quiet", `patroni[etcd3,psycopg2-binary]==${patroni}`],
   ];
   for (const [program, ...words] of commands) {
     if (spawnSync(program, words, { stdio: "inherit", timeout: 900_000 }).status !== 0) return `${program} failed`;
