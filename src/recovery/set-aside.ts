@@ -31,7 +31,9 @@ export function setAsideOf(one: Survivor, kept: Kept, recovery: RecoveryRecord |
   const isAhead = store !== undefined && appliedOf(one) > shared.index && store.revision > shared.revision;
   const logged = (log?.tail ?? []).filter(({ index }) => index > shared.index && index > appliedOf(one));
   const isRead = log !== undefined && log.end.segment !== "" && log.damage?.torn !== false;
-  const unread = isRead && (store !== undefined || log.commit <= shared.index) ? undefined : "unread";
+  // The survey keeps no committed entry, so those that its database lacks cannot be listed.
+  const isListed = isRead && (log.commit <= shared.index || log.commit <= appliedOf(one));
+  const unread = isListed ? undefined : "unread";
   return [
     {
       name,

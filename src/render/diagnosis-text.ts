@@ -57,7 +57,7 @@ function onlyIn({ name, revisions, stored, logged, doubt }: SetAside): string {
     ...(doubt === "unread" ? ["A part of it was not read, so it may have writes that are not listed."] : []),
     ...(doubt === "differs" ? ["It has values that the others do not have; which ones is not known."] : []),
   ];
-  return `${name}: ${found.length === 0 ? "No write is only in it." : found.join("\n")}`;
+  return `${name}: ${found.length === 0 ? "No acknowledged write is only in it." : found.join("\n")}`;
 }
 
 function entryLines(entries: readonly LoggedRequest[]): string[] {

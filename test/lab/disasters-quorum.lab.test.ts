@@ -82,7 +82,7 @@ disaster(
     await scene.must("backup", "--no-verify");
     await scene.wipe([b, c]);
     const { choice } = await diagnosisOf(scene);
-    expect(choice?.unread).toEqual([b.name, c.name]);
+    expect(choice?.unread.toSorted()).toEqual([b.name, c.name]);
     expect(Number(choice?.saved)).toBeGreaterThan(Number(choice?.revision));
     expect((await scene.must("recover", "--yes", "--name", "lab")).stdout).toContain("loses less");
     // The writes that were announced as lost: after the survivor's revision, and before the recovery.

@@ -98,6 +98,17 @@ describe("the survivor", () => {
     expect(diagnosis.summary).toContain("They lack committed entries that d has.");
   });
 
+  it("leaves data behind, of which the plan claims nothing that was not read", () => {
+    const behindItsLog = { ...survivor("c", 2n, 14n, 14n), store: survivor("c", 2n, 5n, 5n).store, damage: cut };
+    const { setAside } = diagnosed([survivor("a", 2n, 9n, 9n), survivor("b", 2n, 12n, 12n), behindItsLog], {
+      from: "a",
+    });
+    expect(setAside).toMatchObject([
+      { name: "b", revisions: [9n, 12n], doubt: undefined },
+      { name: "c", revisions: undefined, doubt: "unread" },
+    ]);
+  });
+
   it("keeps entries that the logs of a majority have", () => {
     const withoutDatabase = (name: string) => ({ ...survivor(name, 2n, 14n, 10n), store: undefined, damage: cut });
     const { choice } = diagnosed([survivor("a", 2n, 14n, 10n), withoutDatabase("b"), withoutDatabase("c")]);
