@@ -1,7 +1,7 @@
 /** Reads etcd's --config-file. Keys are flag names, and shorter in the two TLS parts (server/embed/config.go). */
-import { parseDocument } from "yaml";
 import { goDuration } from "../cluster-file/quantities.js";
 import { settingKind } from "../cluster-file/flags/kinds.js";
+import { yamlIn } from "../files/yaml.js";
 import type { Flag } from "./flags.js";
 
 /** Keys that restrict the certificates of incoming connections. Their flags start with `client-` or `peer-`. */
@@ -17,8 +17,7 @@ const tlsKeys: readonly string[] = [
 
 /** @returns undefined when the text is not a mapping */
 export function configurationFlags(text: string): Record<string, Flag> | undefined {
-  const document = parseDocument(text, { schema: "failsafe", uniqueKeys: false });
-  const value: unknown = document.errors.length > 0 ? undefined : document.toJS({ maxAliasCount: 20 });
+  const value = yamlIn(text, { schema: "failsafe" });
   if (!isMapping(value)) return undefined;
   const flags: Record<string, Flag> = {};
   const put = (name: string, written: unknown): void => {

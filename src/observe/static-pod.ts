@@ -1,5 +1,5 @@
 /** The manifest of a static pod → etcd's command line, and the host's paths for those in the container. */
-import { parseDocument } from "yaml";
+import { yamlIn } from "../files/yaml.js";
 
 export interface StaticPod {
   /** The first word is the executable. */
@@ -11,10 +11,7 @@ export interface StaticPod {
 
 /** @returns undefined when no container of the pod runs etcd */
 export function staticPodOf(text: string): StaticPod | undefined {
-  const document = parseDocument(text, { uniqueKeys: false });
-  if (document.errors.length > 0) return undefined;
-  const pod: unknown = document.toJS({ maxAliasCount: 20 });
-  const spec = at(pod, "spec");
+  const spec = at(yamlIn(text), "spec");
   for (const container of list(at(spec, "containers"))) {
     const words = [...list(at(container, "command")), ...list(at(container, "args"))].map(String);
     if (!/(^|\/)etcd$/.test(words[0] ?? "")) continue;

@@ -84,6 +84,10 @@ describe("a static pod on the host of one of quorate's members", () => {
     expect(refused(withPod(manifest.replace("- etcd\n", "- sh\n")))).toBe("b");
   });
 
+  it("counts when its manifest cannot be read as YAML", () => {
+    expect(refused(withPod(`${manifest}status: *unknown\n`))).toBe("b");
+  });
+
   it("keeps the member from starting on its ports, but not from being removed", () => {
     expect(refusals(withPod(otherData), {})).toMatchObject([{ message: expect.stringContaining("127.0.0.1:2379") }]);
     expect(refused(withPod(otherData), { goal: "absent" })).toBe("");

@@ -1,5 +1,6 @@
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "../hazards/places.js";
 import { accessHazards, rebuildHazards } from "../hazards/upkeep.js";
+import { writeLimitHazards } from "../hazards/write-limits.js";
 import { disarmCorrupt } from "../rules/disarm.js";
 import { join } from "../rules/add-members.js";
 import { mark } from "../rules/mark.js";
@@ -13,7 +14,7 @@ import type { GoalKind } from "./goal.js";
 export const rebuilt: GoalKind<"rebuilt"> = {
   goal: "rebuilt",
   rules: [removeCorruptMember, disarmCorrupt, ...[setAside, prepare, startRest, join, mark].map(ofRebuilt)],
-  hazards: [unitHazards, accessHazards, placeHazards, ownerHazards, closedHazards, rebuildHazards],
+  hazards: [unitHazards, accessHazards, placeHazards, ownerHazards, closedHazards, writeLimitHazards, rebuildHazards],
   unmetGoals({ upkeep = noUpkeep }, { members }, begun) {
     const { rebuild } = upkeep;
     const { listed, learner } = members[rebuild] ?? { listed: "unknown", learner: false };

@@ -10,6 +10,7 @@ import { networkHazards } from "./network.js";
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.js";
 import { listHazards, trustHazards } from "./trust.js";
 import { accessHazards } from "./upkeep.js";
+import { writeLimitHazards } from "./write-limits.js";
 
 const forStarts = [
   unitHazards,
@@ -21,6 +22,7 @@ const forStarts = [
   trustHazards,
   listHazards,
   settingsHazards,
+  writeLimitHazards,
 ];
 
 export const diagnosisHazards: HazardCheck = (context) => {

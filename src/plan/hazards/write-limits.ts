@@ -42,7 +42,9 @@ function quotaProblems(context: HazardContext): Problem[] {
 
 /** Bytes, as the members report them; the size of the files only when none serves, since a file grows in advance. */
 function largestDatabase({ spec, observation }: HazardContext): number {
-  const served = servingIn(observation.etcd).map(({ status }) => Number(status.dbSize));
+  const served = servingIn(observation.etcd)
+    .map(({ status }) => Number(status.dbSize))
+    .filter((bytes) => bytes > 0);
   const stored = spec.members.map(({ name }) => reachableHost(observation, name)?.databaseBytes ?? 0);
   return Math.max(emptyDatabase, ...(served.length > 0 ? served : stored));
 }
