@@ -1,5 +1,5 @@
 /** Each release creates a real cluster with its records and journals, and today's build takes over. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { said } from "../cli/quorate.js";
@@ -100,6 +100,8 @@ describe.each(releases)("the cluster of $name", (release) => {
   });
 
   it("answers a program that uses the deprecated names", async () => {
+    // Supplied binaries do not count as cached versions.
+    for (const arch of ["amd64", "arm64"]) mkdirSync(cluster.at(`cache/releases/3.5.1-${arch}`));
     const ended = await cluster.runProgram(readFileSync(join(import.meta.dirname, "first-program.mjs"), "utf8"));
     expect(ended.code, said(ended)).toBe(0);
     const { members } = await cluster.json<{ members: { memberId: string }[] }>("status");
@@ -109,7 +111,7 @@ describe.each(releases)("the cluster of $name", (release) => {
         .slice(1)
         .map(({ memberId }) => memberId)
         .sort(),
-      cached: [cluster.version],
+      cached: ["3.5.1"],
       bootId: readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
       mark: expect.stringContaining('"member":"etcd-0"'),
       facts: { place: "wanted", reach: "yes", mark: "yes", roomy: "yes", listedAt: expect.stringMatching(/^https:/) },

@@ -1,5 +1,5 @@
 /** Backups, archives, exports, the state of `serve`, and unfinished work of each release, opened by today's build. */
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { generateIdentity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { LocalOperator, said } from "../cli/quorate.js";
@@ -37,7 +37,9 @@ describe.each(releases.slice(1))("of $name", (release) => {
   it("the backups are listed alike, and pass their proof", async () => {
     const { backups } = JSON.parse((await cluster.releasedMust("backups", "--json")).stdout) as { backups: object[] };
     expect(backups).toHaveLength(1);
-    expect(await cluster.json("backups")).toMatchObject({ backups });
+    expect(await cluster.json("backups")).toMatchObject({
+      backups: [{ ...backups[0], ageMs: expect.any(Number), rpoMs: expect.any(Number) }],
+    });
     await cluster.must("backup", "verify");
   });
 
@@ -62,18 +64,14 @@ describe.each(releases.slice(1))("of $name", (release) => {
     const [port] = await freePorts(1);
     const url = `http://127.0.0.1:${port}`;
     const state = (path: string) => cluster.at(`.quorate/_serve/${path}`);
-    const memory = () => {
-      const [name] = existsSync(state("clusters"))
-        ? readdirSync(state("clusters")).filter((one) => one.endsWith(".json"))
-        : [];
-      return name === undefined ? undefined : state(`clusters/${name}`);
-    };
     const { session } = await cluster.whileServing(cluster.releasedMain, port!, async () => {
       const signedIn = await ask(`${url}/api/sign-in`, { body: { token: tokenIn(cluster.folder, "operator") } });
-      await until(() => memory() !== undefined, 120_000);
+      // Only the active process saves its state.
+      await until(async () => /^quorate_serve_active\{.*\} 1$/m.test((await ask(`${url}/metrics`)).text), 120_000);
       return JSON.parse(signedIn.text) as { session: string };
     });
-    writeFileSync(memory()!, JSON.stringify({ ...JSON.parse(readFileSync(memory()!, "utf8")), leaderChanges: 41 }));
+    const memory = state(`clusters/${readdirSync(state("clusters"))[0]}`);
+    writeFileSync(memory, JSON.stringify({ ...JSON.parse(readFileSync(memory, "utf8")), leaderChanges: 41 }));
     await cluster.whileServing(cluster.main, port!, async () => {
       const audit: unknown = JSON.parse((await ask(`${url}/api/audit`, { token: session })).text);
       const signIn = expect.objectContaining({ user: "operator" });

@@ -1,7 +1,9 @@
 /** Members that a release has started, under systemd or as processes, keep running: each release renders its own unit. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { parseSpec } from "../../src/cluster-file/load.js";
-import { desiredOf } from "../../src/plan/desired.js";
+import type { Reachable } from "../../src/host/host.js";
+import { observe } from "../../src/observe/observe.js";
+import { desiredOf, settledSpec } from "../../src/plan/desired.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { buildReleases, importBuilt, releases } from "./releases.js";
@@ -43,6 +45,16 @@ describe.each(releases)("a member that $name has started", ({ folder, name }) =>
     }
   });
 
+  it("has the settings of its file today too when the release has only adopted it", async () => {
+    const text = fileWith(hosts, "3.5.30");
+    const [released] = await releasedUnits(text, "3.5.30");
+    const adopted = { process: "p", unit: "u", config: released!.config };
+    const marker = JSON.stringify({ member: "a", clusterId: "1f", adopted });
+    const host = { reach: "reachable", service: {}, texts: {}, marker } as Reachable;
+    const spec = settledSpec(specOf(text), { hosts: { a: host } });
+    expect(desiredOf(spec, spec.members[0]!, "3.5.30", "amd64").config).toBe(released!.config);
+  });
+
   /** A simulated cluster whose hosts run the units of the release. */
   async function startedByRelease() {
     const text = fileWith(hosts, "3.5.30");
@@ -55,6 +67,8 @@ describe.each(releases)("a member that $name has started", ({ folder, name }) =>
       machine.powerOn();
     }
     await fake.clock.sleep(60_000);
+    // Simulated members become ready when they are first asked.
+    await observe(fake.spec, fake.session(), []);
     return fake;
   }
 
@@ -69,6 +83,19 @@ describe.each(releases)("a member that $name has started", ({ folder, name }) =>
     if (name === "b5d89d3") expect(first.report?.outcome).toBe("done");
     expect((await attempt(fake)).plan).toMatchObject({ stages: [], problems: [] });
     expect(fake.machines[0]!.files.text("/etc/systemd/system/etcd.service")).toContain("UnsetEnvironment=");
+  });
+
+  it("is started again alone after it has stopped", async () => {
+    const fake = await startedByRelease();
+    fake.machine("b").supervisor.stop();
+    const started = await attempt(fake);
+    expect(kindsIn(started).filter((kind) => kind !== "install-unit")).toEqual(["start-member"]);
+    expect(started.report?.outcome).toBe("done");
+  });
+
+  it("can be restarted on request while it has the release's unit", async () => {
+    const restarted = await attempt(await startedByRelease(), { goal: "restarted", only: ["b"] });
+    expect(restarted.report).toMatchObject({ outcome: "done", deviations: [] });
   });
 
   it("is restarted when its file asks for another setting", async () => {
