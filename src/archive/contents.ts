@@ -11,14 +11,14 @@ import { contentAt, fromAnySegment, isSameSegment, readHeader, readPieces, trust
 import { contains, type Span } from "./segment-name.js";
 import type { Content } from "./transactions.js";
 
-const mostBytesAhead = 8 << 20;
+const mostBytesAhead = 4 << 20;
 
 /** Each content has the revision after the one before it, and may have others too. @throws like `fromAnySegment` */
 export async function* contentsIn(opened: Store, chain: Chain, { first, last }: Span): AsyncGenerator<Content> {
   const store = trusting(opened, await opened.keys.trusted());
   let next = first;
-  let fetched: { readonly segment: Segment; readonly pieces: Promise<Piece[]> }[] = [];
-  function fetch(segment: Segment): Promise<Piece[]> {
+  let fetched: { readonly segment: Segment; readonly pieces: Promise<Iterable<Piece>> }[] = [];
+  function fetch(segment: Segment): Promise<Iterable<Piece>> {
     const known = fetched.find((one) => isSameSegment(one.segment, segment));
     if (known !== undefined) return known.pieces;
     const pieces = awaitedLater(readHeader(store, segment).then((header) => readPieces(segment, header)));

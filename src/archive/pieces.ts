@@ -34,16 +34,14 @@ export const joinPieces = (pieces: readonly Piece[]): Buffer =>
   );
 
 /** @param name of the merged object, for errors @throws QuorateError E_BACKUP_DAMAGED */
-export function splitPieces(name: string, bytes: Buffer): Piece[] {
-  const pieces: Piece[] = [];
+export function* splitPieces(name: string, bytes: Buffer): Generator<Piece> {
   for (let at = 0; at < bytes.length;) {
     const start = bytes.indexOf("\n", at) + 1;
     const [, own, size, plainSize] = /^([\w.-]+) (\d+) (\d+)\n$/.exec(bytes.toString("latin1", at, start)) ?? [];
     at = start + Number(size);
     if (own === undefined || at > bytes.length) throw damaged(name, "cannot be parsed");
-    pieces.push(pieceOf(own, bytes.subarray(start, at), Number(plainSize)));
+    yield pieceOf(own, bytes.subarray(start, at), Number(plainSize));
   }
-  return pieces;
 }
 
 /** @throws QuorateError E_BACKUP_KEY, E_BACKUP_DAMAGED */

@@ -30,16 +30,23 @@ export const trusting = (store: Store, keys: readonly KeyObject[]): Store => ({
 export const readHeader = (store: Store, { vault, name }: Segment): Promise<Header> =>
   readSigned(store, vault, name, headerShape);
 
-/** The content, after it was compared with its header. Needs no identity. @throws E_VAULT, E_BACKUP_DAMAGED */
-export async function readPieces({ vault, isMerged }: Segment, { part }: Header): Promise<Piece[]> {
+/**
+ * The content, after it was compared with its header. Needs no identity. Each iteration splits it again, since
+ * thousands of small pieces take much more memory than their bytes.
+ * @throws QuorateError E_VAULT; E_BACKUP_DAMAGED, also from the iteration
+ */
+export async function readPieces({ vault, isMerged }: Segment, { part }: Header): Promise<Iterable<Piece>> {
   const stored = await wholeOf(storedBytes(vault, part), part.size);
-  return isMerged ? splitPieces(part.name, stored) : [pieceOf(basename(part.name), stored, part.plainSize)];
+  if (isMerged) return { [Symbol.iterator]: () => splitPieces(part.name, stored) };
+  return [pieceOf(basename(part.name), stored, part.plainSize)];
 }
 
 /** The content of the earliest writer that has this revision. @throws like `decodePiece` */
-export async function contentAt(store: Store, pieces: readonly Piece[], revision: bigint): Promise<Content> {
+export async function contentAt(store: Store, pieces: Iterable<Piece>, revision: bigint): Promise<Content> {
+  const found: Piece[] = [];
+  for (const piece of pieces) if (contains(piece, revision)) found.push(piece);
   let failure: QuorateError | undefined;
-  for (const piece of pieces.filter((one) => contains(one, revision)).sort((one, other) => one.epoch - other.epoch)) {
+  for (const piece of found.sort((one, other) => one.epoch - other.epoch)) {
     const content = await decodePiece(store, piece).catch(asFailure);
     if (!(content instanceof QuorateError)) return content;
     failure ??= content;

@@ -19,7 +19,7 @@ export async function revisionAt(store: Store, chain: Chain, time: number): Prom
   let low = BigInt(chain.backup.manifest.revision) + 1n;
   let high = chain.end;
   let nextSeenAt: string | undefined;
-  let last: { readonly segment: Segment; readonly pieces: readonly Piece[] } | undefined;
+  let last: { readonly segment: Segment; readonly pieces: Iterable<Piece> } | undefined;
   while (low <= high) {
     const middle = (low + high) / 2n;
     const read = async (segment: Segment) => {

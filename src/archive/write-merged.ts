@@ -41,7 +41,7 @@ export async function readOwn(store: Store, segment: Segment, options: MergeOpti
     const { value: header, unsigned, isForeign } = await readClaimed(store, segment.vault, segment.name, headerShape);
     if (isForeign) return undefined;
     if (unsigned !== undefined) throw unsigned;
-    return { segment, header, pieces: await readPieces(segment, header) };
+    return { segment, header, pieces: [...(await readPieces(segment, header))] };
   } catch (error) {
     const { code, message } = asFailure(error);
     if (code === "E_VAULT" || code === "E_BACKUP_KEY") throw error;
