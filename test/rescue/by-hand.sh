@@ -29,8 +29,9 @@ select_member() {
 
 # The files *.tmp are preallocated space, which etcd removes at its start.
 copy_member() {
-  mkdir -p "$work/data/$name"
-  tar -C "$data" --sparse --exclude='*.tmp' -cf - member | tar -C "$work/data/$name" -xf -
+  mkdir -p "$work/data/$name/member/wal"
+  cp -r "$data/member/snap" "$work/data/$name/member/"
+  cp "$data"/member/wal/*.wal "$work/data/$name/member/wal/"
 }
 
 start_member() {
