@@ -22,6 +22,9 @@ if (seeds.length === 0 || jobs < 1 || ![...seeds, jobs].every((one) => Number.is
 const waiting = seeds.map((seed) => caseOf(seed, versions));
 const results: Result[] = [];
 
+// Members outlive this process, so the cases that have begun are finished first.
+for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => void waiting.splice(0));
+
 async function work(): Promise<void> {
   for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
     const result = await runCase(one, true);
@@ -38,5 +41,5 @@ else {
   console.log(`cases: ${results.length}; rescued: ${count("rescued")}; nothing to save: ${count("nothing to save")}`);
   console.log(`failed for another reason: ${count("failed")}`);
   console.log(`got less than by hand: ${count("less")}`);
-  process.exitCode = count("less") + count("failed") === 0 ? 0 : 1;
+  process.exitCode = count("rescued") + count("nothing to save") === seeds.length ? 0 : 1;
 }
