@@ -1,6 +1,6 @@
 /** Observations and surveys under their earlier names. */
 import type { Spec } from "../cluster-file/spec.js";
-import type { Reachable } from "../host/host.js";
+import type { HostObservation, Reachable } from "../host/host.js";
 import type { Observation } from "../observe/observation.js";
 import { observe as observeTodays } from "../observe/observe.js";
 import type { CertificateCheck, TrustAnchors } from "../pki/authority.js";
@@ -27,10 +27,12 @@ export interface CheckNames {
   readonly roots?: readonly string[] | undefined;
 }
 
+export type AliasedHostObservation<P extends Presence> =
+  | (Reachable & Aliases<HostNames, P>)
+  | Exclude<HostObservation, Reachable>;
+
 export interface AliasedObservation<P extends Presence> extends Observation {
-  readonly hosts: Readonly<
-    Record<string, (Reachable & Aliases<HostNames, P>) | Exclude<Observation["hosts"][string], Reachable>>
-  >;
+  readonly hosts: Readonly<Record<string, AliasedHostObservation<P>>>;
   readonly trust: Readonly<Record<string, CertificateCheck & CheckNames>>;
   /** @deprecated Use `trustAnchors`. */
   readonly anchors?: Anchors | undefined;
@@ -47,9 +49,13 @@ export const anchorsOf = (anchors: TrustAnchors): Anchors => ({ ...anchors, want
 export const addCheckAliases = (check: CertificateCheck): CertificateCheck & CheckNames =>
   addAliases(check, { roots: check.trustedCas });
 
+export const addHostAliases = (host: HostObservation): AliasedHostObservation<Always> =>
+  host.reach === "reachable"
+    ? addAliases(host, { mark: host.marker, bootId: host.machineId.split(" ")[1] ?? "" })
+    : host;
+
 function addObservationAliases(observation: Observation): AliasedObservation<Always> {
-  for (const host of Object.values(observation.hosts))
-    if (host.reach === "reachable") addAliases(host, { mark: host.marker, bootId: host.machineId.split(" ")[1] ?? "" });
+  for (const host of Object.values(observation.hosts)) addHostAliases(host);
   for (const check of Object.values(observation.trust)) addCheckAliases(check);
   const anchors = observation.trustAnchors && anchorsOf(observation.trustAnchors);
   return addAliases(observation, { anchors }) as AliasedObservation<Always>;

@@ -1,11 +1,19 @@
 /** Methods of the world of earlier releases. */
 import type { Cluster, KvHash, Member } from "../etcd/cluster.js";
+import type { Host, HostQuestion } from "../host/host.js";
 import type { Authority, CertificateCheck } from "../pki/authority.js";
 import type { Ledger } from "../records/ledger.js";
 import { cachedVersions, cacheRoot } from "../release/cache.js";
 import type { World } from "../world/world.js";
 import type { Aliases, Presence, Always } from "./aliases.js";
-import { addCheckAliases, anchorsOf, type Anchors, type CheckNames } from "./observation.js";
+import {
+  addCheckAliases,
+  addHostAliases,
+  anchorsOf,
+  type AliasedHostObservation,
+  type Anchors,
+  type CheckNames,
+} from "./observation.js";
 
 interface LedgerNames {
   /** @deprecated Use `knownMembers`. */
@@ -56,7 +64,12 @@ interface JudgingAuthority extends Authority {
   judge(member: string, pair: Parameters<Authority["judge"]>[1], now: number): CertificateCheck & CheckNames;
 }
 
+interface AliasedHost<P extends Presence> extends Host {
+  observe(question: HostQuestion): Promise<AliasedHostObservation<P>>;
+}
+
 export interface AliasedWorld<P extends Presence> extends World {
+  host(member: string): AliasedHost<P>;
   cluster: AliasedCluster<P> & Aliases<ClusterNames, P>;
   authority: JudgingAuthority & Aliases<AuthorityNames, P>;
   release: World["release"] & Aliases<ReleaseNames, P>;
@@ -67,6 +80,7 @@ export function withWorldAliases(world: World): AliasedWorld<Always> {
   const { authority, ledger, release } = world;
   return {
     ...world,
+    host: (member) => withHostAliases(world.host(member)),
     cluster: withClusterAliases(world),
     authority: {
       ...authority,
@@ -98,6 +112,18 @@ function withClusterAliases({ cluster, authority }: World): AliasedWorld<Always>
       await authority.client();
     },
   };
+}
+
+const aliasedHosts = new WeakSet<Host>();
+
+/** Changes the host itself, once: it holds the connection and the lock, so it cannot be copied. */
+function withHostAliases(host: Host): AliasedHost<Always> {
+  if (!aliasedHosts.has(host)) {
+    const observe = host.observe.bind(host);
+    host.observe = async (question) => addHostAliases(await observe(question));
+    aliasedHosts.add(host);
+  }
+  return host as AliasedHost<Always>;
 }
 
 const withMemberAliases = (member: Member): AliasedMember<Always> => ({

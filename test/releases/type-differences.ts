@@ -88,7 +88,11 @@ class Comparison {
   #compareObjects(path: string, released: ts.Type, today: ts.Type, direction: Direction): void {
     const { checker } = this;
     // A value that the library returns is passed back as it is.
-    if (direction === "in" && this.#returned.has(released)) return;
+    if (
+      direction === "in" &&
+      (released.isIntersection() ? released.types : [released]).some((one) => this.#returned.has(one))
+    )
+      return;
     if (direction === "out" && path.includes("()")) this.#returned.add(released);
     if (isForeign(released) || checker.isTupleType(released)) {
       const todays = checker.getTypeArguments(today as ts.TypeReference);

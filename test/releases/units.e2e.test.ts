@@ -66,9 +66,11 @@ describe.each(releases)("a member that $name has started", ({ folder, name }) =>
       machine.powerOff();
       machine.powerOn();
     }
-    await fake.clock.sleep(60_000);
-    // Simulated members become ready when they are first asked.
-    await observe(fake.spec, fake.session(), []);
+    // Simulated members begin an election, and notice its end, only when they are asked.
+    for (let round = 0; round < 3; round += 1) {
+      await observe(fake.spec, fake.session(), []);
+      fake.clock.advance(60_000);
+    }
     return fake;
   }
 
