@@ -2,6 +2,7 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { parseDocument } from "yaml";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
 import { heal, partition } from "./faults.js";
 import { createLab, tutorialHosts, type Lab } from "./lab.js";
@@ -53,15 +54,6 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => lab.destroy());
 
-test("a firewall between two hosts is found before any member stops", async () => {
-  const before = await pids();
-  await partition(lab.host("etcd-host1"), [lab.host("etcd-host2")], { ports: [2380] });
-  const refused = said(await operator.quorate(["restore", "--yes"]));
-  await heal(lab.host("etcd-host1"));
-  expect(refused).toMatch(/E_RESTORE_TRIAL: etcd-host1 cannot connect to port 2380 of etcd-host2/);
-  expect(await pids()).toEqual(before);
-});
-
 test("a source address that the new certificates lack is advised, and found before any member stops", async () => {
   await dialFromSecondAddresses("add");
   const before = await pids();
@@ -84,10 +76,23 @@ test("without the trial, the failure has its cause, no wait is silent, and --und
   await must("plan");
 }, 400_000);
 
+test("a firewall between two hosts is found before any member stops", async () => {
+  const before = await pids();
+  await partition(lab.host("etcd-host1"), [lab.host("etcd-host2")], { ports: [2380] });
+  const refused = said(await operator.quorate(["restore", "--yes"]));
+  await heal(lab.host("etcd-host1"));
+  expect(refused).toMatch(/E_RESTORE_TRIAL: etcd-host1 cannot connect to port 2380 of etcd-host2/);
+  expect(await pids()).toEqual(before);
+});
+
 test("with the advised names in the file, the cluster is restored", async () => {
   await dialFromSecondAddresses("add");
-  const sans = `tls:\n  sans: [${tutorialHosts.map(({ address }) => secondOf(address)).join(", ")}]\n`;
-  await writeFile(operator.file, (await readFile(operator.file, "utf8")).replace("tls:\n", sans));
+  const file = parseDocument(await readFile(operator.file, "utf8"));
+  file.setIn(
+    ["tls", "sans"],
+    tutorialHosts.map(({ address }) => secondOf(address)),
+  );
+  await writeFile(operator.file, file.toString());
   await must("restore", "--yes");
   expect(await keys()).toEqual(["k/before"]);
   await must("plan");
