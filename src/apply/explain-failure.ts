@@ -25,6 +25,12 @@ export async function causeNow(spec: Spec, world: World): Promise<string | undef
   return causes.length === 0 ? undefined : explainCauses(causes, "MEMBER").text;
 }
 
+/** Causes that no waiting ends, unlike a peer that does not answer while it reads a large database. */
+const lasting = ["ca-expired", "certificate-expired", "certificate-refused", "source-address"];
+
+export const hasLastingCause = async (spec: Spec, world: World): Promise<boolean> =>
+  (await causesNow(spec, world)).some(({ id }) => lasting.includes(id));
+
 async function causesNow(spec: Spec, world: World): Promise<Cause[]> {
   try {
     return findConnectionCauses(await gatherEvidence(spec, world));

@@ -1,6 +1,6 @@
 /** Says what a run waits for, so that it is never silent for long. */
 import type { Stage } from "../plan/plan.js";
-import { kindOf } from "../steps/kinds.js";
+import { kindOf, type Step } from "../steps/kinds.js";
 import type { Emit, EventBody } from "./events.js";
 
 /** Below ten seconds, with room for a busy machine. */
@@ -8,6 +8,12 @@ export const longestSilenceMs = 8_000;
 
 /** Events that only some views show. */
 const quiet: readonly EventBody["type"][] = ["step-started", "step-progress"];
+
+/** The step starts a member or, having a guard and no risk, waits until members serve. */
+function awaitsMembers(step: Step): boolean {
+  const kind = kindOf(step);
+  return kind.process === "starts" || kind.process === "restarts" || (kind.risk === "none" && "guard" in kind);
+}
 
 export interface SilenceOptions {
   readonly emit: Emit;
@@ -22,7 +28,7 @@ export class Silence {
   readonly #open = new Map<string, { readonly member: string; readonly title: string }>();
   #timer: NodeJS.Timeout | undefined;
   #subject = "";
-  #startsMembers = false;
+  #awaitsMembers = false;
   #cause: string | undefined;
   #isAsking = false;
 
@@ -40,7 +46,7 @@ export class Silence {
   /** Reports while the work lasts. @param stage its title is named while no step is open */
   async during<T>({ title, steps }: Pick<Stage, "title" | "steps">, work: () => Promise<T>): Promise<T> {
     this.#subject = title;
-    this.#startsMembers = steps.some((step) => /start/.test(kindOf(step).process ?? ""));
+    this.#awaitsMembers = steps.some(awaitsMembers);
     this.#cause = undefined;
     this.#timer = setInterval(() => this.#report(), longestSilenceMs).unref();
     try {
@@ -58,7 +64,7 @@ export class Silence {
       return `${title} (${members.join(", ")})`;
     });
     this.#options.emit({ type: "waiting", message: `still waiting: ${parts.join("; ") || this.#subject}` });
-    if (this.#startsMembers && !this.#isAsking) void this.#reportCause();
+    if (this.#awaitsMembers && !this.#isAsking) void this.#reportCause();
   }
 
   async #reportCause(): Promise<void> {

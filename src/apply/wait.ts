@@ -5,6 +5,7 @@ import { equal, type Facts } from "../observe/facts.js";
 import { restartsTolerated } from "../plan/crash-looping.js";
 import { effectOf, kindOf, type Step } from "../steps/kinds.js";
 import { affectsMember, type FactSource, type Refusal } from "../steps/step.js";
+import { hasLastingCause } from "./explain-failure.js";
 import { QuorumWatch, type Waiting } from "./quorum-watch.js";
 import { Connecting } from "./wait-for-connections.js";
 import { changedSources, type Watcher } from "./watcher.js";
@@ -16,6 +17,8 @@ const networkPause = (waited: number): number => Math.min(1_000, Math.max(5, wai
 const hostPause = 1_000;
 /** The same when only the host can show the effect. */
 const hostAlonePause = 100;
+/** Milliseconds between two searches for a reason why the members that a step waits for will never serve. */
+const hopelessPause = 20_000;
 
 /**
  * @throws QuorateError with the guard's own code when the guard still refuses at the timeout, E_MEMBER_FAILED when
@@ -27,6 +30,7 @@ export async function waitForGuard(step: Step, before: Facts, waiting: Waiting):
   let refusal: Refusal | undefined = kind.guard?.(step, before);
   const started = world.clock.elapsed();
   let hostSeenAt = started;
+  let searchedAt = started;
   const quorumWatch = new QuorumWatch(step.member, waiting);
   const timeout = kind.process === "restarts" ? watcher.connectTimeout : (kind.guardTimeoutMs ?? kind.timeoutMs);
   while (refusal !== undefined && world.clock.elapsed() - started < timeout) {
@@ -45,6 +49,14 @@ export async function waitForGuard(step: Step, before: Facts, waiting: Waiting):
       hostSeenAt = world.clock.elapsed();
       await watcher.look(step.member, "host");
       throwIfGivenUp(step.member, watcher);
+    }
+    if (refusal.code === "E_NOT_SERVING" && world.clock.elapsed() - searchedAt >= hopelessPause) {
+      searchedAt = world.clock.elapsed();
+      for (const member of "members" in step ? step.members : []) {
+        await watcher.look(member, "host");
+        throwIfGivenUp(member, watcher);
+      }
+      if (await hasLastingCause(watcher.spec, world)) break;
     }
     await world.clock.sleep(Math.min(1_000, 4 * networkPause(world.clock.elapsed() - started)));
   }

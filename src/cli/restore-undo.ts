@@ -54,7 +54,7 @@ export async function offerWayBack(session: Session, spec: Spec, world: World): 
   session.note(
     "",
     "The restore is unfinished, and the old data is kept.",
-    "  quorate restore          continues it",
+    "  quorate restore          continues it, once the cause is corrected",
     "  quorate restore --undo   returns to the old data and units",
   );
 }

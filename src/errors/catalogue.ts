@@ -220,6 +220,7 @@ export const catalogue = define({
   E_RESTORE_CHECK: { title: "the members do not have the restored data", next: "run `quorate restore` to check again, or `quorate restore --anew`" },
   E_RESTORE_TRIAL: { title: "the restored cluster would not work on this host", next: "correct the cause, and run the same command again; no member was stopped" },
   E_RESTORE_UNDO: { title: "there is no restore that can be undone", next: "see `quorate status`; `quorate restore` continues an unfinished restore" },
+  E_RESTORE_USED: { title: "clients may have used the restored cluster", next: "restart these clients after the restore is undone" },
   E_OLD_MEMBER: { title: "a member of the old cluster cannot be stopped", next: "stop that etcd, and run the same command again" },
   E_RESTORE_SOURCE: { title: "the snapshot cannot be restored into this cluster", next: "choose another backup or snapshot" },
   E_DEFRAGMENT: { title: "a member was not defragmented", next: "see `quorate status`, and run the same command again" },

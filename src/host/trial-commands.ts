@@ -39,7 +39,7 @@ export function tryUnit(action: TryUnit): Command {
   ]);
 }
 
-/** Without a supervisor, only etcd's log shows that it is ready. */
+/** Without a supervisor, only etcd's log shows that it is ready; 3.4 prints only the second text. */
 export function tryRunScript(action: TryUnit): Command {
   return commandOf(action, [
     "set -eu",
@@ -49,7 +49,7 @@ export function tryRunScript(action: TryUnit): Command {
     // timeout leads a process group of its own.
     `trap 'kill -KILL "-$member" 2>/dev/null || :; wait' EXIT`,
     "while :; do",
-    "  if grep -q 'ready to serve client requests' log; then echo ready; exit 0; fi",
+    "  if grep -qE 'ready to serve client requests|serving client traffic' log; then echo ready; exit 0; fi",
     '  case $(cat "/proc/$member/stat" 2>/dev/null) in ""|*") Z "*) break;; esac',
     "  sleep 0.05",
     "done",

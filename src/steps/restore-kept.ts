@@ -1,10 +1,9 @@
 /** Keeps on a host what undoing a restore needs besides the old data. */
 import { memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
-import { invariant } from "../errors/errors.js";
 import { recordText } from "../files/record-format.js";
 import { markerPath, type HostAction, type Owner, type Reachable } from "../host/host.js";
 import { readMarker } from "../observe/member-marker.js";
-import { dataFolders, trustPaths } from "../observe/question.js";
+import { dataFolders, questionFor, trustPaths } from "../observe/question.js";
 import { recoveryPath } from "../observe/recovery-record.js";
 import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.js";
 import { keptPath, type RestoreRecord } from "../observe/restore-record.js";
@@ -25,8 +24,10 @@ interface Beginning extends Owner {
 /** @returns the action that writes the record; a unit may contain secrets, so only its owner can read it */
 export async function keepOld(step: Beginning, keeping: Keeping, context: StepContext): Promise<HostAction[]> {
   const member = memberNamed(context.spec, step.member);
-  const host = context.hostOf(step.member);
-  invariant(host?.reach === "reachable", "a restore begins on a host that was observed");
+  const question = questionFor(context.spec, member, []);
+  const stats = [...question.stats, member.paths.unit];
+  const host = await context.world.host(step.member).observe({ ...question, stats });
+  if (host.reach === "unreachable") throw host.error;
   const earlier = await readKept(context.world.host(step.member), member);
   const kept = keeping.isAnew
     ? earlier && carriedOver(earlier, keeping, host)

@@ -24,7 +24,9 @@ export async function withWayBack(surveyed: Survey, world: World): Promise<Surve
   const { spec, observation } = surveyed;
   const latest = latestRestore(spec, observation);
   if (latest === undefined || latest.phases.every((phase) => phase === "done"))
-    throw refusal("no host records an unfinished restore");
+    throw latest?.record.undone === true
+      ? refusal("the latest restore is undone already", "`quorate up` starts members that do not run")
+      : refusal("no host records an unfinished restore");
   const { record, phases } = latest;
   if (record.undone !== true && phases.includes("done"))
     throw refusal("the restore has ended on some hosts already", "`quorate restore` finishes it");

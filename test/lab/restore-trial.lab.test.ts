@@ -68,7 +68,7 @@ test("a source address that the new certificates lack is advised, and found befo
 test("without the trial, the failure has its cause, no wait is silent, and --undo brings the old cluster back", async () => {
   const before = await units();
   const failed = said(await operator.quorate(["restore", "--yes", "--skip-host-checks"]));
-  expect(failed).toMatch(/still waiting: start etcd[^]*10\.6\d\.3\.1\d\d[^]*quorate restore --undo/);
+  expect(failed).toMatch(/still waiting: [^]*dials its peers from 10\.6\d\.3\.1\d\d[^]*quorate restore --undo/);
   await dialFromSecondAddresses("del");
   await must("restore", "--undo", "--yes");
   expect(await units()).toEqual(before);
@@ -85,9 +85,10 @@ test("a firewall between two hosts is found before any member stops", async () =
   expect(await pids()).toEqual(before);
 });
 
-test("with the advised names in the file, the cluster is restored", async () => {
+test("with certificates of quorate that have these addresses, the cluster is restored", async () => {
   await dialFromSecondAddresses("add");
   const file = parseDocument(await readFile(operator.file, "utf8"));
+  file.deleteIn(["tls", "certificates"]);
   file.setIn(
     ["tls", "sans"],
     tutorialHosts.map(({ address }) => secondOf(address)),

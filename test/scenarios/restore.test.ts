@@ -183,7 +183,8 @@ describe("a restore", () => {
 
 describe("undoing a restore", () => {
   const killedAt = (at: number): AttemptOptions => ({ atBoundary: (n, session) => void (n === at && session.kill()) });
-  const unitsOf = ({ machines }: FakeWorld) => machines.map(({ files, member }) => files.text(member.paths.unit));
+  const unitsOf = ({ machines }: FakeWorld) =>
+    machines.map(({ files, member }) => [files.text(member.paths.unit), files.stat(member.paths.unit)?.mode]);
 
   async function expectAsBefore(world: FakeWorld, units: unknown, what: string): Promise<void> {
     expect(openMembers(world), what).toEqual(world.machines.map(() => plannedClusterId(world.spec)));
@@ -221,7 +222,7 @@ describe("undoing a restore", () => {
   });
 
   it("leads to the state before the first restore when that was given up for another, and allows a new one", async () => {
-    const world = await running();
+    const world = await running({ kind: "process" });
     const units = unitsOf(world);
     await restore(world, killedIn("check the new"));
     await restore(world, { anew: true, ...killedIn("check the new") });

@@ -1,6 +1,7 @@
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { adviceWord } from "../../errors/advice.js";
 import { reachableHost } from "../observation.js";
+import { restoreFacts } from "../restore-facts.js";
 import type { Cause, CauseFinder, Evidence } from "./cause.js";
 import { canIssue } from "./certificates.js";
 import { dialLine, failedDials, failuresOf } from "./dials.js";
@@ -34,8 +35,9 @@ export const sourceAddress: CauseFinder = (evidence) => {
     });
     if (found === undefined) return [];
     const { by, rejection } = found;
+    const isRestoring = restoreFacts({ ...evidence.observation, trust: {} }, member).restore !== undefined;
     const otherWay = canIssue(evidence)
-      ? `add ${rejection.source} to \`tls.sans\` and run \`quorate up\``
+      ? `add ${rejection.source} to \`tls.sans\` and run ${isRestoring ? "`quorate restore`" : "`quorate up`"}`
       : `supply a peer certificate that also names ${rejection.source}`;
     return [
       {

@@ -27,10 +27,10 @@ const laterWrites: HazardCheck = ({ spec, request, observation, facts }): Proble
   if (!couldServe) return [];
   const { revision } =
     servingIn(observation.etcd).find(({ status }) => status.clusterId === record.clusterId)?.status ?? {};
-  const writes = revision === undefined ? "any writes" : `${revision - BigInt(record.bumpedTo)} revisions`;
-  const message = `${writes} since the restore will be only in the folders *-undone, and the revision goes back`;
+  const found = revision === undefined ? "" : `, which began at revision ${record.bumpedTo} and is at ${revision}`;
+  const message = `writes to the restored cluster${found}, will be only in the folders *-undone; the revision goes back`;
   const next = "afterwards, restart the clients that have used the restored cluster";
-  return [{ ...refuse("E_RESTORE_UNDO", undefined, message, next), severity: "warn" }];
+  return [{ ...refuse("E_RESTORE_USED", undefined, message, next), severity: "warn" }];
 };
 
 /** The members have the data and the units of before an unfinished restore. */

@@ -9,6 +9,7 @@ import type { Rule } from "../request.js";
 import { isChecked } from "../restoration.js";
 import {
   beginRestore,
+  correctCertificates,
   exchangeEverywhere,
   installCertificates,
   retireOld,
@@ -42,7 +43,7 @@ const untilChecked = [
 /** The members of the file are a new cluster with the data of a snapshot. */
 export const restored: GoalKind<"restored"> = {
   goal: "restored",
-  rules: [...untilChecked, noteChecked, openToClients, checkOpen, endRestore],
+  rules: [...untilChecked, noteChecked, correctCertificates, openToClients, checkOpen, endRestore],
   hazards: [
     unitHazards,
     everyHostHazards,

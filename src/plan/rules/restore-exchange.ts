@@ -68,6 +68,13 @@ export const installCertificates: Rule = (request, now) => ({
   steps: preparations(request, now).filter(({ kind }) => kind !== "install-unit"),
 });
 
+/** A certificate may be why the new members do not serve; etcd reads a corrected one at the next handshake. */
+export const correctCertificates: Rule = (request, now) => {
+  const started = membersAt(request, now, "checked").map(({ name }) => name);
+  const steps = preparations(request, now).filter(({ kind }) => kind === "install-trust" || kind === "renew-trust");
+  return { title: "correct the certificates", steps: steps.filter(({ member }) => started.includes(member)) };
+};
+
 export const exchangeEverywhere: Rule = (request, now) => {
   const { spec, version } = request;
   const { folders, fence } = restorationOf(request);
