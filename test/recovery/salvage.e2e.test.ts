@@ -99,7 +99,7 @@ describe.concurrent.each(sampled("recovery/salvage", versions))("with etcd %s", 
     await cluster.must("hash-check");
   });
 
-  test.concurrent.each(sampled(`recovery/salvage/${version}`, ["older", "missing"]))(
+  test.concurrent.each(["older", "missing"])(
     "the log is applied before the bump, under NOSPACE and with users, when the database is %s",
     async (fate) => {
       const cluster = await started(version);
@@ -133,7 +133,7 @@ describe.concurrent.each(sampled("recovery/salvage", versions))("with etcd %s", 
   );
 });
 
-test.concurrent.each(sampled("recovery/v2", ["3.4.23", "3.5.30"]))(
+test.concurrent.each(sampled("recovery/salvage", ["3.4.23", "3.5.30"]))(
   "v2 keys of etcd %s survive with their indexes",
   async (version) => {
     const cluster = await started(version, {
