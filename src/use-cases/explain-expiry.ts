@@ -1,5 +1,5 @@
 /** Members whose certificates have expired look like a cluster without a quorum to a command that only asks them. */
-import type { MemberSpec, Spec } from "../cluster-file/spec.js";
+import type { Endpoint, MemberSpec, Spec } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
 import { certificatesIn, validityOf } from "../pki/pem.js";
 import { servedCertificate } from "../pki/served.js";
@@ -13,8 +13,8 @@ const dialTimeoutMs = 2_000;
 /** @returns E_CERT_EXPIRED in place of E_NO_QUORUM if a quorum of members presents expired certificates; else the error */
 export async function explainExpiry(error: unknown, spec: Spec, api: Api): Promise<unknown> {
   if (spec.tls === undefined || !(error instanceof QuorateError) || error.code !== "E_NO_QUORUM") return error;
-  const ends = await Promise.all(spec.members.map((member) => readServedEnd(member, api)));
-  const expired = spec.members.filter((_, index) => (ends[index] ?? Infinity) < api.clock.now());
+  const answers = await Promise.all(spec.members.map((member) => hasExpired(member, api)));
+  const expired = spec.members.filter((_, index) => answers[index]);
   if (expired.length * 2 <= spec.members.length) return error;
   const anchors = await api.authority.trustAnchors();
   const isCa = anchors.expired !== undefined;
@@ -25,11 +25,17 @@ export async function explainExpiry(error: unknown, spec: Spec, api: Api): Promi
   return new QuorateError("E_CERT_EXPIRED", message, { next: isCa ? replace : renew, cause: error });
 }
 
-/** @returns when the certificate that clients see ends, in milliseconds since the epoch; undefined if none is shown */
-async function readServedEnd({ client }: MemberSpec, { authority, through }: Api): Promise<number | undefined> {
-  const { address: host, port } = client;
+/** A member that has had no quorum since its start answers only at its peer port. */
+async function hasExpired({ client, peer }: MemberSpec, api: Api): Promise<boolean> {
+  const ends = await Promise.all([readServedEnd(client, api), readServedEnd(peer, api)]);
+  return ends.some((end) => end !== undefined && end < api.clock.now());
+}
+
+/** @returns when a listener's certificate ends, in milliseconds since the epoch; undefined if it shows none */
+async function readServedEnd(endpoint: Endpoint, { authority, through }: Api): Promise<number | undefined> {
+  const { address: host, port, url } = endpoint;
   const socket = await through?.({ host, port }).catch(() => undefined);
   const [pem] = (await servedCertificate(host, port, await authority.storedClient(), dialTimeoutMs, socket)).chain;
-  const [leaf] = pem === undefined ? [] : certificatesIn(pem, client.url);
+  const [leaf] = pem === undefined ? [] : certificatesIn(pem, url);
   return leaf && validityOf(leaf).notAfter.getTime();
 }
