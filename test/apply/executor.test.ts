@@ -207,7 +207,8 @@ describe("the journal", () => {
     const { report, events } = await attempt(world);
     const run = report?.run ?? "";
     const text = await world.operator.ledger.read(run);
-    const reported = events.filter(({ type }) => type !== "step-progress").map((event) => JSON.stringify(event));
+    const [first, ...rest] = events.filter(({ type }) => type !== "step-progress");
+    const reported = [{ format: 1, ...first }, ...rest].map((event) => JSON.stringify(event));
     expect(text.trim().split("\n")).toEqual(reported);
     for (const { files, member } of world.machines) {
       expect(files.text(`${member.paths.state}/runs/${run}.jsonl`)).toBe(text);

@@ -112,7 +112,7 @@ describe("a journal", () => {
     expect(sent()).toEqual([
       ["make-directory", folder, false],
       ["append", `${folder}/index`, "r\n"],
-      ["append", file, line("one") + line("two")],
+      ["append", file, `{"format":1,"type":"one","at":"","run":"r"}\n${line("two")}`],
     ]);
     expect(sent()).toEqual([]);
     record("three");
