@@ -22,7 +22,7 @@ import { holderOf, takeLock } from "./lock.js";
 import { observeFinally } from "./final-observation.js";
 import { confirm, performStage, type StageContext } from "./perform-stage.js";
 import { recordReached, recordKnownMembers, recordUnexpectedMembers } from "./known-members.js";
-import { keepsQuorum } from "./quorum-watch.js";
+import { keepsQuorum, reportRestoredQuorum } from "./quorum-watch.js";
 import { Silence } from "./silence.js";
 import { failureOf, emitRest, type Begun } from "./step-events.js";
 import { Watcher } from "./watcher.js";
@@ -178,6 +178,8 @@ async function runStages(
   const quorumNow = async (): Promise<string | undefined> => {
     if (unconfirmed.length > 0) return undefined;
     await stageContext.watcher.observeCluster();
+    // The wait that saw the loss may have ended before it looked again.
+    reportRestoredQuorum(stageContext);
     return formatQuorum(observedQuorum(stageContext.watcher.facts()));
   };
   try {

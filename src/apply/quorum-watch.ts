@@ -37,6 +37,13 @@ function servingQuorum({ members }: Facts): boolean {
   return voters.filter(({ serving }) => serving === "yes").length >= quorumOf(voters.length);
 }
 
+/** Reports that a lost quorum is back, if the last observation shows that. */
+export function reportRestoredQuorum({ watcher, emit }: RunContext): void {
+  if (!watcher.quorumLost || !servingQuorum(watcher.facts())) return;
+  watcher.quorumLost = false;
+  emit({ type: "quorum-restored" });
+}
+
 export class QuorumWatch {
   readonly #member: string;
   readonly #context: Waiting;
@@ -85,10 +92,7 @@ export class QuorumWatch {
     if (!isEnough && !watcher.quorumLost) {
       watcher.quorumLost = true;
       emit({ type: "quorum-lost", members: names, waitsMilliseconds: timeout });
-    } else if (watcher.quorumLost && servingQuorum(watcher.facts())) {
-      watcher.quorumLost = false;
-      emit({ type: "quorum-restored" });
-    }
+    } else reportRestoredQuorum(this.#context);
   }
 
   /** The other voters that are missing, and whether the remaining voters are a quorum. */
