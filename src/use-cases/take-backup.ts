@@ -7,6 +7,7 @@ import type { Transfer } from "../backup/fetch.js";
 import type { PassedOver } from "../backup/source.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { World } from "../world/world.js";
+import { explainSilence } from "./explain-silence.js";
 import { demandClient } from "./health.js";
 import { storeBackup } from "./store-backup.js";
 import { verifyBackup, type Verified } from "./verify-backup.js";
@@ -46,7 +47,9 @@ export async function takeBackup(spec: Spec, world: Needs, options: TakeOptions 
   const caKeys = store.settings.caKey ? await caKeysOf(spec) : undefined;
   const destination = await prepareDestination(store);
   const job = { spec, world, destination, caKeys, transfer: options };
-  const { backup, passedOver } = await storeBackup(job, options.allowStale === true);
+  const { backup, passedOver } = await storeBackup(job, options.allowStale === true).catch(async (error: unknown) => {
+throw await explainSilence(error, spec, world);
+});
   const failed = [...destination.failures].map(([vault, error]) => problemIn(vault, error));
   const tookMs = Math.round(world.clock.elapsed() - begun);
   const verified = (options.verify ?? store.settings.verify) ? await verifyBackup(world, backup, options) : undefined;

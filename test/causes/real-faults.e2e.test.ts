@@ -80,8 +80,11 @@ describe("on etcd 3.5", () => {
     const files = Object.fromEntries(readdirSync(live).map((name) => [name, readFileSync(join(live, name), "utf8")]));
     onTestFinished(() => publishSet(folder, files));
     await publishSet(folder, { ...files, "root.pem": expired(join(live, "root.pem"), ...byCa) });
-    expect(await output("status")).toMatch(/own client certificate expired on .* run `quorate certs renew`/);
-    expect(await verdict()).toMatchObject({ state: "unknown", causes: [{ id: "client-certificate" }] });
+    // Unlike `status`, `health` issues no certificate.
+    expect(await output("health")).toMatch(/own client certificate expired on .* run `quorate certs renew`/);
+    expect(await verdict("health")).toMatchObject({ state: "unknown", causes: [{ id: "client-certificate" }] });
+    await cluster.must("certs", "renew", "--yes");
+    await cluster.must("health");
   });
 
   test("a refused login", async () => {
@@ -93,7 +96,7 @@ describe("on etcd 3.5", () => {
       file,
       `${readFileSync(file, "utf8")}\ntls: { ca: { cert: ${pki}/ca.pem, key: ${pki}/ca-key.pem }, client: { cert: nobody/nobody.pem, key: nobody/nobody-key.pem } }\n`,
     );
-    for (const verb of [["status"], ["health"], ["recover", "--dry-run"]])
+    for (const verb of [["status"], ["recover", "--dry-run"]])
       expect(await output(...verb)).toContain("refuses quorate's login as the user nobody");
     expect(await verdict()).toMatchObject({ state: "unknown" });
   });
