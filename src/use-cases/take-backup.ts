@@ -48,8 +48,8 @@ export async function takeBackup(spec: Spec, world: Needs, options: TakeOptions 
   const destination = await prepareDestination(store);
   const job = { spec, world, destination, caKeys, transfer: options };
   const { backup, passedOver } = await storeBackup(job, options.allowStale === true).catch(async (error: unknown) => {
-throw await explainSilence(error, spec, world);
-});
+    throw await explainSilence(error, spec, world);
+  });
   const failed = [...destination.failures].map(([vault, error]) => problemIn(vault, error));
   const tookMs = Math.round(world.clock.elapsed() - begun);
   const verified = (options.verify ?? store.settings.verify) ? await verifyBackup(world, backup, options) : undefined;

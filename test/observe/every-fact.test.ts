@@ -13,7 +13,7 @@ import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { differences } from "../support/differences.js";
 
-const spec = sampleSpec({ settings: { "quota-backend-bytes": "1GiB" } });
+const spec = sampleSpec({ settings: { "quota-backend-bytes": String(2 ** 30) } });
 const [a, b, c] = spec.members;
 if (a === undefined || b === undefined || c === undefined) throw new Error("the sample has three members");
 const former = { ...c, name: "old", address: "10.64.3.20", peer: { ...c.peer, url: "https://10.64.3.20:2380" } };
