@@ -10,19 +10,19 @@ type Api = Pick<World, "authority" | "through" | "clock">;
 /** Milliseconds for a listener to show its certificate. */
 const dialTimeoutMs = 2_000;
 
-/** @returns E_CERT_EXPIRED in place of E_NO_QUORUM if a quorum of members presents expired certificates; else the error */
-export async function explainExpiry(error: unknown, spec: Spec, api: Api): Promise<unknown> {
-  if (spec.tls === undefined || !(error instanceof QuorateError) || error.code !== "E_NO_QUORUM") return error;
+/** @returns E_CERT_EXPIRED in place of E_NO_QUORUM if a quorum of members presents expired certificates; else `failure` */
+export async function explainExpiry(failure: unknown, spec: Spec, api: Api): Promise<unknown> {
+  if (spec.tls === undefined || !(failure instanceof QuorateError) || failure.code !== "E_NO_QUORUM") return failure;
   const answers = await Promise.all(spec.members.map((member) => hasExpired(member, api)));
   const expired = spec.members.filter((_, index) => answers[index]);
-  if (expired.length * 2 <= spec.members.length) return error;
+  if (expired.length * 2 <= spec.members.length) return failure;
   const anchors = await api.authority.trustAnchors();
   const isCa = anchors.expired !== undefined;
   const replace =
     spec.tls.ca.kind === "own" ? "run `quorate certs rotate-ca`" : "name a valid CA, and run `quorate up`";
   const renew = `${spec.tls.supplied === undefined ? "" : "replace the supplied files, and "}run \`quorate certs renew\``;
   const message = `the certificates of ${expired.map(({ name }) => name).join(", ")} have expired${isCa ? ", and so has the CA" : ""}`;
-  return new QuorateError("E_CERT_EXPIRED", message, { next: isCa ? replace : renew, cause: error });
+  return new QuorateError("E_CERT_EXPIRED", message, { next: isCa ? replace : renew, cause: failure });
 }
 
 /** A member that has had no quorum since its start answers only at its peer port. */
