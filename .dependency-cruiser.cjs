@@ -97,7 +97,7 @@ module.exports = {
       "adapters-in-one-place",
       "vaults are opened together with their keys",
       "^src/(?!vault/|backup/open-store\\.ts$)",
-      "^src/vault/(?!(vault|whole)\\.ts$)",
+      "^src/vault/(?!(vault|whole|in-bulk|in-parallel)\\.ts$)",
     ),
     between(
       "adapters-in-one-place",

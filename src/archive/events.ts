@@ -45,3 +45,16 @@ export interface ChainRow {
   readonly segments: number;
   readonly bytes: number;
 }
+
+/** What a merge has done to one chain in one vault. */
+export interface MergeRow {
+  readonly vault: string;
+  readonly backup: string;
+  /** Number of segments that were read, and of the merged segments that they became. */
+  readonly read: number;
+  readonly written: number;
+  /** Number of replaced objects that were removed, also those of earlier merges. */
+  readonly removed: number;
+  /** Why replaced objects are still there. */
+  readonly keptFor: string | undefined;
+}

@@ -8,23 +8,11 @@ import { asFailure } from "../backup/failure.js";
 import type { Store } from "../backup/store.js";
 import { removeInBatches } from "../vault/in-bulk.js";
 import type { Vault } from "../vault/vault.js";
+import type { MergeRow } from "./events.js";
 import { readListing, type Listing, type Segment } from "./listing.js";
 import { groupsIn, outermostIn, replaces } from "./merge-groups.js";
 import { isSameSegment, trusting } from "./read-segment.js";
 import { readOwn, writeMerged, type MergeOptions } from "./write-merged.js";
-
-/** What a merge has done to one chain in one vault. */
-export interface MergeRow {
-  readonly vault: string;
-  readonly backup: string;
-  /** Number of segments that were read, and of the merged segments that they became. */
-  readonly read: number;
-  readonly written: number;
-  /** Number of replaced objects that were removed, also those of earlier merges. */
-  readonly removed: number;
-  /** Why replaced objects are still there. */
-  readonly keptFor: string | undefined;
-}
 
 export interface ChainMergeOptions extends MergeOptions {
   /** See `groupsIn`. */

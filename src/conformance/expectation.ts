@@ -2,7 +2,6 @@
 import type { EndpointObservation, Observation } from "../observe/observation.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { Goal } from "../plan/plan.js";
-import type { RestoreResult } from "../plan/restoration.js";
 
 export interface Expectation {
   /** The cluster file, with the former members of the operator's records. */
@@ -17,7 +16,15 @@ export interface Expectation {
   /** Members and places whose hosts will not return, as the operator says. */
   readonly givenUp?: readonly string[] | undefined;
   /** The cluster that a restore was to make, or to bring back. */
-  readonly restored?: RestoreResult | undefined;
+  readonly restored?:
+    | {
+        readonly clusterId: string;
+        /** The lowest revision (decimal) that it may have. */
+        readonly bumpedTo: string;
+        /** Only when the restore is undone, by changed member: whether it served before. */
+        readonly undoing?: Readonly<Record<string, { readonly served: boolean }>> | undefined;
+      }
+    | undefined;
   /** The case that a recovery was to solve, the members that it names, and its record. */
   readonly recovered?:
     | {

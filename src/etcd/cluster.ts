@@ -5,7 +5,6 @@
 import type { Grant } from "../cluster-file/grant.js";
 import type { ListedMember } from "../cluster-file/spec.js";
 import type { KeyClient } from "./keys/api.js";
-import type { V2Key } from "./v2/read-keys.js";
 
 export interface Cluster {
   /** The client API of the member that serves this URL. Connects on first use. */
@@ -113,6 +112,18 @@ export type AuthChange =
   /** authenticate: only checks the password, and rejects when it is wrong. Needs authentication to be enabled. */
   | { readonly what: "set-password" | "authenticate"; readonly user: string; readonly password: string }
   | { readonly what: "enable" | "disable" };
+
+/** A key or a directory of the v2 API. */
+export interface V2Key {
+  /** Such as "/kubernetes/network/config". */
+  readonly path: string;
+  /** Absent in a directory. */
+  readonly value?: string | undefined;
+  /** Seconds that are left; absent when it never expires. */
+  readonly ttl?: number | undefined;
+  readonly createdIndex: number;
+  readonly modifiedIndex: number;
+}
 
 export interface KvHash {
   readonly hash: number;

@@ -1,4 +1,4 @@
-import type { LockHolder, OwnedPath, Owner } from "./host.js";
+import type { LockHolder, OwnedPath, Owner, RaftSnapshotFile } from "./host.js";
 
 /** The way from a host to a port. What the host has no program to find out is undefined. */
 export interface Route {
@@ -145,11 +145,3 @@ export type HostAction =
       readonly algorithm: string;
       readonly csr: (pem: string) => void;
     });
-
-/** A file of the operator's machine, and its name in `member/snap`. */
-export interface RaftSnapshotFile {
-  readonly name: string;
-  readonly file: string;
-  readonly length: number;
-  readonly sha256: string;
-}

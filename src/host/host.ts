@@ -4,9 +4,9 @@
  * contract tests.
  */
 import type { QuorateError } from "../errors/errors.js";
-import type { HostAction } from "./action.js";
+import type { HostAction, Route } from "./action.js";
 
-export type { HostAction };
+export type { HostAction, Route };
 
 export interface Host {
   readonly name: string;
@@ -268,3 +268,11 @@ export type DataFact =
   | { readonly kind: "foreign"; readonly found: readonly string[] }
   /** Unknown, because this user may not read the path. */
   | { readonly kind: "denied"; readonly path: string };
+
+/** A file of the operator's machine, and its name in `member/snap`. */
+export interface RaftSnapshotFile {
+  readonly name: string;
+  readonly file: string;
+  readonly length: number;
+  readonly sha256: string;
+}

@@ -3,9 +3,8 @@
  * the names in the certificate that is shown (client/pkg/transport checkCertSAN), and the routes decide that address.
  */
 import { X509Certificate } from "node:crypto";
-import { isIP } from "node:net";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
-import type { Route } from "../host/action.js";
+import type { Route } from "../host/host.js";
 import type { World } from "../world/world.js";
 
 export interface Peer {
@@ -31,7 +30,7 @@ export function namesIn(pem: string): string[] {
   try {
     const entries = (new X509Certificate(pem).subjectAltName ?? "").matchAll(/(?:^|, )(?:DNS|IP Address):([^,]+)/g);
     return [...entries].map(([, name = ""]) =>
-      isIP(name) === 6 ? new URL(`http://[${name}]`).hostname.slice(1, -1) : name,
+      /^[0-9a-f]*:[0-9a-f:]+$/i.test(name) ? new URL(`http://[${name}]`).hostname.slice(1, -1) : name,
     );
   } catch {
     return [];
@@ -77,7 +76,7 @@ async function isNamedFor(
 ): Promise<boolean | undefined> {
   if (address === undefined) return undefined;
   if (names.includes(address)) return true;
-  const hostNames = names.filter((name) => isIP(name) === 0);
+  const hostNames = names.filter((name) => !/^[\d.]+$|:/.test(name));
   if (hostNames.length === 0) return false;
   const plain = hostNames.filter((name) => !name.startsWith("*."));
   let resolved: readonly string[] | undefined;

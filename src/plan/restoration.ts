@@ -2,8 +2,7 @@
 import { fenced } from "../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
 import { invariant } from "../errors/errors.js";
-import type { RaftSnapshotFile } from "../host/action.js";
-import type { Reachable } from "../host/host.js";
+import type { Reachable, RaftSnapshotFile } from "../host/host.js";
 import type { Facts } from "../observe/facts.js";
 import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
 import type { RecordFile } from "../steps/note-restore.js";

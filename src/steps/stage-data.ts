@@ -1,5 +1,4 @@
-import type { RaftSnapshotFile } from "../host/action.js";
-import type { HostAction } from "../host/host.js";
+import type { HostAction, RaftSnapshotFile } from "../host/host.js";
 import { withMember } from "../observe/facts.js";
 import { putText, type TextFile } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";

@@ -1,5 +1,6 @@
 /** Merges every chain. A writer merges only the one that it continues. */
-import { mergeChain, type MergeRow } from "../archive/merge.js";
+import type { MergeRow } from "../archive/events.js";
+import { mergeChain } from "../archive/merge.js";
 import { readCatalogue } from "../backup/catalogue.js";
 import { problemIn, type VaultProblem } from "../backup/failure.js";
 import type { Transfer } from "../backup/fetch.js";

@@ -1,12 +1,8 @@
 /** What a restore does about the keys of the v2 API. They become part of the new data, so no later step can lose them. */
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
-import { canServeV2, servesV2 } from "../backup/v2-part.js";
+import { canServeV2, servesV2, writeRaftSnapshot } from "../backup/v2-part.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { QuorateError } from "../errors/errors.js";
-import { raftSnapshotWith } from "../etcd/v2/raft-snapshot.js";
-import { sha256Of } from "../files/digest.js";
-import type { RaftSnapshotFile } from "../host/action.js";
+import type { RaftSnapshotFile } from "../host/host.js";
 import type { RestoreRecord } from "../observe/restore-record.js";
 import type { RestoreChoices } from "./prepare-restore.js";
 import type { FetchedSnapshot } from "./restore-source.js";
@@ -36,9 +32,7 @@ export async function prepareV2Keys(
       next: `write ${settings} into the cluster file; or add --drop-v2 to restore without these keys`,
     });
   }
-  const { name, bytes } = raftSnapshotWith(v2Keys, { peerUrls: spec.members.map(({ peer }) => peer.url), token }, at);
-  const file = join(folder, name);
-  await writeFile(file, bytes, { mode: 0o600 });
-  const raftSnapshot = { name, file, length: bytes.length, sha256: sha256Of(bytes) };
+  const cluster = { peerUrls: spec.members.map(({ peer }) => peer.url), token };
+  const raftSnapshot = await writeRaftSnapshot(folder, v2Keys, cluster, at);
   return { raftSnapshot, outcome: `${amount}, as the backup has them` };
 }

@@ -12,7 +12,7 @@ import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
 import { compareWithManifest } from "../backup/proof.js";
 import { unpackSnapshot, type UnpackOptions } from "../backup/unpack/unpack-snapshot.js";
 import { fetchV2Keys } from "../backup/v2-part.js";
-import type { V2Key } from "../etcd/v2/read-keys.js";
+import type { V2Key } from "../etcd/cluster.js";
 import type { KnownRevision } from "../plan/revision-bump.js";
 import type { BackupWorld } from "../world/world.js";
 

@@ -10,7 +10,7 @@ import { compareWithManifest } from "../backup/proof.js";
 import { writeSigned } from "../backup/signed.js";
 import { compareV2Keys, fetchV2Keys } from "../backup/v2-part.js";
 import { QuorateError } from "../errors/errors.js";
-import type { V2Key } from "../etcd/v2/read-keys.js";
+import type { V2Key } from "../etcd/cluster.js";
 import { inWorkFolder } from "../files/work-folder.js";
 import type { BackupWorld } from "../world/world.js";
 

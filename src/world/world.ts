@@ -3,8 +3,7 @@
  * pki/ and release/ and are named in open.ts alone; tests put a fake world in their place.
  */
 import type { ScratchEtcd, Store } from "../backup/store.js";
-import type { Cluster, Member, Through } from "../etcd/cluster.js";
-import type { V2Key } from "../etcd/v2/read-keys.js";
+import type { Cluster, Member, Through, V2Key } from "../etcd/cluster.js";
 import type { Host } from "../host/host.js";
 import type { Authority } from "../pki/authority.js";
 import type { Release } from "../release/release.js";

@@ -4,9 +4,9 @@
  */
 import { posix } from "node:path";
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+import type { V2Key } from "../cluster.js";
 import { memberIdOf } from "../identity.js";
 import { crc32c } from "../wal/crc32c.js";
-import type { V2Key } from "./read-keys.js";
 
 export interface NewCluster {
   /** One for each member, as in --initial-cluster. */

@@ -1,19 +1,8 @@
 /** Lists the keys of the v2 API, which etcd 3.4 and 3.5 serve with `--enable-v2`. */
 import { within } from "../../time/within.js";
-import { EtcdError } from "../cluster.js";
+import { EtcdError, type V2Key } from "../cluster.js";
 import type { ConnectionOptions } from "../transport/connection.js";
 import { httpGet, HttpStatusError } from "../transport/http-get.js";
-
-export interface V2Key {
-  /** Such as "/kubernetes/network/config". */
-  readonly path: string;
-  /** Absent in a directory. */
-  readonly value?: string | undefined;
-  /** Seconds that are left; absent when it never expires. */
-  readonly ttl?: number | undefined;
-  readonly createdIndex: number;
-  readonly modifiedIndex: number;
-}
 
 /** As etcd sends it. The root has no key, and an empty value may be left out. */
 interface ListedNode {
