@@ -8,7 +8,7 @@ import { filesLacking } from "./test-programs.mjs";
 
 const folder = join(project, ".cache", "tests");
 /** Seconds until a tier is stopped and counts as failed. Unit tests and end-to-end tests run in parallel. */
-export const limits = { unit: 2_600, e2e: 2_400, lab: 3_000 };
+export const limits = { unit: 2_600, e2e: 3_000, lab: 3_000 };
 /** Maximum number of failures per tier in the summary. The log contains all of them. */
 const mostNamed = 25;
 

@@ -8,7 +8,7 @@ export const groups = {
     ["changes/versions", "backup/source", "maintenance/defragment"],
     ["drill/drill", "web/page", "recovery/salvage"],
     ["auth/changes", "cluster-file/translate", "maintenance/data", "vault/s3"],
-    ["maintenance/killed", "monitor/monitor", "changes/look-ahead"],
+    ["maintenance/killed", "monitor/monitor", "changes/look-ahead", "recovery/clients"],
     ["auth/killed", "maintenance/alarm", "maintenance/start-check", "release/sources"],
     ["auth/auth", "recovery/killed", "archive/writer", "backup/v2"],
     ["changes/killed", "trust/rotation", "trust/renewal"],

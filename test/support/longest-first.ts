@@ -7,6 +7,10 @@ const long = [
   ...[
     "recovery/quorum.e2e",
     "recovery/killed",
+    "releases/clusters",
+    "releases/stored",
+    "trust/expired",
+    "rescue/rescue",
     "changes/restore",
     "archive/replay",
     "web/page",
