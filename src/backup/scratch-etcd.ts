@@ -1,11 +1,7 @@
 /** Restores a snapshot file with etcd's own tool, and serves it from a real etcd on loopback. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { stat, writeFile } from "node:fs/promises";
-import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "../errors/errors.js";
 import { ifEtcdFails, type V2Key } from "../etcd/cluster.js";
 import { openCluster } from "../etcd/grpc-cluster.js";
 import { raftSnapshotWith } from "../etcd/v2/raft-snapshot.js";
@@ -16,6 +12,7 @@ import { milliseconds } from "../time/monotonic.js";
 import { within } from "../time/within.js";
 import { scratchTls } from "./scratch-tls.js";
 import type { ScratchEtcd } from "./store.js";
+import { freePort, tethered } from "./tethered.js";
 
 /** For the restore, and again for the start. */
 const timeoutMs = 30 * 60_000;
@@ -84,42 +81,4 @@ export async function startScratchEtcd(
 async function addV2Keys(data: string, keys: readonly V2Key[]): Promise<void> {
   const { name, bytes } = raftSnapshotWith(keys, { peerUrls: [peerUrl], token }, Date.now());
   await writeFile(join(data, "member", "snap", name), bytes);
-}
-
-/** Run a program that is killed when its input ends, as it does when this process is killed. */
-export function tethered(program: string, argv: readonly string[], cwd: string) {
-  const script = `exec 3<&0; { read -r _ <&3; kill -KILL 0; } 2>/dev/null & exec "$@"`;
-  // The operator's ETCD_* variables must not reach it. etcd 3.4 runs on arm64 only when that is allowed.
-  const env = { ETCD_UNSUPPORTED_ARCH: thisArch() };
-  const child = spawn("/bin/sh", ["-c", script, "sh", program, ...argv], {
-    cwd,
-    env,
-    detached: true,
-    stdio: ["pipe", "ignore", "pipe"],
-  });
-  let [log, runs] = ["", true];
-  child.stderr.on("data", (chunk: Buffer) => (log = `${log}${chunk.toString()}`.slice(-65_536)));
-  const ended = new Promise((resolve) => child.once("close", resolve).once("error", resolve)).finally(
-    () => (runs = false),
-  );
-  return {
-    ended,
-    runs: () => runs,
-    end(): Promise<unknown> {
-      child.stdin.destroy();
-      return within(60_000, ended, undefined);
-    },
-    failure(what: string): QuorateError {
-      const line = /^(panic|Error|fatal error): .*/m.exec(log)?.[0] ?? log.trim().split("\n").at(-1);
-      return new QuorateError("E_SCRATCH_ETCD", `${what}: ${line?.slice(0, 400) || "it printed no reason"}`);
-    },
-  };
-}
-
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
 }

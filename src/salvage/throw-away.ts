@@ -2,8 +2,8 @@
 import { stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { freePort, tethered } from "../backup/scratch-etcd.js";
 import { scratchTls } from "../backup/scratch-tls.js";
+import { freePort, tethered } from "../backup/tethered.js";
 import type { Member } from "../etcd/cluster.js";
 import { openCluster } from "../etcd/grpc-cluster.js";
 import { compareVersions } from "../release/versions.js";

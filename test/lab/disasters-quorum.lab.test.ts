@@ -34,6 +34,21 @@ disaster(
   },
 );
 
+// Before the other recoveries: each begins a new log, which then lacks the earlier writes.
+disaster(
+  "two databases are overwritten, the third member is stale, and sshd forwards no port",
+  "`recover` applies the log of a damaged member; nothing is lost",
+  async (scene) => {
+    const [a, b, c] = hostsOf(scene);
+    await a.must("systemctl stop etcd");
+    await scene.clients.write(30);
+    await Promise.all([a, b, c].map(forbidForwarding));
+    await Promise.all([b, c].map((host) => damage(host, "echo damaged > snap/db")));
+    await scene.must(...recover, "--keep-uncommitted");
+    await scene.clients.expectKept();
+  },
+);
+
 disaster(
   "two members lose their data, with authentication on",
   "`recover` continues from the third; writes and users are kept",
@@ -90,20 +105,6 @@ disaster(
       revision > Number(choice?.revision) && revision < Number(choice?.bumpTo);
     await scene.clients.expectKept(Infinity, isLost);
     expect(scene.clients.answers.map(({ type }) => type)).toContain("compacted");
-  },
-);
-
-disaster(
-  "two databases are overwritten, the third member is stale, and sshd forwards no port",
-  "`recover` applies the log of a damaged member; nothing is lost",
-  async (scene) => {
-    const [a, b, c] = hostsOf(scene);
-    await a.must("systemctl stop etcd");
-    await scene.clients.write(30);
-    await Promise.all([a, b, c].map(forbidForwarding));
-    await Promise.all([b, c].map((host) => damage(host, "echo damaged > snap/db")));
-    await scene.must(...recover, "--keep-uncommitted");
-    await scene.clients.expectKept();
   },
 );
 
