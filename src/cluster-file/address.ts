@@ -1,5 +1,6 @@
 /** IP addresses and host names as etcd and certificates see them. */
 import { isIPv4, isIPv6 as matchesIPv6 } from "node:net";
+import { isAnyAddress } from "./any-address.js";
 
 export type Address =
   | { readonly kind: "ipv4" | "ipv6" | "name"; readonly text: string }
@@ -71,7 +72,7 @@ export const urlOf = (scheme: string, host: string, port: number): string =>
 export const isLoopback = (host: string): boolean =>
   host === "::1" || host === "localhost" || (isIPv4(host) && host.startsWith("127."));
 
-export const isAnyAddress = (host: string): boolean => host === "0.0.0.0" || host === "::";
+export { isAnyAddress };
 
 /** Why other machines cannot dial this address; undefined when they can. Does not check for loopback. */
 export function undiallable(host: string): string | undefined {

@@ -1,6 +1,5 @@
 /** Who owns the place of a member on its host, judged by its marker, its process, its unit and static pods. Pure. */
-import { isAnyAddress } from "../cluster-file/address.js";
-import { splitUrl } from "../cluster-file/resolve/endpoint.js";
+import { isAnyAddress } from "../cluster-file/any-address.js";
 import { tidy, type MemberSpec } from "../cluster-file/spec.js";
 import type { DataUser, Reachable } from "../host/host.js";
 import { flagsInForce } from "./flags.js";
@@ -94,8 +93,15 @@ export function podOnPorts(member: MemberSpec, host: Reachable): { manifest: str
 }
 
 function collide(first: string, second: string): boolean {
-  const one = splitUrl(first);
-  const other = splitUrl(second);
+  const one = listenerAt(first);
+  const other = listenerAt(second);
   if (one === undefined || other === undefined || one.port !== other.port) return false;
   return one.host === other.host || isAnyAddress(one.host) || isAnyAddress(other.host);
+}
+
+/** @returns the host in its canonical spelling, without brackets; undefined when the text is no URL */
+function listenerAt(url: string): { host: string; port: string } | undefined {
+  if (!URL.canParse(url)) return undefined;
+  const { hostname, port } = new URL(url);
+  return { host: hostname.replace(/^\[|\]$/g, ""), port };
 }

@@ -1,5 +1,4 @@
 /** Ports of an adopted member that a cluster file cannot describe, and that quorate's unit therefore closes. */
-import { splitUrl } from "../../cluster-file/resolve/endpoint.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { flagsOfStart } from "../../observe/drift.js";
 import type { Flags } from "../../observe/flags.js";
@@ -30,7 +29,7 @@ const closedUrls = (member: MemberSpec, flags: Flags): string[] =>
   ["listen-client-urls", "listen-client-http-urls"]
     .flatMap((name) => flags[name]?.value.split(",") ?? [])
     .map((url) => url.trim())
-    .filter((url) => url.startsWith("unix") || splitUrl(url)?.port !== member.client.port);
+    .filter((url) => url.startsWith("unix") || !url.replace(/\/$/, "").endsWith(`:${member.client.port}`));
 
 const writesUnit = ({ stages }: Plan, { name, paths }: MemberSpec): boolean =>
   stages
