@@ -7,38 +7,37 @@ const between = (name, comment, from, to, except = []) => ({
   to: { path: to, ...(except.to && { pathNot: except.to }) },
 });
 
-/** From the ground up. */
+/** From the ground up: the wings, and the layers inside of those that have some. */
 const floors = [
-  "errors|time",
-  "files",
-  "release",
+  "base/(errors|time)",
+  "base/(files|versions)",
   "cluster-file",
-  "pki|host|etcd",
-  "vault|schedule",
-  "records|exports",
-  "backup|keys",
-  "archive|salvage",
+  "adapters/(release|pki|host|etcd)",
+  "adapters/(vault|schedule)",
+  "adapters/records",
+  "data/(backup|keys)",
+  "data/(archive|salvage)",
   "world",
-  "observe",
-  "drill",
-  "recovery",
-  "steps",
-  "plan",
-  "advise|conformance",
-  "adopt|apply",
+  "engine/observe",
+  "engine/recovery",
+  "engine/steps",
+  "engine/plan",
+  "engine/conformance",
+  "engine/apply",
+  "diagnosis",
   "use-cases",
-  "deprecated",
+  "library",
   "render",
-  "monitor",
-  "web",
-  "page",
+  "serve/monitor",
+  "serve/web",
+  "serve/page",
   "cli",
 ];
 
 /** Types and pure modules that rooms may share with each other. */
-const contracts = "^src/(host/host|etcd/cluster|pki/(authority|passwords)|release/release)\\.ts$";
+const contracts = "^src/adapters/(host/host|etcd/cluster|pki/(authority|passwords)|release/release)\\.ts$";
 const pure =
-  "^src/(host/(stream-file|unit|unit-file|run-script|manifest|quote)|etcd/(wal/[a-z0-9-]+|identity|keys/(api|bytes|txn|error-names|may-be-applied))|pki/names|release/(policy|versions|known-versions|hazards|known-hazards|hops))\\.ts$";
+  "^src/adapters/(host/(stream-file|unit|unit-file|run-script|manifest|quote)|etcd/(wal/[a-z0-9-]+|identity|keys/(api|bytes|txn|error-names|may-be-applied))|pki/names)\\.ts$";
 const shared = `${contracts}|${pure}`;
 
 module.exports = {
@@ -63,7 +62,7 @@ module.exports = {
       name: "planning-is-pure",
       comment: "planning must not use disk, network or processes, not even through other modules",
       severity: "error",
-      from: { path: "^src/(plan|observe|steps|advise|conformance)/" },
+      from: { path: "^src/(engine/(plan|observe|steps|conformance)|diagnosis/advise)/" },
       to: {
         path: "^(node:)?(fs|fs/promises|child_process|dns|net|http|https|http2|tls|dgram|worker_threads)$",
         reachable: true,
@@ -72,17 +71,17 @@ module.exports = {
     between(
       "the-judge-is-independent",
       "the conformance check shares no code with the planning rules, except for reading observations and the text of units",
-      "^src/conformance/",
+      "^src/engine/conformance/",
       "^src/",
       {
-        to: "^src/(conformance/|cluster-file/|host/host\\.ts$|etcd/cluster\\.ts$|pki/authority\\.ts$|observe/(leftovers|observation|member-marker|question|trusted-cas)\\.ts$|files/digest\\.ts$|plan/(desired|plan)\\.ts$)",
+        to: "^src/(engine/conformance/|cluster-file/|(adapters/(host/host|etcd/cluster|pki/authority)|engine/observe/(leftovers|observation|member-marker|question|trusted-cas)|base/files/digest|engine/plan/(desired|plan))\\.ts$)",
       },
     ),
     between(
       "adapters-in-one-place",
       "only the composition roots import real hosts, clusters, authorities and releases",
-      "^src/(cluster-file|observe|plan|steps|apply|render|exports|use-cases/(survey|survey-database|apply-plan|upgrade|health|adopt))",
-      "^src/(host|etcd|pki|release)/",
+      "^src/(engine/(observe|plan|steps|apply)|render|use-cases/(export/formats|change/(survey|apply-plan|upgrade)|inspect/health|adopt/adopt\\.ts$))",
+      "^src/adapters/(host|etcd|pki|release)/",
       {
         to: shared,
       },
@@ -90,78 +89,78 @@ module.exports = {
     between(
       "authorities-in-one-place",
       "only the composition root opens real authorities",
-      "^src/(?!pki/|world/open\\.ts$)",
-      "^src/pki/open-authority\\.ts$",
+      "^src/(?!adapters/pki/|world/open\\.ts$)",
+      "^src/adapters/pki/open-authority\\.ts$",
     ),
     between(
       "adapters-in-one-place",
       "vaults are opened together with their keys",
-      "^src/(?!vault/|backup/open-store\\.ts$)",
-      "^src/vault/(?!(vault|whole|in-bulk|in-parallel)\\.ts$)",
+      "^src/(?!adapters/vault/|data/backup/open-store\\.ts$)",
+      "^src/adapters/vault/(?!(vault|whole|in-bulk|in-parallel)\\.ts$)",
     ),
     between(
       "adapters-in-one-place",
       "only the composition root opens real vaults and starts a throw-away etcd",
       "^src/(?!world/open\\.ts$)",
-      "^src/backup/(open-store|scratch-etcd)\\.ts$",
+      "^src/data/backup/(open-store|scratch-etcd)\\.ts$",
     ),
     between(
       "reading-is-not-reaching",
       "adoption observes a cluster through the interfaces of the world",
-      "^src/adopt/",
-      "^src/(host|etcd|pki|release|cli|render|use-cases|world/open)",
+      "^src/use-cases/adopt/(?!adopt\\.ts$)",
+      "^src/(adapters/(host|etcd|pki|release)/|use-cases/(?!adopt/))",
       {
-        to: `${shared}|^src/pki/(pem|judge|validity|key-file)\\.ts$`,
+        to: `${shared}|^src/adapters/pki/(pem|judge|validity|key-file)\\.ts$`,
       },
     ),
     between(
       "through-the-world",
       "the command line and the use cases reach hosts and etcd only through the world",
-      "^src/(cli|monitor|use-cases)/",
-      "^src/(host|etcd|release)/",
+      "^src/(cli|library|serve/monitor|use-cases)/",
+      "^src/adapters/(host|etcd|release)/",
       { to: shared },
     ),
     between(
       "host-stands-alone",
       "adapters do not import each other",
-      "^src/host/",
-      "^src/(etcd|pki|release|plan|apply|observe|steps)/",
+      "^src/adapters/host/",
+      "^src/adapters/(etcd|pki|release)/",
     ),
     between(
       "etcd-stands-alone",
       "adapters do not import each other",
-      "^src/etcd/",
-      "^src/(host|pki|release|plan|apply|observe|steps)/",
+      "^src/adapters/etcd/",
+      "^src/adapters/(host|pki|release)/",
     ),
     between(
       "pki-stands-alone",
       "adapters do not import each other",
-      "^src/pki/",
-      "^src/(host|etcd|release|plan|apply|observe|steps)/",
+      "^src/adapters/pki/",
+      "^src/adapters/(host|etcd|release)/",
     ),
     between(
       "release-stands-alone",
       "adapters do not import each other",
-      "^src/release/",
-      "^src/(host|etcd|pki|plan|apply|observe|steps)/",
+      "^src/adapters/release/",
+      "^src/adapters/(host|etcd|pki)/",
     ),
     between(
       "clients-stand-apart",
       "test clients import only the API of etcd",
       "^test/(etcd-client|workload/clients)/",
-      "^src/(?!etcd/|drill/)",
+      "^src/(?!adapters/etcd/|diagnosis/drill/)",
     ),
     between(
       "clients-stand-apart",
       "the clients of a drill and their oracle know nothing of hosts and plans",
-      "^src/drill/(clients|oracle)/",
-      "^src/(?!etcd/|drill/|errors/)",
+      "^src/diagnosis/drill/(clients|oracle)/",
+      "^src/(?!adapters/etcd/|diagnosis/drill/|base/errors/)",
     ),
     {
       name: "judging-is-pure",
       comment: "the oracle judges a recorded history and does no I/O, so that a history can be judged again",
       severity: "error",
-      from: { path: "^src/drill/(oracle/|history\\.ts$|verdict\\.ts$)" },
+      from: { path: "^src/diagnosis/drill/(oracle/|history\\.ts$|verdict\\.ts$)" },
       to: {
         path: "^(node:)?(fs|fs/promises|child_process|dns|net|http|https|http2|tls|dgram|worker_threads)$",
         reachable: true,
@@ -171,12 +170,18 @@ module.exports = {
       name: "rendering-is-pure",
       comment: "rendering turns values into text and does no I/O",
       severity: "error",
-      from: { path: "^src/(render|exports)/" },
+      from: { path: "^src/(render|use-cases/export/formats)/" },
       to: { path: "^(node:)?(fs|fs/promises|child_process|http|https|http2|tls|net)$", reachable: true },
     },
-    between("the-page-stands-alone", "browser code imports only the types of the protocol", "^src/page/", "^src/", {
-      to: "^src/(page/|web/protocol\\.ts$|render/size\\.ts$)",
-    }),
+    between(
+      "the-page-stands-alone",
+      "browser code imports only the types of the protocol",
+      "^src/serve/page/",
+      "^src/",
+      {
+        to: "^src/(serve/page/|serve/web/protocol\\.ts$|render/size\\.ts$)",
+      },
+    ),
     between("fakes-stay-in-tests", "the product does not import test code", "^src/", "^(test|bench|scripts)/"),
     {
       name: "no-circles",
@@ -190,7 +195,7 @@ module.exports = {
       comment: "at run time, only dependencies from package.json are allowed",
       severity: "error",
       // The page is bundled with its libraries.
-      from: { path: "^src/(?!page/)" },
+      from: { path: "^src/(?!serve/page/)" },
       to: { dependencyTypes: ["npm-dev", "npm-no-pkg", "unknown"], pathNot: "^node_modules/@types/" },
     },
     {

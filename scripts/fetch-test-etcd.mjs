@@ -20,7 +20,7 @@ import { fileURLToPath } from "node:url";
 
 const project = fileURLToPath(new URL("..", import.meta.url));
 const cache = join(project, ".cache");
-const built = (file) => import(new URL(`../dist/release/${file}`, import.meta.url).href);
+const built = (file) => import(new URL(`../dist/adapters/release/${file}`, import.meta.url).href);
 
 /**
  * needed: the tests require this version. build: it may be built from source, which requires Go and takes minutes. By
@@ -123,7 +123,7 @@ function must(program, argv, cwd) {
   if (ended.status !== 0) throw new Error(`${program} failed: ${ended.error?.message ?? ended.stderr.trim()}`);
 }
 
-if (!existsSync(new URL("../dist/release/open-release.js", import.meta.url))) {
+if (!existsSync(new URL("../dist/adapters/release/open-release.js", import.meta.url))) {
   console.error("build the project first: npm run build");
   process.exit(1);
 }

@@ -1,4 +1,4 @@
-// Regenerates src/etcd/proto from proto/. Requires protoc (Debian: protobuf-compiler) on PATH or in $PROTOC.
+// Regenerates src/adapters/etcd/proto from proto/. Requires protoc (Debian: protobuf-compiler) on PATH or in $PROTOC.
 //   node scripts/generate-proto.mjs            regenerate
 //   node scripts/generate-proto.mjs --check    exit 1 when the committed files are out of date
 import { spawnSync } from "node:child_process";
@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-const committed = join(root, "src/etcd/proto");
+const committed = join(root, "src/adapters/etcd/proto");
 const options = [
   "outputServices=generic-definitions",
   "outputJsonMethods=false",
@@ -62,7 +62,7 @@ ${reason}`,
     else writeFileSync(path, text);
   }
   if (differs) {
-    console.error("src/etcd/proto differs from proto/: run node scripts/generate-proto.mjs");
+    console.error("src/adapters/etcd/proto differs from proto/: run node scripts/generate-proto.mjs");
     process.exitCode = 1;
   }
 } finally {

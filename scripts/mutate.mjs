@@ -53,7 +53,7 @@ function filesOfRoom() {
   if (!(values.room in testsOf)) throw new Error(`give --room ${Object.keys(testsOf).join("|")} or --file PATH`);
   const every = Number(values.every ?? 1);
   if (!Number.isInteger(every) || every < 1) throw new Error("--every takes a number from 1");
-  const files = readdirSync(join(project, "src", values.room), { recursive: true, withFileTypes: true })
+  const files = readdirSync(join(project, "src", "engine", values.room), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith(".ts"))
     .map((entry) => relative(project, join(entry.parentPath, entry.name)));
   return files.sort().filter((_, index) => index % every === 0);

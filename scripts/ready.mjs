@@ -81,11 +81,11 @@ function bundleCommandLine(dist, onFailure) {
   renameSync(bundled, compiled);
 }
 
-/** The page of `quorate serve`: one script, and the files of src/page/static as they are. */
+/** The page of `quorate serve`: one script, and the files of src/serve/page/static as they are. */
 function bundlePage(dist, onFailure) {
-  const files = ["--input", at("src", "page", "main.tsx"), "--file", join(dist, "page", "page.js")];
+  const files = ["--input", at("src", "serve", "page", "main.tsx"), "--file", join(dist, "page", "page.js")];
   rolldown([...files, "--minify"], onFailure);
-  cpSync(at("src", "page", "static"), join(dist, "page"), { recursive: true });
+  cpSync(at("src", "serve", "page", "static"), join(dist, "page"), { recursive: true });
   cpSync(at("node_modules", "preact", "LICENSE"), join(dist, "page", "preact.LICENSE"));
 }
 

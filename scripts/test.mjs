@@ -48,7 +48,7 @@ installPrograms();
 const etcd = testEtcdLacks();
 const check = await runCommands(
   "check",
-  [".", "src/page"].map((folder) => [...tsc, "--noEmit", "-p", folder]),
+  [".", "src/serve/page"].map((folder) => [...tsc, "--noEmit", "-p", folder]),
 );
 const lint = await runCommands("lint", lintCommands);
 const unit = runVitest("unit", { limit: limitOf("unit"), parallel: true });

@@ -2,11 +2,11 @@
 import { createHash } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
-import { joinPieces, pieceOf, type Piece } from "../../src/archive/pieces.js";
-import { chainFolder, stemOf } from "../../src/archive/segment-name.js";
-import { encodeContent } from "../../src/archive/transactions.js";
-import { writeSigned } from "../../src/backup/signed.js";
-import { Event, KeyValue } from "../../src/etcd/proto/kv.js";
+import { joinPieces, pieceOf, type Piece } from "../../src/data/archive/pieces.js";
+import { chainFolder, stemOf } from "../../src/data/archive/segment-name.js";
+import { encodeContent } from "../../src/data/archive/transactions.js";
+import { writeSigned } from "../../src/data/backup/signed.js";
+import { Event, KeyValue } from "../../src/adapters/etcd/proto/kv.js";
 import { loadSpec, openBackups, readCatalogue, type Store } from "../../src/index.js";
 import { execute } from "../../test/lab/execute.js";
 import { mockEnvironment, MockS3 } from "../../test/vault/mock-s3.js";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout } from "node:timers/promises";
 import { generateIdentity, identityToRecipient } from "age-encryption";
-import type { ArchiveEvent } from "../../src/archive/events.js";
+import type { ArchiveEvent } from "../../src/data/archive/events.js";
 import { openClient } from "../../test/etcd-client/client.js";
 import { until } from "../../test/support/until.js";
 import type { Case } from "../cases.js";

@@ -1,5 +1,5 @@
 /** For verbs with several actions, each in a module of its own. */
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../base/errors/errors.js";
 import type { Verb } from "./verb.js";
 
 export interface Action {

@@ -1,6 +1,6 @@
 /** Interactive questions. Called only when the terminal is interactive. */
 import { Writable } from "node:stream";
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../base/errors/errors.js";
 import type { Session } from "./session.js";
 
 export type Ask = (question: string) => Promise<string>;

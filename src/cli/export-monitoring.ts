@@ -1,8 +1,8 @@
 /** `quorate export prometheus` and `quorate export grafana`. */
 import { join, relative, resolve } from "node:path";
 import { InvalidArgumentError, type Command } from "commander";
-import { adviceWord } from "../errors/advice.js";
-import { defaultServeUrl, type ServeTarget } from "../exports/prometheus/scrape.js";
+import { adviceWord } from "../base/errors/advice.js";
+import { defaultServeUrl, type ServeTarget } from "../use-cases/export/formats/prometheus/scrape.js";
 import { wrap } from "../render/wrap.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";
 import { exit, type Session } from "./session.js";
@@ -28,7 +28,7 @@ export async function exportMonitoring(
   what: "prometheus" | "grafana",
   options: MonitoringOptions,
 ): Promise<number> {
-  const { exportGrafana, exportPrometheus } = await import("../use-cases/export-monitoring.js");
+  const { exportGrafana, exportPrometheus } = await import("../use-cases/export/export-monitoring.js");
   const { cwd } = session.terminal;
   const { out = "monitoring", serve } = options;
   const folder = resolve(cwd, out);

@@ -2,9 +2,9 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Option, type Command } from "commander";
-import { packageFile } from "../files/package-file.js";
-import { unitsOf, type Job } from "../schedule/unit-text.js";
-import { installJob, jobState, removeJob, unitFolder } from "../schedule/units.js";
+import { packageFile } from "../base/files/package-file.js";
+import { unitsOf, type Job } from "../adapters/schedule/unit-text.js";
+import { installJob, jobState, removeJob, unitFolder } from "../adapters/schedule/units.js";
 import { exit, type Session } from "./session.js";
 
 export interface JobOptions {

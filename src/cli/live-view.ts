@@ -1,11 +1,11 @@
 /** Shows events as they come: live lines on a terminal, plain lines elsewhere, one JSON value per line with --json. */
-import type { RunEvent } from "../apply/events.js";
+import type { RunEvent } from "../engine/apply/events.js";
 import { elapsed } from "../render/duration.js";
 import { eventLine, eventLines } from "../render/event-line.js";
 import { afterEvent, notBegun, progressLines, type Progress } from "../render/progress.js";
 import { eventJson } from "../render/run-json.js";
 import { spread } from "../render/table.js";
-import type { Survey } from "../use-cases/survey.js";
+import type { Survey } from "../use-cases/change/survey.js";
 import type { Session } from "./session.js";
 
 export interface View {

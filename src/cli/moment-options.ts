@@ -1,6 +1,6 @@
 /** Options that choose a moment in the backups and the archive. */
 import { InvalidArgumentError, Option, type Command } from "commander";
-import type { Moment } from "../archive/moment.js";
+import type { Moment } from "../data/archive/moment.js";
 import { revision } from "./verb.js";
 
 export type MomentOptions = Pick<Moment, "revision" | "time">;

@@ -1,17 +1,17 @@
 /** Plan, ask, apply, report: what all verbs that change a cluster share. */
 import { readFile } from "node:fs/promises";
-import { applyPlan } from "../use-cases/apply-plan.js";
-import type { Report } from "../apply/apply.js";
-import { problemsLeft } from "../conformance/problems.js";
-import { proveHealth } from "../observe/health.js";
-import { isEmpty, refused, type Goal, type Plan } from "../plan/plan.js";
+import { applyPlan } from "../use-cases/change/apply-plan.js";
+import type { Report } from "../engine/apply/apply.js";
+import { problemsLeft } from "../engine/conformance/problems.js";
+import { proveHealth } from "../engine/observe/health.js";
+import { isEmpty, refused, type Goal, type Plan } from "../engine/plan/plan.js";
 import { failureLines, problemLines } from "../render/error-text.js";
 import { healthSummary } from "../render/health-lines.js";
 import { nothingToDo, planLines } from "../render/plan-text.js";
 import type { Spec } from "../cluster-file/spec.js";
-import { planAgain } from "../use-cases/plan-again.js";
-import { settledPlan } from "../use-cases/settled-plan.js";
-import type { PlanOptions, Survey } from "../use-cases/survey.js";
+import { planAgain } from "../use-cases/change/plan-again.js";
+import { settledPlan } from "../use-cases/change/settled-plan.js";
+import type { PlanOptions, Survey } from "../use-cases/change/survey.js";
 import type { World } from "../world/world.js";
 import { onInterrupt } from "./interrupt.js";
 import { viewOf, type View } from "./live-view.js";

@@ -1,8 +1,8 @@
 /** Flags of `plan`, `up`, `upgrade` and `undo` that allow what a plan does not do by default. */
 import type { Command } from "commander";
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../base/errors/errors.js";
 import type { Spec } from "../cluster-file/spec.js";
-import type { PlanOptions } from "../use-cases/survey.js";
+import type { PlanOptions } from "../use-cases/change/survey.js";
 import { declareSecrets, type SecretOptions } from "./secrets.js";
 import { collect, demandMembers } from "./verb.js";
 

@@ -1,7 +1,7 @@
 /** Print what a verb threw. The stack is printed only for a fault of quorate itself, or with --verbose. */
 import { inspect } from "node:util";
 import { CommanderError } from "commander";
-import { QuorateError, QuorateErrors } from "../errors/errors.js";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { errorJson, errorLines } from "../render/error-text.js";
 import { exit, type Session } from "./session.js";
 import { statSync } from "node:fs";

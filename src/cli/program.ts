@@ -2,7 +2,7 @@
 import { Command, CommanderError } from "commander";
 import { printable } from "../render/printable.js";
 import { exit, openSession, type CommonOptions } from "./session.js";
-import { versionOfQuorate } from "../files/package-file.js";
+import { versionOfQuorate } from "../base/files/package-file.js";
 import type { Terminal } from "./terminal.js";
 import { verbs } from "./verbs.js";
 import type { Verb } from "./verb.js";

@@ -1,9 +1,9 @@
 /** The health check after every run that leaves a cluster running, and how health is printed. */
 import { join, relative } from "node:path";
 import type { Spec } from "../cluster-file/spec.js";
-import { adviceWord } from "../errors/advice.js";
-import { proveHealth, type Health } from "../observe/health.js";
-import { currentLink } from "../observe/question.js";
+import { adviceWord } from "../base/errors/advice.js";
+import { proveHealth, type Health } from "../engine/observe/health.js";
+import { currentLink } from "../engine/observe/question.js";
 import { healthJson, healthLine, healthSummary } from "../render/health-lines.js";
 import { verdictLines } from "../render/verdict-text.js";
 import type { World } from "../world/world.js";

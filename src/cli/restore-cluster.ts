@@ -1,17 +1,17 @@
 /** Plan, ask, apply and report the restore of a whole cluster. */
 import { resolve } from "node:path";
-import { longestSilenceMs } from "../apply/silence.js";
+import { longestSilenceMs } from "../engine/apply/silence.js";
 import type { Spec } from "../cluster-file/spec.js";
-import { QuorateError } from "../errors/errors.js";
-import { inWorkFolder } from "../files/work-folder.js";
-import type { RestoreRecord } from "../observe/restore-record.js";
+import { QuorateError } from "../base/errors/errors.js";
+import { inWorkFolder } from "../base/files/work-folder.js";
+import type { RestoreRecord } from "../engine/observe/restore-record.js";
 import { reachedLines } from "../render/archive-text.js";
 import { elapsed } from "../render/duration.js";
 import { restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
 import { wrap } from "../render/wrap.js";
-import { backupSource, momentSource, snapshotSource, type RestoreSource } from "../use-cases/restore-source.js";
-import { restoreSurveyor } from "../use-cases/survey-restore.js";
-import type { Survey } from "../use-cases/survey.js";
+import { backupSource, momentSource, snapshotSource, type RestoreSource } from "../use-cases/restore/restore-source.js";
+import { restoreSurveyor } from "../use-cases/restore/survey-restore.js";
+import type { Survey } from "../use-cases/change/survey.js";
 import type { World } from "../world/world.js";
 import { demandConsent } from "./ask.js";
 import { withProgress } from "./backup/progress.js";

@@ -1,15 +1,15 @@
 /** `quorate restore --from VAULT` on a machine without records: the cluster file, the CA and the signing key. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { readCatalogue } from "../backup/catalogue.js";
-import { chooseBackup } from "../backup/choose.js";
-import { readContext } from "../backup/fetch.js";
-import { adoptSigningKey } from "../backup/signing-key.js";
+import { readCatalogue } from "../data/backup/catalogue.js";
+import { chooseBackup } from "../data/backup/choose.js";
+import { readContext } from "../data/backup/fetch.js";
+import { adoptSigningKey } from "../data/backup/signing-key.js";
 import { inspectFile, type FileState } from "../cluster-file/file-context.js";
 import { loadSpec } from "../cluster-file/load.js";
 import type { Spec } from "../cluster-file/spec.js";
-import { pkiFolder } from "../pki/files.js";
-import { inheritCa } from "../use-cases/inherit-ca.js";
+import { pkiFolder } from "../adapters/pki/files.js";
+import { inheritCa } from "../use-cases/certificates/inherit-ca.js";
 import { openBackups } from "../world/open.js";
 import type { Session } from "./session.js";
 import { storeOptionsOf, type VaultOptions } from "./vault-options.js";

@@ -1,6 +1,6 @@
 /** `quorate restore --prefix P --into-living`: put chosen keys back into the running cluster. */
 import { Option, type Command } from "commander";
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../base/errors/errors.js";
 import { withKeys } from "./keys/source.js";
 import { declareKeyChoice, writeKeys, type WriteOptions } from "./keys/write.js";
 import type { MomentOptions } from "./moment-options.js";

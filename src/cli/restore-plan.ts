@@ -1,9 +1,9 @@
 /** `quorate restore --dry-run`: print the plan, and change nothing. */
 import type { Spec } from "../cluster-file/spec.js";
-import { refused } from "../plan/plan.js";
+import { refused } from "../engine/plan/plan.js";
 import { planLines } from "../render/plan-text.js";
 import { planJson } from "../render/run-json.js";
-import { settledPlan } from "../use-cases/settled-plan.js";
+import { settledPlan } from "../use-cases/change/settled-plan.js";
 import type { World } from "../world/world.js";
 import type { RunRequest } from "./plan-and-apply.js";
 import { exit, type Session } from "./session.js";

@@ -1,10 +1,10 @@
 /** `quorate restore --undo`: return from an unfinished restore to the old data and units. */
 import type { Spec } from "../cluster-file/spec.js";
-import { QuorateError } from "../errors/errors.js";
-import { settledPlan } from "../use-cases/settled-plan.js";
-import { refused } from "../plan/plan.js";
-import type { Survey } from "../use-cases/survey.js";
-import { withWayBack } from "../use-cases/undo-restore.js";
+import { QuorateError } from "../base/errors/errors.js";
+import { settledPlan } from "../use-cases/change/settled-plan.js";
+import { refused } from "../engine/plan/plan.js";
+import type { Survey } from "../use-cases/change/survey.js";
+import { withWayBack } from "../use-cases/restore/undo-restore.js";
 import type { World } from "../world/world.js";
 import { demandConsent } from "./ask.js";
 import { planAndApply } from "./plan-and-apply.js";

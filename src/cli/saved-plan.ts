@@ -1,9 +1,9 @@
 /** `plan --json > FILE` and `up --plan FILE`: apply only the plan that was reviewed. */
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
-import { QuorateError } from "../errors/errors.js";
-import { digestOf } from "../plan/digest.js";
-import type { Plan } from "../plan/plan.js";
+import { QuorateError } from "../base/errors/errors.js";
+import { digestOf } from "../engine/plan/digest.js";
+import type { Plan } from "../engine/plan/plan.js";
 import type { Session } from "./session.js";
 
 /** @throws QuorateError E_NOT_CONFIRMED when the file has another plan */

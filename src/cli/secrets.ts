@@ -5,9 +5,9 @@
 import { readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import { adviceWord } from "../errors/advice.js";
-import { QuorateError } from "../errors/errors.js";
-import { Secret } from "../pki/secret.js";
+import { adviceWord } from "../base/errors/advice.js";
+import { QuorateError } from "../base/errors/errors.js";
+import { Secret } from "../adapters/pki/secret.js";
 import { ask, withQuestions } from "./ask.js";
 import type { Session } from "./session.js";
 

@@ -1,5 +1,5 @@
 /** What every verb gets: the terminal, the common options, and the ways to write output. */
-import { adviceWord } from "../errors/advice.js";
+import { adviceWord } from "../base/errors/advice.js";
 import type { TextLayout } from "../render/error-text.js";
 import { jsonText, printable } from "../render/printable.js";
 import { styleOf, type Terminal } from "./terminal.js";

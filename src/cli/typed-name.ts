@@ -1,8 +1,8 @@
 /** Consent by typing the cluster's name, for what must not happen to the wrong cluster. */
 import type { Command } from "commander";
 import type { Spec } from "../cluster-file/spec.js";
-import { adviceWord } from "../errors/advice.js";
-import { QuorateError } from "../errors/errors.js";
+import { adviceWord } from "../base/errors/advice.js";
+import { QuorateError } from "../base/errors/errors.js";
 import { ask } from "./ask.js";
 import type { Session } from "./session.js";
 

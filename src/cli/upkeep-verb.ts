@@ -1,7 +1,7 @@
 /** What the verbs share that stop, restart or maintain the members as they are. */
 import type { Command } from "commander";
-import { surveyDatabase, type DatabaseSurveyOptions } from "../use-cases/survey-database.js";
-import type { Goal } from "../plan/plan.js";
+import { surveyDatabase, type DatabaseSurveyOptions } from "../use-cases/change/survey-database.js";
+import type { Goal } from "../engine/plan/plan.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { World } from "../world/world.js";
 import { demandConsent } from "./ask.js";

@@ -1,8 +1,8 @@
 /** Options for vaults and their keys. Each names a file, so that no secret is on a command line. */
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import type { StoreOptions } from "../backup/store.js";
-import { Secret } from "../pki/secret.js";
+import type { StoreOptions } from "../data/backup/store.js";
+import { Secret } from "../adapters/pki/secret.js";
 import { ask } from "./ask.js";
 import type { Session } from "./session.js";
 import { collect } from "./verb.js";

@@ -1,7 +1,7 @@
 /** What the module of a verb exports, and what verbs share: options, arguments, examples. */
 import { InvalidArgumentError, type Command } from "commander";
 import type { Spec } from "../cluster-file/spec.js";
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../base/errors/errors.js";
 import type { Session } from "./session.js";
 
 export interface Verb {

@@ -1,17 +1,17 @@
 /** Read the cluster file, and open its hosts and members. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { QuorateErrors } from "../errors/errors.js";
+import { QuorateErrors } from "../base/errors/errors.js";
 import { readSpecFile } from "../cluster-file/load.js";
 import { warningLines } from "../render/error-text.js";
-import { explainExpiry } from "../use-cases/explain-expiry.js";
+import { explainExpiry } from "../use-cases/inspect/explain-expiry.js";
 import { openBackups, openClusterApi, openWorld, type ClusterApi, type OpenOptions } from "../world/open.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { BackupWorld, World } from "../world/world.js";
 import { storeOptionsOf, type VaultOptions } from "./vault-options.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";
 import type { Session } from "./session.js";
-import { checkSupplied } from "../pki/supplied.js";
+import { checkSupplied } from "../adapters/pki/supplied.js";
 
 /** @param warn print warnings about the file @throws QuorateError E_NO_FILE; QuorateErrors with every problem of it */
 export async function specOf(session: Session, { warn = false } = {}): Promise<Spec> {

@@ -1,5 +1,5 @@
 /** Parses an environment.sh without running it. Supports only assignments, quotes and references to variables. */
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../base/errors/errors.js";
 
 export interface Assigned {
   readonly value: string;

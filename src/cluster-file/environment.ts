@@ -1,5 +1,5 @@
 /** The tutorial's environment variables → the part of a draft that they define. */
-import { QuorateError, QuorateErrors } from "../errors/errors.js";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { parseAddress } from "./address.js";
 import type { Draft, DraftMember } from "./draft.js";
 import { canonical, splitUrl, type Url } from "./resolve/endpoint.js";

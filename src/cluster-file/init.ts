@@ -1,5 +1,5 @@
 /** Flags and the tutorial's environment variables → the draft that `quorate init` writes. */
-import { QuorateError, QuorateErrors } from "../errors/errors.js";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { isLoopback } from "./address.js";
 import type { Draft, DraftMember } from "./draft.js";
 import { readEnvironment, tutorialVariables, type PartialDraft, type TutorialEnvironment } from "./environment.js";

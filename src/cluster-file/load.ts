@@ -1,7 +1,7 @@
 /** cluster.yaml → Spec. Checks text, shape, values and rules, and reports all problems of the file at once. */
 import { readFileSync } from "node:fs";
 import { relative, resolve } from "node:path";
-import { QuorateError, QuorateErrors } from "../errors/errors.js";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { pathText, type Problem, type YamlPath } from "./problem.js";
 import { resolveSpec, type LeftOut } from "./resolve/resolve.js";
 import { judge } from "./rules.js";

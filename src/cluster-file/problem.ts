@@ -1,5 +1,5 @@
 /** A problem in a cluster file, before its line and column are known. */
-import type { ErrorCode } from "../errors/errors.js";
+import type { ErrorCode } from "../base/errors/errors.js";
 
 /** Keys and indexes from the top of the file. */
 export type YamlPath = readonly (string | number)[];

@@ -2,8 +2,8 @@
  * The desired state, fully resolved: defaults filled in, names checked, frozen. All other modules use this instead of
  * cluster.yaml.
  */
-import { invariant } from "../errors/errors.js";
-import type { ReleaseSpec } from "../release/release.js";
+import { invariant } from "../base/errors/errors.js";
+import type { ReleaseSpec } from "../adapters/release/release.js";
 import type { MaintenanceSpec } from "./maintenance.js";
 import type { AuthSpec } from "./auth-spec.js";
 import type { BackupSpec } from "./backup-spec.js";

@@ -1,7 +1,7 @@
 /** The text of an adoption: the cluster's members, the audit, and what else the first change will bring. */
-import type { Adoption } from "../adopt/report-types.js";
-import type { Difference } from "../adopt/differences.js";
-import { nameOf, type InspectedMember } from "../adopt/discovered-member.js";
+import type { Adoption } from "../use-cases/adopt/report-types.js";
+import type { Difference } from "../use-cases/adopt/differences.js";
+import { nameOf, type InspectedMember } from "../use-cases/adopt/discovered-member.js";
 import { adviceLines } from "./advice-text.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";

@@ -1,5 +1,5 @@
 /** The archive, as text. */
-import type { ArchiveEvent, ChainRow, MergeRow, Reached } from "../archive/events.js";
+import type { ArchiveEvent, ChainRow, MergeRow, Reached } from "../data/archive/events.js";
 import { elapsed } from "./duration.js";
 import { count } from "./plan-text.js";
 import { size } from "./size.js";

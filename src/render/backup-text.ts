@@ -1,10 +1,10 @@
 /** Backups for people. */
-import type { Backup } from "../backup/backup.js";
-import type { VaultProblem } from "../backup/failure.js";
-import type { BackupRow } from "../backup/rows.js";
-import type { PassedOver } from "../backup/source.js";
-import type { BackupState } from "../backup/state.js";
-import { adviceWord } from "../errors/advice.js";
+import type { Backup } from "../data/backup/backup.js";
+import type { VaultProblem } from "../data/backup/failure.js";
+import type { BackupRow } from "../data/backup/rows.js";
+import type { PassedOver } from "../data/backup/source.js";
+import type { BackupState } from "../data/backup/state.js";
+import { adviceWord } from "../base/errors/advice.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";

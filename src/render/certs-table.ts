@@ -1,5 +1,5 @@
 /** Certificates as a table with one line each, and remarks below. */
-import type { CertificateRow, Certificates } from "../use-cases/certificate-rows.js";
+import type { CertificateRow, Certificates } from "../use-cases/certificates/certificate-rows.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
 import { titledTable } from "./table.js";

@@ -1,7 +1,7 @@
 /** A diagnosis as JSON. Numbers of 64 bits are decimal texts, and what is unknown is left out. */
-import type { Diagnosed } from "../recovery/diagnosis.js";
-import { commitOf } from "../recovery/rank.js";
-import type { Survivor } from "../recovery/survivor.js";
+import type { Diagnosed } from "../engine/recovery/diagnosis.js";
+import { commitOf } from "../engine/recovery/rank.js";
+import type { Survivor } from "../engine/recovery/survivor.js";
 
 type Column =
   | "member"

@@ -1,9 +1,9 @@
 /** The survey of the survivors, the choice, and what it loses, as text. */
-import type { Diagnosed, Choice } from "../recovery/diagnosis.js";
-import type { LoggedRequest } from "../etcd/wal/requests.js";
-import type { SetAside } from "../recovery/set-aside.js";
-import type { Loss } from "../recovery/loss.js";
-import { describeDamage } from "../recovery/survivor.js";
+import type { Diagnosed, Choice } from "../engine/recovery/diagnosis.js";
+import type { LoggedRequest } from "../adapters/etcd/wal/requests.js";
+import type { SetAside } from "../engine/recovery/set-aside.js";
+import type { Loss } from "../engine/recovery/loss.js";
+import { describeDamage } from "../engine/recovery/survivor.js";
 import { survivorJson } from "./diagnosis-json.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";

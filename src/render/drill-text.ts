@@ -1,5 +1,5 @@
 /** Reports of drills, for people. */
-import type { DrillReport } from "../records/drill-report.js";
+import type { DrillReport } from "../adapters/records/drill-report.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";

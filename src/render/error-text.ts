@@ -7,11 +7,11 @@
  *     cluster  2 of 3 voters run, 2 needed, 0 to spare
  *     next     correct the cause and run `quorate plan`
  */
-import { catalogue } from "../errors/catalogue.js";
-import { QuorateError, QuorateErrors, type ErrorCode } from "../errors/errors.js";
-import { worstLines } from "../observe/etcd-log.js";
-import type { Problem } from "../plan/plan.js";
-import type { Failure } from "../apply/events.js";
+import { catalogue } from "../base/errors/catalogue.js";
+import { QuorateError, QuorateErrors, type ErrorCode } from "../base/errors/errors.js";
+import { worstLines } from "../engine/observe/etcd-log.js";
+import type { Problem } from "../engine/plan/plan.js";
+import type { Failure } from "../engine/apply/events.js";
 import type { Style } from "./style.js";
 import { spread } from "./table.js";
 import { wrap } from "./wrap.js";

@@ -1,5 +1,5 @@
 /** An event as one line of text, for logs and runs without a terminal; undefined for events such as progress. */
-import type { RunEvent } from "../apply/events.js";
+import type { RunEvent } from "../engine/apply/events.js";
 import { elapsed } from "./duration.js";
 
 /** @param titleOf returns the title of a step, which only the event of its start contains */

@@ -1,6 +1,6 @@
 /** A comparison of hashes, as lines and as data. */
-import { adviceWord } from "../errors/advice.js";
-import type { HashComparison } from "../observe/hashes.js";
+import { adviceWord } from "../base/errors/advice.js";
+import type { HashComparison } from "../engine/observe/hashes.js";
 import { table } from "./table.js";
 
 export function hashLines(compared: HashComparison): string[] {

@@ -1,5 +1,5 @@
 /** Health in the words of etcdctl (etcdctl/ctlv3/command/printer_simple.go, 3.5 and newer), with a summary. */
-import type { Health, MemberHealth } from "../observe/health.js";
+import type { Health, MemberHealth } from "../engine/observe/health.js";
 import { goDuration } from "./duration.js";
 
 export function healthLine({ url, healthy, tookMilliseconds, error }: MemberHealth): string {

@@ -1,7 +1,7 @@
 /** Keys and their differences, one line each. Columns have fixed widths, so that lines can be printed as they come. */
-import type { KeyDifference, KeyState } from "../keys/differences.js";
-import { leaseText } from "../keys/key-set.js";
-import { bytesField, keyText } from "../keys/key-text.js";
+import type { KeyDifference, KeyState } from "../data/keys/differences.js";
+import { leaseText } from "../data/keys/key-set.js";
+import { bytesField, keyText } from "../data/keys/key-text.js";
 import { size } from "./size.js";
 import type { Style } from "./style.js";
 

@@ -1,5 +1,5 @@
 /** Journals of runs, one line per run or one run in full. */
-import type { RunEvent } from "../apply/events.js";
+import type { RunEvent } from "../engine/apply/events.js";
 import { elapsed } from "./duration.js";
 import { eventLines } from "./event-line.js";
 import type { TextLayout } from "./error-text.js";

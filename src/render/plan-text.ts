@@ -1,9 +1,9 @@
 /** A plan as text, by stage and member, with the diffs of files and the risk of each step. */
-import { observedQuorum, formatQuorum } from "../observe/quorum.js";
-import { goals } from "../plan/goals/goals.js";
-import { isEmpty, refused, type Plan, type Stage } from "../plan/plan.js";
-import { kindOf, type Step } from "../steps/kinds.js";
-import type { Risk } from "../steps/step.js";
+import { observedQuorum, formatQuorum } from "../engine/observe/quorum.js";
+import { goals } from "../engine/plan/goals/goals.js";
+import { isEmpty, refused, type Plan, type Stage } from "../engine/plan/plan.js";
+import { kindOf, type Step } from "../engine/steps/kinds.js";
+import type { Risk } from "../engine/steps/step.js";
 import { unifiedDiff } from "./diff.js";
 import { problemLines, type TextLayout } from "./error-text.js";
 import { spread } from "./table.js";

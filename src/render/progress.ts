@@ -1,5 +1,5 @@
 /** The live view of a run: its state as a fold of events, and its lines. Both are pure. */
-import type { Failure, RunEvent } from "../apply/events.js";
+import type { Failure, RunEvent } from "../engine/apply/events.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";

@@ -1,7 +1,7 @@
 /** What a restore is about to do, and what it has done. */
 import type { Spec } from "../cluster-file/spec.js";
-import type { RestoreRecord } from "../observe/restore-record.js";
-import type { PreparedRestore } from "../plan/restoration.js";
+import type { RestoreRecord } from "../engine/observe/restore-record.js";
+import type { PreparedRestore } from "../engine/plan/restoration.js";
 import { elapsed } from "./duration.js";
 import { count } from "./plan-text.js";
 import { size } from "./size.js";

@@ -1,9 +1,9 @@
 /** A plan and the events of a run, as `--json` prints them: what each step does, and its released fields. */
-import type { RunEvent } from "../apply/events.js";
-import { factsJson } from "../deprecated/facts.js";
-import { stepFieldsJson, type StepSurroundings } from "../deprecated/steps.js";
-import type { Plan } from "../plan/plan.js";
-import { kindOf, type Step } from "../steps/kinds.js";
+import type { RunEvent } from "../engine/apply/events.js";
+import { factsJson } from "../library/deprecated/facts.js";
+import { stepFieldsJson, type StepSurroundings } from "../library/deprecated/steps.js";
+import type { Plan } from "../engine/plan/plan.js";
+import { kindOf, type Step } from "../engine/steps/kinds.js";
 
 /** @param surroundings without them, steps lack the URLs of their members */
 export const planJson = ({ before, after, stages, ...plan }: Plan, surroundings?: StepSurroundings): object => ({

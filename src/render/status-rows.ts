@@ -1,10 +1,10 @@
 /** The status of the cluster as values, from an observation. */
-import { alarmsOf } from "../advise/of-observation.js";
-import { isFragmented, quotaOf } from "../observe/database.js";
-import { readListing } from "../observe/member-list.js";
-import { servingUrl, type Observation, servingIn, highest } from "../observe/observation.js";
-import type { MemberStatus } from "../etcd/cluster.js";
-import type { CrlCheck } from "../pki/authority.js";
+import { alarmsOf } from "../diagnosis/advise/of-observation.js";
+import { isFragmented, quotaOf } from "../engine/observe/database.js";
+import { readListing } from "../engine/observe/member-list.js";
+import { servingUrl, type Observation, servingIn, highest } from "../engine/observe/observation.js";
+import type { MemberStatus } from "../adapters/etcd/cluster.js";
+import type { CrlCheck } from "../adapters/pki/authority.js";
 import type { MemberSpec, Spec } from "../cluster-file/spec.js";
 
 type OwnStatus = "memberId" | "version" | "dbSize" | "dbSizeInUse" | "revision" | "raftTerm" | "raftIndex";

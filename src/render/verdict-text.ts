@@ -1,5 +1,5 @@
 /** A verdict for people: the state, its causes with their evidence, and the next step. */
-import type { ClusterVerdict } from "../observe/verdict/verdict.js";
+import type { ClusterVerdict } from "../engine/observe/verdict/verdict.js";
 import type { TextLayout } from "./error-text.js";
 import { wrap } from "./wrap.js";
 

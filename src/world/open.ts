@@ -1,25 +1,25 @@
 /** The composition root: the only file that names real adapters. Modules that load slowly are loaded at first use. */
 import { setTimeout as pause } from "node:timers/promises";
-import { openLedger } from "../records/folder-ledger.js";
-import { withOrWithoutTls } from "../etcd/with-or-without-tls.js";
-import { openCluster } from "../etcd/grpc-cluster.js";
-import { readWalIdentity } from "../etcd/wal-identity.js";
-import { fencedOrOpen } from "../etcd/fenced-or-open.js";
-import { checkFence, openFenceTunnels } from "../host/fence-tunnels.js";
-import { openTunnels } from "../host/tunnel.js";
-import type { Host } from "../host/host.js";
-import { x509 } from "../pki/library.js";
-import { openAuthority } from "../pki/open-authority.js";
-import type { AskPassphrase, Secret } from "../pki/secret.js";
+import { openLedger } from "../adapters/records/folder-ledger.js";
+import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
+import { openCluster } from "../adapters/etcd/grpc-cluster.js";
+import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
+import { fencedOrOpen } from "../adapters/etcd/fenced-or-open.js";
+import { checkFence, openFenceTunnels } from "../adapters/host/ssh/fence-tunnels.js";
+import { openTunnels } from "../adapters/host/ssh/tunnel.js";
+import type { Host } from "../adapters/host/host.js";
+import { x509 } from "../adapters/pki/library.js";
+import { openAuthority } from "../adapters/pki/open-authority.js";
+import type { AskPassphrase, Secret } from "../adapters/pki/secret.js";
 import { withFormer, withPlaces } from "../cluster-file/former-members.js";
 import { plainListeners } from "../cluster-file/plaintext.js";
 import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
-import type { Clock } from "../time/clock.js";
-import type { Store, StoreOptions } from "../backup/store.js";
+import type { Clock } from "../base/time/clock.js";
+import type { Store, StoreOptions } from "../data/backup/store.js";
 import { usualRelease } from "../cluster-file/resolve/resolve.js";
 import type { BackupWorld, World } from "./world.js";
-import { invariant } from "../errors/errors.js";
-import { milliseconds } from "../time/monotonic.js";
+import { invariant } from "../base/errors/errors.js";
+import { milliseconds } from "../base/time/monotonic.js";
 
 export interface OpenOptions {
   /** Connect with the stored client certificate, and never issue one: for a world that stays open beside other runs. */
@@ -68,10 +68,10 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   const [knownMembers, places] = await Promise.all([ledger.knownMembers(), ledger.places()]);
   // Loaded here, so that `openClusterApi` does not wait for these modules.
   const [{ openLocalHost }, { openSshHost }, { openRelease }, { openPasswords }, api] = await Promise.all([
-    import("../host/local-host.js"),
-    import("../host/ssh-host.js"),
-    import("../release/open-release.js"),
-    import("../pki/user-passwords.js"),
+    import("../adapters/host/local-host.js"),
+    import("../adapters/host/ssh/ssh-host.js"),
+    import("../adapters/release/open-release.js"),
+    import("../adapters/pki/user-passwords.js"),
     clusterApi(spec, knownMembers, options, options.observing === true ? "storedClient" : "client"),
   ]);
   // Without a client certificate, certificates will be issued soon: load the library while the hosts are observed.
@@ -99,7 +99,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       return opened;
     },
     async salvage(member, order) {
-      const { salvage } = await import("../salvage/salvage.js");
+      const { salvage } = await import("../data/salvage/salvage.js");
       return salvage(world.release, world.host(member.name), member, order);
     },
     release: openRelease(spec.release, process.env, options.notice),
@@ -118,10 +118,10 @@ export function openBackups(options: StoreOptions, spec?: Spec): BackupWorld & P
   let store: Promise<Store> | undefined;
   return {
     clock,
-    backups: () => (store ??= import("../backup/open-store.js").then(({ storeOf }) => storeOf(options, spec))),
+    backups: () => (store ??= import("../data/backup/open-store.js").then(({ storeOf }) => storeOf(options, spec))),
     async scratchEtcd(...request) {
-      const { openRelease } = await import("../release/open-release.js");
-      const { startScratchEtcd } = await import("../backup/scratch-etcd.js");
+      const { openRelease } = await import("../adapters/release/open-release.js");
+      const { startScratchEtcd } = await import("../data/backup/scratch-etcd.js");
       return startScratchEtcd(openRelease(spec?.release ?? usualRelease, process.env), ...request);
     },
     close: async () => (await store?.catch(() => undefined))?.close(),

@@ -2,16 +2,16 @@
  * The outside things that quorate works on, as narrow interfaces. Types only: the real adapters live in host/, etcd/,
  * pki/ and release/ and are named in open.ts alone; tests put a fake world in their place.
  */
-import type { ScratchEtcd, Store } from "../backup/store.js";
-import type { Cluster, Member, Through, V2Key } from "../etcd/cluster.js";
-import type { Host } from "../host/host.js";
-import type { Authority } from "../pki/authority.js";
-import type { Release } from "../release/release.js";
-import type { Passwords } from "../pki/passwords.js";
-import type { Ledger } from "../records/ledger.js";
+import type { ScratchEtcd, Store } from "../data/backup/store.js";
+import type { Cluster, Member, Through, V2Key } from "../adapters/etcd/cluster.js";
+import type { Host } from "../adapters/host/host.js";
+import type { Authority } from "../adapters/pki/authority.js";
+import type { Release } from "../adapters/release/release.js";
+import type { Passwords } from "../adapters/pki/passwords.js";
+import type { Ledger } from "../adapters/records/ledger.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
-import type { Salvaged, SalvageOrder } from "../salvage/order.js";
-import type { Clock } from "../time/clock.js";
+import type { Salvaged, SalvageOrder } from "../data/salvage/order.js";
+import type { Clock } from "../base/time/clock.js";
 
 /** The part of the world that is needed to read and prove backups. */
 export type BackupWorld = Pick<World, "backups" | "scratchEtcd" | "clock">;

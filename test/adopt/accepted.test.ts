@@ -1,13 +1,13 @@
 /** How the planner treats adopted members: it changes nothing until the cluster file changes. */
 import { beforeAll, describe, expect, test } from "vitest";
-import { acceptance } from "../../src/use-cases/adopt.js";
-import type { EtcdStart, HostObservation, ServiceFact } from "../../src/host/host.js";
-import { acceptedIn, markerText, readMarker, type AdoptedMarker } from "../../src/observe/member-marker.js";
-import { desiredOf } from "../../src/plan/desired.js";
-import { digestOf } from "../../src/files/digest.js";
-import { hopsBetween } from "../../src/release/hops.js";
-import { planOf, survey, type Survey } from "../../src/use-cases/survey.js";
-import { effectOf } from "../../src/steps/kinds.js";
+import { acceptance } from "../../src/use-cases/adopt/adopt.js";
+import type { EtcdStart, HostObservation, ServiceFact } from "../../src/adapters/host/host.js";
+import { acceptedIn, markerText, readMarker, type AdoptedMarker } from "../../src/engine/observe/member-marker.js";
+import { desiredOf } from "../../src/engine/plan/desired.js";
+import { digestOf } from "../../src/base/files/digest.js";
+import { hopsBetween } from "../../src/base/versions/hops.js";
+import { planOf, survey, type Survey } from "../../src/use-cases/change/survey.js";
+import { effectOf } from "../../src/engine/steps/kinds.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { arrange, formOnce } from "../properties/arrange.js";

@@ -1,7 +1,7 @@
 /** Fake hosts with files, units and processes that quorate did not create. */
-import { EtcdError, type Member, type MemberListing, type MemberStatus } from "../../src/etcd/cluster.js";
-import type { Host, HostQuestion, PathStat, ProcessFact, Reachable, UnitFact } from "../../src/host/host.js";
-import { QuorateError } from "../../src/errors/errors.js";
+import { EtcdError, type Member, type MemberListing, type MemberStatus } from "../../src/adapters/etcd/cluster.js";
+import type { Host, HostQuestion, PathStat, ProcessFact, Reachable, UnitFact } from "../../src/adapters/host/host.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
 import type { World } from "../../src/world/world.js";
 
 export interface ForeignHost {

@@ -6,7 +6,7 @@ import {
   startedBy,
   expanded,
   splitWords,
-} from "../../src/host/unit-file.js";
+} from "../../src/adapters/host/unit-file.js";
 
 const unit = (...texts: string[]): string[] => texts;
 const nothing = (): undefined => undefined;

@@ -1,11 +1,11 @@
 import { spawn } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { openWorld } from "../../src/world/open.js";
-import { adviceOf } from "../../src/use-cases/advise.js";
+import { adviceOf } from "../../src/use-cases/inspect/advise.js";
 import { readSpecFile } from "../../src/cluster-file/load.js";
-import { applyPlan } from "../../src/use-cases/apply-plan.js";
-import { planAgain } from "../../src/use-cases/plan-again.js";
-import { planOf, survey } from "../../src/use-cases/survey.js";
+import { applyPlan } from "../../src/use-cases/change/apply-plan.js";
+import { planAgain } from "../../src/use-cases/change/plan-again.js";
+import { planOf, survey } from "../../src/use-cases/change/survey.js";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import { freePorts } from "../support/free-ports.js";
 import { until } from "../support/until.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import type { World } from "../../src/world/world.js";
-import type { Goal } from "../../src/plan/plan.js";
+import type { Goal } from "../../src/engine/plan/plan.js";
 
 /** Advice on a real cluster, from its processes and its members' status. */
 const folder = mkdtempSync(join(tmpdir(), "quorate-advise-"));

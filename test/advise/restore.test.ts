@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { advise } from "../../src/advise/advise.js";
-import type { RestoreNeeds } from "../../src/advise/input.js";
+import { advise } from "../../src/diagnosis/advise/advise.js";
+import type { RestoreNeeds } from "../../src/diagnosis/advise/input.js";
 import { withMember } from "./healthy-cluster.js";
 
 const mebibyte = 2 ** 20;

@@ -3,9 +3,9 @@
  * time. Each run has a page in __golden__, which also shows changes in timing.
  */
 import { expect, it } from "vitest";
-import type { RunEvent } from "../../src/apply/events.js";
+import type { RunEvent } from "../../src/engine/apply/events.js";
 import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import type { HostAction } from "../../src/host/host.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
 import { attempt, type AttemptOptions } from "../fake/attempt.js";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

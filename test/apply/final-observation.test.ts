@@ -1,13 +1,13 @@
 /** The final observation of a run waits for transient deviations, and reports unknown facts as deviations. */
 import { describe, expect, it, vi } from "vitest";
-import { observeFinally } from "../../src/apply/final-observation.js";
-import { Watcher } from "../../src/apply/watcher.js";
-import type { Deviation } from "../../src/conformance/deviation.js";
-import type { Expectation } from "../../src/conformance/expectation.js";
-import { EtcdError, type Member } from "../../src/etcd/cluster.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import type { Observation } from "../../src/observe/observation.js";
-import { expectationOf, survey } from "../../src/use-cases/survey.js";
+import { observeFinally } from "../../src/engine/apply/final-observation.js";
+import { Watcher } from "../../src/engine/apply/watcher.js";
+import type { Deviation } from "../../src/engine/conformance/deviation.js";
+import type { Expectation } from "../../src/engine/conformance/expectation.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import type { Observation } from "../../src/engine/observe/observation.js";
+import { expectationOf, survey } from "../../src/use-cases/change/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

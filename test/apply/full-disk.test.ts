@@ -6,9 +6,9 @@ import { tmpdir, userInfo } from "node:os";
 import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { openLedger, savedIn, saveIn } from "../../src/records/folder-ledger.js";
-import type { HostAction } from "../../src/host/host.js";
-import { openLocalHost } from "../../src/host/local-host.js";
+import { openLedger, savedIn, saveIn } from "../../src/adapters/records/folder-ledger.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
+import { openLocalHost } from "../../src/adapters/host/local-host.js";
 import { smallDisk, type SmallDisk } from "../support/small-disk.js";
 
 /** A snapshot in etcd's format: the pages of the database and their SHA-256. */

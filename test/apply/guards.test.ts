@@ -1,9 +1,9 @@
 /** The facts on which the quorum depends are checked again right before a step. Unknown facts do not count as good. */
 import { describe, expect, it } from "vitest";
-import { factsOf } from "../../src/observe/facts-of.js";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import { promoteMember } from "../../src/steps/promote-member.js";
-import { survey } from "../../src/use-cases/survey.js";
+import { factsOf } from "../../src/engine/observe/facts-of.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import { promoteMember } from "../../src/engine/steps/promote-member.js";
+import { survey } from "../../src/use-cases/change/survey.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

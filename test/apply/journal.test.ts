@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { Journal, parseJournal } from "../../src/apply/journal.js";
-import type { RunEvent } from "../../src/apply/events.js";
+import { Journal, parseJournal } from "../../src/engine/apply/journal.js";
+import type { RunEvent } from "../../src/engine/apply/events.js";
 import { FakeLedger } from "../fake/fake-ledger.js";
 
 const event = (stage: number): RunEvent => ({

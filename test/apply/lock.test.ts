@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { takeLock } from "../../src/apply/lock.js";
-import type { LockHolder } from "../../src/host/host.js";
+import { takeLock } from "../../src/engine/apply/lock.js";
+import type { LockHolder } from "../../src/adapters/host/host.js";
 import { FakeHost } from "../fake/fake-host.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -1,12 +1,12 @@
 /** The result of a run: its outcome, its records, and the cases in which it does not start. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { apply, type ApplyOptions, type Report } from "../../src/apply/apply.js";
-import type { RunEvent } from "../../src/apply/events.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import { EtcdError } from "../../src/etcd/cluster.js";
-import type { Goal, Problem } from "../../src/plan/plan.js";
-import { kindOf, type Step } from "../../src/steps/kinds.js";
-import { expectationOf, planOf, survey } from "../../src/use-cases/survey.js";
+import { apply, type ApplyOptions, type Report } from "../../src/engine/apply/apply.js";
+import type { RunEvent } from "../../src/engine/apply/events.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import type { Goal, Problem } from "../../src/engine/plan/plan.js";
+import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
+import { expectationOf, planOf, survey } from "../../src/use-cases/change/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -1,10 +1,10 @@
 /** The records of places and of unexpected members, from which `destroy` knows where to look. */
 import { beforeAll, expect, it } from "vitest";
-import { recordKnownMembers, recordUnexpectedMembers } from "../../src/apply/known-members.js";
+import { recordKnownMembers, recordUnexpectedMembers } from "../../src/engine/apply/known-members.js";
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import type { Observation } from "../../src/observe/observation.js";
-import type { Plan } from "../../src/plan/plan.js";
-import { survey } from "../../src/use-cases/survey.js";
+import type { Observation } from "../../src/engine/observe/observation.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
+import { survey } from "../../src/use-cases/change/survey.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { running } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -1,14 +1,14 @@
 /** Records of a run: known members, the reached version, the journal, the lock, and the results of steps. */
 import { describe, expect, it } from "vitest";
-import type { RunEvent } from "../../src/apply/events.js";
-import { Journal, parseJournal } from "../../src/apply/journal.js";
-import { recordKnownMembers, recordReached } from "../../src/apply/known-members.js";
-import { takeLock } from "../../src/apply/lock.js";
-import { emitRest, failureOf, type Begun } from "../../src/apply/step-events.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import type { Host } from "../../src/host/host.js";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import type { Plan } from "../../src/plan/plan.js";
+import type { RunEvent } from "../../src/engine/apply/events.js";
+import { Journal, parseJournal } from "../../src/engine/apply/journal.js";
+import { recordKnownMembers, recordReached } from "../../src/engine/apply/known-members.js";
+import { takeLock } from "../../src/engine/apply/lock.js";
+import { emitRest, failureOf, type Begun } from "../../src/engine/apply/step-events.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import type { Host } from "../../src/adapters/host/host.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
 import { FakeLedger } from "../fake/fake-ledger.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { stepOf } from "../properties/arbitrary/step.js";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { dialTimeoutOf, Restarts } from "../../src/apply/restarts.js";
-import type { PeerLink } from "../../src/etcd/cluster.js";
-import { connectedMembers } from "../../src/observe/connections.js";
-import type { EndpointObservation, Observation } from "../../src/observe/observation.js";
+import { dialTimeoutOf, Restarts } from "../../src/engine/apply/restarts.js";
+import type { PeerLink } from "../../src/adapters/etcd/cluster.js";
+import { connectedMembers } from "../../src/engine/observe/connections.js";
+import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const names = ["a", "b", "c"];

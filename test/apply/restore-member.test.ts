@@ -1,11 +1,11 @@
 /** A member that fails after its restart gets its earlier settings back, or the error says why not. */
 import { describe, expect, it } from "vitest";
-import type { StageContext } from "../../src/apply/perform-stage.js";
-import { putBack } from "../../src/apply/restore-member.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import { digestOf } from "../../src/files/digest.js";
-import type { MemberFacts } from "../../src/observe/facts.js";
-import type { RestartMember } from "../../src/steps/restart-member.js";
+import type { StageContext } from "../../src/engine/apply/perform-stage.js";
+import { putBack } from "../../src/engine/apply/restore-member.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { digestOf } from "../../src/base/files/digest.js";
+import type { MemberFacts } from "../../src/engine/observe/facts.js";
+import type { RestartMember } from "../../src/engine/steps/restart-member.js";
 import { otherwise, type Otherwise } from "../plan/world-of.js";
 import { stubs, type Lookup } from "./stub-watcher.js";
 

@@ -1,10 +1,10 @@
 /** A member that was adopted with a package's unit gets that unit and its drop-ins back if its first change fails. */
 import { expect, test } from "vitest";
-import { putBack } from "../../src/apply/restore-member.js";
-import type { StageContext } from "../../src/apply/perform-stage.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import type { HostAction } from "../../src/host/host.js";
-import type { RestartMember } from "../../src/steps/restart-member.js";
+import { putBack } from "../../src/engine/apply/restore-member.js";
+import type { StageContext } from "../../src/engine/apply/perform-stage.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
+import type { RestartMember } from "../../src/engine/steps/restart-member.js";
 import { otherwise } from "../plan/world-of.js";
 
 const unit = "/etc/systemd/system/etcd.service";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { EventBody } from "../../src/apply/events.js";
-import { Silence } from "../../src/apply/silence.js";
-import type { Step } from "../../src/steps/kinds.js";
+import type { EventBody } from "../../src/engine/apply/events.js";
+import { Silence } from "../../src/engine/apply/silence.js";
+import type { Step } from "../../src/engine/steps/kinds.js";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,8 +1,8 @@
 /** A watcher with given facts, which logs its observations, and a clock that advances only when it is set or sleeps. */
-import type { Emit, EventBody } from "../../src/apply/events.js";
-import type { Watcher } from "../../src/apply/watcher.js";
+import type { Emit, EventBody } from "../../src/engine/apply/events.js";
+import type { Watcher } from "../../src/engine/apply/watcher.js";
 import type { World } from "../../src/world/world.js";
-import type { Facts } from "../../src/observe/facts.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 export interface Lookup {

@@ -1,11 +1,11 @@
 /** A wait ends with the effect, a timeout, a failed process, a lost quorum, or missing connections. */
 import { describe, expect, it } from "vitest";
-import { QuorumWatch } from "../../src/apply/quorum-watch.js";
-import { Connecting } from "../../src/apply/wait-for-connections.js";
-import { missing, waitForEffect, waitForGuard } from "../../src/apply/wait.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import { withMember, type Facts, type MemberFacts } from "../../src/observe/facts.js";
-import type { Step } from "../../src/steps/kinds.js";
+import { QuorumWatch } from "../../src/engine/apply/quorum-watch.js";
+import { Connecting } from "../../src/engine/apply/wait-for-connections.js";
+import { missing, waitForEffect, waitForGuard } from "../../src/engine/apply/wait.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
+import type { Step } from "../../src/engine/steps/kinds.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { stepOf } from "../properties/arbitrary/step.js";
 import { otherwise, type Otherwise } from "../plan/world-of.js";

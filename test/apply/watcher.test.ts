@@ -1,9 +1,9 @@
 /** Which facts a watcher observes again, and which earlier ones it keeps. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { changedSources, Watcher } from "../../src/apply/watcher.js";
-import type { MemberFacts } from "../../src/observe/facts.js";
-import type { Observation } from "../../src/observe/observation.js";
-import { survey } from "../../src/use-cases/survey.js";
+import { changedSources, Watcher } from "../../src/engine/apply/watcher.js";
+import type { MemberFacts } from "../../src/engine/observe/facts.js";
+import type { Observation } from "../../src/engine/observe/observation.js";
+import { survey } from "../../src/use-cases/change/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeHost } from "../fake/fake-host.js";
 import { FakeWorld } from "../fake/fake-world.js";

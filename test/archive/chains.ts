@@ -1,9 +1,9 @@
 /** Chains without etcd. The backup has revision 7, and each later revision puts its own number. */
-import { readChain } from "../../src/archive/chain.js";
-import { contentsIn } from "../../src/archive/contents.js";
-import type { Content } from "../../src/archive/transactions.js";
-import { writeSegment } from "../../src/archive/write-segment.js";
-import { Event, KeyValue } from "../../src/etcd/proto/kv.js";
+import { readChain } from "../../src/data/archive/chain.js";
+import { contentsIn } from "../../src/data/archive/contents.js";
+import type { Content } from "../../src/data/archive/transactions.js";
+import { writeSegment } from "../../src/data/archive/write-segment.js";
+import { Event, KeyValue } from "../../src/adapters/etcd/proto/kv.js";
 import { chooseBackup, QuorateError, readCatalogue, type Backup, type Store, type Vault } from "../../src/index.js";
 import { putBackup, storeWith } from "../backup/stores.js";
 

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Listing } from "../../src/archive/listing.js";
-import { groupsIn } from "../../src/archive/merge-groups.js";
-import { NameTable } from "../../src/archive/name-table.js";
-import { parseName, stemOf } from "../../src/archive/segment-name.js";
+import { Listing } from "../../src/data/archive/listing.js";
+import { groupsIn } from "../../src/data/archive/merge-groups.js";
+import { NameTable } from "../../src/data/archive/name-table.js";
+import { parseName, stemOf } from "../../src/data/archive/segment-name.js";
 import { memoryVault, range } from "./chains.js";
 
 interface Drawn {

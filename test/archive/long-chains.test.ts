@@ -1,6 +1,6 @@
 /** Retention and the catalogue beside long chains, in S3. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { chainFolder, stemOf } from "../../src/archive/segment-name.js";
+import { chainFolder, stemOf } from "../../src/data/archive/segment-name.js";
 import { backupState, pruneBackups, readCatalogue } from "../../src/index.js";
 import { putBackup, storeWith } from "../backup/stores.js";
 import { mockEnvironment, MockS3 } from "../vault/mock-s3.js";

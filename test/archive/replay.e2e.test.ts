@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { snapshotAt } from "../../src/archive/snapshot-at.js";
-import { compareWithManifest } from "../../src/backup/proof.js";
-import { op } from "../../src/etcd/keys/txn.js";
+import { snapshotAt } from "../../src/data/archive/snapshot-at.js";
+import { compareWithManifest } from "../../src/data/backup/proof.js";
+import { op } from "../../src/adapters/etcd/keys/txn.js";
 import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
 import { until } from "../support/until.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";

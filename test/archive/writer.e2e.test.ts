@@ -2,11 +2,11 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { ArchiveEvent } from "../../src/archive/events.js";
-import { op } from "../../src/etcd/keys/txn.js";
-import { runArchive } from "../../src/use-cases/archive.js";
-import { backupState } from "../../src/use-cases/backup-state.js";
-import { takeBackup } from "../../src/use-cases/take-backup.js";
+import type { ArchiveEvent } from "../../src/data/archive/events.js";
+import { op } from "../../src/adapters/etcd/keys/txn.js";
+import { runArchive } from "../../src/use-cases/archive/archive.js";
+import { backupState } from "../../src/use-cases/backup/backup-state.js";
+import { takeBackup } from "../../src/use-cases/backup/take-backup.js";
 import { until } from "../support/until.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
 

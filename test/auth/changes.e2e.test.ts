@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { TlsMaterial } from "../etcd-client/client.js";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import { ChangingSite, type Wanted } from "../changes/site.js";
 import { healthLines, said } from "../cli/quorate.js";

@@ -1,10 +1,10 @@
 /** A member that denies its status to this user is not down, but no plan can include it. */
 import { expect, test } from "vitest";
-import { advise } from "../../src/advise/advise.js";
-import { EtcdError, type Member } from "../../src/etcd/cluster.js";
-import { observeEndpoint } from "../../src/observe/observe.js";
-import { deniedHazards } from "../../src/plan/hazards/auth.js";
-import type { HazardContext } from "../../src/plan/hazards.js";
+import { advise } from "../../src/diagnosis/advise/advise.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
+import { observeEndpoint } from "../../src/engine/observe/observe.js";
+import { deniedHazards } from "../../src/engine/plan/hazards/auth.js";
+import type { HazardContext } from "../../src/engine/plan/hazards.js";
 import { healthyCluster } from "../advise/healthy-cluster.js";
 
 const failing = (status: number): Member => {

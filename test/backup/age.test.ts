@@ -4,10 +4,10 @@ import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { decrypted } from "../../src/backup/age-payload.js";
-import { readPart, writePart } from "../../src/backup/parts.js";
-import { writeSigned } from "../../src/backup/signed.js";
-import { wholeOf } from "../../src/vault/whole.js";
+import { decrypted } from "../../src/data/backup/age-payload.js";
+import { readPart, writePart } from "../../src/data/backup/parts.js";
+import { writeSigned } from "../../src/data/backup/signed.js";
+import { wholeOf } from "../../src/adapters/vault/whole.js";
 import { needProgram } from "../support/programs.js";
 import { storeWith, testFolder } from "./stores.js";
 

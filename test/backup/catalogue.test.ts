@@ -3,8 +3,8 @@ import { appendFileSync, copyFileSync, existsSync, readFileSync, rmSync, truncat
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { folderOf, manifestOf, proofOf } from "../../src/backup/names.js";
-import { noteStored } from "../../src/backup/notes.js";
+import { folderOf, manifestOf, proofOf } from "../../src/data/backup/names.js";
+import { noteStored } from "../../src/data/backup/notes.js";
 import { chooseBackup, fetchSnapshot, readCatalogue } from "../../src/index.js";
 import { flipByte } from "./site.js";
 import { putBackup, storeWith } from "./stores.js";

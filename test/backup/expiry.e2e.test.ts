@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { compareWithManifest } from "../../src/backup/proof.js";
+import { compareWithManifest } from "../../src/data/backup/proof.js";
 import { fetchSnapshot, takeBackup } from "../../src/index.js";
 import { presentVersions, projectCache } from "../support/etcd-binaries.js";
 import { sampled } from "../support/sample.js";

@@ -1,9 +1,9 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { fanOut } from "../../src/backup/fan-out.js";
+import { fanOut } from "../../src/data/backup/fan-out.js";
 import type { QuorateError, Vault } from "../../src/index.js";
-import { folderVault } from "../../src/vault/folder-vault.js";
-import { guarded } from "../../src/vault/guarded-vault.js";
+import { folderVault } from "../../src/adapters/vault/folder-vault.js";
+import { guarded } from "../../src/adapters/vault/guarded-vault.js";
 import { storeWith } from "./stores.js";
 
 test.each([false, true])(

@@ -1,9 +1,9 @@
 /** Which members may be the source of a backup, by what they answer. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { majorityAmong } from "../../src/backup/majority.js";
-import { askMembers, lastResorts } from "../../src/backup/source.js";
-import { EtcdError, type Member } from "../../src/etcd/cluster.js";
-import { compareSources, hasMajorityReached } from "../../src/use-cases/compare-sources.js";
+import { majorityAmong } from "../../src/data/backup/majority.js";
+import { askMembers, lastResorts } from "../../src/data/backup/source.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
+import { compareSources, hasMajorityReached } from "../../src/use-cases/backup/compare-sources.js";
 
 /** In place of a hash: the member does not answer that request. */
 const never = -1;

@@ -1,8 +1,8 @@
 import { utimesSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { newName, numberOf } from "../../src/backup/names.js";
-import { reasonsToKeep, type RestorePoint } from "../../src/backup/retention.js";
+import { newName, numberOf } from "../../src/data/backup/names.js";
+import { reasonsToKeep, type RestorePoint } from "../../src/data/backup/retention.js";
 import type { Keep } from "../../src/cluster-file/backup-spec.js";
 import { pruneBackups } from "../../src/index.js";
 import { putBackup, storeWith } from "./stores.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { stateOf } from "../../src/backup/state.js";
+import { stateOf } from "../../src/data/backup/state.js";
 import { readCatalogue } from "../../src/index.js";
 import { putBackup, specWith, storeWith } from "./stores.js";
 

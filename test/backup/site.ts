@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Member } from "../../src/etcd/cluster.js";
+import type { Member } from "../../src/adapters/etcd/cluster.js";
 import { loadSpec, openWorld, type BackupState, type Spec, type World } from "../../src/index.js";
 import { LocalOperator, said, type Ended } from "../cli/quorate.js";
 import { etcdFolder } from "../support/etcd-binaries.js";

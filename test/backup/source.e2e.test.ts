@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { EtcdError, type Member } from "../../src/etcd/cluster.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
 import { backupRound, backupState, readContext, takeBackup, verifyBackup, type World } from "../../src/index.js";
 import { until } from "../support/until.js";
 import { BackupSite } from "./site.js";

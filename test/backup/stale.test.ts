@@ -1,6 +1,6 @@
 /** A copy of `--allow-stale` is listed, but stands in for a backup nowhere. */
 import { expect, test } from "vitest";
-import { numberOf } from "../../src/backup/names.js";
+import { numberOf } from "../../src/data/backup/names.js";
 import { backupState, chooseBackup, pruneBackups, readCatalogue } from "../../src/index.js";
 import { putBackup, storeWith } from "./stores.js";
 

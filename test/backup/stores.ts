@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { folderOf, manifestOf, newName, proofOf } from "../../src/backup/names.js";
-import { writePart } from "../../src/backup/parts.js";
-import { writeSigned } from "../../src/backup/signed.js";
+import { folderOf, manifestOf, newName, proofOf } from "../../src/data/backup/names.js";
+import { writePart } from "../../src/data/backup/parts.js";
+import { writeSigned } from "../../src/data/backup/signed.js";
 import { openBackups, parseSpec, type Store, type StoreOptions, type Vault } from "../../src/index.js";
 
 export function testFolder(): string {

@@ -5,12 +5,12 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { unpackLimits } from "../../src/backup/unpack/extract.js";
-import { unpackSnapshot, type UnpackOptions } from "../../src/backup/unpack/unpack-snapshot.js";
-import { writeBoltFile } from "../../src/etcd/database/bolt-writer.js";
-import { revisionKey } from "../../src/etcd/database/mvcc.js";
-import { KeyValue } from "../../src/etcd/proto/kv.js";
-import { messageOf } from "../../src/etcd/wal/fields.js";
+import { unpackLimits } from "../../src/data/backup/unpack/extract.js";
+import { unpackSnapshot, type UnpackOptions } from "../../src/data/backup/unpack/unpack-snapshot.js";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
+import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
 import { testFolder } from "../pki/test-folder.js";
 import { segmentsOf, state } from "../recovery/sample-log.js";
 

@@ -1,8 +1,8 @@
 /** Evidence about members a, b, c… as plain values. */
 import type { Spec } from "../../src/cluster-file/spec.js";
-import type { HostObservation, Reachable, ServiceFact } from "../../src/host/host.js";
-import type { MemberStatus } from "../../src/etcd/cluster.js";
-import type { EndpointObservation } from "../../src/observe/observation.js";
+import type { HostObservation, Reachable, ServiceFact } from "../../src/adapters/host/host.js";
+import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
+import type { EndpointObservation } from "../../src/engine/observe/observation.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 export const specAt = (...addresses: string[]): Spec => {

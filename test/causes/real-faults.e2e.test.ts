@@ -4,9 +4,9 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { loadSpec, type Spec } from "../../src/index.js";
-import { trustPaths } from "../../src/observe/question.js";
-import type { ClusterVerdict } from "../../src/observe/verdict/verdict.js";
-import { publishSet } from "../../src/pki/sets.js";
+import { trustPaths } from "../../src/engine/observe/question.js";
+import type { ClusterVerdict } from "../../src/engine/observe/verdict/verdict.js";
+import { publishSet } from "../../src/adapters/pki/sets.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 
 const flat = (text: string): string => text.replace(/\s+/g, " ");

@@ -1,10 +1,10 @@
 /** The state of a cluster from the answers of its members. */
 import { expect, test } from "vitest";
-import { EtcdError } from "../../src/etcd/cluster.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import { endpointAfter } from "../../src/observe/failed-request.js";
-import type { EndpointObservation, Observation } from "../../src/observe/observation.js";
-import { judgeCluster } from "../../src/observe/verdict/judge-cluster.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { endpointAfter } from "../../src/engine/observe/failed-request.js";
+import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.js";
+import { judgeCluster } from "../../src/engine/observe/verdict/judge-cluster.js";
 import { plain } from "../../src/render/style.js";
 import { verdictLines } from "../../src/render/verdict-text.js";
 import { sampleSpec } from "../fake/sample-spec.js";

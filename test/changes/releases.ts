@@ -2,9 +2,9 @@
 import { createHash } from "node:crypto";
 import { constants, copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { thisArch } from "../../src/release/arch.js";
-import { cacheRoot } from "../../src/release/cache.js";
-import { compareVersions, lineOf } from "../../src/release/versions.js";
+import { thisArch } from "../../src/adapters/release/arch.js";
+import { cacheRoot } from "../../src/adapters/release/cache.js";
+import { compareVersions, lineOf } from "../../src/base/versions/versions.js";
 import { projectCache, testRoots } from "../support/etcd-binaries.js";
 
 const names = ["etcd", "etcdctl", "etcdutl"] as const;

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
-import { startProcess } from "../../src/host/process-commands.js";
+import { startProcess } from "../../src/adapters/host/process-commands.js";
 import { said } from "../cli/quorate.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { until } from "../support/until.js";

@@ -1,7 +1,7 @@
 /** Upgrades and downgrades while clients write and read through all members. */
 import { afterEach, describe, expect, it } from "vitest";
-import type { Verdict } from "../../src/drill/verdict.js";
-import { compareVersions } from "../../src/release/versions.js";
+import type { Verdict } from "../../src/diagnosis/drill/verdict.js";
+import { compareVersions } from "../../src/base/versions/versions.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import { said } from "../cli/quorate.js";
 import { howToGet, newestOf } from "./releases.js";

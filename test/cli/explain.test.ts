@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { sectionOf } from "../../src/use-cases/explain.js";
+import { sectionOf } from "../../src/use-cases/inspect/explain.js";
 import { quorate } from "./memory-terminal.js";
 
 describe("`quorate explain`", () => {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { errorLines } from "../../src/render/error-text.js";
-import { QuorateError } from "../../src/errors/errors.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
 import { openSession } from "../../src/cli/session.js";
 import { viewOf } from "../../src/cli/live-view.js";
 import { collect, fakeTerminal } from "./fake-terminal.js";

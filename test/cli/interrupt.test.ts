@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { onInterrupt } from "../../src/cli/interrupt.js";
-import { openLocalShell } from "../../src/host/local-host.js";
+import { openLocalShell } from "../../src/adapters/host/local-host.js";
 import { fakeTerminal } from "./fake-terminal.js";
 
 describe("an interrupt", () => {

@@ -1,6 +1,6 @@
 /** `npx vitest run --project unit test/cli/output.test.ts -u` updates schema/output.schema.json. */
 import { expect, it } from "vitest";
-import type { RunEvent } from "../../src/apply/events.js";
+import type { RunEvent } from "../../src/engine/apply/events.js";
 import { jsonText } from "../../src/render/printable.js";
 import { eventJson } from "../../src/render/run-json.js";
 import { attempt } from "../fake/attempt.js";

@@ -1,6 +1,6 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
-import { printedStepFields } from "../../src/deprecated/step-fields.js";
+import { printedStepFields } from "../../src/library/deprecated/step-fields.js";
 import { verdict } from "./output-verdict.js";
 import { keyAnswers, keyDifference } from "./output-keys.js";
 import { diagnosis } from "../recovery/output.js";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { openSession } from "../../src/cli/session.js";
 import { printHealth } from "../../src/cli/prove.js";
 import type { Terminal } from "../../src/cli/terminal.js";
-import { judgeHealth, type MemberHealth } from "../../src/observe/health.js";
+import { judgeHealth, type MemberHealth } from "../../src/engine/observe/health.js";
 
 const member = (name: string, error?: string): MemberHealth => ({
   ...{ name, url: `https://${name}:2379`, healthy: error === undefined, tookMilliseconds: 1.687897, error },

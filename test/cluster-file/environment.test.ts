@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
 import { parseEnvironmentFile } from "../../src/cluster-file/environment-file.js";
 import { readEnvironment, tutorialVariables } from "../../src/cluster-file/environment.js";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
 import { readSpec } from "../../src/cluster-file/load.js";
 import { decodeText } from "../../src/cluster-file/text/document.js";
 import { writeSpec } from "../../src/cluster-file/write.js";

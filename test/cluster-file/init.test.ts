@@ -1,6 +1,6 @@
 import { createServer, type AddressInfo } from "node:net";
 import { expect, test } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
 import { draftFrom, freeClientPorts, isFreePort, type InitSources } from "../../src/cluster-file/init.js";
 import { writeSpec } from "../../src/cluster-file/write.js";
 import { read } from "./reading.js";

@@ -1,4 +1,4 @@
-import { QuorateError, QuorateErrors } from "../../src/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
 import type { ReadOptions } from "../../src/cluster-file/file-context.js";
 import { parseSpec, readSpec } from "../../src/cluster-file/load.js";
 import type { Spec } from "../../src/cluster-file/spec.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { judgeVersion } from "../../src/release/policy.js";
+import { judgeVersion } from "../../src/base/versions/policy.js";
 import { everyFlag } from "../../src/cluster-file/flags/lines.js";
 import { forbiddenFlag } from "../../src/cluster-file/flags/forbidden.js";
 import { problemsOf, read, three, reported, warningsOf } from "./reading.js";

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { QuorateErrors } from "../../src/errors/errors.js";
+import { QuorateErrors } from "../../src/base/errors/errors.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import { machine } from "./arbitraries.js";
 import { problemsOf, read, three, reported, type Overrides } from "./reading.js";

@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import { gatesOf } from "../../src/cluster-file/flags/gates.js";
 import { everyFlag } from "../../src/cluster-file/flags/lines.js";
 import { settingsFor, type Settings } from "../../src/cluster-file/flags/translate.js";
-import { effectiveSettings } from "../../src/plan/etcd-settings.js";
+import { effectiveSettings } from "../../src/engine/plan/etcd-settings.js";
 import { etcdFolder, presentVersions } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
 import { sampled } from "../support/sample.js";

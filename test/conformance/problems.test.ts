@@ -1,8 +1,8 @@
 /** Deviations that are reported in addition to a plan's problems: for an empty plan, and at the end of a run. */
 import { expect, it } from "vitest";
-import { deviates, transient } from "../../src/conformance/deviation.js";
-import { problemsLeft, problemsOf } from "../../src/conformance/problems.js";
-import type { Problem } from "../../src/plan/plan.js";
+import { deviates, transient } from "../../src/engine/conformance/deviation.js";
+import { problemsLeft, problemsOf } from "../../src/engine/conformance/problems.js";
+import type { Problem } from "../../src/engine/plan/plan.js";
 
 const reported = (member: string | undefined, severity: Problem["severity"] = "degraded"): Problem => ({
   ...{ code: "E_CA_WAITS", member, message: "", severity },

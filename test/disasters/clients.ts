@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect } from "vitest";
-import { swapFile } from "../../src/files/durable-file.js";
+import { swapFile } from "../../src/base/files/durable-file.js";
 import { until } from "../lab/execute.js";
 import { project } from "../lab/folders.js";
 import { said, type Operator } from "../lab/operator.js";

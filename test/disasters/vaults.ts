@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
-import type { BackupRow } from "../../src/backup/rows.js";
+import type { BackupRow } from "../../src/data/backup/rows.js";
 import { said } from "../lab/operator.js";
 import type { Scene } from "./scene.js";
 

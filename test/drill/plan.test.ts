@@ -1,9 +1,9 @@
 /** Which fault a drill plans, and when it refuses. */
 import { describe, expect, it } from "vitest";
-import { reportOf } from "../../src/drill/report.js";
+import { reportOf } from "../../src/diagnosis/drill/report.js";
 import { parseSpec, planDrill, type DrillOptions } from "../../src/index.js";
-import { withMember } from "../../src/observe/facts.js";
-import { kindOf } from "../../src/steps/kinds.js";
+import { withMember } from "../../src/engine/observe/facts.js";
+import { kindOf } from "../../src/engine/steps/kinds.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

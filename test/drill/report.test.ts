@@ -1,10 +1,10 @@
 /** How the evidence of a drill becomes its verdict. */
 import { expect, it, vi } from "vitest";
-import type { Workload } from "../../src/drill/clients/workload.js";
-import { reportOf, type DrillEvidence } from "../../src/drill/report.js";
-import type { FindingKind, Verdict } from "../../src/drill/verdict.js";
-import type { ErrorCode } from "../../src/errors/errors.js";
-import { endOfRun, underLoad } from "../../src/use-cases/under-load.js";
+import type { Workload } from "../../src/diagnosis/drill/clients/workload.js";
+import { reportOf, type DrillEvidence } from "../../src/diagnosis/drill/report.js";
+import type { FindingKind, Verdict } from "../../src/diagnosis/drill/verdict.js";
+import type { ErrorCode } from "../../src/base/errors/errors.js";
+import { endOfRun, underLoad } from "../../src/use-cases/drill/under-load.js";
 
 const subject = { run: "1", cluster: "x", at: "", fault: "kill-leader", member: "a", version: "3.5.30" } as const;
 

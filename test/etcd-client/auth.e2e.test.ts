@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { etcdErrorName, openClient, prefixEnd, type EtcdClient, type UserCredentials } from "./client.js";
-import { EtcdError } from "../../src/etcd/cluster.js";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 

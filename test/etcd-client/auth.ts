@@ -1,5 +1,5 @@
 /** Users, roles and permissions. */
-import { Permission_Type } from "../../src/etcd/proto/auth.js";
+import { Permission_Type } from "../../src/adapters/etcd/proto/auth.js";
 import {
   AuthDefinition,
   AuthDisableRequest,
@@ -25,11 +25,11 @@ import {
   type AuthUserGetResponse,
   type AuthUserListResponse,
   type AuthenticateResponse,
-} from "../../src/etcd/proto/rpc.js";
-import type { CallOptions } from "../../src/etcd/transport/call.js";
-import { methodOf, type Method } from "../../src/etcd/transport/method.js";
-import { bytesOf, type Bytes } from "../../src/etcd/keys/bytes.js";
-import type { Caller } from "../../src/etcd/transport/caller.js";
+} from "../../src/adapters/etcd/proto/rpc.js";
+import type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
+import { methodOf, type Method } from "../../src/adapters/etcd/transport/method.js";
+import { bytesOf, type Bytes } from "../../src/adapters/etcd/keys/bytes.js";
+import type { Caller } from "../../src/adapters/etcd/transport/caller.js";
 
 export type PermissionKind = "read" | "write" | "readwrite";
 

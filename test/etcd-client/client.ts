@@ -1,21 +1,21 @@
 /** A typed client for etcd's complete API at one endpoint. 64-bit numbers are bigint. Calls are not retried. */
 import { authOf, type Auth } from "./auth.js";
-import { Caller, type UserCredentials } from "../../src/etcd/transport/caller.js";
+import { Caller, type UserCredentials } from "../../src/adapters/etcd/transport/caller.js";
 import { maintenanceOf, type Maintenance } from "./maintenance.js";
 import { membershipOf, type Membership } from "./membership.js";
-import type { KeyClient, Kv, Lease } from "../../src/etcd/keys/api.js";
-import { keyClient } from "../../src/etcd/keys/client.js";
-import { Connection, type ConnectionOptions } from "../../src/etcd/transport/connection.js";
+import type { KeyClient, Kv, Lease } from "../../src/adapters/etcd/keys/api.js";
+import { keyClient } from "../../src/adapters/etcd/keys/client.js";
+import { Connection, type ConnectionOptions } from "../../src/adapters/etcd/transport/connection.js";
 
-export { prefixEnd, type Bytes } from "../../src/etcd/keys/bytes.js";
-export { compare, op, type Comparison } from "../../src/etcd/keys/txn.js";
-export { CompactedError, type WatchBatch, type WatchOptions } from "../../src/etcd/keys/api.js";
-export { etcdErrorName, type EtcdErrorName } from "../../src/etcd/keys/error-names.js";
-export { mayBeApplied } from "../../src/etcd/keys/may-be-applied.js";
-export { AlarmType } from "../../src/etcd/proto/rpc.js";
+export { prefixEnd, type Bytes } from "../../src/adapters/etcd/keys/bytes.js";
+export { compare, op, type Comparison } from "../../src/adapters/etcd/keys/txn.js";
+export { CompactedError, type WatchBatch, type WatchOptions } from "../../src/adapters/etcd/keys/api.js";
+export { etcdErrorName, type EtcdErrorName } from "../../src/adapters/etcd/keys/error-names.js";
+export { mayBeApplied } from "../../src/adapters/etcd/keys/may-be-applied.js";
+export { AlarmType } from "../../src/adapters/etcd/proto/rpc.js";
 export type { Auth, Kv, Lease, Maintenance, Membership, UserCredentials };
-export type { CallOptions } from "../../src/etcd/transport/call.js";
-export type { TlsMaterial } from "../../src/etcd/transport/dial.js";
+export type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
+export type { TlsMaterial } from "../../src/adapters/etcd/transport/dial.js";
 
 export interface ClientOptions extends ConnectionOptions {
   /** Authenticate with a password. By default, etcd takes the user from the CN of the client certificate. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { EtcdError } from "../../src/etcd/cluster.js";
-import { etcdErrorName } from "../../src/etcd/keys/error-names.js";
-import { mayBeApplied } from "../../src/etcd/keys/may-be-applied.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import { etcdErrorName } from "../../src/adapters/etcd/keys/error-names.js";
+import { mayBeApplied } from "../../src/adapters/etcd/keys/may-be-applied.js";
 
 const status = (code: number, message: string): EtcdError => new EtcdError("status", message, code);
 

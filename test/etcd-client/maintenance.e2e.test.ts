@@ -5,8 +5,8 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { AlarmType, etcdErrorName, openClient, type EtcdClient } from "./client.js";
-import { EtcdError } from "../../src/etcd/cluster.js";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 

@@ -17,11 +17,11 @@ import {
   type HashKVResponse,
   type MoveLeaderResponse,
   type StatusResponse,
-} from "../../src/etcd/proto/rpc.js";
-import type { CallOptions } from "../../src/etcd/transport/call.js";
-import { checkedSnapshot } from "../../src/etcd/member-changes.js";
-import { methodOf } from "../../src/etcd/transport/method.js";
-import type { Caller } from "../../src/etcd/transport/caller.js";
+} from "../../src/adapters/etcd/proto/rpc.js";
+import type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
+import { checkedSnapshot } from "../../src/adapters/etcd/member-changes.js";
+import { methodOf } from "../../src/adapters/etcd/transport/method.js";
+import type { Caller } from "../../src/adapters/etcd/transport/caller.js";
 
 export type DowngradeAction = "validate" | "enable" | "cancel";
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { etcdErrorName, openClient, type EtcdClient } from "./client.js";
-import { EtcdError } from "../../src/etcd/cluster.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
 import { configChange } from "../support/config-change.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";

@@ -11,10 +11,10 @@ import {
   type MemberPromoteResponse,
   type MemberRemoveResponse,
   type MemberUpdateResponse,
-} from "../../src/etcd/proto/rpc.js";
-import type { CallOptions } from "../../src/etcd/transport/call.js";
-import { methodOf } from "../../src/etcd/transport/method.js";
-import type { Caller } from "../../src/etcd/transport/caller.js";
+} from "../../src/adapters/etcd/proto/rpc.js";
+import type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
+import { methodOf } from "../../src/adapters/etcd/transport/method.js";
+import type { Caller } from "../../src/adapters/etcd/transport/caller.js";
 
 /** Every call rejects with EtcdError; etcdErrorName returns the reason why etcd refused a change. */
 export interface Membership {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openClient, prefixEnd, type EtcdClient, type WatchBatch, type WatchOptions } from "./client.js";
-import type { EtcdError } from "../../src/etcd/cluster.js";
+import type { EtcdError } from "../../src/adapters/etcd/cluster.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { until } from "../support/until.js";

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openClient } from "../etcd-client/client.js";
-import type { Cluster } from "../../src/etcd/cluster.js";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
+import type { Cluster } from "../../src/adapters/etcd/cluster.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { until } from "../support/until.js";
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";

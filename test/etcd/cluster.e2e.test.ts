@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { EtcdError, type Cluster, type Member } from "../../src/etcd/cluster.js";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
+import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { until } from "../support/until.js";

@@ -9,7 +9,7 @@ import {
 import { loadSync } from "@grpc/proto-loader";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compare, op, openClient, prefixEnd, type EtcdClient } from "../etcd-client/client.js";
-import { EtcdError } from "../../src/etcd/cluster.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 

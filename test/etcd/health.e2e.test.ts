@@ -1,8 +1,8 @@
 /** The health check on real clusters: that it writes nothing, and the effect of alarms and a lost quorum. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { AlarmType, openClient, type EtcdClient } from "../etcd-client/client.js";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
-import { proveHealth, type Health } from "../../src/observe/health.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
+import { proveHealth, type Health } from "../../src/engine/observe/health.js";
 import { presentVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { until } from "../support/until.js";

@@ -1,9 +1,9 @@
 import { openSync, readSync, closeSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
-import { clusterIdOf, memberIdOf } from "../../src/etcd/identity.js";
-import { readWalIdentity } from "../../src/etcd/wal-identity.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
+import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
+import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd } from "../support/real-etcd.js";
 

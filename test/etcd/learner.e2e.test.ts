@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { etcdErrorName, openClient, type EtcdClient } from "../etcd-client/client.js";
-import { EtcdError, type Cluster } from "../../src/etcd/cluster.js";
-import { openCluster } from "../../src/etcd/grpc-cluster.js";
+import { EtcdError, type Cluster } from "../../src/adapters/etcd/cluster.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { configChange } from "../support/config-change.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { alarmsIn, memberState, statusIn } from "../../src/etcd/member-state.js";
-import { AlarmResponse, AlarmType, StatusResponse } from "../../src/etcd/proto/rpc.js";
-import { Connection } from "../../src/etcd/transport/connection.js";
+import { alarmsIn, memberState, statusIn } from "../../src/adapters/etcd/member-state.js";
+import { AlarmResponse, AlarmType, StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
+import { Connection } from "../../src/adapters/etcd/transport/connection.js";
 import { answer, fakeGrpcServer, type FakeGrpcServer } from "../support/fake-grpc-server.js";
 
 const clock = { milliseconds: 0 };

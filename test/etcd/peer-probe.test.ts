@@ -1,6 +1,6 @@
 import { createServer, type Server } from "node:http";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { openPeerProbe, type PeerProbe } from "../../src/etcd/peer-probe.js";
+import { openPeerProbe, type PeerProbe } from "../../src/adapters/etcd/peer-probe.js";
 import { freePorts } from "../support/free-ports.js";
 import { tcpProxy, type TcpProxy } from "../support/tcp-proxy.js";
 

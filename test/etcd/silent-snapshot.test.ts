@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { memberChanges } from "../../src/etcd/member-changes.js";
-import { SnapshotResponse } from "../../src/etcd/proto/rpc.js";
-import { Connection } from "../../src/etcd/transport/connection.js";
+import { memberChanges } from "../../src/adapters/etcd/member-changes.js";
+import { SnapshotResponse } from "../../src/adapters/etcd/proto/rpc.js";
+import { Connection } from "../../src/adapters/etcd/transport/connection.js";
 import { fakeGrpcServer, framed } from "../support/fake-grpc-server.js";
 
 afterEach(() => void vi.useRealTimers());

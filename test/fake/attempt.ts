@@ -1,16 +1,16 @@
 /** One run of quorate in a fake world: survey, plan, and apply the plan unless it is empty or refused. */
-import { applyPlan, type ApplyPlanOptions } from "../../src/use-cases/apply-plan.js";
-import type { Report } from "../../src/apply/apply.js";
-import type { RunEvent } from "../../src/apply/events.js";
-import { deviationsFrom } from "../../src/conformance/judge.js";
-import { unexpectedMembersIn } from "../../src/conformance/unexpected-members.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import type { Facts } from "../../src/observe/facts.js";
-import { factsOf } from "../../src/observe/facts-of.js";
-import { observe } from "../../src/observe/observe.js";
-import { isEmpty, refused, type Goal, type Plan } from "../../src/plan/plan.js";
+import { applyPlan, type ApplyPlanOptions } from "../../src/use-cases/change/apply-plan.js";
+import type { Report } from "../../src/engine/apply/apply.js";
+import type { RunEvent } from "../../src/engine/apply/events.js";
+import { deviationsFrom } from "../../src/engine/conformance/judge.js";
+import { unexpectedMembersIn } from "../../src/engine/conformance/unexpected-members.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
+import { factsOf } from "../../src/engine/observe/facts-of.js";
+import { observe } from "../../src/engine/observe/observe.js";
+import { isEmpty, refused, type Goal, type Plan } from "../../src/engine/plan/plan.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { expectationOf, planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/survey.js";
+import { expectationOf, planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/change/survey.js";
 import type { FakeOperator, FakeSession, FakeWorld } from "./fake-world.js";
 import { Killed } from "./killed.js";
 import { atEachBoundary } from "../support/step-boundaries.js";

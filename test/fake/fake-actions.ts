@@ -1,8 +1,8 @@
 /** Performs each HostAction on a fake machine, and fails in the same cases as the real command. */
 import { posix } from "node:path";
-import { QuorateError } from "../../src/errors/errors.js";
-import type { HostAction } from "../../src/host/host.js";
-import { sha256Of } from "../../src/files/digest.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
+import { sha256Of } from "../../src/base/files/digest.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";
 import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";

@@ -1,5 +1,5 @@
 /** Users and roles of a fake cluster, with the errors of etcd (server/auth/store.go). */
-import { EtcdError, type AuthChange, type MemberAuth } from "../../src/etcd/cluster.js";
+import { EtcdError, type AuthChange, type MemberAuth } from "../../src/adapters/etcd/cluster.js";
 import type { Grant } from "../../src/cluster-file/grant.js";
 import type { FakeReplica } from "./fake-replica.js";
 

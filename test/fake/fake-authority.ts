@@ -7,8 +7,8 @@ import type {
   MemberTrust,
   TrustFile,
   CertificateCheck,
-} from "../../src/pki/authority.js";
-import { digestOf, sha256Of } from "../../src/files/digest.js";
+} from "../../src/adapters/pki/authority.js";
+import { digestOf, sha256Of } from "../../src/base/files/digest.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 
 /** Part of every key. Tests check that no output, plan or journal contains it. */

@@ -1,7 +1,7 @@
 /** The API of etcd on the fake machines, for one run of quorate. */
-import { EtcdError, type Cluster, type Member } from "../../src/etcd/cluster.js";
-import type { Authority, ClientIdentity } from "../../src/pki/authority.js";
-import { sha256Of } from "../../src/files/digest.js";
+import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.js";
+import type { Authority, ClientIdentity } from "../../src/adapters/pki/authority.js";
+import { sha256Of } from "../../src/base/files/digest.js";
 import { casIn, issuerIn } from "./fake-authority.js";
 import { fakeMemberAuth } from "./fake-auth.js";
 import type { FakeEtcd } from "./fake-etcd.js";

@@ -1,7 +1,7 @@
 /** The clusters that are formed by the etcd processes on all fake machines. */
 import { fenceAddress } from "../../src/cluster-file/fence.js";
-import type { ListedMember } from "../../src/etcd/cluster.js";
-import type { Clock } from "../../src/time/clock.js";
+import type { ListedMember } from "../../src/adapters/etcd/cluster.js";
+import type { Clock } from "../../src/base/time/clock.js";
 import { placesIn } from "./fake-authority.js";
 import { placeOf, readIdentity, type FakeIdentity, type FakeVoter } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";

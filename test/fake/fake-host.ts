@@ -1,6 +1,6 @@
 /** One connection of one run of quorate to a fake machine. */
 import { basename, dirname, join, resolve } from "node:path";
-import { QuorateError } from "../../src/errors/errors.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
 import type {
   Host,
   HostAction,
@@ -9,9 +9,9 @@ import type {
   LockHolder,
   PathStat,
   Reachable,
-} from "../../src/host/host.js";
-import { sha256Of } from "../../src/files/digest.js";
-import type { Clock } from "../../src/time/clock.js";
+} from "../../src/adapters/host/host.js";
+import { sha256Of } from "../../src/base/files/digest.js";
+import type { Clock } from "../../src/base/time/clock.js";
 import { perform } from "./fake-actions.js";
 import { dataFact, dataOwners, openElsewhere } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";

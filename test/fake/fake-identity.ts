@@ -1,6 +1,6 @@
 /** The data of a fake etcd on its disk: a JSON file instead of a write-ahead log. */
 import { posix } from "node:path";
-import type { DataFact, ServiceFact } from "../../src/host/host.js";
+import type { DataFact, ServiceFact } from "../../src/adapters/host/host.js";
 import type { MemberSpec } from "../../src/cluster-file/spec.js";
 import type { FakeFiles } from "./fake-files.js";
 

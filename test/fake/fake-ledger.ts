@@ -1,7 +1,7 @@
-import type { DrillReport } from "../../src/records/drill-report.js";
-import type { Formed, Ledger, SavedSnapshot } from "../../src/records/ledger.js";
+import type { DrillReport } from "../../src/adapters/records/drill-report.js";
+import type { Formed, Ledger, SavedSnapshot } from "../../src/adapters/records/ledger.js";
 import type { MemberSpec, ListedMember } from "../../src/cluster-file/spec.js";
-import type { Clock } from "../../src/time/clock.js";
+import type { Clock } from "../../src/base/time/clock.js";
 
 /** An operator's records in memory. They are kept between runs, as files are. */
 export class FakeLedger implements Ledger {

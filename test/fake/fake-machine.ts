@@ -1,6 +1,6 @@
 /** A Linux machine in memory. It is kept between connections. Tests inject faults by setting fields. */
 import { dirname } from "node:path";
-import type { HostAction, LockHolder, Reachable } from "../../src/host/host.js";
+import type { HostAction, LockHolder, Reachable } from "../../src/adapters/host/host.js";
 import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
 import { FakeFiles } from "./fake-files.js";
 import { FakeSupervisor } from "./fake-supervisor.js";

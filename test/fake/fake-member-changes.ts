@@ -1,8 +1,8 @@
 /** Membership changes of a fake cluster, with the errors of etcd (such as mayAddMember in server/etcdserver). */
-import { EtcdError } from "../../src/etcd/cluster.js";
-import { memberIdOf } from "../../src/etcd/identity.js";
-import { quorumOf } from "../../src/observe/quorum.js";
-import { compareVersions, lineOf } from "../../src/release/versions.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import { memberIdOf } from "../../src/adapters/etcd/identity.js";
+import { quorumOf } from "../../src/engine/observe/quorum.js";
+import { compareVersions, lineOf } from "../../src/base/versions/versions.js";
 import type { FakeProcess } from "./fake-process.js";
 import { peerDelay } from "./fake-etcd.js";
 import { hasQuorum, isInTouch, votersOf, type FakeEntry, type FakeReplica } from "./fake-replica.js";

@@ -1,4 +1,4 @@
-import type { Hidden, Passwords } from "../../src/pki/passwords.js";
+import type { Hidden, Passwords } from "../../src/adapters/pki/passwords.js";
 
 /** The operator's passwords and their records, in memory. They are kept between runs. */
 export class FakePasswords implements Passwords {

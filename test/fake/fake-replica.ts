@@ -1,7 +1,7 @@
 /** The replicated state of a fake cluster. It is kept as long as a machine has data of the cluster. */
-import type { Alarm } from "../../src/etcd/cluster.js";
-import { quorumOf } from "../../src/observe/quorum.js";
-import { lineOf } from "../../src/release/versions.js";
+import type { Alarm } from "../../src/adapters/etcd/cluster.js";
+import { quorumOf } from "../../src/engine/observe/quorum.js";
+import { lineOf } from "../../src/base/versions/versions.js";
 import type { FakeIdentity } from "./fake-identity.js";
 import type { FakeProcess } from "./fake-process.js";
 

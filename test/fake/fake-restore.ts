@@ -1,10 +1,10 @@
 /** The host actions of a restore on a fake machine. */
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { clusterIdOf, memberIdOf } from "../../src/etcd/identity.js";
-import type { HostAction } from "../../src/host/host.js";
-import { plannedClusterId } from "../../src/observe/facts-of.js";
-import type { RestoreRecord } from "../../src/observe/restore-record.js";
-import { flagIn } from "../../src/observe/unit-flags.js";
+import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
+import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
+import type { RestoreRecord } from "../../src/engine/observe/restore-record.js";
+import { flagIn } from "../../src/engine/observe/unit-flags.js";
 import { writeIdentity } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";
 

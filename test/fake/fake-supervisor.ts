@@ -1,5 +1,5 @@
 /** systemd or quorate's own supervisor, with the features that one unit needs. */
-import type { ServiceFact } from "../../src/host/host.js";
+import type { ServiceFact } from "../../src/adapters/host/host.js";
 import type { FakeFiles } from "./fake-files.js";
 import { launch, LaunchFailure, type FakeProcess, type Join } from "./fake-process.js";
 

@@ -2,11 +2,11 @@
  * Machines, their etcd processes, and operators with their records, all in memory. Each run of quorate is a session.
  * Killing a session releases its locks and stops it at its next call.
  */
-import { invariant } from "../../src/errors/errors.js";
+import { invariant } from "../../src/base/errors/errors.js";
 import { withPlaces } from "../../src/cluster-file/former-members.js";
 import { plainListeners } from "../../src/cluster-file/plaintext.js";
 import { everyPlace, type MemberSpec, type Spec } from "../../src/cluster-file/spec.js";
-import { withOrWithoutTls } from "../../src/etcd/with-or-without-tls.js";
+import { withOrWithoutTls } from "../../src/adapters/etcd/with-or-without-tls.js";
 import type { World } from "../../src/world/world.js";
 import { FakeAuthority } from "./fake-authority.js";
 import { fakeCluster } from "./fake-cluster.js";

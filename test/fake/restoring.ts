@@ -2,12 +2,12 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { writeBoltFile } from "../../src/etcd/database/bolt-writer.js";
-import type { KeyClient } from "../../src/etcd/keys/api.js";
-import type { RestoreChoices } from "../../src/use-cases/prepare-restore.js";
-import { restoreSurveyor } from "../../src/use-cases/survey-restore.js";
-import type { Survey } from "../../src/use-cases/survey.js";
-import { withWayBack } from "../../src/use-cases/undo-restore.js";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
+import type { KeyClient } from "../../src/adapters/etcd/keys/api.js";
+import type { RestoreChoices } from "../../src/use-cases/restore/prepare-restore.js";
+import { restoreSurveyor } from "../../src/use-cases/restore/survey-restore.js";
+import type { Survey } from "../../src/use-cases/change/survey.js";
+import { withWayBack } from "../../src/use-cases/restore/undo-restore.js";
 import { attempt, type Attempt, type AttemptOptions } from "./attempt.js";
 import { FakeWorld, type FakeSession } from "./fake-world.js";
 import { sampleSpec, type SampleSpecOptions } from "./sample-spec.js";

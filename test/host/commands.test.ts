@@ -3,9 +3,9 @@ import { existsSync, statSync, watch } from "node:fs";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { commandsFor } from "../../src/host/commands.js";
-import type { HostAction } from "../../src/host/host.js";
-import { openLocalShell } from "../../src/host/local-host.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
+import { openLocalShell } from "../../src/adapters/host/local-host.js";
 import { localTrial, me, type LocalTrial } from "./local-trial.js";
 
 const script = (action: HostAction): string => commandsFor([action])[0]?.script ?? "";

@@ -1,8 +1,8 @@
 /** The part of the host contract about observations and files. */
 import { buffer } from "node:stream/consumers";
-import { filesIn, streamFile } from "../../src/host/stream-file.js";
+import { filesIn, streamFile } from "../../src/adapters/host/stream-file.js";
 import { expect, it } from "vitest";
-import type { HostAction } from "../../src/host/host.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
 import { sha256, toolsFor, type Trial } from "./trial.js";
 
 export function fileContract(current: () => Trial): void {

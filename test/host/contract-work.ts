@@ -1,6 +1,6 @@
 /** The part of the host contract about the service, the lock and round trips. */
 import { expect, it } from "vitest";
-import type { HostAction } from "../../src/host/host.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
 import { holder, toolsFor, type Trial } from "./trial.js";
 
 export function workContract(current: () => Trial): void {

@@ -17,7 +17,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { moveAside, removePath } from "../../src/host/file-commands.js";
+import { moveAside, removePath } from "../../src/adapters/host/commands/file-commands.js";
 import { smallDisk } from "../support/small-disk.js";
 
 const user = process.geteuid?.() ?? 0;

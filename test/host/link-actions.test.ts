@@ -5,9 +5,9 @@ import { lstat, mkdir, mkdtemp, readdir, readFile, readlink, rm, symlink, writeF
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { commandsFor } from "../../src/host/commands.js";
-import type { HostAction } from "../../src/host/host.js";
-import { lockScript } from "../../src/host/lock-script.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
+import { lockScript } from "../../src/adapters/host/lock-script.js";
 import { me } from "./local-trial.js";
 import { holder, sha256 } from "./trial.js";
 

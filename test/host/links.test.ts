@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, rm, stat, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { makeDirectories } from "../../src/host/file-commands.js";
+import { makeDirectories } from "../../src/adapters/host/commands/file-commands.js";
 import { me } from "./local-trial.js";
 
 describe("make-directory as root", () => {

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { execFileSync } from "node:child_process";
-import { openLocalHost } from "../../src/host/local-host.js";
+import { openLocalHost } from "../../src/adapters/host/local-host.js";
 import { hostContract } from "./host-contract.js";
 
 hostContract("this machine", async () => {

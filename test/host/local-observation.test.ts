@@ -5,9 +5,9 @@ import { chmod, mkdir, readFile, symlink, utimes, writeFile } from "node:fs/prom
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Host, HostAction, HostQuestion, Reachable } from "../../src/host/host.js";
-import { processesScript } from "../../src/host/observe-other-etcds.js";
-import { observeScript } from "../../src/host/observe-script.js";
+import type { Host, HostAction, HostQuestion, Reachable } from "../../src/adapters/host/host.js";
+import { processesScript } from "../../src/adapters/host/observe/observe-other-etcds.js";
+import { observeScript } from "../../src/adapters/host/observe/observe-script.js";
 import { localTrial, me, type LocalTrial } from "./local-trial.js";
 import { holder } from "./trial.js";
 

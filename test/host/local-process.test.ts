@@ -1,7 +1,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { Host, ServiceFact } from "../../src/host/host.js";
+import type { Host, ServiceFact } from "../../src/adapters/host/host.js";
 import { localTrial, type LocalTrial } from "./local-trial.js";
 
 let trial: LocalTrial;

@@ -2,10 +2,10 @@ import { spawnSync } from "node:child_process";
 import { chmod, mkdir, readdir, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { failureOf } from "../../src/host/command-failure.js";
-import { lockScript, unlockScript } from "../../src/host/lock-script.js";
-import { openLocalShell } from "../../src/host/local-host.js";
-import type { Shell } from "../../src/host/shell.js";
+import { failureOf } from "../../src/adapters/host/commands/command-failure.js";
+import { lockScript, unlockScript } from "../../src/adapters/host/lock-script.js";
+import { openLocalShell } from "../../src/adapters/host/local-host.js";
+import type { Shell } from "../../src/adapters/host/shell.js";
 import { holder } from "./host-contract.js";
 import { localTrial, type LocalTrial } from "./local-trial.js";
 

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { appendFile, chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Host } from "../../src/host/host.js";
-import { manifestDigest, parseManifest } from "../../src/host/manifest.js";
+import type { Host } from "../../src/adapters/host/host.js";
+import { manifestDigest, parseManifest } from "../../src/adapters/host/manifest.js";
 import { localTrial, type LocalTrial } from "./local-trial.js";
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");

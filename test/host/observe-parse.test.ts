@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { QuorateError } from "../../src/errors/errors.js";
-import type { HostQuestion } from "../../src/host/host.js";
-import { manifestDigest } from "../../src/host/manifest.js";
-import { parseHolder, parseObservation } from "../../src/host/observe-parse.js";
-import { observeScript, statPaths } from "../../src/host/observe-script.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import type { HostQuestion } from "../../src/adapters/host/host.js";
+import { manifestDigest } from "../../src/adapters/host/manifest.js";
+import { parseHolder, parseObservation } from "../../src/adapters/host/observe/observe-parse.js";
+import { observeScript, statPaths } from "../../src/adapters/host/observe/observe-script.js";
 
 const nonce = "ab12";
 const question: HostQuestion = {

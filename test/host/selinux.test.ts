@@ -4,8 +4,8 @@ import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { commandsFor } from "../../src/host/commands.js";
-import type { HostAction } from "../../src/host/host.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
 import { me } from "./local-trial.js";
 import { sha256 } from "./trial.js";
 

@@ -1,12 +1,12 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { QuorateError } from "../../src/errors/errors.js";
-import { lostShell } from "../../src/host/command-failure.js";
-import { openLocalShell } from "../../src/host/local-host.js";
-import { openSshHost } from "../../src/host/ssh-host.js";
-import { ShellHost } from "../../src/host/shell-host.js";
-import type { Shell } from "../../src/host/shell.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { lostShell } from "../../src/adapters/host/commands/command-failure.js";
+import { openLocalShell } from "../../src/adapters/host/local-host.js";
+import { openSshHost } from "../../src/adapters/host/ssh/ssh-host.js";
+import { ShellHost } from "../../src/adapters/host/shell-host.js";
+import type { Shell } from "../../src/adapters/host/shell.js";
 import { holder } from "./host-contract.js";
 import { localTrial, type LocalTrial } from "./local-trial.js";
 

@@ -1,9 +1,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import type { QuorateError } from "../../src/errors/errors.js";
-import type { SshTarget } from "../../src/host/ssh-target.js";
-import { openSshShell } from "../../src/host/ssh-host.js";
+import type { QuorateError } from "../../src/base/errors/errors.js";
+import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
+import { openSshShell } from "../../src/adapters/host/ssh/ssh-host.js";
 import { fails, fakeSsh, type FakeSsh } from "./fake-ssh.js";
 
 const target: SshTarget = {

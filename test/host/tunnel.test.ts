@@ -5,8 +5,8 @@ import { mkdir, mkdtemp, readlink, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import type { SshTarget } from "../../src/host/ssh-target.js";
-import { openTunnel, openTunnels, tunnelArguments, type Tunnel } from "../../src/host/tunnel.js";
+import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
+import { openTunnel, openTunnels, tunnelArguments, type Tunnel } from "../../src/adapters/host/ssh/tunnel.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { fails, fakeSsh, type FakeSsh } from "./fake-ssh.js";
 

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { op } from "../../src/etcd/keys/txn.js";
+import { op } from "../../src/adapters/etcd/keys/txn.js";
 import { applyKeys, plan, survey, surveyKeys, withBackupKeys } from "../../src/index.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "../archive/archived-cluster.js";
 import { said } from "../cli/quorate.js";

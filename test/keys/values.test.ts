@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { Lag } from "../../src/archive/lag.js";
+import { Lag } from "../../src/data/archive/lag.js";
 import { parseMoment } from "../../src/cli/moment-options.js";
-import { keyDeviations } from "../../src/conformance/upkeep.js";
-import { keyDifferences } from "../../src/keys/differences.js";
-import { keyText, parseKey } from "../../src/keys/key-text.js";
-import { withExportedKeys } from "../../src/keys/read-export.js";
+import { keyDeviations } from "../../src/engine/conformance/upkeep.js";
+import { keyDifferences } from "../../src/data/keys/differences.js";
+import { keyText, parseKey } from "../../src/data/keys/key-text.js";
+import { withExportedKeys } from "../../src/data/keys/read-export.js";
 import { printable } from "../../src/render/printable.js";
 
 it("every key has a text that is safe for a terminal and reads back", () => {

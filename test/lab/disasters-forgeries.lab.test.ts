@@ -3,7 +3,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { copyFileSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity } from "age-encryption";
-import { keyPem } from "../../src/pki/keys.js";
+import { keyPem } from "../../src/adapters/pki/keys.js";
 import { flipByte } from "../backup/site.js";
 import { disastersOf } from "../disasters/disaster.js";
 import { addBallast, backUp, newVaults, refusesRestore, restoresTo, vaultHost } from "../disasters/vaults.js";

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect } from "vitest";
-import { withBoltFile } from "../../src/etcd/database/bolt-file.js";
+import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
 import { newestOf } from "../changes/releases.js";
 import { disastersOf } from "../disasters/disaster.js";
 import { backUp } from "../disasters/restoring.js";

@@ -1,7 +1,7 @@
 /** Real members log their Raft streams, so quorate needs no timer for their connections, unless the log is silent. */
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { peersDialledBothWays } from "../../src/observe/peer-streams.js";
+import { peersDialledBothWays } from "../../src/engine/observe/peer-streams.js";
 import { etcdVersionsHere } from "../support/etcd-binaries.js";
 import { sampled } from "../support/sample.js";
 import { createLab, type Lab } from "./lab.js";

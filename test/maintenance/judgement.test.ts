@@ -1,11 +1,11 @@
 /** Decisions from the sizes and hashes of databases, and the guards of steps that change a database. */
 import { describe, expect, it } from "vitest";
-import { isFragmented, isNearlyFull, isBelowQuota, isTight, quotaOf } from "../../src/observe/database.js";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import { judgeHashes, type MemberHash } from "../../src/observe/hashes.js";
+import { isFragmented, isNearlyFull, isBelowQuota, isTight, quotaOf } from "../../src/engine/observe/database.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import { judgeHashes, type MemberHash } from "../../src/engine/observe/hashes.js";
 import { hashLines } from "../../src/render/hash-lines.js";
-import { defragmentMember } from "../../src/steps/defragment-member.js";
-import { disarmAlarm } from "../../src/steps/disarm-alarm.js";
+import { defragmentMember } from "../../src/engine/steps/defragment-member.js";
+import { disarmAlarm } from "../../src/engine/steps/disarm-alarm.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const mib = (count: number): bigint => BigInt(count) << 20n;

@@ -1,8 +1,8 @@
 /** The pages that are generated from the alert rules and the metrics. */
 import { expect, test } from "vitest";
 import { verbs } from "../../src/cli/verbs.js";
-import { alertRules, annotationsOf } from "../../src/exports/prometheus/rules.js";
-import { metrics } from "../../src/monitor/metrics/text.js";
+import { alertRules, annotationsOf } from "../../src/use-cases/export/formats/prometheus/rules.js";
+import { metrics } from "../../src/serve/monitor/metrics/text.js";
 import { wrap } from "../../src/render/wrap.js";
 import { fullState, now } from "./states.js";
 

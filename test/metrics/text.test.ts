@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { grafanaBoard } from "../../src/exports/grafana/board.js";
-import { ruleFile } from "../../src/exports/prometheus/rules.js";
-import type { ClusterState } from "../../src/monitor/state.js";
-import { metrics, metricsText } from "../../src/monitor/metrics/text.js";
+import { grafanaBoard } from "../../src/use-cases/export/formats/grafana/board.js";
+import { ruleFile } from "../../src/use-cases/export/formats/prometheus/rules.js";
+import type { ClusterState } from "../../src/serve/monitor/state.js";
+import { metrics, metricsText } from "../../src/serve/monitor/metrics/text.js";
 import { fullState, now, observed, unknownState } from "./states.js";
 
 const namesOf = (state: ClusterState): string[] => [...new Set(metricsText([state], now).match(/(?<=^quorate_)\w+/gm))];

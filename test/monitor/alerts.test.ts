@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { nextAlerts, notificationOf } from "../../src/monitor/notify/alerts.js";
-import { mailText } from "../../src/monitor/notify/mail.js";
-import type { Alert, ClusterState, MemberState } from "../../src/monitor/state.js";
+import { nextAlerts, notificationOf } from "../../src/serve/monitor/notify/alerts.js";
+import { mailText } from "../../src/serve/monitor/notify/mail.js";
+import type { Alert, ClusterState, MemberState } from "../../src/serve/monitor/state.js";
 
 type Part = Partial<ClusterState>;
 const fresh = { at: 0, everyMs: 5_000, stale: false };

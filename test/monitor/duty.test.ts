@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { holderOf } from "../../src/apply/lock.js";
+import { holderOf } from "../../src/engine/apply/lock.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
-import { claimDuty } from "../../src/monitor/duty.js";
+import { claimDuty } from "../../src/serve/monitor/duty.js";
 import { openWorld } from "../../src/world/open.js";
 
 /** @param hosts how many of three have quorate's folder */

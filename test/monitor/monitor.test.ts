@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFi
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { MonitorSettings } from "../../src/monitor/settings.js";
+import type { MonitorSettings } from "../../src/serve/monitor/settings.js";
 import { attempt } from "../fake/attempt.js";
 import { fakeOperator, type FakeWorld } from "../fake/fake-world.js";
 import { startReceiver, type Receiver } from "./receiver.js";

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { MonitorOptions } from "../../src/monitor/monitor.js";
-import { openMonitor } from "../../src/monitor/open-monitor.js";
-import type { MonitorSettings } from "../../src/monitor/settings.js";
-import type { Change, ClusterState } from "../../src/monitor/state.js";
+import type { MonitorOptions } from "../../src/serve/monitor/monitor.js";
+import { openMonitor } from "../../src/serve/monitor/open-monitor.js";
+import type { MonitorSettings } from "../../src/serve/monitor/settings.js";
+import type { Change, ClusterState } from "../../src/serve/monitor/state.js";
 import { until } from "../support/until.js";
 
 export const eventually: typeof expect.poll = (read) => expect.poll(read, { timeout: 90_000 });

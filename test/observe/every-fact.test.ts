@@ -1,13 +1,13 @@
 /** How changes of the observation of a healthy cluster change the facts: all cases on one page, in __golden__. */
 import { expect, it } from "vitest";
-import type { ListedMember, MemberStatus } from "../../src/etcd/cluster.js";
-import type { PathStat, Reachable } from "../../src/host/host.js";
-import type { Facts } from "../../src/observe/facts.js";
-import { factsOf, plannedClusterId } from "../../src/observe/facts-of.js";
-import type { EndpointObservation, Observation } from "../../src/observe/observation.js";
-import { releasePath, trustPaths, trustRoot } from "../../src/observe/question.js";
-import type { CertificateCheck, TrustAnchors } from "../../src/pki/authority.js";
-import { survey } from "../../src/use-cases/survey.js";
+import type { ListedMember, MemberStatus } from "../../src/adapters/etcd/cluster.js";
+import type { PathStat, Reachable } from "../../src/adapters/host/host.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
+import { factsOf, plannedClusterId } from "../../src/engine/observe/facts-of.js";
+import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.js";
+import { releasePath, trustPaths, trustRoot } from "../../src/engine/observe/question.js";
+import type { CertificateCheck, TrustAnchors } from "../../src/adapters/pki/authority.js";
+import { survey } from "../../src/use-cases/change/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

@@ -1,14 +1,14 @@
 /** Facts from an observation. Something unknown never counts as absent. */
 import { describe, expect, it } from "vitest";
-import type { DataFact, HostObservation } from "../../src/host/host.js";
-import { EtcdError } from "../../src/etcd/cluster.js";
-import { memberIdOf } from "../../src/etcd/identity.js";
-import { equal, factsAbout, type Facts, type MemberFacts } from "../../src/observe/facts.js";
-import { factsOf, plannedClusterId } from "../../src/observe/facts-of.js";
-import { markerText, readMarker } from "../../src/observe/member-marker.js";
-import type { Observation } from "../../src/observe/observation.js";
-import { quorum, formatQuorum } from "../../src/observe/quorum.js";
-import { survey, type Survey } from "../../src/use-cases/survey.js";
+import type { DataFact, HostObservation } from "../../src/adapters/host/host.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import { memberIdOf } from "../../src/adapters/etcd/identity.js";
+import { equal, factsAbout, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
+import { factsOf, plannedClusterId } from "../../src/engine/observe/facts-of.js";
+import { markerText, readMarker } from "../../src/engine/observe/member-marker.js";
+import type { Observation } from "../../src/engine/observe/observation.js";
+import { quorum, formatQuorum } from "../../src/engine/observe/quorum.js";
+import { survey, type Survey } from "../../src/use-cases/change/survey.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

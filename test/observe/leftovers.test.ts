@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import type { Reachable } from "../../src/host/host.js";
-import { connectedMembers } from "../../src/observe/connections.js";
-import { placeFacts } from "../../src/observe/host-facts.js";
-import { belongsToOtherCluster, isOccupied, isVacated } from "../../src/observe/leftovers.js";
-import type { Observation } from "../../src/observe/observation.js";
-import { releasePath } from "../../src/observe/question.js";
-import { versionIn } from "../../src/observe/unit-flags.js";
-import { markerText } from "../../src/observe/member-marker.js";
+import type { Reachable } from "../../src/adapters/host/host.js";
+import { connectedMembers } from "../../src/engine/observe/connections.js";
+import { placeFacts } from "../../src/engine/observe/host-facts.js";
+import { belongsToOtherCluster, isOccupied, isVacated } from "../../src/engine/observe/leftovers.js";
+import type { Observation } from "../../src/engine/observe/observation.js";
+import { releasePath } from "../../src/engine/observe/question.js";
+import { versionIn } from "../../src/engine/observe/unit-flags.js";
+import { markerText } from "../../src/engine/observe/member-marker.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const [member] = sampleSpec().members;

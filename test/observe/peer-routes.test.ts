@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { HostAction } from "../../src/host/host.js";
-import { observePeerRoutes } from "../../src/observe/peer-routes.js";
+import type { HostAction } from "../../src/adapters/host/host.js";
+import { observePeerRoutes } from "../../src/engine/observe/peer-routes.js";
 import type { World } from "../../src/world/world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 

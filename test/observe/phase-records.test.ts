@@ -1,15 +1,15 @@
 /** What is read from the hosts' records of a restore or a recovery, which may be damaged, old or forged. */
 import { describe, expect, it } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import type { Reachable } from "../../src/host/host.js";
-import { mountPointsOn } from "../../src/observe/host-facts.js";
-import type { Observation } from "../../src/observe/observation.js";
-import { withRecovery } from "../../src/observe/recovery-facts.js";
-import { isOldMember, latestRecovery, progressOf, readRecovery } from "../../src/observe/recovery-record.js";
-import type { RecoveryRecord } from "../../src/observe/recovery-record.js";
-import { afterRestore, restoreFacts } from "../../src/observe/restore-facts.js";
-import { latestRestore, restoreOn } from "../../src/observe/restore-record.js";
-import { configIn } from "../../src/observe/unit-flags.js";
+import type { Reachable } from "../../src/adapters/host/host.js";
+import { mountPointsOn } from "../../src/engine/observe/host-facts.js";
+import type { Observation } from "../../src/engine/observe/observation.js";
+import { withRecovery } from "../../src/engine/observe/recovery-facts.js";
+import { isOldMember, latestRecovery, progressOf, readRecovery } from "../../src/engine/observe/recovery-record.js";
+import type { RecoveryRecord } from "../../src/engine/observe/recovery-record.js";
+import { afterRestore, restoreFacts } from "../../src/engine/observe/restore-facts.js";
+import { latestRestore, restoreOn } from "../../src/engine/observe/restore-record.js";
+import { configIn } from "../../src/engine/observe/unit-flags.js";
 import { sampleRestore } from "../fake/fake-restore.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { otherwise } from "../plan/world-of.js";

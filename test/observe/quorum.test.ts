@@ -1,6 +1,6 @@
 /** Which members count as voters, which of them are live, and how many more may fail. */
 import { describe, expect, it } from "vitest";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
 import {
   answeringQuorum,
   canRemove,
@@ -14,7 +14,7 @@ import {
   quorumOf,
   runningQuorum,
   formatQuorum,
-} from "../../src/observe/quorum.js";
+} from "../../src/engine/observe/quorum.js";
 
 type Part = Partial<MemberFacts>;
 const member = (part: Part): MemberFacts => part as MemberFacts;

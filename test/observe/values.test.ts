@@ -1,18 +1,18 @@
 /** Small functions that parse and compare observed values, also with almost valid input. */
 import { describe, expect, it, test } from "vitest";
-import type { ListedMember } from "../../src/etcd/cluster.js";
-import { failureIn } from "../../src/observe/etcd-failure.js";
-import { worstLines } from "../../src/observe/etcd-log.js";
-import { equal, withMember, type Facts, type MemberFacts } from "../../src/observe/facts.js";
-import { commandLineFlags, configurationFileOf, flagsInForce } from "../../src/observe/flags.js";
-import { isFragmented } from "../../src/observe/database.js";
-import { otherUsers } from "../../src/observe/leftovers.js";
-import { awaitedMembers, nameOf, type Listing } from "../../src/observe/member-list.js";
-import { acceptedIn, readMarker } from "../../src/observe/member-marker.js";
-import { reachableHost, servingUrl, type EndpointObservation } from "../../src/observe/observation.js";
-import { otherClientUrls, questionFor } from "../../src/observe/question.js";
-import { formatQuorum, quorum } from "../../src/observe/quorum.js";
-import { includesAll, loadedCas, casIn } from "../../src/observe/trusted-cas.js";
+import type { ListedMember } from "../../src/adapters/etcd/cluster.js";
+import { failureIn } from "../../src/engine/observe/etcd-failure.js";
+import { worstLines } from "../../src/engine/observe/etcd-log.js";
+import { equal, withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
+import { commandLineFlags, configurationFileOf, flagsInForce } from "../../src/engine/observe/flags.js";
+import { isFragmented } from "../../src/engine/observe/database.js";
+import { otherUsers } from "../../src/engine/observe/leftovers.js";
+import { awaitedMembers, nameOf, type Listing } from "../../src/engine/observe/member-list.js";
+import { acceptedIn, readMarker } from "../../src/engine/observe/member-marker.js";
+import { reachableHost, servingUrl, type EndpointObservation } from "../../src/engine/observe/observation.js";
+import { otherClientUrls, questionFor } from "../../src/engine/observe/question.js";
+import { formatQuorum, quorum } from "../../src/engine/observe/quorum.js";
+import { includesAll, loadedCas, casIn } from "../../src/engine/observe/trusted-cas.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const spec = sampleSpec();

@@ -3,10 +3,10 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { expect, test } from "vitest";
-import { openAuthority } from "../../src/pki/open-authority.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { exampleMembers, exampleSpec } from "./example-spec.js";
-import { invariant } from "../../src/errors/errors.js";
-import type { MemberTrust } from "../../src/pki/authority.js";
+import { invariant } from "../../src/base/errors/errors.js";
+import type { MemberTrust } from "../../src/adapters/pki/authority.js";
 import { testFolder } from "./test-folder.js";
 
 async function textOf(trust: MemberTrust, name: string): Promise<string> {

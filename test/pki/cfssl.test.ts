@@ -2,9 +2,9 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { exportCfsslNames } from "../../src/pki/export-files.js";
-import { fromCfssl, type JsonFile } from "../../src/pki/cfssl.js";
-import { openAuthority } from "../../src/pki/open-authority.js";
+import { exportCfsslNames } from "../../src/adapters/pki/export-files.js";
+import { fromCfssl, type JsonFile } from "../../src/adapters/pki/cfssl.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { exampleSpec } from "./example-spec.js";
 import { openssl } from "./openssl.js";
 import { testFolder } from "./test-folder.js";

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
-import type { CertificateFacts } from "../../src/pki/authority.js";
-import { factsOf } from "../../src/pki/inspect.js";
-import { certificatesIn } from "../../src/pki/pem.js";
+import type { CertificateFacts } from "../../src/adapters/pki/authority.js";
+import { factsOf } from "../../src/adapters/pki/inspect.js";
+import { certificatesIn } from "../../src/adapters/pki/pem.js";
 
 /** The facts of every certificate in a PEM text, in order. */
 export const inspectPem = (pem: string, where = "the certificate", now = Date.now()): CertificateFacts[] =>

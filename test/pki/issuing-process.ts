@@ -1,5 +1,5 @@
 /** Issues one member's certificates: `issuing-process.ts STATE_FOLDER MEMBER`. */
-import { openAuthority } from "../../src/pki/open-authority.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { exampleSpec } from "./example-spec.js";
 
 const [folder, member] = process.argv.slice(2);

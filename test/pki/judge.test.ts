@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Authority, MemberTrust } from "../../src/pki/authority.js";
-import { openAuthority } from "../../src/pki/open-authority.js";
+import type { Authority, MemberTrust } from "../../src/adapters/pki/authority.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { endpoint, exampleMember, exampleMembers, exampleSpec } from "./example-spec.js";
 import { opensslCa, opensslLeaf } from "./openssl.js";

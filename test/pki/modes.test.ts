@@ -2,8 +2,8 @@
 import { lstatSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, onTestFinished, test } from "vitest";
-import { issueClient } from "../../src/pki/issue-client.js";
-import { openAuthority } from "../../src/pki/open-authority.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { replaceFileFunctions } from "../support/replaced-files.js";
 import { exampleSpec } from "./example-spec.js";
 import { testFolder } from "./test-folder.js";

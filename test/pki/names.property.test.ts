@@ -3,10 +3,10 @@ import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { MemberTrust } from "../../src/pki/authority.js";
-import { missingNames } from "../../src/pki/judge.js";
-import { openAuthority } from "../../src/pki/open-authority.js";
-import { peerProfile, serverProfile } from "../../src/pki/profile.js";
+import type { MemberTrust } from "../../src/adapters/pki/authority.js";
+import { missingNames } from "../../src/adapters/pki/judge.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
+import { peerProfile, serverProfile } from "../../src/adapters/pki/profile.js";
 import { endpoint, exampleMember, exampleSpec } from "./example-spec.js";
 import { testFolder } from "./test-folder.js";
 

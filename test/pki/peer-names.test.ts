@@ -2,8 +2,8 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Authority } from "../../src/pki/authority.js";
-import { openAuthority } from "../../src/pki/open-authority.js";
+import type { Authority } from "../../src/adapters/pki/authority.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { exampleSpec } from "./example-spec.js";
 import { describe, opensslCa, opensslLeaf } from "./openssl.js";
 import { testFolder } from "./test-folder.js";

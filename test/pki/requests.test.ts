@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openAuthority } from "../../src/pki/open-authority.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { exampleSpec } from "./example-spec.js";
 import { describe, openssl, verify } from "./openssl.js";
 import { testFolder } from "./test-folder.js";

@@ -2,10 +2,10 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { issueClient } from "../../src/pki/issue-client.js";
-import { caOf } from "../../src/pki/open-authority.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.js";
+import { caOf } from "../../src/adapters/pki/open-authority.js";
 import { serialOf } from "./inspect-pem.js";
-import { revocationList } from "../../src/pki/revocations.js";
+import { revocationList } from "../../src/adapters/pki/revocations.js";
 import { presentVersions } from "../support/etcd-binaries.js";
 import { httpStatus } from "../support/http-status.js";
 import { testFolder } from "./test-folder.js";

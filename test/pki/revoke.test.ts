@@ -1,11 +1,11 @@
 /** Revocation of certificates, and the CRL that quorate writes. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { issueClient } from "../../src/pki/issue-client.js";
-import { pkiFolder } from "../../src/pki/files.js";
-import { openAuthority } from "../../src/pki/open-authority.js";
-import { revoke } from "../../src/pki/revoke.js";
-import { readRevocations } from "../../src/pki/revocation-record.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.js";
+import { pkiFolder } from "../../src/adapters/pki/files.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
+import { revoke } from "../../src/adapters/pki/revoke.js";
+import { readRevocations } from "../../src/adapters/pki/revocation-record.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { openssl, opensslCa } from "./openssl.js";
 import { exampleMember, exampleSpec } from "./example-spec.js";

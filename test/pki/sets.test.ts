@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { publishSet, readLive } from "../../src/pki/sets.js";
+import { publishSet, readLive } from "../../src/adapters/pki/sets.js";
 import { testFolder } from "./test-folder.js";
 
 test("publishes an earlier set again", async () => {

@@ -2,10 +2,10 @@
 import { chmodSync, copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { ErrorCode } from "../../src/errors/errors.js";
-import { checkSupplied } from "../../src/pki/supplied.js";
-import { openAuthority } from "../../src/pki/open-authority.js";
-import { Secret } from "../../src/pki/secret.js";
+import type { ErrorCode } from "../../src/base/errors/errors.js";
+import { checkSupplied } from "../../src/adapters/pki/supplied.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
+import { Secret } from "../../src/adapters/pki/secret.js";
 import { exampleMembers, exampleSpec } from "./example-spec.js";
 import { openssl, opensslCa, opensslLeaf, type CertificateFiles } from "./openssl.js";
 import { testFolder } from "./test-folder.js";

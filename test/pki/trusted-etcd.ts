@@ -2,9 +2,9 @@
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { Authority, ClientIdentity, MemberTrust } from "../../src/pki/authority.js";
-import { peerNameOf } from "../../src/pki/names.js";
-import { openAuthority } from "../../src/pki/open-authority.js";
+import type { Authority, ClientIdentity, MemberTrust } from "../../src/adapters/pki/authority.js";
+import { peerNameOf } from "../../src/adapters/pki/names.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import type { MemberSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";

@@ -1,7 +1,7 @@
 /** Plans for users and roles in etcd. */
 import { expect, it } from "vitest";
 import type { AuthSpec } from "../../src/cluster-file/auth-spec.js";
-import type { AuthFacts } from "../../src/observe/facts.js";
+import type { AuthFacts } from "../../src/engine/observe/facts.js";
 import { pageOf } from "./outline.js";
 import { otherwise, type Otherwise } from "./world-of.js";
 

@@ -1,8 +1,8 @@
 /** A member with foreign data cannot join. Only the data is reported, because the rest follows from it. */
 import { expect, it } from "vitest";
-import type { MemberFacts } from "../../src/observe/facts.js";
-import { converge } from "../../src/plan/converge.js";
-import type { Problem } from "../../src/plan/plan.js";
+import type { MemberFacts } from "../../src/engine/observe/facts.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import type { Problem } from "../../src/engine/plan/plan.js";
 import { otherwise } from "./world-of.js";
 
 const notJoined = { listed: "absent", listedPeerUrl: "" } as const;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { formingText } from "../../src/plan/bootstrap.js";
-import { etcdArguments } from "../../src/plan/etcd-arguments.js";
-import { desiredOf, settledSpec } from "../../src/plan/desired.js";
-import { unsettledMember } from "../../src/plan/goal-version.js";
-import { digestOf } from "../../src/files/digest.js";
-import { defaultSettings } from "../../src/plan/etcd-settings.js";
-import { compareVersions } from "../../src/release/versions.js";
+import { formingText } from "../../src/engine/plan/bootstrap.js";
+import { etcdArguments } from "../../src/engine/plan/etcd-arguments.js";
+import { desiredOf, settledSpec } from "../../src/engine/plan/desired.js";
+import { unsettledMember } from "../../src/engine/plan/goal-version.js";
+import { digestOf } from "../../src/base/files/digest.js";
+import { defaultSettings } from "../../src/engine/plan/etcd-settings.js";
+import { compareVersions } from "../../src/base/versions/versions.js";
 import type { MemberSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.js";
 import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
 import { otherwise } from "./world-of.js";

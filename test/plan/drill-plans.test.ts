@@ -1,6 +1,6 @@
 /** The step of a drill, or the reason why there is none. The leader is b unless a case names another. */
 import { expect, it } from "vitest";
-import { converge } from "../../src/plan/converge.js";
+import { converge } from "../../src/engine/plan/converge.js";
 import { problemsIn, type Situation } from "./observed.js";
 import { otherwise } from "./world-of.js";
 

@@ -1,6 +1,6 @@
 /** Which members may become the leader and handle requests. */
 import { expect, it } from "vitest";
-import { isFit } from "../../src/plan/rules/reliable-members.js";
+import { isFit } from "../../src/engine/plan/rules/reliable-members.js";
 import { otherwise } from "./world-of.js";
 
 it.each([

@@ -1,11 +1,11 @@
 /** Each hazard has its code, and its severity decides whether anything is planned. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { QuorateError, type ErrorCode } from "../../src/errors/errors.js";
-import type { Plan, Problem } from "../../src/plan/plan.js";
-import { refused } from "../../src/plan/plan.js";
+import { QuorateError, type ErrorCode } from "../../src/base/errors/errors.js";
+import type { Plan, Problem } from "../../src/engine/plan/plan.js";
+import { refused } from "../../src/engine/plan/plan.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { settledPlan } from "../../src/use-cases/settled-plan.js";
-import { planOf, survey } from "../../src/use-cases/survey.js";
+import { settledPlan } from "../../src/use-cases/change/settled-plan.js";
+import { planOf, survey } from "../../src/use-cases/change/survey.js";
 import { attempt } from "../fake/attempt.js";
 import type { FakeMachine } from "../fake/fake-machine.js";
 import { FakeWorld } from "../fake/fake-world.js";

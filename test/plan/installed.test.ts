@@ -1,7 +1,7 @@
 /** Hazards of a plan itself: the versions that it installs, and the machines on which it restarts members. */
 import { expect, it } from "vitest";
-import { converge } from "../../src/plan/converge.js";
-import { installHazards } from "../../src/plan/hazards/machine.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { installHazards } from "../../src/engine/plan/hazards/machine.js";
 import { noExec, observationOf, problemLine, type Situation } from "./observed.js";
 import { otherwise } from "./world-of.js";
 

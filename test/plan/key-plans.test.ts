@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { converge } from "../../src/plan/converge.js";
-import { goals } from "../../src/plan/goals/goals.js";
-import { noUpkeep } from "../../src/plan/upkeep.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { goals } from "../../src/engine/plan/goals/goals.js";
+import { noUpkeep } from "../../src/engine/plan/upkeep.js";
 import { otherwise, type Otherwise } from "./world-of.js";
 
 const keys = { source: "a file", prefix: "/a", created: 3, overwritten: 2, deleted: 1, digest: "d" };

@@ -1,6 +1,6 @@
 /** Plans that create, stop or destroy a cluster, or clean up the hosts of former members. */
 import { expect, it } from "vitest";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
 import { memberNamed, type MemberSpec } from "../../src/cluster-file/spec.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { pageOf } from "./outline.js";

@@ -1,9 +1,9 @@
 /** Observations of healthy hosts with some differences, and the problems that hazard checks find in them. */
-import type { HostObservation, Reachable } from "../../src/host/host.js";
-import { markerText } from "../../src/observe/member-marker.js";
-import type { Observation } from "../../src/observe/observation.js";
-import { hazards } from "../../src/plan/hazards.js";
-import type { Problem } from "../../src/plan/plan.js";
+import type { HostObservation, Reachable } from "../../src/adapters/host/host.js";
+import { markerText } from "../../src/engine/observe/member-marker.js";
+import type { Observation } from "../../src/engine/observe/observation.js";
+import { hazards } from "../../src/engine/plan/hazards.js";
+import type { Problem } from "../../src/engine/plan/plan.js";
 import { otherwise, type Otherwise } from "./world-of.js";
 
 const disk = { freeBytes: 2 ** 40, readOnly: false, noExec: false, mount: "/", real: "/" };

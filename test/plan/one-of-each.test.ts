@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { judges } from "../../src/conformance/judge.js";
-import { silent, withMember } from "../../src/observe/facts.js";
-import type { GoalKind } from "../../src/plan/goals/goal.js";
-import { goals, type Goal } from "../../src/plan/goals/goals.js";
+import { judges } from "../../src/engine/conformance/judge.js";
+import { silent, withMember } from "../../src/engine/observe/facts.js";
+import type { GoalKind } from "../../src/engine/plan/goals/goal.js";
+import { goals, type Goal } from "../../src/engine/plan/goals/goals.js";
 import { planLines } from "../../src/render/plan-text.js";
 import { plain } from "../../src/render/style.js";
-import { kinds, type Step } from "../../src/steps/kinds.js";
-import type { StepBase, StepKind } from "../../src/steps/step.js";
+import { kinds, type Step } from "../../src/engine/steps/kinds.js";
+import type { StepBase, StepKind } from "../../src/engine/steps/step.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";

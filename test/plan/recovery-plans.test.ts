@@ -1,15 +1,15 @@
 /** Plans of a recovery from a, and what refuses them. */
 import { expect, it } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import { silent } from "../../src/observe/facts.js";
-import type { EndpointObservation } from "../../src/observe/observation.js";
-import type { RecoveryRecord } from "../../src/observe/recovery-record.js";
-import { converge } from "../../src/plan/converge.js";
-import { behindFence, startCheck } from "../../src/plan/restoration.js";
-import { keptOnDisk } from "../../src/plan/rules/move-foreign-data.js";
-import { removeCorruptMember } from "../../src/plan/rules/rebuild.js";
-import { noUpkeep } from "../../src/plan/upkeep.js";
-import type { Choice, Diagnosis } from "../../src/recovery/diagnosis.js";
+import { silent } from "../../src/engine/observe/facts.js";
+import type { EndpointObservation } from "../../src/engine/observe/observation.js";
+import type { RecoveryRecord } from "../../src/engine/observe/recovery-record.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { behindFence, startCheck } from "../../src/engine/plan/restoration.js";
+import { keptOnDisk } from "../../src/engine/plan/rules/move-foreign-data.js";
+import { removeCorruptMember } from "../../src/engine/plan/rules/rebuild.js";
+import { noUpkeep } from "../../src/engine/plan/upkeep.js";
+import type { Choice, Diagnosis } from "../../src/engine/recovery/diagnosis.js";
 import { problemsIn, type Situation } from "./observed.js";
 import { pageOf } from "./outline.js";
 import { killedAfter, otherwise } from "./world-of.js";

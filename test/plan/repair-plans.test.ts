@@ -1,7 +1,7 @@
 /** Plans for hosts and members in a state that quorate does not leave behind. */
 import { expect, it } from "vitest";
-import type { MemberFacts } from "../../src/observe/facts.js";
-import { converge } from "../../src/plan/converge.js";
+import type { MemberFacts } from "../../src/engine/observe/facts.js";
+import { converge } from "../../src/engine/plan/converge.js";
 import { pageOf } from "./outline.js";
 import { otherwise, worldOf, type Otherwise } from "./world-of.js";
 

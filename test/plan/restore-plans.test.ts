@@ -1,13 +1,13 @@
 /** Plans of restores, from surveys of the fake world that are changed in one respect each. */
 import { beforeAll, expect, it } from "vitest";
 import { everyone } from "../../src/cluster-file/spec.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import type { HostObservation, Reachable } from "../../src/host/host.js";
-import { reachableHost } from "../../src/observe/observation.js";
-import type { RestoreRecord } from "../../src/observe/restore-record.js";
-import { restoreFolders, type Restoration } from "../../src/plan/restoration.js";
-import { kindOf, type Step } from "../../src/steps/kinds.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/survey.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import type { HostObservation, Reachable } from "../../src/adapters/host/host.js";
+import { reachableHost } from "../../src/engine/observe/observation.js";
+import type { RestoreRecord } from "../../src/engine/observe/restore-record.js";
+import { restoreFolders, type Restoration } from "../../src/engine/plan/restoration.js";
+import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/change/survey.js";
 import { CountingWorld, killedIn, restore, restoring, running } from "../fake/restoring.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 

@@ -1,8 +1,8 @@
 /** A member in a crash loop counts as running, because its supervisor restarts it, but plans must still report it. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { isTransient, type Plan } from "../../src/plan/plan.js";
+import { isTransient, type Plan } from "../../src/engine/plan/plan.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { planOf, survey, type Survey } from "../../src/use-cases/survey.js";
+import { planOf, survey, type Survey } from "../../src/use-cases/change/survey.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { arrange, formOnce, type Formed } from "../properties/arrange.js";
 

@@ -1,9 +1,9 @@
 /** Whether a plan's problems may disappear within seconds, so that quorate plans again. */
 import { expect, it } from "vitest";
-import { converge } from "../../src/plan/converge.js";
-import { transferLeadership } from "../../src/plan/rules/reliable-members.js";
-import { isEmpty, isTransient, type Plan, type Problem } from "../../src/plan/plan.js";
-import { noUpkeep, withUpkeep } from "../../src/plan/upkeep.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { transferLeadership } from "../../src/engine/plan/rules/reliable-members.js";
+import { isEmpty, isTransient, type Plan, type Problem } from "../../src/engine/plan/plan.js";
+import { noUpkeep, withUpkeep } from "../../src/engine/plan/upkeep.js";
 import { otherwise } from "./world-of.js";
 
 const { request, facts } = otherwise({ members: "hung; level (leads); stopped" });

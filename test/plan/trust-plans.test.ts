@@ -1,11 +1,11 @@
 /** Plans for certificates: another CA, CRLs, renewal, and TLS for a plaintext cluster. */
 import { expect, it } from "vitest";
-import type { TrustAnchors } from "../../src/pki/authority.js";
-import type { Facts } from "../../src/observe/facts.js";
-import { converge } from "../../src/plan/converge.js";
-import { desiredOf } from "../../src/plan/desired.js";
-import { digestOf } from "../../src/files/digest.js";
-import type { PlanRequest } from "../../src/plan/request.js";
+import type { TrustAnchors } from "../../src/adapters/pki/authority.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { desiredOf } from "../../src/engine/plan/desired.js";
+import { digestOf } from "../../src/base/files/digest.js";
+import type { PlanRequest } from "../../src/engine/plan/request.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { pageOf } from "./outline.js";
 import { killedAfter, otherwise, type Otherwise } from "./world-of.js";

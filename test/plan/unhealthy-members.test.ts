@@ -1,10 +1,10 @@
 /** Members that run but are unhealthy are reported, unless the plan restarts them. */
 import { expect, it } from "vitest";
-import type { EndpointObservation } from "../../src/observe/observation.js";
-import { converge } from "../../src/plan/converge.js";
-import { crashLoopingMembers } from "../../src/plan/crash-looping.js";
-import { disconnectedMembers } from "../../src/plan/disconnected.js";
-import type { Problem } from "../../src/plan/plan.js";
+import type { EndpointObservation } from "../../src/engine/observe/observation.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { crashLoopingMembers } from "../../src/engine/plan/crash-looping.js";
+import { disconnectedMembers } from "../../src/engine/plan/disconnected.js";
+import type { Problem } from "../../src/engine/plan/plan.js";
 import { observationOf, problemLine, type Situation } from "./observed.js";
 import { otherwise } from "./world-of.js";
 

@@ -1,8 +1,8 @@
 /** Plans that maintain the database: compaction, defragmentation, alarms, restarts, and rebuilding a member. */
 import { expect, it } from "vitest";
-import { noUpkeep, type Upkeep } from "../../src/plan/upkeep.js";
-import { converge } from "../../src/plan/converge.js";
-import type { Goal } from "../../src/plan/plan.js";
+import { noUpkeep, type Upkeep } from "../../src/engine/plan/upkeep.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import type { Goal } from "../../src/engine/plan/plan.js";
 import type { MemberSpec } from "../../src/cluster-file/spec.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { pageOf } from "./outline.js";

@@ -1,9 +1,9 @@
 /** Facts and the plan's input for a situation that is described in text. */
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import { withMember } from "../../src/observe/facts.js";
-import { converge } from "../../src/plan/converge.js";
-import type { PlanRequest } from "../../src/plan/request.js";
-import { effectOf } from "../../src/steps/kinds.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import { withMember } from "../../src/engine/observe/facts.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import type { PlanRequest } from "../../src/engine/plan/request.js";
+import { effectOf } from "../../src/engine/steps/kinds.js";
 import { changes, cut } from "../proof/changes.js";
 import { oneWorld, type World } from "../proof/worlds.js";
 import type { State } from "../proof/alphabet.js";

@@ -1,8 +1,8 @@
 /** The facts after a run was interrupted in a stage, or after one more member was lost during a plan. */
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import type { Plan } from "../../src/plan/plan.js";
-import { effectOf } from "../../src/steps/kinds.js";
-import { unknownHost } from "../../src/observe/host-facts.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
+import { effectOf } from "../../src/engine/steps/kinds.js";
+import { unknownHost } from "../../src/engine/observe/host-facts.js";
 import { hasQuorum } from "./live.js";
 import { liveOf } from "./worlds.js";
 

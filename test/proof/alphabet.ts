@@ -1,8 +1,8 @@
 /** The facts of a member in every state. */
-import { unknownHost } from "../../src/observe/host-facts.js";
-import { digestOf } from "../../src/files/digest.js";
-import { desiredOf } from "../../src/plan/desired.js";
-import type { MemberFacts } from "../../src/observe/facts.js";
+import { unknownHost } from "../../src/engine/observe/host-facts.js";
+import { digestOf } from "../../src/base/files/digest.js";
+import { desiredOf } from "../../src/engine/plan/desired.js";
+import type { MemberFacts } from "../../src/engine/observe/facts.js";
 import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
 
 /** From each version to the next is one hop. */

@@ -1,8 +1,8 @@
 /**
  * Checks plans that stop or remove a cluster: they cover every reachable host, and remove no data of a running process.
  */
-import { converge } from "../../src/plan/converge.js";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
 import type { World } from "./worlds.js";
 
 export const endings = ["stopped", "absent"] as const;

@@ -1,7 +1,7 @@
 /** Worlds in which the proof has found errors of the planner. */
 import { describe, expect, it } from "vitest";
-import { converge } from "../../src/plan/converge.js";
-import type { Plan } from "../../src/plan/plan.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
 import { worldOf } from "../plan/world-of.js";
 import type { State } from "./alphabet.js";
 import { changes } from "./changes.js";

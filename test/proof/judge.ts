@@ -1,8 +1,8 @@
 /** Checks a plan against the rules of docs/concepts/proof.md, before, during and after each step. */
-import type { Facts } from "../../src/observe/facts.js";
-import type { Plan, Stage } from "../../src/plan/plan.js";
-import type { PlanRequest } from "../../src/plan/request.js";
-import type { Step } from "../../src/steps/kinds.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
+import type { Plan, Stage } from "../../src/engine/plan/plan.js";
+import type { PlanRequest } from "../../src/engine/plan/request.js";
+import type { Step } from "../../src/engine/steps/kinds.js";
 import { minorOf, perform, quorate, possibleStatesOf, type Members } from "./etcd-model.js";
 import { judgeLeaders } from "./leaders.js";
 import { judgeEnd } from "./outcome.js";

@@ -1,14 +1,14 @@
 /**
  * Wrong planners, each with one mistake that people have made with real clusters. The proof has to detect every one.
  */
-import { converge } from "../../src/plan/converge.js";
-import { goals } from "../../src/plan/goals/goals.js";
-import type { Rule, ProposedStage } from "../../src/plan/request.js";
-import { effectOf, type Step } from "../../src/steps/kinds.js";
-import { join } from "../../src/plan/rules/add-members.js";
-import { removeLostMembers, removeFormerMembers } from "../../src/plan/rules/remove-members.js";
-import { roll } from "../../src/plan/rules/roll.js";
-import { saveFirst } from "../../src/plan/rules/save-first.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { goals } from "../../src/engine/plan/goals/goals.js";
+import type { Rule, ProposedStage } from "../../src/engine/plan/request.js";
+import { effectOf, type Step } from "../../src/engine/steps/kinds.js";
+import { join } from "../../src/engine/plan/rules/add-members.js";
+import { removeLostMembers, removeFormerMembers } from "../../src/engine/plan/rules/remove-members.js";
+import { roll } from "../../src/engine/plan/rules/roll.js";
+import { saveFirst } from "../../src/engine/plan/rules/save-first.js";
 import type { Planner } from "./proof.js";
 
 export interface Mutation {

@@ -1,15 +1,15 @@
 /** Checks the end of a plan: the state of the cluster file, or a reason why it is not reached. */
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import type { Observation } from "../../src/observe/observation.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import { desiredOf } from "../../src/plan/desired.js";
-import { digestOf } from "../../src/files/digest.js";
-import type { HazardContext } from "../../src/plan/hazards.js";
-import { dataHazards } from "../../src/plan/hazards/data.js";
-import { membershipHazards } from "../../src/plan/hazards/membership.js";
-import { reachHazards } from "../../src/plan/hazards/reach.js";
-import type { Plan, Problem } from "../../src/plan/plan.js";
-import type { PlanRequest } from "../../src/plan/request.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import type { Observation } from "../../src/engine/observe/observation.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { desiredOf } from "../../src/engine/plan/desired.js";
+import { digestOf } from "../../src/base/files/digest.js";
+import type { HazardContext } from "../../src/engine/plan/hazards.js";
+import { dataHazards } from "../../src/engine/plan/hazards/data.js";
+import { membershipHazards } from "../../src/engine/plan/hazards/membership.js";
+import { reachHazards } from "../../src/engine/plan/hazards/reach.js";
+import type { Plan, Problem } from "../../src/engine/plan/plan.js";
+import type { PlanRequest } from "../../src/engine/plan/request.js";
 import type { MemberSpec } from "../../src/cluster-file/spec.js";
 import { isUpkeep, judgePromise } from "./promises.js";
 

@@ -1,10 +1,10 @@
 /** Checks that maintenance goals are reached, without using the rules that plan for them. */
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
 import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import type { Plan } from "../../src/plan/plan.js";
-import type { PlanRequest } from "../../src/plan/request.js";
-import { noUpkeep } from "../../src/plan/upkeep.js";
-import type { Step } from "../../src/steps/kinds.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
+import type { PlanRequest } from "../../src/engine/plan/request.js";
+import { noUpkeep } from "../../src/engine/plan/upkeep.js";
+import type { Step } from "../../src/engine/steps/kinds.js";
 import type { WalkedStep } from "./walk.js";
 
 export const upkeepGoals = [

@@ -3,7 +3,7 @@
  * proof is `npm run proof`.
  */
 import { describe, expect, it } from "vitest";
-import { converge } from "../../src/plan/converge.js";
+import { converge } from "../../src/engine/plan/converge.js";
 import { changes } from "./changes.js";
 import { runsEverything, sampleOffset } from "../support/sample.js";
 import { endings, judgeEnding } from "./endings.js";

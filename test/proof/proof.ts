@@ -1,6 +1,6 @@
 /** Plans for every world, checks every plan, and counts the results. */
-import { converge } from "../../src/plan/converge.js";
-import { isEmpty, type Plan, type Stage } from "../../src/plan/plan.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { isEmpty, type Plan, type Stage } from "../../src/engine/plan/plan.js";
 import type { World } from "./worlds.js";
 import { interruptions } from "./again.js";
 import { judge } from "./judge.js";

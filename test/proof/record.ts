@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Goal } from "../../src/plan/plan.js";
+import type { Goal } from "../../src/engine/plan/plan.js";
 import type { Tally } from "./proof.js";
 
 export interface Part {

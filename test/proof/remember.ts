@@ -2,13 +2,13 @@
  * The planner with a cache. The next stage depends only on the request and the facts. Most plans soon reach facts that
  * an earlier plan has reached, and are the same from there on.
  */
-import { converge } from "../../src/plan/converge.js";
-import { goals } from "../../src/plan/goals/goals.js";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import { quorum, formatQuorum } from "../../src/observe/quorum.js";
-import type { Problem, Stage } from "../../src/plan/plan.js";
-import type { Rule, PlanRequest } from "../../src/plan/request.js";
-import { effectOf } from "../../src/steps/kinds.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { goals } from "../../src/engine/plan/goals/goals.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import { quorum, formatQuorum } from "../../src/engine/observe/quorum.js";
+import type { Problem, Stage } from "../../src/engine/plan/plan.js";
+import type { Rule, PlanRequest } from "../../src/engine/plan/request.js";
+import { effectOf } from "../../src/engine/steps/kinds.js";
 import type { Planner } from "./proof.js";
 
 /** Number of entries at which the cache is cleared, to limit its memory. */

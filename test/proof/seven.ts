@@ -1,6 +1,6 @@
 /** Measures planning for a cluster of seven. */
-import { converge } from "../../src/plan/converge.js";
-import type { Plan } from "../../src/plan/plan.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
 import { changes } from "./changes.js";
 import { worldsOf, type World } from "./worlds.js";
 

@@ -1,8 +1,8 @@
 /** A sample of the proof for maintenance plans. */
 import { describe, expect, it } from "vitest";
-import { converge } from "../../src/plan/converge.js";
-import { goals } from "../../src/plan/goals/goals.js";
-import type { Rule } from "../../src/plan/request.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import { goals } from "../../src/engine/plan/goals/goals.js";
+import type { Rule } from "../../src/engine/plan/request.js";
 import { runsEverything, sampledPoints, sampleOffset } from "../support/sample.js";
 import { upkeepGoals, type UpkeepGoal } from "./promises.js";
 import { newTally, prove, proveAgain, type Planner } from "./proof.js";

@@ -1,10 +1,10 @@
 /** Worlds for maintenance goals, with the problems of certificates, databases and data that these goals solve. */
 import { faults } from "../../src/cluster-file/drill.js";
-import { withMember, type Facts, type MemberFacts } from "../../src/observe/facts.js";
-import { hazards, type HazardContext } from "../../src/plan/hazards.js";
-import { converge } from "../../src/plan/converge.js";
-import type { PlanRequest, Rule } from "../../src/plan/request.js";
-import { noUpkeep, withUpkeep, type Upkeep } from "../../src/plan/upkeep.js";
+import { withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
+import { hazards, type HazardContext } from "../../src/engine/plan/hazards.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import type { PlanRequest, Rule } from "../../src/engine/plan/request.js";
+import { noUpkeep, withUpkeep, type Upkeep } from "../../src/engine/plan/upkeep.js";
 import { memberStates, type State } from "./alphabet.js";
 import { changes } from "./changes.js";
 import { hasQuorum } from "./live.js";

@@ -2,8 +2,8 @@
  * Small worlds: members in their states, who leads, and what the file asks for. Members in the same state are
  * interchangeable.
  */
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import type { PlanRequest } from "../../src/plan/request.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import type { PlanRequest } from "../../src/engine/plan/request.js";
 import type { MemberSpec } from "../../src/cluster-file/spec.js";
 import { factsOfState, line, memberStates, sketches, hostStates, type State } from "./alphabet.js";
 import { cut, type Change, type Cut } from "./changes.js";

@@ -6,7 +6,7 @@ import type { FakeFiles } from "../fake/fake-files.js";
 import type { FakeMachine } from "../fake/fake-machine.js";
 import { FakeWorld, type FakeOperator } from "../fake/fake-world.js";
 import { attempt } from "../fake/attempt.js";
-import { plannedClusterId } from "../../src/observe/facts-of.js";
+import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 
 /** A cluster that has formed, with its hosts' files after their preparation and at the end. */

@@ -1,13 +1,13 @@
 /** Properties 3, 4 and 5 of ARCHITECTURE.md: plans for random facts, including impossible ones. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { plannedClusterId } from "../../src/observe/facts-of.js";
-import { equal, silent, withMember, type Facts } from "../../src/observe/facts.js";
-import { quorum } from "../../src/observe/quorum.js";
-import { converge } from "../../src/plan/converge.js";
-import type { Goal, Plan } from "../../src/plan/plan.js";
-import type { PlanRequest } from "../../src/plan/request.js";
-import { effectOf, isDone, type Step } from "../../src/steps/kinds.js";
+import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
+import { equal, silent, withMember, type Facts } from "../../src/engine/observe/facts.js";
+import { quorum } from "../../src/engine/observe/quorum.js";
+import { converge } from "../../src/engine/plan/converge.js";
+import type { Goal, Plan } from "../../src/engine/plan/plan.js";
+import type { PlanRequest } from "../../src/engine/plan/request.js";
+import { effectOf, isDone, type Step } from "../../src/engine/steps/kinds.js";
 import { keyCanary } from "../fake/fake-authority.js";
 import { anyFacts } from "./arbitrary/facts.js";
 import { anySpec } from "./arbitrary/spec.js";

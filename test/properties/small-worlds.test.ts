@@ -1,9 +1,9 @@
 /** Every small world: three members in every state, with and without the operator's records of the cluster. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { quorum } from "../../src/observe/quorum.js";
-import { isEmpty, refused, type Plan } from "../../src/plan/plan.js";
-import { effectOf } from "../../src/steps/kinds.js";
-import { planOf, survey } from "../../src/use-cases/survey.js";
+import { quorum } from "../../src/engine/observe/quorum.js";
+import { isEmpty, refused, type Plan } from "../../src/engine/plan/plan.js";
+import { effectOf } from "../../src/engine/steps/kinds.js";
+import { planOf, survey } from "../../src/use-cases/change/survey.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { sampled } from "../support/sample.js";

@@ -1,7 +1,7 @@
 /** Properties 1 and 6 of ARCHITECTURE.md: single steps with random facts. */
 import { describe, expect, it } from "vitest";
-import type { Facts } from "../../src/observe/facts.js";
-import { effectOf, isDone, kindOf } from "../../src/steps/kinds.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
+import { effectOf, isDone, kindOf } from "../../src/engine/steps/kinds.js";
 import { anyFacts } from "./arbitrary/facts.js";
 import { anySpec } from "./arbitrary/spec.js";
 import { anyStep } from "./arbitrary/step.js";

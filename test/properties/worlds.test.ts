@@ -2,10 +2,10 @@
 import { dirname } from "node:path";
 import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import { equal } from "../../src/observe/facts.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import { equal } from "../../src/engine/observe/facts.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { effectOf, kindOf, type Step } from "../../src/steps/kinds.js";
+import { effectOf, kindOf, type Step } from "../../src/engine/steps/kinds.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import type { FakeSession, FakeWorld } from "../fake/fake-world.js";
 import { Killed } from "../fake/killed.js";

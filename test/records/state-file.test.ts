@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, readlink, rm, stat, symlink, writeFi
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { parseBundle } from "../../src/records/bundle.js";
+import { parseBundle } from "../../src/adapters/records/bundle.js";
 import { quorate } from "../cli/memory-terminal.js";
 
 const clusterFile = `name: etcd

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { emptyLog } from "../../src/etcd/wal/read-log.js";
-import type { Facts, MemberFacts } from "../../src/observe/facts.js";
-import type { Diagnosis } from "../../src/recovery/diagnosis.js";
-import type { RecoveryOptions } from "../../src/recovery/situation.js";
-import type { Survivor, Usable } from "../../src/recovery/survivor.js";
-import { withoutQuorum } from "../../src/recovery/without-quorum.js";
+import { emptyLog } from "../../src/adapters/etcd/wal/read-log.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import type { Diagnosis } from "../../src/engine/recovery/diagnosis.js";
+import type { RecoveryOptions } from "../../src/engine/recovery/situation.js";
+import type { Survivor, Usable } from "../../src/engine/recovery/survivor.js";
+import { withoutQuorum } from "../../src/engine/recovery/without-quorum.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const spec = sampleSpec();

@@ -3,13 +3,13 @@ import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { withBoltFile } from "../../src/etcd/database/bolt-file.js";
-import { metaChecksum } from "../../src/etcd/database/bolt-meta.js";
-import { patchBoltFile } from "../../src/etcd/database/bolt-patch.js";
-import { writeBoltFile } from "../../src/etcd/database/bolt-writer.js";
-import { revisionKey } from "../../src/etcd/database/mvcc.js";
-import { KeyValue } from "../../src/etcd/proto/kv.js";
-import { storeIn } from "../../src/recovery/read-store.js";
+import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
+import { metaChecksum } from "../../src/adapters/etcd/database/bolt-meta.js";
+import { patchBoltFile } from "../../src/adapters/etcd/database/bolt-patch.js";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
+import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
+import { storeIn } from "../../src/engine/recovery/read-store.js";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-database-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { crc32c } from "../../src/etcd/wal/crc32c.js";
-import { messageOf } from "../../src/etcd/wal/fields.js";
-import { emptyLog } from "../../src/etcd/wal/read-log.js";
-import { raftMembers } from "../../src/recovery/raft-members.js";
+import { crc32c } from "../../src/adapters/etcd/wal/crc32c.js";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
+import { emptyLog } from "../../src/adapters/etcd/wal/read-log.js";
+import { raftMembers } from "../../src/engine/recovery/raft-members.js";
 import { entry, read, segmentsOf, state, three } from "./sample-log.js";
 
 it("CRC-32C has the check value of its specification", () => {

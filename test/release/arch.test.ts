@@ -1,6 +1,6 @@
 import { open } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
-import { architecture, architectures, archOfExecutable, thisArch } from "../../src/release/arch.js";
+import { architecture, architectures, archOfExecutable, thisArch } from "../../src/adapters/release/arch.js";
 import { failure } from "./support/failure.js";
 import { tinyElf } from "./support/tiny-elf.js";
 

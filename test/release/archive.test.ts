@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { randomBytes } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { topFolder, unpackPackage, unpackTarball } from "../../src/release/archive.js";
+import { topFolder, unpackPackage, unpackTarball } from "../../src/adapters/release/archive.js";
 import { failure } from "./support/failure.js";
 import { freshFolder, putProgram } from "./support/folders.js";
 import { releaseTarball, tar, tarball, type Entry } from "./support/tarball.js";

@@ -1,8 +1,8 @@
 import { chmod, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { thisArch } from "../../src/release/arch.js";
-import { provenBinaries, versionOf } from "../../src/release/binaries.js";
+import { thisArch } from "../../src/adapters/release/arch.js";
+import { provenBinaries, versionOf } from "../../src/adapters/release/binaries.js";
 import { failure } from "./support/failure.js";
 import { freshFolder, putBinaries, putProgram } from "./support/folders.js";
 import { tinyElf } from "./support/tiny-elf.js";

@@ -1,7 +1,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { buildSource } from "../../src/release/sources/build.js";
+import { buildSource } from "../../src/adapters/release/sources/build.js";
 import { failure } from "./support/failure.js";
 import { freshFolder, putProgram } from "./support/folders.js";
 

@@ -2,10 +2,10 @@ import { appendFile, chmod, mkdir, readdir, rm, utimes, writeFile } from "node:f
 import { randomUUID } from "node:crypto";
 import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { thisArch } from "../../src/release/arch.js";
-import { provenBinaries } from "../../src/release/binaries.js";
-import { cachedVersions, cacheRoot, findCached, keep, keyOf, newFolder } from "../../src/release/cache.js";
-import type { ReleaseFolder } from "../../src/release/release.js";
+import { thisArch } from "../../src/adapters/release/arch.js";
+import { provenBinaries } from "../../src/adapters/release/binaries.js";
+import { cachedVersions, cacheRoot, findCached, keep, keyOf, newFolder } from "../../src/adapters/release/cache.js";
+import type { ReleaseFolder } from "../../src/adapters/release/release.js";
 import { failure } from "./support/failure.js";
 import { freshFolder, putBinaries } from "./support/folders.js";
 

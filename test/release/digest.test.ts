@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { digestOf, parseChecksums, requireDigest } from "../../src/release/digest.js";
+import { digestOf, parseChecksums, requireDigest } from "../../src/adapters/release/digest.js";
 import { failure } from "./support/failure.js";
 import { freshFolder } from "./support/folders.js";
 

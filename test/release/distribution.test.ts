@@ -1,10 +1,10 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parseMadison, upstreamVersion } from "../../src/release/apt.js";
-import { thisArch } from "../../src/release/arch.js";
-import { distributionSource } from "../../src/release/sources/distribution.js";
-import type { Source } from "../../src/release/sources/source.js";
+import { parseMadison, upstreamVersion } from "../../src/adapters/release/apt.js";
+import { thisArch } from "../../src/adapters/release/arch.js";
+import { distributionSource } from "../../src/adapters/release/sources/distribution.js";
+import type { Source } from "../../src/adapters/release/sources/source.js";
 import { failure } from "./support/failure.js";
 import { fakeApt, type FakeApt } from "./support/fake-apt.js";
 import { freshFolder } from "./support/folders.js";

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { downloadTo, fetchText, reach } from "../../src/release/download.js";
+import { downloadTo, fetchText, reach } from "../../src/adapters/release/download.js";
 import { failure } from "./support/failure.js";
 import { freshFolder } from "./support/folders.js";
 import { openSite, serve, type Site } from "./support/site.js";

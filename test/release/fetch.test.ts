@@ -1,12 +1,12 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { thisArch } from "../../src/release/arch.js";
-import { cachedVersions } from "../../src/release/cache.js";
-import { fetchRelease } from "../../src/release/fetch.js";
-import { openRelease } from "../../src/release/open-release.js";
-import type { ReleaseFolder } from "../../src/release/release.js";
-import type { Place } from "../../src/release/sources/source.js";
+import { thisArch } from "../../src/adapters/release/arch.js";
+import { cachedVersions } from "../../src/adapters/release/cache.js";
+import { fetchRelease } from "../../src/adapters/release/fetch.js";
+import { openRelease } from "../../src/adapters/release/open-release.js";
+import type { ReleaseFolder } from "../../src/adapters/release/release.js";
+import type { Place } from "../../src/adapters/release/sources/source.js";
 import { failure } from "./support/failure.js";
 import { brokenSource, fakeSource } from "./support/fake-source.js";
 import { freshFolder, putBinaries } from "./support/folders.js";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { hopsBetween, targetOf, type Hops, type HopRefusal, type UpgradeHop } from "../../src/release/hops.js";
-import { minorsApart } from "../../src/release/versions.js";
+import { hopsBetween, targetOf, type Hops, type HopRefusal, type UpgradeHop } from "../../src/base/versions/hops.js";
+import { minorsApart } from "../../src/base/versions/versions.js";
 import { law } from "../properties/law.js";
 
 const offered = ["3.4.23", "3.4.45", "3.5.16", "3.5.30", "3.5.33", "3.6.4", "3.6.10", "3.6.16", "3.7.0", "3.7.1"];

@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { newestRelease, offeredVersions } from "../../src/release/fetch.js";
+import { newestRelease, offeredVersions } from "../../src/adapters/release/fetch.js";
 import { failure } from "./support/failure.js";
 import { brokenSource, fakeSource } from "./support/fake-source.js";
 import { freshFolder } from "./support/folders.js";

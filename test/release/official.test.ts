@@ -1,10 +1,10 @@
 import { readdir } from "node:fs/promises";
 import { createHash } from "node:crypto";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { thisArch } from "../../src/release/arch.js";
-import { knownReleases } from "../../src/release/catalogue.js";
-import { officialSource } from "../../src/release/sources/official.js";
-import type { Source } from "../../src/release/sources/source.js";
+import { thisArch } from "../../src/adapters/release/arch.js";
+import { knownReleases } from "../../src/adapters/release/catalogue.js";
+import { officialSource } from "../../src/adapters/release/sources/official.js";
+import type { Source } from "../../src/adapters/release/sources/source.js";
 import { failure } from "./support/failure.js";
 import { freshFolder } from "./support/folders.js";
 import { openSite, type Site } from "./support/site.js";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { newestKnownLine, versionRules } from "../../src/release/known-versions.js";
-import { choose, judgeVersion, requireAllowed } from "../../src/release/policy.js";
-import { compareVersions, isExactVersion, lineOf } from "../../src/release/versions.js";
+import { newestKnownLine, versionRules } from "../../src/base/versions/known-versions.js";
+import { choose, judgeVersion, requireAllowed } from "../../src/base/versions/policy.js";
+import { compareVersions, isExactVersion, lineOf } from "../../src/base/versions/versions.js";
 import { failure } from "./support/failure.js";
 
 const ids = (version: string, arch?: string): string[] =>

@@ -1,8 +1,8 @@
 import { chmod, mkdir, readdir, rename, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { thisArch } from "../../src/release/arch.js";
-import { suppliedSource } from "../../src/release/sources/supplied.js";
+import { thisArch } from "../../src/adapters/release/arch.js";
+import { suppliedSource } from "../../src/adapters/release/sources/supplied.js";
 import { failure } from "./support/failure.js";
 import { freshFolder, putBinaries } from "./support/folders.js";
 import { releaseTarball } from "./support/tarball.js";

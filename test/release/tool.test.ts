@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { runTool, troubleOf } from "../../src/release/tool.js";
+import { runTool, troubleOf } from "../../src/adapters/release/tool.js";
 import { until } from "../support/until.js";
 
 const environment = { PATH: "/usr/bin:/bin" };

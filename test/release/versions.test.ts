@@ -1,6 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { compareVersions, isExactVersion, lineOf, newestFirst, parseVersion } from "../../src/release/versions.js";
+import {
+  compareVersions,
+  isExactVersion,
+  lineOf,
+  newestFirst,
+  parseVersion,
+} from "../../src/base/versions/versions.js";
 import { failure } from "./support/failure.js";
 
 const version = fc.tuple(fc.nat(20), fc.nat(20), fc.nat(99)).map((parts) => parts.join("."));

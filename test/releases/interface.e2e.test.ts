@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { exit } from "../../src/cli/session.js";
 import { explain } from "../../src/index.js";
-import { appOf } from "../../src/web/app.js";
+import { appOf } from "../../src/serve/web/app.js";
 import { quorate } from "../cli/memory-terminal.js";
 import { outputSchema } from "../cli/output.js";
 import { schemaPaths } from "./json-keys.js";

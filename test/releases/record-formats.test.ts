@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { apply, parseJournal, plan, survey } from "../../src/index.js";
-import { emptyMemory, readMemory, writeMemory } from "../../src/monitor/memory.js";
-import { readRevocations, writeRevocations } from "../../src/pki/revocation-record.js";
-import { openPasswords } from "../../src/pki/user-passwords.js";
-import { openLedger } from "../../src/records/folder-ledger.js";
-import { openAudit } from "../../src/web/audit.js";
-import { openSessions } from "../../src/web/sessions.js";
+import { emptyMemory, readMemory, writeMemory } from "../../src/serve/monitor/memory.js";
+import { readRevocations, writeRevocations } from "../../src/adapters/pki/revocation-record.js";
+import { openPasswords } from "../../src/adapters/pki/user-passwords.js";
+import { openLedger } from "../../src/adapters/records/folder-ledger.js";
+import { openAudit } from "../../src/serve/web/audit.js";
+import { openSessions } from "../../src/serve/web/sessions.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 

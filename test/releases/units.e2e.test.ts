@@ -1,9 +1,9 @@
 /** Members that a release has started, under systemd or as processes, keep running: each release renders its own unit. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Reachable } from "../../src/host/host.js";
-import { observe } from "../../src/observe/observe.js";
-import { desiredOf, settledSpec } from "../../src/plan/desired.js";
+import type { Reachable } from "../../src/adapters/host/host.js";
+import { observe } from "../../src/engine/observe/observe.js";
+import { desiredOf, settledSpec } from "../../src/engine/plan/desired.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { buildReleases, importBuilt, releases } from "./releases.js";

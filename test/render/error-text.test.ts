@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
 import { errorJson, errorLines, failureLines, problemLines } from "../../src/render/error-text.js";
 import { plain } from "../../src/render/style.js";
 

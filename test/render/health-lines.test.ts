@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { judgeHealth, type MemberHealth } from "../../src/observe/health.js";
-import type { MemberStatus } from "../../src/etcd/cluster.js";
+import { judgeHealth, type MemberHealth } from "../../src/engine/observe/health.js";
+import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
 import { healthJson, healthLine, healthSummary } from "../../src/render/health-lines.js";
 
 const status = (id: string, leader = "a1"): MemberStatus => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseJournal } from "../../src/apply/journal.js";
+import { parseJournal } from "../../src/engine/apply/journal.js";
 import { runLines, runsTable, summarizeRun } from "../../src/render/log-text.js";
 import { plain } from "../../src/render/style.js";
 import { attempt } from "../fake/attempt.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { RunEvent } from "../../src/apply/events.js";
+import type { RunEvent } from "../../src/engine/apply/events.js";
 import { afterEvent, notBegun, progressLines, type Progress } from "../../src/render/progress.js";
 import { eventLines } from "../../src/render/event-line.js";
 import { plain } from "../../src/render/style.js";

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { observe } from "../../src/observe/observe.js";
+import { observe } from "../../src/engine/observe/observe.js";
 import { statusRows, type StatusRow } from "../../src/render/status-rows.js";
 import { statusJson, statusTable } from "../../src/render/status-table.js";
 import { plain } from "../../src/render/style.js";

@@ -22,7 +22,7 @@ function filesOf(folder: string): SourceFile[] {
   });
 }
 
-const generated = (path: string): boolean => path.startsWith("src/etcd/proto/");
+const generated = (path: string): boolean => path.startsWith("src/adapters/etcd/proto/");
 
 const source = filesOf("src").filter(({ path }) => !generated(path));
 const tests = filesOf("test");
@@ -60,7 +60,7 @@ describe("names", () => {
   const vague = /(^|[-./])(utils?|helpers?|managers?|misc|impl|common|base|stuff|tools)([-.]|$)/;
 
   it("of files contain no word that fits everything, such as utils", () => {
-    const exempt = ["src/release/tool.ts"];
+    const exempt = ["src/adapters/release/tool.ts"];
     expect(
       all
         .filter(({ path }) => vague.test(path.replace(/\.(tsx?|mjs|cjs)$/, "")) && !exempt.includes(path))

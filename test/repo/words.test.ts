@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const files = execFileSync("git", ["ls-files", "src", "docs", "*.md"], { cwd: root, encoding: "utf8" })
   .split("\n")
-  .filter((path) => /\.(ts|md)$/.test(path) && !path.startsWith("src/etcd/proto/") && path !== "STYLE.md");
+  .filter((path) => /\.(ts|md)$/.test(path) && !path.startsWith("src/adapters/etcd/proto/") && path !== "STYLE.md");
 
 /** Joins lines, also those of comments, because a phrase may continue on the next line. */
 const texts = files.map((path) => ({

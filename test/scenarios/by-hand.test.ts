@@ -1,6 +1,6 @@
 /** The member list was changed with etcdctl. */
 import { describe, expect, it } from "vitest";
-import { memberIdOf } from "../../src/etcd/identity.js";
+import { memberIdOf } from "../../src/adapters/etcd/identity.js";
 import { only } from "./changes.js";
 import { Scenario } from "./scenario.js";
 

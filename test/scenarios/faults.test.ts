@@ -4,9 +4,9 @@
  * the same state as an undisturbed one.
  */
 import { describe, expect, it } from "vitest";
-import type { Facts } from "../../src/observe/facts.js";
-import { isLive, isVoter } from "../../src/observe/quorum.js";
-import type { Goal } from "../../src/plan/plan.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
+import { isLive, isVoter } from "../../src/engine/observe/quorum.js";
+import type { Goal } from "../../src/engine/plan/plan.js";
 import { attempt, factsNow, type Attempt, type AttemptOptions } from "../fake/attempt.js";
 import type { FakeMachine } from "../fake/fake-machine.js";
 import { FakeWorld } from "../fake/fake-world.js";

@@ -1,7 +1,7 @@
 /** Downgrades and upgrades that were reverted or interrupted: the next run completes or cancels them. */
 import { describe, expect, it } from "vitest";
-import { EtcdError, type Member } from "../../src/etcd/cluster.js";
-import { allowDowngrade } from "../../src/steps/allow-downgrade.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
+import { allowDowngrade } from "../../src/engine/steps/allow-downgrade.js";
 import { Killed } from "../fake/killed.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { Scenario } from "./scenario.js";

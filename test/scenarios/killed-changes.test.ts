@@ -1,7 +1,7 @@
 /** Kills quorate at every step boundary of every change. The next runs must reach the state of an undisturbed run. */
 import { describe, expect, it } from "vitest";
-import type { Facts } from "../../src/observe/facts.js";
-import { quorum } from "../../src/observe/quorum.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
+import { quorum } from "../../src/engine/observe/quorum.js";
 import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampled, sampledPoints } from "../support/sample.js";

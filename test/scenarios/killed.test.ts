@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
-import type { Goal } from "../../src/plan/plan.js";
+import type { Goal } from "../../src/engine/plan/plan.js";
 import { die, killedAtAction } from "./killed-at-action.js";
 import { sampledPoints } from "../support/sample.js";
 import { Scenario } from "./scenario.js";

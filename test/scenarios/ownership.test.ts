@@ -1,9 +1,9 @@
 /** Every goal that changes a host first establishes that the members are quorate's, and no rescue is refused for it. */
 import { describe, expect, it } from "vitest";
-import type { Reachable } from "../../src/host/host.js";
-import { goals, type Goal } from "../../src/plan/goals/goals.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/survey.js";
-import { markerText } from "../../src/observe/member-marker.js";
+import type { Reachable } from "../../src/adapters/host/host.js";
+import { goals, type Goal } from "../../src/engine/plan/goals/goals.js";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/use-cases/change/survey.js";
+import { markerText } from "../../src/engine/observe/member-marker.js";
 import { kubeadmPod } from "../adopt/layouts.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";

@@ -1,5 +1,5 @@
 /** The state of a cluster after an undisturbed run, for comparison. */
-import type { Facts } from "../../src/observe/facts.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import type { Spec } from "../../src/cluster-file/spec.js";

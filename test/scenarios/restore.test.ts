@@ -2,10 +2,10 @@
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { fenceAddress } from "../../src/cluster-file/fence.js";
-import { restoreDeviations } from "../../src/conformance/restored.js";
-import { plannedClusterId } from "../../src/observe/facts-of.js";
-import { keptPath, restoreRecordPath } from "../../src/observe/restore-record.js";
-import { survey } from "../../src/use-cases/survey.js";
+import { restoreDeviations } from "../../src/engine/conformance/restored.js";
+import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
+import { keptPath, restoreRecordPath } from "../../src/engine/observe/restore-record.js";
+import { survey } from "../../src/use-cases/change/survey.js";
 import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
 import { placeOf, readIdentity, writeIdentity } from "../fake/fake-identity.js";
 import type { FakeWorld } from "../fake/fake-world.js";

@@ -1,8 +1,8 @@
 /** When the guard of each kind of step refuses it, and its declared effect: one page, in __golden__. */
 import { expect, it } from "vitest";
-import { silent, type Facts, type MemberFacts } from "../../src/observe/facts.js";
-import { effectOf, kindOf, kinds, type Step } from "../../src/steps/kinds.js";
-import { affectsMember } from "../../src/steps/step.js";
+import { silent, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
+import { effectOf, kindOf, kinds, type Step } from "../../src/engine/steps/kinds.js";
+import { affectsMember } from "../../src/engine/steps/step.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { stepOf } from "../properties/arbitrary/step.js";
 import { differences } from "../support/differences.js";

@@ -1,6 +1,6 @@
 /** Performs a step for the member b in a world that records its requests. */
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import { kindOf, type Step } from "../../src/steps/kinds.js";
+import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
 import { stepOf } from "../properties/arbitrary/step.js";
 import { recordingWorld, spec, type Answers } from "../support/recording-world.js";
 

@@ -1,8 +1,8 @@
 /** Promoting a learner: the leader gets one request, and only for a learner in the member list. */
 import { describe, expect, it } from "vitest";
-import type { Facts } from "../../src/observe/facts.js";
-import { promoteMember } from "../../src/steps/promote-member.js";
-import type { StepContext } from "../../src/steps/step.js";
+import type { Facts } from "../../src/engine/observe/facts.js";
+import { promoteMember } from "../../src/engine/steps/promote-member.js";
+import type { StepContext } from "../../src/engine/steps/step.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 const spec = sampleSpec();

@@ -1,9 +1,9 @@
 /** Steps that meet an unusual answer of a member or a host. */
 import { expect, it, vi } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import { digestOf } from "../../src/files/digest.js";
-import { trustPaths } from "../../src/observe/question.js";
-import { changeCluster, leaderOf, waitUntilListed } from "../../src/steps/ask-cluster.js";
+import { digestOf } from "../../src/base/files/digest.js";
+import { trustPaths } from "../../src/engine/observe/question.js";
+import { changeCluster, leaderOf, waitUntilListed } from "../../src/engine/steps/ask-cluster.js";
 import { recordingWorld, refused, spec } from "../support/recording-world.js";
 import { performed } from "./performed.js";
 

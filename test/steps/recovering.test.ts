@@ -1,10 +1,10 @@
 /** What the steps of a recovery send, and what their checks refuse. */
 import { afterEach, expect, it, vi } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import { QuorateError } from "../../src/errors/errors.js";
-import * as hostLog from "../../src/recovery/host-log.js";
-import { effectOf } from "../../src/steps/kinds.js";
-import type { NoteRecovery } from "../../src/steps/note-recovery.js";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import * as hostLog from "../../src/engine/recovery/host-log.js";
+import { effectOf } from "../../src/engine/steps/kinds.js";
+import type { NoteRecovery } from "../../src/engine/steps/note-recovery.js";
 import { otherwise } from "../plan/world-of.js";
 import { stepOf } from "../properties/arbitrary/step.js";
 import { read, three } from "../recovery/sample-log.js";

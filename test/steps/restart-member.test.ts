@@ -1,6 +1,6 @@
 /** A restart with the current settings, which writes no unit. */
 import { expect, it } from "vitest";
-import { kinds, type Step } from "../../src/steps/kinds.js";
+import { kinds, type Step } from "../../src/engine/steps/kinds.js";
 import { otherwise } from "../plan/world-of.js";
 
 const { facts } = otherwise({ of: { a: { version: "3.5.16" } } });

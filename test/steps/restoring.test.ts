@@ -1,9 +1,9 @@
 /** What the steps of a restore send, and what their checks refuse. */
 import { describe, expect, it, vi } from "vitest";
 import { memberNamed, type Spec } from "../../src/cluster-file/spec.js";
-import type { MemberFacts } from "../../src/observe/facts.js";
-import { effectOf, kindOf, type Step } from "../../src/steps/kinds.js";
-import { comparePasswords } from "../../src/steps/restored-passwords.js";
+import type { MemberFacts } from "../../src/engine/observe/facts.js";
+import { effectOf, kindOf, type Step } from "../../src/engine/steps/kinds.js";
+import { comparePasswords } from "../../src/engine/steps/restored-passwords.js";
 import { sampleRestore } from "../fake/fake-restore.js";
 import { otherwise } from "../plan/world-of.js";
 import { stepOf } from "../properties/arbitrary/step.js";

@@ -1,5 +1,5 @@
 import { etcdErrorName } from "../etcd-client/client.js";
-import { EtcdError } from "../../src/etcd/cluster.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
 
 /**
  * Repeats a change of the member list until etcd accepts or refuses it. Raft silently drops a change that is proposed

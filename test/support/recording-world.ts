@@ -1,7 +1,7 @@
 /** A fake world that records calls and returns predefined results. */
 import { memberNamed } from "../../src/cluster-file/spec.js";
-import { EtcdError } from "../../src/etcd/cluster.js";
-import type { StepContext } from "../../src/steps/step.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import type { StepContext } from "../../src/engine/steps/step.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
 /**

@@ -1,6 +1,6 @@
 /** The replacement of an expired CA, in the fake world. */
 import { expect, it } from "vitest";
-import type { Plan } from "../../src/plan/plan.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { Killed } from "../fake/killed.js";

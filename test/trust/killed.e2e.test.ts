@@ -1,6 +1,6 @@
 /** quorate is killed several times during a change of the CA. */
 import { afterEach, describe, expect, it } from "vitest";
-import { makeNextCa } from "../../src/pki/next-ca.js";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import { connectTo, ownFiles } from "./handshakes.js";
 import { writeTo } from "./load.js";

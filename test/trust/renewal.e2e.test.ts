@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { openAuthority } from "../../src/pki/open-authority.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { sampled } from "../support/sample.js";

@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { issueClient } from "../../src/pki/issue-client.js";
-import { makeNextCa } from "../../src/pki/next-ca.js";
-import { revoke } from "../../src/pki/revoke.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.js";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
+import { revoke } from "../../src/adapters/pki/revoke.js";
 import { serialOf } from "../pki/inspect-pem.js";
-import { readRevocations } from "../../src/pki/revocation-record.js";
+import { readRevocations } from "../../src/adapters/pki/revocation-record.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
 import { presentVersions } from "../support/etcd-binaries.js";
@@ -119,7 +119,7 @@ describe("a CRL", () => {
     expect(await answersTo(spec, client)).toEqual(refused);
     const { list } = readRevocations(join(spec.stateDir, "pki"));
     const later = { now: () => Date.now() + 80 * day };
-    const { openAuthority } = await import("../../src/pki/open-authority.js");
+    const { openAuthority } = await import("../../src/adapters/pki/open-authority.js");
     const plan = await site.up({}, {}, (world) => ({
       ...world,
       authority: openAuthority(spec, { clock: later }),

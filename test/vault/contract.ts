@@ -2,9 +2,9 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { beforeEach, expect, test } from "vitest";
 import { parseVault } from "../../src/cluster-file/vault-url.js";
-import { openVault } from "../../src/vault/open-vault.js";
-import type { Vault } from "../../src/vault/vault.js";
-import { wholeOf } from "../../src/vault/whole.js";
+import { openVault } from "../../src/adapters/vault/open-vault.js";
+import type { Vault } from "../../src/adapters/vault/vault.js";
+import { wholeOf } from "../../src/adapters/vault/whole.js";
 
 export function vaultAt(url: string, timeoutMs = 120_000): Promise<Vault> {
   const spec = parseVault(url, (path) => path);

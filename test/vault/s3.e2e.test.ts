@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { connect, createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { wholeOf } from "../../src/vault/whole.js";
+import { wholeOf } from "../../src/adapters/vault/whole.js";
 import { BackupSite, flipByte } from "../backup/site.js";
 import { tcpProxy } from "../support/tcp-proxy.js";
 import { vaultAt, vaultContract } from "./contract.js";

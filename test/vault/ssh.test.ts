@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { removeInBatches } from "../../src/vault/in-bulk.js";
+import { removeInBatches } from "../../src/adapters/vault/in-bulk.js";
 import { vaultAt, vaultContract } from "./contract.js";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-ssh-vault-"));

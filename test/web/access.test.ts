@@ -1,10 +1,10 @@
 import { appendFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { sha256Of } from "../../src/files/digest.js";
-import { openAudit, readAudit } from "../../src/web/audit.js";
-import { openSessions } from "../../src/web/sessions.js";
-import { loadTokens } from "../../src/web/tokens.js";
+import { sha256Of } from "../../src/base/files/digest.js";
+import { openAudit, readAudit } from "../../src/serve/web/audit.js";
+import { openSessions } from "../../src/serve/web/sessions.js";
+import { loadTokens } from "../../src/serve/web/tokens.js";
 import { newFolder } from "./site.js";
 
 const [ann, bob] = [

@@ -2,8 +2,8 @@
 import { mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { auditFileOf } from "../../src/web/serve.js";
-import { caFileOf } from "../../src/web/tls.js";
+import { auditFileOf } from "../../src/serve/web/serve.js";
+import { caFileOf } from "../../src/serve/web/tls.js";
 import { until } from "../support/until.js";
 import { ask } from "./served.js";
 import { startSite } from "./site.js";

@@ -1,11 +1,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import type { QuorateErrors } from "../../src/errors/errors.js";
-import { readConfigFile } from "../../src/web/config-file.js";
-import { configSchema } from "../../src/web/config-schema.js";
-import { resolveConfig } from "../../src/web/config.js";
-import { tlsOf } from "../../src/web/tls.js";
+import type { QuorateErrors } from "../../src/base/errors/errors.js";
+import { readConfigFile } from "../../src/serve/web/config-file.js";
+import { configSchema } from "../../src/serve/web/config-schema.js";
+import { resolveConfig } from "../../src/serve/web/config.js";
+import { tlsOf } from "../../src/serve/web/tls.js";
 import { newFolder } from "./site.js";
 
 async function read(text: string) {

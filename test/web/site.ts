@@ -3,12 +3,12 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { Monitor } from "../../src/monitor/monitor.js";
-import type { Change, ClusterState } from "../../src/monitor/state.js";
-import type { ConfigFile } from "../../src/web/config-schema.js";
-import { resolveConfig } from "../../src/web/config.js";
-import type { AuditEntry } from "../../src/web/protocol.js";
-import { auditFileOf, serve } from "../../src/web/serve.js";
+import type { Monitor } from "../../src/serve/monitor/monitor.js";
+import type { Change, ClusterState } from "../../src/serve/monitor/state.js";
+import type { ConfigFile } from "../../src/serve/web/config-schema.js";
+import { resolveConfig } from "../../src/serve/web/config.js";
+import type { AuditEntry } from "../../src/serve/web/protocol.js";
+import { auditFileOf, serve } from "../../src/serve/web/serve.js";
 import { freePorts } from "../support/free-ports.js";
 import { ask, tokenIn, type Asking } from "./served.js";
 

@@ -1,7 +1,7 @@
 /** `quorate archive`. */
-import type { ArchiveEvent } from "../../archive/events.js";
+import type { ArchiveEvent } from "../../data/archive/events.js";
 import { archiveLine } from "../../render/archive-text.js";
-import { runArchive } from "../../use-cases/archive.js";
+import { runArchive } from "../../use-cases/archive/archive.js";
 import { onInterrupt } from "../interrupt.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";

@@ -1,7 +1,7 @@
 /** `quorate archive merge`. */
 import { mergedLines } from "../../render/archive-text.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
-import { mergeArchive } from "../../use-cases/archive-merge.js";
+import { mergeArchive } from "../../use-cases/archive/archive-merge.js";
 import { withProgress } from "../backup/progress.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";

@@ -1,9 +1,9 @@
 /** `quorate archive status`. */
-import { asFailure } from "../../backup/failure.js";
+import { asFailure } from "../../data/backup/failure.js";
 import { chainLines } from "../../render/archive-text.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
 import { count } from "../../render/plan-text.js";
-import { archiveLag, archiveState } from "../../use-cases/archive-state.js";
+import { archiveLag, archiveState } from "../../use-cases/archive/archive-state.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { inBackups, inCluster } from "../world.js";

@@ -1,7 +1,7 @@
 /** `quorate archive verify`. */
 import { reachedLines } from "../../render/archive-text.js";
 import { count } from "../../render/plan-text.js";
-import { verifyArchive } from "../../use-cases/archive-state.js";
+import { verifyArchive } from "../../use-cases/archive/archive-state.js";
 import { withProgress } from "../backup/progress.js";
 import type { MomentOptions } from "../moment-options.js";
 import { exit, type Session } from "../session.js";

@@ -1,6 +1,6 @@
-import type { Transfer } from "../../backup/fetch.js";
+import type { Transfer } from "../../data/backup/fetch.js";
 import { movedText } from "../../render/progress.js";
-import { milliseconds } from "../../time/monotonic.js";
+import { milliseconds } from "../../base/time/monotonic.js";
 import { onInterrupt } from "../interrupt.js";
 import type { Session } from "../session.js";
 

@@ -2,7 +2,7 @@
 import { vaultProblemLines } from "../../render/backup-text.js";
 import { size } from "../../render/size.js";
 import { table } from "../../render/table.js";
-import { pruneBackups } from "../../use-cases/prune-backups.js";
+import { pruneBackups } from "../../use-cases/backup/prune-backups.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { inBackups } from "../world.js";

@@ -1,11 +1,11 @@
 /** `quorate backup`. */
 import { existsSync } from "node:fs";
-import { rowsOf } from "../../backup/rows.js";
-import { signingKeyPath } from "../../backup/signing-key.js";
+import { rowsOf } from "../../data/backup/rows.js";
+import { signingKeyPath } from "../../data/backup/signing-key.js";
 import { backupWarnings, signedLines, vaultProblemLines } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
 import { size } from "../../render/size.js";
-import { backupRound, type Round } from "../../use-cases/backup-round.js";
+import { backupRound, type Round } from "../../use-cases/backup/backup-round.js";
 import { openBackups } from "../../world/open.js";
 import { exit, type Session } from "../session.js";
 import { storeOptionsOf, type VaultOptions } from "../vault-options.js";

@@ -1,11 +1,11 @@
 /** `quorate backup verify [NAME]`. */
-import { isStale } from "../../backup/backup.js";
-import { readCatalogue } from "../../backup/catalogue.js";
-import { chooseBackup } from "../../backup/choose.js";
+import { isStale } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { chooseBackup } from "../../data/backup/choose.js";
 import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
 import type { TextLayout } from "../../render/error-text.js";
-import { verifyBackup, type Verified } from "../../use-cases/verify-backup.js";
+import { verifyBackup, type Verified } from "../../use-cases/backup/verify-backup.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { inBackups } from "../world.js";

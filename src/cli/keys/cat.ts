@@ -1,7 +1,7 @@
 /** `quorate backup cat KEY`. */
-import { QuorateError } from "../../errors/errors.js";
-import { stateOf } from "../../keys/differences.js";
-import { bytesField, parseKey } from "../../keys/key-text.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { stateOf } from "../../data/keys/differences.js";
+import { bytesField, parseKey } from "../../data/keys/key-text.js";
 import { keyJson } from "../../render/key-lines.js";
 import { exit, type Session } from "../session.js";
 import { written } from "./output.js";

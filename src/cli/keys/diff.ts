@@ -1,6 +1,6 @@
 /** `quorate backup diff [FROM] [TO]`. */
-import { keyDifferences } from "../../keys/differences.js";
-import { parseKey } from "../../keys/key-text.js";
+import { keyDifferences } from "../../data/keys/differences.js";
+import { parseKey } from "../../data/keys/key-text.js";
 import { parseMoment } from "../moment-options.js";
 import { exit, type Session } from "../session.js";
 import { printDifferences } from "./output.js";

@@ -2,8 +2,8 @@
 import { createWriteStream } from "node:fs";
 import { resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { exportKeys } from "../../keys/export-keys.js";
-import { parseKey } from "../../keys/key-text.js";
+import { exportKeys } from "../../data/keys/export-keys.js";
+import { parseKey } from "../../data/keys/key-text.js";
 import { jsonText } from "../../render/printable.js";
 import { exit, type Session } from "../session.js";
 import { printEach } from "./output.js";

@@ -1,6 +1,6 @@
 /** `quorate backup ls [PREFIX]`. */
-import { stateOf } from "../../keys/differences.js";
-import { parseKey } from "../../keys/key-text.js";
+import { stateOf } from "../../data/keys/differences.js";
+import { parseKey } from "../../data/keys/key-text.js";
 import { keyHeading, keyJson, keyLine } from "../../render/key-lines.js";
 import { jsonText } from "../../render/printable.js";
 import { exit, format, type Session } from "../session.js";

@@ -1,5 +1,5 @@
 /** Output of any length, in constant memory. */
-import type { KeyDifference } from "../../keys/differences.js";
+import type { KeyDifference } from "../../data/keys/differences.js";
 import { differenceJson, differenceLine } from "../../render/key-lines.js";
 import { jsonText, printable } from "../../render/printable.js";
 import { format, type Session } from "../session.js";

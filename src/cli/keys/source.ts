@@ -1,11 +1,11 @@
 /** Opens the keys that the operator has named. */
-import type { Moment } from "../../archive/moment.js";
-import { withBackupKeys } from "../../archive/replayed.js";
-import { QuorateError } from "../../errors/errors.js";
-import type { KeySet } from "../../keys/key-set.js";
+import type { Moment } from "../../data/archive/moment.js";
+import { withBackupKeys } from "../../data/archive/replayed.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { KeySet } from "../../data/keys/key-set.js";
 import { reachedLines } from "../../render/archive-text.js";
-import { clusterKeys } from "../../use-cases/cluster-keys.js";
-import { demandClient } from "../../use-cases/health.js";
+import { clusterKeys } from "../../use-cases/keys/cluster-keys.js";
+import { demandClient } from "../../use-cases/inspect/health.js";
 import type { MomentOptions } from "../moment-options.js";
 import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";

@@ -1,13 +1,13 @@
 /** Show, confirm and write the keys of a backup or an export. */
 import type { Command } from "commander";
-import { invariant } from "../../errors/errors.js";
-import type { KeySet } from "../../keys/key-set.js";
-import { parseKey } from "../../keys/key-text.js";
-import { refused } from "../../plan/plan.js";
+import { invariant } from "../../base/errors/errors.js";
+import type { KeySet } from "../../data/keys/key-set.js";
+import { parseKey } from "../../data/keys/key-text.js";
+import { refused } from "../../engine/plan/plan.js";
 import { count, planLines } from "../../render/plan-text.js";
-import { settledPlan } from "../../use-cases/settled-plan.js";
-import type { Survey } from "../../use-cases/survey.js";
-import { applyKeys, surveyKeys, type KeyChoice, type KeySurvey } from "../../use-cases/write-keys.js";
+import { settledPlan } from "../../use-cases/change/settled-plan.js";
+import type { Survey } from "../../use-cases/change/survey.js";
+import { applyKeys, surveyKeys, type KeyChoice, type KeySurvey } from "../../use-cases/keys/write-keys.js";
 import { demandConsent } from "../ask.js";
 import { planAndApply } from "../plan-and-apply.js";
 import type { SecretOptions } from "../secrets.js";

@@ -1,9 +1,9 @@
 /** Runs the monitor and the page until a signal ends them. */
 import { once } from "node:events";
-import type { Log, MonitorOptions } from "../../monitor/monitor.js";
-import { openMonitor } from "../../monitor/open-monitor.js";
-import type { ServeConfig } from "../../web/config.js";
-import { auditFileOf, serve } from "../../web/serve.js";
+import type { Log, MonitorOptions } from "../../serve/monitor/monitor.js";
+import { openMonitor } from "../../serve/monitor/open-monitor.js";
+import type { ServeConfig } from "../../serve/web/config.js";
+import { auditFileOf, serve } from "../../serve/web/serve.js";
 import { openWorld } from "../../world/open.js";
 import { onInterrupt } from "../interrupt.js";
 import { secretsOf } from "../secrets.js";

@@ -1,11 +1,11 @@
 /** `quorate serve --install`. It is a system unit, because the sandbox of a user's unit hides root's files from ssh. */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
-import { QuorateError } from "../../errors/errors.js";
-import { makeFolders, ownerOf } from "../../schedule/account.js";
-import { sandboxOf } from "../../schedule/sandbox.js";
-import { needsOf } from "../../web/needs.js";
-import { pageAnswers } from "../../web/probe.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { makeFolders, ownerOf } from "../../adapters/schedule/account.js";
+import { sandboxOf } from "../../adapters/schedule/sandbox.js";
+import { needsOf } from "../../serve/web/needs.js";
+import { pageAnswers } from "../../serve/web/probe.js";
 import { runJobVerb } from "../install-job.js";
 import { exit, type Session } from "../session.js";
 import { keyArguments } from "../vault-options.js";

@@ -1,8 +1,8 @@
 /** The options of `quorate serve`, and the configuration that results from them and from its file. */
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { readConfigFile } from "../../web/config-file.js";
-import { resolveConfig, type ServeConfig } from "../../web/config.js";
+import { readConfigFile } from "../../serve/web/config-file.js";
+import { resolveConfig, type ServeConfig } from "../../serve/web/config.js";
 import type { JobOptions } from "../install-job.js";
 import type { SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";

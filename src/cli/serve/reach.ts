@@ -1,9 +1,9 @@
 /** How to reach the page. */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
-import { replaceFile } from "../../files/durable-file.js";
-import type { ServeConfig } from "../../web/config.js";
-import { caFileOf } from "../../web/tls.js";
+import { replaceFile } from "../../base/files/durable-file.js";
+import type { ServeConfig } from "../../serve/web/config.js";
+import { caFileOf } from "../../serve/web/tls.js";
 import type { Session } from "../session.js";
 
 export const reachLines = (config: ServeConfig): string[] => [

@@ -1,14 +1,14 @@
 /** `quorate adopt`: describe a cluster that quorate did not create, and take it over as it is. */
 import { resolve } from "node:path";
-import { adoptionOf } from "../../adopt/adoption.js";
-import type { Adoption } from "../../adopt/report-types.js";
-import { inspectCluster, type InspectionRequest } from "../../adopt/inspect-cluster.js";
-import { readOwnTrust } from "../../adopt/own-trust.js";
-import { targetsOf } from "../../adopt/target.js";
+import { adoptionOf } from "../../use-cases/adopt/adoption.js";
+import type { Adoption } from "../../use-cases/adopt/report-types.js";
+import { inspectCluster, type InspectionRequest } from "../../use-cases/adopt/inspect-cluster.js";
+import { readOwnTrust } from "../../use-cases/adopt/own-trust.js";
+import { targetsOf } from "../../use-cases/adopt/target.js";
 import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
 import { problemLines } from "../../render/error-text.js";
 import { planLines } from "../../render/plan-text.js";
-import { adoptMembers } from "../../use-cases/adopt.js";
+import { adoptMembers } from "../../use-cases/adopt/adopt.js";
 import { openWorld } from "../../world/open.js";
 import { demandConsent } from "../ask.js";
 import { onInterrupt } from "../interrupt.js";

@@ -1,7 +1,7 @@
 /** `quorate advise`: problems and risks of the cluster. */
-import { isPressing } from "../../advise/advise.js";
+import { isPressing } from "../../diagnosis/advise/advise.js";
 import { adviceLines } from "../../render/advice-text.js";
-import { adviceOf } from "../../use-cases/advise.js";
+import { adviceOf } from "../../use-cases/inspect/advise.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";

@@ -1,6 +1,6 @@
 /** `quorate backups`: the catalogue. */
 import { backupsTable, troubleLines } from "../../render/backup-text.js";
-import { backupState } from "../../use-cases/backup-state.js";
+import { backupState } from "../../use-cases/backup/backup-state.js";
 import { exit } from "../session.js";
 import { declareVault, type VaultOptions } from "../vault-options.js";
 import { examples, type Verb } from "../verb.js";

@@ -1,18 +1,18 @@
 /** `quorate certs`: list certificates, issue one for a client, renew the members', rotate the CA. */
 import { resolve } from "node:path";
-import { QuorateError } from "../../errors/errors.js";
-import { reasons, type Reason } from "../../pki/revocation-record.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { reasons, type Reason } from "../../adapters/pki/revocation-record.js";
 import { certsTable } from "../../render/certs-table.js";
-import { collectCertificates } from "../../use-cases/certificates.js";
+import { collectCertificates } from "../../use-cases/certificates/certificates.js";
 import { declareSecrets, secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { collect, examples, numberOf, type Verb } from "../verb.js";
 import { inCluster, inWorld, specOf } from "../world.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { problemLines } from "../../render/error-text.js";
-import { whileLocked } from "../../use-cases/locking.js";
-import { revoke } from "../../use-cases/revoke.js";
-import type { PlanOptions } from "../../use-cases/survey.js";
+import { whileLocked } from "../../use-cases/change/locking.js";
+import { revoke } from "../../use-cases/certificates/revoke.js";
+import type { PlanOptions } from "../../use-cases/change/survey.js";
 import type { World } from "../../world/world.js";
 import { demandConsent } from "../ask.js";
 import { planAndApply } from "../plan-and-apply.js";
@@ -92,7 +92,7 @@ async function show(session: Session, options: CertsOptions): Promise<number> {
 }
 
 async function issue(session: Session, name: string, options: CertsOptions): Promise<number> {
-  const { issueClient } = await import("../../pki/issue-client.js");
+  const { issueClient } = await import("../../adapters/pki/issue-client.js");
   const spec = await specOf(session);
   demandTls(session, spec);
   const request = {
@@ -110,7 +110,7 @@ async function issue(session: Session, name: string, options: CertsOptions): Pro
 }
 
 async function exportNames(session: Session, out: string, options: CertsOptions): Promise<number> {
-  const { exportCfsslNames } = await import("../../pki/export-files.js");
+  const { exportCfsslNames } = await import("../../adapters/pki/export-files.js");
   return inWorld(session, options, async (spec, world) => {
     const members = spec.members.map(({ name }) => name);
     const files = await exportCfsslNames(world.authority, members, resolve(session.terminal.cwd, out));
@@ -147,7 +147,7 @@ async function rotateCa(session: Session, options: CertsChangeOptions): Promise<
       : "change to it in two rolling restarts";
   await demandConsent(session, `Create a new CA for ${spec.name}, and ${how}?`, options);
   const { passphrase } = secretsOf(session, options);
-  const { makeNextCa } = await import("../../pki/next-ca.js");
+  const { makeNextCa } = await import("../../adapters/pki/next-ca.js");
   const made = await inWorld(session, { ...options, spec }, (_, world) =>
     whileLocked(spec, world, "quorate certs rotate-ca", () =>
       makeNextCa(spec, { passphrase, warn: (line) => session.warn(`! ${line}`) }),

@@ -1,5 +1,5 @@
 /** `quorate compact`: remove superseded revisions. */
-import { QuorateError } from "../../errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.js";
 import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, revision, type Verb } from "../verb.js";
 

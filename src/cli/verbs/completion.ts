@@ -3,9 +3,9 @@ import { exit, openSession, type Session } from "../session.js";
 import { examples, type Verb } from "../verb.js";
 import type { Command, Option } from "commander";
 import { readSpecFile } from "../../cluster-file/load.js";
-import { catalogue } from "../../errors/catalogue.js";
+import { catalogue } from "../../base/errors/catalogue.js";
 import { programOf, verbNamed } from "../program.js";
-import { openLedger } from "../../records/folder-ledger.js";
+import { openLedger } from "../../adapters/records/folder-ledger.js";
 import { verbs } from "../verbs.js";
 
 /** Each script passes the words up to the cursor. When quorate returns nothing, the shell completes file names. */

@@ -5,11 +5,11 @@ import { exit, type Session } from "../session.js";
 import { declareName, demandName, demandTypedName } from "../typed-name.js";
 import { collect, examples, type ChangeOptions, type Verb } from "../verb.js";
 import { inWorld, specOf } from "../world.js";
-import { QuorateError } from "../../errors/errors.js";
-import { isEmpty, type Plan } from "../../plan/plan.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { isEmpty, type Plan } from "../../engine/plan/plan.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { whileLocked } from "../../use-cases/locking.js";
-import { planOf, survey, type PlanOptions } from "../../use-cases/survey.js";
+import { whileLocked } from "../../use-cases/change/locking.js";
+import { planOf, survey, type PlanOptions } from "../../use-cases/change/survey.js";
 import type { World } from "../../world/world.js";
 
 interface DestroyOptions extends SecretOptions, ChangeOptions {

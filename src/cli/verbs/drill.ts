@@ -1,9 +1,9 @@
 /** `quorate drill`: inflict one fault on one member while clients use the cluster, and judge what they got. */
 import { faults } from "../../cluster-file/drill.js";
-import type { DrillReport } from "../../records/drill-report.js";
+import type { DrillReport } from "../../adapters/records/drill-report.js";
 import { drillLines } from "../../render/drill-text.js";
-import { applyDrill } from "../../use-cases/drill.js";
-import { drillPlanning } from "../../use-cases/plan-drill.js";
+import { applyDrill } from "../../use-cases/drill/drill.js";
+import { drillPlanning } from "../../use-cases/drill/plan-drill.js";
 import { planAndApply } from "../plan-and-apply.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";

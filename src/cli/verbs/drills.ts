@@ -1,6 +1,6 @@
 /** `quorate drills`: the reports of past drills, from the operator's records. */
 import { drillLines, drillsTable } from "../../render/drill-text.js";
-import { runNamed } from "../../use-cases/log.js";
+import { runNamed } from "../../use-cases/inspect/log.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
 import { inCluster } from "../world.js";

@@ -1,6 +1,6 @@
 /** `quorate explain CODE`: what an error code means and what to do about it. */
-import { catalogue } from "../../errors/catalogue.js";
-import { explain } from "../../use-cases/explain.js";
+import { catalogue } from "../../base/errors/catalogue.js";
+import { explain } from "../../use-cases/inspect/explain.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
 

@@ -1,9 +1,9 @@
 /** `quorate export WHAT`: settings for other programs, as text to source or as files. */
-import { invariant } from "../../errors/errors.js";
-import { etcdctlEnvironment } from "../../exports/etcdctl-environment.js";
-import { tutorialEnvironment } from "../../exports/tutorial-environment.js";
+import { invariant } from "../../base/errors/errors.js";
+import { etcdctlEnvironment } from "../../use-cases/export/formats/etcdctl-environment.js";
+import { tutorialEnvironment } from "../../use-cases/export/formats/tutorial-environment.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { demandClient } from "../../use-cases/health.js";
+import { demandClient } from "../../use-cases/inspect/health.js";
 import { declareMonitoring, exportMonitoring, type MonitoringOptions } from "../export-monitoring.js";
 import type { SourceOptions } from "../keys/source.js";
 import { declareMoment } from "../moment-options.js";

@@ -1,6 +1,6 @@
 /** `quorate hash-check`: compare the members' data. */
 import { hashJson, hashLines } from "../../render/hash-lines.js";
-import { hashCheck as compareMembers } from "../../use-cases/health.js";
+import { hashCheck as compareMembers } from "../../use-cases/inspect/health.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
 import { inCluster } from "../world.js";

@@ -1,6 +1,6 @@
 /** `quorate health`: check that every member can commit a proposal. */
-import type { Health } from "../../observe/health.js";
-import { health as proveHealth } from "../../use-cases/health.js";
+import type { Health } from "../../engine/observe/health.js";
+import { health as proveHealth } from "../../use-cases/inspect/health.js";
 import { exit, type Session } from "../session.js";
 import { printHealth } from "../prove.js";
 import { examples, seconds, type Verb } from "../verb.js";

@@ -2,8 +2,8 @@
 import { createReadStream } from "node:fs";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { QuorateError } from "../../errors/errors.js";
-import { withExportedKeys } from "../../keys/read-export.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { withExportedKeys } from "../../data/keys/read-export.js";
 import { declareKeyChoice, writeKeys, type WriteOptions } from "../keys/write.js";
 import { declareSecrets } from "../secrets.js";
 import { declareChange, examples, type Verb } from "../verb.js";

@@ -3,7 +3,7 @@ import { count } from "../../render/plan-text.js";
 import { warningLines } from "../../render/error-text.js";
 import { tutorialVariables } from "../../cluster-file/environment.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { init, type InitRequest } from "../../use-cases/init.js";
+import { init, type InitRequest } from "../../use-cases/set-up/init.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";
 import { exit, fileOption, type Session } from "../session.js";
 import { collect, examples, numberOf, type Verb } from "../verb.js";

@@ -1,9 +1,9 @@
 /** `quorate log`: past runs, from the operator's records or from the hosts'. */
-import { parseJournal } from "../../apply/journal.js";
+import { parseJournal } from "../../engine/apply/journal.js";
 import { runLines, runsTable, summarizeRun } from "../../render/log-text.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { eventJson } from "../../render/run-json.js";
-import { journalsOfHosts, journalsOfOperator, runNamed, type Journals } from "../../use-cases/log.js";
+import { journalsOfHosts, journalsOfOperator, runNamed, type Journals } from "../../use-cases/inspect/log.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { examples, type Verb } from "../verb.js";

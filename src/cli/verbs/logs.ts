@@ -1,5 +1,5 @@
 /** `quorate logs MEMBER`: the last lines of a member's log, from its host. */
-import { memberLog } from "../../use-cases/log.js";
+import { memberLog } from "../../use-cases/inspect/log.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { demandMembers, examples, type Verb } from "../verb.js";

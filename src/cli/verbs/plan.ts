@@ -1,11 +1,11 @@
 /** `quorate plan`: what `up` would do. */
-import { isEmpty, refused } from "../../plan/plan.js";
+import { isEmpty, refused } from "../../engine/plan/plan.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
-import { textOn } from "../../use-cases/observe-hosts.js";
-import { settledPlan } from "../../use-cases/settled-plan.js";
+import { textOn } from "../../use-cases/change/observe-hosts.js";
+import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";
-import { digestOf } from "../../plan/digest.js";
+import { digestOf } from "../../engine/plan/digest.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
 import { inWorld } from "../world.js";

@@ -1,5 +1,5 @@
 /** `quorate rebuild MEMBER`: replace wrong or broken data of a member by that of the others. */
-import { compareHashes } from "../../observe/hashes.js";
+import { compareHashes } from "../../engine/observe/hashes.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";

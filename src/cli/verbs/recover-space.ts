@@ -1,6 +1,6 @@
 /** `quorate recover-space`: compact, defragment, and only then disarm the NOSPACE alarm. */
-import { isNearlyFull } from "../../observe/database.js";
-import { observeEndpoints } from "../../observe/observe.js";
+import { isNearlyFull } from "../../engine/observe/database.js";
+import { observeEndpoints } from "../../engine/observe/observe.js";
 import { exit } from "../session.js";
 import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, revision, type Verb } from "../verb.js";

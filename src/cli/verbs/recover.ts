@@ -1,16 +1,16 @@
 /** `quorate recover`: find out what is broken, and repair one case after the other. */
 import { memberNamed, type Spec } from "../../cluster-file/spec.js";
-import { invariant, QuorateError } from "../../errors/errors.js";
-import { isEmpty, refused } from "../../plan/plan.js";
-import { keptOnDisk } from "../../plan/rules/move-foreign-data.js";
-import type { Diagnosis } from "../../recovery/diagnosis.js";
-import type { RecoveryOptions } from "../../recovery/situation.js";
+import { invariant, QuorateError } from "../../base/errors/errors.js";
+import { isEmpty, refused } from "../../engine/plan/plan.js";
+import { keptOnDisk } from "../../engine/plan/rules/move-foreign-data.js";
+import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
+import type { RecoveryOptions } from "../../engine/recovery/situation.js";
 import { diagnosisJson } from "../../render/diagnosis-json.js";
 import { diagnosisLines } from "../../render/diagnosis-text.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
-import { planAgain } from "../../use-cases/plan-again.js";
-import { planRecovery } from "../../use-cases/recover.js";
+import { planAgain } from "../../use-cases/change/plan-again.js";
+import { planRecovery } from "../../use-cases/recover/recover.js";
 import type { World } from "../../world/world.js";
 import { demandConsent } from "../ask.js";
 import { askAndApply } from "../plan-and-apply.js";

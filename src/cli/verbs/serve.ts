@@ -1,9 +1,9 @@
 /** `quorate serve`: one resident process that observes clusters, runs their schedules, notifies, and serves a page. */
 import { existsSync } from "node:fs";
 import { Option } from "commander";
-import { QuorateError } from "../../errors/errors.js";
-import { readAudit } from "../../web/audit.js";
-import { auditFileOf } from "../../web/serve.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { readAudit } from "../../serve/web/audit.js";
+import { auditFileOf } from "../../serve/web/serve.js";
 import { declareSecrets } from "../secrets.js";
 import { runInForeground } from "../serve/foreground.js";
 import { install } from "../serve/install.js";

@@ -1,7 +1,7 @@
 /** `quorate state`: export this machine's records of a cluster as one encrypted file, import them, or rebuild them. */
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
-import { QuorateError, type ErrorCode } from "../../errors/errors.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { demandConsent } from "../ask.js";
 import { declareSecrets, secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
@@ -55,7 +55,7 @@ export const verb: Verb = {
 };
 
 async function exportState(session: Session, file: string | undefined, options: StateOptions): Promise<number> {
-  const { exportRecords } = await import("../../records/export.js");
+  const { exportRecords } = await import("../../adapters/records/export.js");
   const spec = await specOf(session);
   const recipients = options.recipient ?? [];
   const lock =
@@ -82,7 +82,7 @@ async function importState(session: Session, file: string | undefined, options: 
   if (file === undefined)
     throw new QuorateError("E_USAGE", "no state file was named", { expected: "`quorate state import FILE`" });
   const { cwd, env } = session.terminal;
-  const { importRecords } = await import("../../records/import.js");
+  const { importRecords } = await import("../../adapters/records/import.js");
   const content = await readNamed(cwd, file, "E_STATE_FILE", file);
   const identities = await Promise.all(
     (options.identity ?? []).map(async (path) => `${await readNamed(cwd, path, "E_USAGE", `--identity ${path}`)}`),
@@ -109,8 +109,8 @@ async function importState(session: Session, file: string | undefined, options: 
 
 async function rebuildState(session: Session, options: StateOptions): Promise<number> {
   const [{ rebuildRecords }, { whileLocked }] = await Promise.all([
-    import("../../use-cases/rebuild-records.js"),
-    import("../../use-cases/locking.js"),
+    import("../../use-cases/set-up/rebuild-records.js"),
+    import("../../use-cases/change/locking.js"),
   ]);
   return inWorld(session, options, async (spec, world) => {
     if (spec.tls !== undefined && options.yes !== true) {

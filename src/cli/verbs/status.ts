@@ -1,8 +1,8 @@
 /** `quorate status`: the verdict with the next step, then one line per member. */
-import { observe } from "../../observe/observe.js";
-import { observeVerdict } from "../../observe/verdict/observe-answers.js";
+import { observe } from "../../engine/observe/observe.js";
+import { observeVerdict } from "../../engine/observe/verdict/observe-answers.js";
 import { latestLine, troubleLines } from "../../render/backup-text.js";
-import { backupSummary } from "../../use-cases/backup-summary.js";
+import { backupSummary } from "../../use-cases/backup/backup-summary.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
 import { statusJson, statusTable, unexpectedLines } from "../../render/status-table.js";
 import { verdictLines } from "../../render/verdict-text.js";

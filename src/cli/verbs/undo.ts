@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { readSpec } from "../../cluster-file/load.js";
 import { unifiedDiff } from "../../render/diff.js";
-import { wayBack } from "../../use-cases/undo.js";
+import { wayBack } from "../../use-cases/change/undo.js";
 import { demandConsent } from "../ask.js";
 import { planAndApply } from "../plan-and-apply.js";
 import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";

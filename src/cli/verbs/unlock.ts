@@ -1,5 +1,5 @@
 /** `quorate unlock`: show who holds the cluster's lock, and release it. */
-import { lockHolders, stealLock, type HeldLock } from "../../use-cases/locking.js";
+import { lockHolders, stealLock, type HeldLock } from "../../use-cases/change/locking.js";
 import { demandConsent } from "../ask.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";

@@ -1,6 +1,6 @@
 /** `quorate upgrade`: change the version of etcd by a safe path, and write it into the cluster file. */
 import { readFile } from "node:fs/promises";
-import { upgradeTarget, withVersion } from "../../use-cases/upgrade.js";
+import { upgradeTarget, withVersion } from "../../use-cases/change/upgrade.js";
 import { demandConsent } from "../ask.js";
 import { planAndApply } from "../plan-and-apply.js";
 import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";

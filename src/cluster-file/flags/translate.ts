@@ -13,7 +13,7 @@ import {
   conflictingValues,
   type SettingProblem,
 } from "./setting-problem.js";
-import { compareVersions, lineOf } from "../../release/versions.js";
+import { compareVersions, lineOf } from "../../base/versions/versions.js";
 
 /** Flag name → value, as etcd reads it. */
 export type Settings = Readonly<Record<string, string>>;

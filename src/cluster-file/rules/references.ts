@@ -1,5 +1,5 @@
 /** Files on the operator's machine that the cluster file names. */
-import { adviceWord } from "../../errors/advice.js";
+import { adviceWord } from "../../base/errors/advice.js";
 import { quoted, type Problem, type YamlPath } from "../problem.js";
 import { isShared, writtenTls } from "../resolve/tls.js";
 import type { Candidate } from "../resolve/resolve.js";

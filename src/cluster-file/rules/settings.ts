@@ -1,6 +1,6 @@
 /** etcd settings: supported by the version, not managed by quorate, not dangerous, and with a valid value. */
-import { newestKnownLine } from "../../release/known-versions.js";
-import { isExactVersion } from "../../release/versions.js";
+import { newestKnownLine } from "../../base/versions/known-versions.js";
+import { isExactVersion } from "../../base/versions/versions.js";
 import { forbiddenFlag } from "../flags/forbidden.js";
 import { settingKind, settingValue, type SettingKind } from "../flags/kinds.js";
 import { linesWith } from "../flags/lines.js";

@@ -68,7 +68,7 @@ function subject({ spec }: Candidate): Problem | undefined {
   return problem(["subject", "C"], "a country has two letters", { expected, found: quoted(country) });
 }
 
-/** Checks which files the cluster file names; src/pki checks their content. */
+/** Checks which files the cluster file names; src/adapters/pki checks their content. */
 function given({ spec, file }: Candidate): Problem[] {
   const written = writtenTls(file) ?? {};
   const { ca, certificates, client, keys } = written;

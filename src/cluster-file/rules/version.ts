@@ -1,8 +1,8 @@
 /** The version: exact, and not one that is known to be unsafe. */
-import { QuorateError } from "../../errors/errors.js";
-import { acceptableHazards, notAcceptable } from "../../release/hazards.js";
-import { judgeVersion } from "../../release/policy.js";
-import { isPrerelease, parseVersion } from "../../release/versions.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { acceptableHazards, notAcceptable } from "../../base/versions/hazards.js";
+import { judgeVersion } from "../../base/versions/policy.js";
+import { isPrerelease, parseVersion } from "../../base/versions/versions.js";
 import { quoted, type Problem } from "../problem.js";
 import type { Candidate } from "../resolve/resolve.js";
 

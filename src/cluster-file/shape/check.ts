@@ -4,7 +4,7 @@ import { quoted, type Problem, type YamlPath } from "../problem.js";
 import { nearest } from "../text/nearest.js";
 import { clusterFileSchema, type ClusterFile } from "./schema.js";
 import { readFileSync } from "node:fs";
-import { packageFile } from "../../files/package-file.js";
+import { packageFile } from "../../base/files/package-file.js";
 
 type Issue = Zod.core.$ZodIssue;
 

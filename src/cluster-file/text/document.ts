@@ -10,7 +10,7 @@ import {
   isSeq,
   type Node,
 } from "yaml";
-import { QuorateError } from "../../errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.js";
 import { quoted, type Problem, type YamlPath } from "../problem.js";
 import { at, keyText } from "./positions.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { bucketOf, storedMembersIn } from "../../../src/etcd/database/stored-members.js";
-import { pagesOf } from "../../../src/etcd/database/pages.js";
+import { bucketOf, storedMembersIn } from "../../../src/adapters/etcd/database/stored-members.js";
+import { pagesOf } from "../../../src/adapters/etcd/database/pages.js";
 import { databaseFile, type Entries } from "./database-file.js";
 
 const id = (n: number): string => (0x1000 + n).toString(16);

@@ -1,10 +1,10 @@
 import { createServer, type Socket } from "node:net";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { CallOptions } from "../../../src/etcd/transport/call.js";
-import { Connection } from "../../../src/etcd/transport/connection.js";
-import { serverStream } from "../../../src/etcd/transport/request.js";
-import { unary } from "../../../src/etcd/transport/request.js";
-import type { Timeouts } from "../../../src/etcd/transport/session.js";
+import type { CallOptions } from "../../../src/adapters/etcd/transport/call.js";
+import { Connection } from "../../../src/adapters/etcd/transport/connection.js";
+import { serverStream } from "../../../src/adapters/etcd/transport/request.js";
+import { unary } from "../../../src/adapters/etcd/transport/request.js";
+import type { Timeouts } from "../../../src/adapters/etcd/transport/session.js";
 import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.js";
 import { freePorts } from "../../support/free-ports.js";
 import { tcpProxy, type TcpProxy } from "../../support/tcp-proxy.js";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { frame, Unframer } from "../../../src/etcd/transport/request.js";
+import { frame, Unframer } from "../../../src/adapters/etcd/transport/request.js";
 
 describe("gRPC frames", () => {
   it("consist of a zero byte, the length and the message", () => {

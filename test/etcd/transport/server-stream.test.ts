@@ -1,7 +1,7 @@
 import type { ServerHttp2Stream } from "node:http2";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { Connection } from "../../../src/etcd/transport/connection.js";
-import { serverStream } from "../../../src/etcd/transport/request.js";
+import { Connection } from "../../../src/adapters/etcd/transport/connection.js";
+import { serverStream } from "../../../src/adapters/etcd/transport/request.js";
 import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.js";
 import { textMethod } from "./text-method.js";
 

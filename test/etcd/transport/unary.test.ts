@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { EtcdError } from "../../../src/etcd/cluster.js";
-import { Connection } from "../../../src/etcd/transport/connection.js";
-import { unary } from "../../../src/etcd/transport/request.js";
-import type { CallOptions } from "../../../src/etcd/transport/call.js";
+import { EtcdError } from "../../../src/adapters/etcd/cluster.js";
+import { Connection } from "../../../src/adapters/etcd/transport/connection.js";
+import { unary } from "../../../src/adapters/etcd/transport/request.js";
+import type { CallOptions } from "../../../src/adapters/etcd/transport/call.js";
 import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.js";
 import { textMethod } from "./text-method.js";
 

@@ -1,4 +1,4 @@
-import { QuorateError } from "../../../src/errors/errors.js";
+import { QuorateError } from "../../../src/base/errors/errors.js";
 import { sampleSpec } from "../../fake/sample-spec.js";
 import { fullDisk, noExec, type Situation } from "../observed.js";
 

@@ -1,6 +1,6 @@
-import type { ServiceFact } from "../../../src/host/host.js";
-import { QuorateError } from "../../../src/errors/errors.js";
-import { trustPaths } from "../../../src/observe/question.js";
+import type { ServiceFact } from "../../../src/adapters/host/host.js";
+import { QuorateError } from "../../../src/base/errors/errors.js";
+import { trustPaths } from "../../../src/engine/observe/question.js";
 import { sampleSpec } from "../../fake/sample-spec.js";
 import type { Situation } from "../observed.js";
 import { otherwise } from "../world-of.js";

@@ -1,6 +1,6 @@
 import type { TlsSpec } from "../../../src/cluster-file/spec.js";
-import type { CertificateCheck } from "../../../src/pki/authority.js";
-import type { AuthObservation } from "../../../src/observe/auth.js";
+import type { CertificateCheck } from "../../../src/adapters/pki/authority.js";
+import type { AuthObservation } from "../../../src/engine/observe/auth.js";
 import { sampleSpec } from "../../fake/sample-spec.js";
 import type { Situation } from "../observed.js";
 

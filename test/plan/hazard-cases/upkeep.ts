@@ -1,5 +1,5 @@
-import { noUpkeep, type Upkeep } from "../../../src/plan/upkeep.js";
-import type { Goal } from "../../../src/plan/plan.js";
+import { noUpkeep, type Upkeep } from "../../../src/engine/plan/upkeep.js";
+import type { Goal } from "../../../src/engine/plan/plan.js";
 import type { Situation } from "../observed.js";
 
 const asked = (goal: Goal, upkeep: Partial<Upkeep> = {}, more: Situation = {}): Situation => ({

@@ -1,9 +1,9 @@
-import { unknownHost } from "../../../src/observe/host-facts.js";
+import { unknownHost } from "../../../src/engine/observe/host-facts.js";
 import fc from "fast-check";
-import { plannedClusterId } from "../../../src/observe/facts-of.js";
-import { silent, type Facts, type MemberFacts, type TriState } from "../../../src/observe/facts.js";
-import { desiredOf } from "../../../src/plan/desired.js";
-import { digestOf } from "../../../src/files/digest.js";
+import { plannedClusterId } from "../../../src/engine/observe/facts-of.js";
+import { silent, type Facts, type MemberFacts, type TriState } from "../../../src/engine/observe/facts.js";
+import { desiredOf } from "../../../src/engine/plan/desired.js";
+import { digestOf } from "../../../src/base/files/digest.js";
 import type { MemberSpec, Spec } from "../../../src/cluster-file/spec.js";
 import { versions } from "./spec.js";
 

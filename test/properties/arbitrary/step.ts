@@ -1,14 +1,14 @@
-import type { NoteRecovery } from "../../../src/steps/note-recovery.js";
+import type { NoteRecovery } from "../../../src/engine/steps/note-recovery.js";
 import fc from "fast-check";
-import { plannedClusterId } from "../../../src/observe/facts-of.js";
-import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/observe/question.js";
-import { desiredOf, stateOwnerOf } from "../../../src/plan/desired.js";
+import { plannedClusterId } from "../../../src/engine/observe/facts-of.js";
+import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/engine/observe/question.js";
+import { desiredOf, stateOwnerOf } from "../../../src/engine/plan/desired.js";
 import { everyone, type MemberSpec, type Spec } from "../../../src/cluster-file/spec.js";
 import { homeOf } from "../../../src/cluster-file/former-members.js";
-import { restoreRecordPath, stagedPath } from "../../../src/observe/restore-record.js";
-import { restoreFolders } from "../../../src/plan/restoration.js";
+import { restoreRecordPath, stagedPath } from "../../../src/engine/observe/restore-record.js";
+import { restoreFolders } from "../../../src/engine/plan/restoration.js";
 import { sampleRestore } from "../../fake/fake-restore.js";
-import { kinds, type Step } from "../../../src/steps/kinds.js";
+import { kinds, type Step } from "../../../src/engine/steps/kinds.js";
 
 const kindNames = Object.keys(kinds) as Step["kind"][];
 

@@ -5,7 +5,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { architecture } from "../../../src/release/arch.js";
+import { architecture } from "../../../src/adapters/release/arch.js";
 import { freshFolder, putProgram } from "./folders.js";
 import { openSite } from "./site.js";
 import { tar } from "./tarball.js";

@@ -1,6 +1,6 @@
 /** Fake sources, with given versions or a given error. */
-import { QuorateError, type ErrorCode } from "../../../src/errors/errors.js";
-import type { Order, Source } from "../../../src/release/sources/source.js";
+import { QuorateError, type ErrorCode } from "../../../src/base/errors/errors.js";
+import type { Order, Source } from "../../../src/adapters/release/sources/source.js";
 import { putBinaries } from "./folders.js";
 
 export interface FakeSource extends Source {

@@ -3,7 +3,7 @@ import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { thisArch } from "../../../src/release/arch.js";
+import { thisArch } from "../../../src/adapters/release/arch.js";
 import { binariesOf } from "./tarball.js";
 import { tinyBinary } from "./tiny-elf.js";
 

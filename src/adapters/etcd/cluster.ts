@@ -1,0 +1,211 @@
+/**
+ * etcd's API. Each member has one connection, no call is retried, and 64-bit numbers are exact. The real implementation
+ * uses gRPC over mutual TLS, the tests use a fake, and both pass the same contract suite.
+ */
+import type { Grant } from "../../cluster-file/grant.js";
+import type { ListedMember } from "../../cluster-file/spec.js";
+import type { KeyClient } from "./keys/api.js";
+
+export interface Cluster {
+  /** The client API of the member that serves this URL. Connects on first use. */
+  member(clientUrl: string): Member;
+  /** The same member without TLS, for a cluster that is changing to TLS and may still serve plaintext. */
+  plaintext?(clientUrl: string): Member | undefined;
+  /**
+   * Whether the peer listener serves: GET /members answers 200 (etcdhttp/peer.go), or, when the operator's
+   * certificate names hosts, the TLS handshake succeeds. Never throws.
+   */
+  peerServes(peerUrl: string, deadline: number): Promise<boolean>;
+  /** Why the last TLS handshake with this peer listener failed; undefined when none did. */
+  peerTlsError(peerUrl: string): string | undefined;
+  /** Peer connections of the member at this client URL; undefined when its metrics are unreadable. Never throws. */
+  peerLinks(clientUrl: string, deadline: number): Promise<readonly PeerLink[] | undefined>;
+  close(): Promise<void>;
+}
+
+/** What one member reports of its connection to one peer. IDs are lower-case hex without leading zeros. */
+export interface PeerLink {
+  readonly from: string;
+  readonly to: string;
+  /** One of the two members has dialled the other, and since then no dial, read or write has failed on this side. */
+  readonly active: boolean;
+  /** How often the connection failed after it was active, since the process started. */
+  readonly disconnects: number;
+}
+
+/** Deadlines are milliseconds from now. Calls reject with EtcdError. IDs are lower-case hex without leading zeros. */
+export interface Member {
+  /** Waits until the connection is open, and opens it when needed. @throws EtcdError with `sent` false */
+  connect(deadline: number): Promise<void>;
+  /**
+   * Reads the key "health" linearizably, which `etcdctl endpoint health` reports as a committed proposal. Only the read
+   * is timed; the deadline also covers connecting, where that is needed.
+   */
+  proveQuorum(deadline: number): Promise<{ tookMilliseconds: number }>;
+  status(deadline: number): Promise<MemberStatus>;
+  memberList(deadline: number, linearizable?: boolean): Promise<MemberListing>;
+  alarms(deadline: number): Promise<readonly Alarm[]>;
+  moveLeader(toMemberId: string, deadline: number): Promise<void>;
+  /** Changes of the member list. Each is one raft entry, and rejects with etcd's own error when etcd refuses it. */
+  addLearner(peerUrl: string, deadline: number): Promise<void>;
+  promoteMember(memberId: string, deadline: number): Promise<void>;
+  removeMember(memberId: string, deadline: number): Promise<void>;
+  updateMember(memberId: string, peerUrl: string, deadline: number): Promise<void>;
+  /** 3.6+: checks, allows or cancels a downgrade of the cluster to a line (MAJOR.MINOR). */
+  downgrade(action: "validate" | "enable" | "cancel", line: string, deadline: number): Promise<void>;
+  /** Blocks this member while its database is defragmented. */
+  defragment(deadline: number): Promise<void>;
+  /** Hash of all keys up to a revision (0n: the newest). */
+  hashKv(revision: bigint, deadline: number): Promise<KvHash>;
+  /** Compact history up to this revision, on all members; returns when this member has removed it from its disk. */
+  compact(revision: bigint, deadline: number): Promise<void>;
+  /** Whether this member has compacted everything before this revision. */
+  isCompacted(revision: bigint, deadline: number): Promise<boolean>;
+  disarm(alarm: Alarm, deadline: number): Promise<void>;
+  readonly auth: MemberAuth;
+  /** Keys, leases and watches, over the same connection. Their code is loaded at the first call. */
+  keys(): Promise<KeyClient>;
+  /** The keys of the v2 API, which no snapshot has, in the order of their paths; undefined when it is not served. */
+  v2Keys?(deadline: number): Promise<V2Key[] | undefined>;
+  /**
+   * Streams the database, followed by its SHA-256. The signal aborts the stream.
+   * @param check false leaves the check of that digest to the caller
+   */
+  snapshot(signal?: AbortSignal, check?: boolean): AsyncIterable<Uint8Array>;
+  /**
+   * The members in this member's v3 store, which may differ from its member list. They are read from a whole snapshot,
+   * which is transferred but not stored.
+   * @throws RangeError when the snapshot is not an etcd database
+   */
+  storedMembers(signal?: AbortSignal): Promise<StoredMembers>;
+}
+
+/** IDs are lower-case hex without leading zeros. */
+export interface StoredMembers {
+  readonly members: readonly { readonly id: string; readonly isLearner: boolean }[];
+  /** Removed members: etcd 3.6 and later rejects a member with such an ID. */
+  readonly removed: readonly string[];
+}
+
+/** All calls go through consensus, even reads. With authentication enabled, they need a user with the role root. */
+export interface MemberAuth {
+  /** Whether authentication is enabled. */
+  isEnabled(deadline: number): Promise<boolean>;
+  roles(deadline: number): Promise<readonly string[]>;
+  /** Permissions of a role; empty for root, which has all permissions. */
+  grants(role: string, deadline: number): Promise<readonly Grant[]>;
+  users(deadline: number): Promise<readonly string[]>;
+  /** Roles of a user. */
+  rolesOf(user: string, deadline: number): Promise<readonly string[]>;
+  /** Makes one change, or checks one password. */
+  change(change: AuthChange, deadline: number): Promise<void>;
+}
+
+export type AuthChange =
+  | { readonly what: "add-role" | "drop-role"; readonly role: string }
+  /** A new grant replaces the one that the role has for the same keys. */
+  | { readonly what: "grant" | "revoke"; readonly role: string; readonly grant: Grant }
+  /** password undefined: the user can log in only with a certificate of this name, and can never get a password. */
+  | { readonly what: "add-user"; readonly user: string; readonly password: string | undefined }
+  | { readonly what: "drop-user"; readonly user: string }
+  | { readonly what: "give-role" | "take-role"; readonly user: string; readonly role: string }
+  /** authenticate: only checks the password, and rejects when it is wrong. Needs authentication to be enabled. */
+  | { readonly what: "set-password" | "authenticate"; readonly user: string; readonly password: string }
+  | { readonly what: "enable" | "disable" };
+
+/** A key or a directory of the v2 API. */
+export interface V2Key {
+  /** Such as "/kubernetes/network/config". */
+  readonly path: string;
+  /** Absent in a directory. */
+  readonly value?: string | undefined;
+  /** Seconds that are left; absent when it never expires. */
+  readonly ttl?: number | undefined;
+  readonly createdIndex: number;
+  readonly modifiedIndex: number;
+}
+
+export interface KvHash {
+  readonly hash: number;
+  readonly compactRevision: bigint;
+}
+
+export interface MemberStatus {
+  readonly clusterId: string;
+  readonly memberId: string;
+  readonly version: string;
+  readonly dbSize: bigint;
+  readonly dbSizeInUse: bigint;
+  /** 3.6+; 0n when the server does not report it. */
+  readonly dbSizeQuota: bigint;
+  /** "0" when the member knows no leader. */
+  readonly leaderId: string;
+  readonly raftTerm: bigint;
+  readonly raftIndex: bigint;
+  readonly raftAppliedIndex: bigint;
+  readonly revision: bigint;
+  readonly isLearner: boolean;
+  readonly errors: readonly string[];
+  readonly storageVersion: string;
+  /** 3.6+: target of the current downgrade (MAJOR.MINOR); "" when there is none. */
+  readonly downgradeTarget: string;
+  /** Time from the request to the response, without connecting. */
+  readonly tookMilliseconds: number;
+}
+
+export interface MemberListing {
+  readonly clusterId: string;
+  readonly members: readonly ListedMember[];
+}
+
+export type { ListedMember };
+
+export interface Alarm {
+  readonly memberId: string;
+  readonly kind: "NOSPACE" | "CORRUPT" | "UNKNOWN";
+}
+
+/** The failure of a call. `kind` is decided by status code or system error, never by text. */
+export class EtcdError extends Error {
+  readonly kind: "unreachable" | "refused" | "tls" | "deadline" | "status";
+  /** gRPC status code number when kind is "status". */
+  readonly status: number | undefined;
+  /** False only when the request was certainly not sent, so that etcd cannot have applied any of it. */
+  readonly sent: boolean;
+
+  constructor(kind: EtcdError["kind"], message: string, status?: number, cause?: unknown, sent = true) {
+    super(message, cause === undefined ? undefined : { cause });
+    this.name = "EtcdError";
+    this.kind = kind;
+    this.status = status;
+    this.sent = sent;
+  }
+}
+
+/** For `catch`: returns `answer` for an EtcdError. Any other error is a bug in quorate and is thrown again. */
+export const ifEtcdFails =
+  <const T>(answer: T) =>
+  (error: unknown): T => {
+    if (!(error instanceof EtcdError)) throw error;
+    return answer;
+  };
+
+/** For `catch`: returns an EtcdError as a value. Any other error is a bug in quorate and is thrown again. */
+export function asEtcdError(error: unknown): EtcdError {
+  if (error instanceof EtcdError) return error;
+  throw error;
+}
+
+/** Finds the local socket that forwards to an address, or another IP address to dial; undefined: dial it as it is. */
+export type Through = (address: { readonly host: string; readonly port: number }) => Promise<string | undefined>;
+
+/** HashKV up to a revision, also when that is both the newest and the compacted one, as after a restore. */
+export const hashAt = (member: Member, revision: bigint, deadline: number): Promise<KvHash> =>
+  member.hashKv(revision, deadline).catch(async (error: unknown) => {
+    const isNewest = async (): Promise<boolean> => (await member.status(deadline)).revision === revision;
+    if (asEtcdError(error).kind !== "status" || !(await isNewest())) throw error;
+    // Most versions hash the revision of the last compaction only when they are asked for the newest one.
+    const newest = await member.hashKv(0n, deadline);
+    if (await isNewest()) return newest;
+    throw error;
+  });

@@ -1,0 +1,42 @@
+/** Reads a member's peer connections from its metrics, which its client port serves to any client certificate. */
+import { within } from "../../base/time/within.js";
+import type { PeerLink } from "./cluster.js";
+import type { ConnectionOptions } from "./transport/connection.js";
+import { httpGet } from "./transport/http-get.js";
+
+/**
+ * Reads the gauge etcd_network_active_peers and the counter etcd_network_disconnected_peers_total
+ * (rafthttp/peer_status.go), which exist since 3.4. A peer becomes active when either side has dialled the other
+ * (rafthttp/stream.go), and inactive when a dial, a read or a write fails. So until this member's own dial has had time
+ * to fail, an active peer does not prove that this member can reach it.
+ * @returns undefined when the metrics cannot be read within `deadline` milliseconds. Never throws.
+ */
+export function peerLinks(
+  clientUrl: string,
+  options: Pick<ConnectionOptions, "tls" | "through">,
+  deadline: number,
+): Promise<readonly PeerLink[] | undefined> {
+  const links = httpGet(clientUrl, "/metrics", options, deadline).then(linksIn, () => undefined);
+  return within(deadline, links, undefined);
+}
+
+/** @param text metrics in Prometheus' text format */
+export function linksIn(text: string): PeerLink[] {
+  const disconnects = new Map(
+    readings(text, "etcd_network_disconnected_peers_total").map(({ to, value }) => [to, value]),
+  );
+  return readings(text, "etcd_network_active_peers").map(({ from, to, value }) => ({
+    from,
+    to,
+    active: value >= 1,
+    disconnects: disconnects.get(to) ?? 0,
+  }));
+}
+
+function readings(text: string, metric: string): { from: string; to: string; value: number }[] {
+  return [...text.matchAll(new RegExp(`^${metric}\\{([^}]*)\\} ([0-9.e+]+)$`, "gm"))].map(([, labels = "", value]) => ({
+    from: /Local="([0-9a-f]+)"/.exec(labels)?.[1] ?? "",
+    to: /Remote="([0-9a-f]+)"/.exec(labels)?.[1] ?? "",
+    value: Number(value),
+  }));
+}

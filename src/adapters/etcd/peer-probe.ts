@@ -1,0 +1,57 @@
+/** Checks whether a member's peer listener serves. Cheap enough for every few milliseconds while a cluster forms. */
+import { X509Certificate } from "node:crypto";
+import { within } from "../../base/time/within.js";
+import { EtcdError, type Cluster } from "./cluster.js";
+import type { ConnectionOptions } from "./transport/connection.js";
+import { httpGet } from "./transport/http-get.js";
+
+export type PeerProbe = Pick<Cluster, "peerServes" | "peerTlsError">;
+
+/** Milliseconds after which a probe without a response is closed, so that the next one opens a new connection. */
+const timeoutMs = 1500;
+
+/** Neither an HTTP response nor a TLS alert. */
+function isUnanswered(error: unknown): boolean {
+  const { code = "" } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
+  return ["ECONNRESET", "EPIPE", "ETIMEDOUT"].includes(code);
+}
+
+/**
+ * A peer listener closes the connection after the handshake when the client's certificate names other hosts
+ * (checkCertSAN in etcd's transport package), and may first look these up for long. For an operator who has only a
+ * member's certificate, as in the tutorial, the handshake is its only answer.
+ */
+async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolean> {
+  const cert = (await tls())?.cert;
+  return cert !== undefined && new X509Certificate(cert).subjectAltName !== undefined;
+}
+
+/**
+ * A member accepts connections on its peer listener before it serves them, and responds once it does. So a probe
+ * without a response stays open, and later calls for the same URL share it instead of opening more connections.
+ */
+export function openPeerProbe(options: Pick<ConnectionOptions, "tls" | "through">): PeerProbe {
+  const underWay = new Map<string, Promise<boolean>>();
+  const tlsErrors = new Map<string, string>();
+
+  async function probe(peerUrl: string): Promise<boolean> {
+    let isSecured = false;
+    try {
+      await httpGet(peerUrl, "/members", options, timeoutMs, () => (isSecured = true));
+    } catch (error) {
+      if (error instanceof EtcdError && error.kind === "tls") tlsErrors.set(peerUrl, error.message);
+      if (!isSecured || !isUnanswered(error) || !(await hasNames(options).catch(() => false))) return false;
+    }
+    tlsErrors.delete(peerUrl);
+    return true;
+  }
+
+  return {
+    async peerServes(peerUrl, deadline) {
+      const current = underWay.get(peerUrl) ?? probe(peerUrl).finally(() => underWay.delete(peerUrl));
+      underWay.set(peerUrl, current);
+      return within(deadline, current, false);
+    },
+    peerTlsError: (peerUrl) => tlsErrors.get(peerUrl),
+  };
+}

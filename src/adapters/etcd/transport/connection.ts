@@ -1,0 +1,190 @@
+/** All calls to one endpoint share one HTTP/2 session. A call opens a new session when the old one is unusable. */
+import { milliseconds as now } from "../../../base/time/monotonic.js";
+import { within } from "../../../base/time/within.js";
+import { EtcdError } from "../cluster.js";
+import { parseAddress, type Address } from "./address.js";
+import type { Through } from "../cluster.js";
+import { type TlsMaterial, dial, readyEvent } from "./dial.js";
+import { deadlineError, notSent, closedEarly, connectFailure } from "./failure.js";
+import { defaultTimeoutMs, type Timeouts, Session } from "./session.js";
+import { connect, type ClientHttp2Session } from "node:http2";
+import type { Socket } from "node:net";
+import type { TLSSocket } from "node:tls";
+
+export interface ConnectionOptions {
+  /** Called for each new session, to use renewed certificates; undefined: no certificate, the system's CAs. */
+  readonly tls: () => Promise<TlsMaterial | undefined>;
+  /** For endpoints that cannot be reached over the network. */
+  readonly through?: Through | undefined;
+  readonly timeouts?: Partial<Timeouts>;
+  /** Largest message in bytes that is accepted from the server; 256 MiB by default. */
+  readonly maxMessageBytes?: number;
+}
+
+export class Connection {
+  readonly address: Address;
+  readonly maxMessageBytes: number;
+  readonly #tls: ConnectionOptions["tls"];
+  readonly #through: Through | undefined;
+  readonly #timeouts: Timeouts;
+  #session: Session | undefined;
+  #opening: Promise<Session> | undefined;
+  readonly #closing = new AbortController();
+
+  /** @throws TypeError when url is not an http or https URL. */
+  constructor(url: string, options: ConnectionOptions) {
+    this.address = parseAddress(url);
+    this.maxMessageBytes = options.maxMessageBytes ?? 256 << 20;
+    this.#tls = options.tls;
+    this.#through = options.through;
+    this.#timeouts = { ...defaultTimeoutMs, ...options.timeouts };
+  }
+
+  /**
+   * A usable session: the current one, which is probed after a long silence, or a new one.
+   * @throws EtcdError with `sent` false.
+   */
+  async session(): Promise<Session> {
+    if (this.#session?.stale === true && this.#session.usable) await this.#session.probe();
+    if (this.#session?.usable === true) return this.#session;
+    if (this.#closing.signal.aborted) throw this.#closedError();
+    this.#opening ??= this.#open().finally(() => (this.#opening = undefined));
+    return this.#opening;
+  }
+
+  /** The session that can carry a call without waiting; undefined when session() has to be awaited. */
+  get ready(): Session | undefined {
+    return this.#session?.usable === true && !this.#session.stale ? this.#session : undefined;
+  }
+
+  /**
+   * Waits for a session for at most `deadline` milliseconds.
+   * @returns milliseconds of the deadline that are left for a call, at least 1
+   * @throws EtcdError with `sent` false.
+   */
+  async established(deadline: number): Promise<number> {
+    if (this.ready !== undefined) return deadline;
+    const begin = now();
+    if ((await within(deadline, this.session(), undefined)) === undefined)
+      throw deadlineError(this.address, deadline, false);
+    return Math.max(1, deadline - (now() - begin));
+  }
+
+  async #open(): Promise<Session> {
+    const material = this.address.secure ? await this.#material() : undefined;
+    const session = await openSession({
+      address: this.address,
+      material,
+      timeouts: this.#timeouts,
+      path: await this.#path(),
+      signal: this.#closing.signal,
+    });
+    if (this.#closing.signal.aborted) {
+      session.close();
+      throw this.#closedError();
+    }
+    this.#session = session;
+    return session;
+  }
+
+  async #path(): Promise<string | undefined> {
+    try {
+      return await this.#through?.(this.address);
+    } catch (error) {
+      throw notSent("unreachable", `${this.address.url}: ${(error as Error).message}`, error);
+    }
+  }
+
+  async #material(): Promise<TlsMaterial | undefined> {
+    try {
+      return await this.#tls();
+    } catch (error) {
+      throw notSent("tls", `${this.address.url}: no certificates: ${(error as Error).message}`, error);
+    }
+  }
+
+  #closedError(): EtcdError {
+    return notSent("unreachable", `${this.address.url}: this client was closed`);
+  }
+
+  /** Closes the connection: open calls and all later ones fail. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    this.#session?.close();
+    await this.#opening?.catch(() => undefined);
+  }
+}
+
+/** Flow control: bytes that the server may send before they are read, per call and per connection. */
+const streamWindow = 1 << 20;
+const connectionWindow = 8 << 20;
+
+interface SessionRequest {
+  readonly address: Address;
+  readonly material: TlsMaterial | undefined;
+  readonly timeouts: Timeouts;
+  /** Local socket that forwards to the address, used instead of the network. */
+  readonly path: string | undefined;
+  /** Aborts the attempt. */
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Resolves at the server's first HTTP/2 frame. No request is sent before that, so after a failure here a call is known
+ * not to have been sent.
+ * @throws EtcdError of kind refused, unreachable or tls, with `sent` false.
+ */
+function openSession({ address, material, timeouts, path, signal }: SessionRequest): Promise<Session> {
+  return new Promise((resolve, reject) => {
+    let socket: Socket;
+    try {
+      socket = dial(address, material, "h2", path);
+    } catch (error) {
+      reject(notSent("tls", `${address.url}: ${(error as Error).message}`, error));
+      return;
+    }
+    let session: ClientHttp2Session | undefined;
+    let done = false;
+    const end = (): void => {
+      done = true;
+      clearTimeout(timer);
+      signal.removeEventListener("abort", closed);
+    };
+    const fail = (error: unknown): void => {
+      if (done) return;
+      end();
+      session?.destroy();
+      socket.destroy();
+      reject(connectFailure(address.url, error));
+    };
+    const timer = setTimeout(() => {
+      fail(notSent("unreachable", `${address.url}: no connection within ${timeouts.connect} ms`));
+    }, timeouts.connect);
+    const closed = (): void => fail(closedEarly());
+    signal.addEventListener("abort", closed);
+    if (signal.aborted) closed();
+    socket.once("error", fail);
+    socket.once("close", closed);
+    socket.once(readyEvent(address), () => {
+      if (done) return;
+      if (address.secure && (socket as TLSSocket).alpnProtocol !== "h2") {
+        fail(notSent("tls", `${address.url}: the server does not offer HTTP/2`));
+        return;
+      }
+      const begun = connect(address.origin, {
+        createConnection: () => socket,
+        settings: { enablePush: false, initialWindowSize: streamWindow },
+        maxSessionMemory: 256,
+      });
+      session = begun;
+      begun.once("error", fail);
+      begun.once("close", closed);
+      begun.once("remoteSettings", () => {
+        if (done) return;
+        end();
+        begun.setLocalWindowSize(connectionWindow);
+        resolve(new Session(begun, address, timeouts));
+      });
+    });
+  });
+}

@@ -1,0 +1,278 @@
+/**
+ * A Linux machine that a member runs on. It can be observed in one round trip, changed by actions, and locked. Real
+ * hosts are ssh-host (the operator's OpenSSH, one shared shell) and local-host; tests use a fake. All pass the same
+ * contract tests.
+ */
+import type { QuorateError } from "../../base/errors/errors.js";
+import type { HostAction, Route } from "./action.js";
+
+export type { HostAction, Route };
+
+export interface Host {
+  readonly name: string;
+  /** Observe everything that the question names, in one round trip. Never changes anything. */
+  observe(question: HostQuestion): Promise<HostObservation>;
+  /** Run actions in order, up to the first failure. All but "append" are idempotent. @throws QuorateError E_HOST_* */
+  act(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void>;
+  /**
+   * Take the cluster's lock on this host. The lock belongs to this connection: when quorate dies, the lock is released.
+   * `steal` ends the session of the holder first, so that the holder can change nothing more.
+   */
+  lock(holder: LockHolder, steal?: boolean): Promise<LockHolder | undefined>;
+  unlock(): Promise<void>;
+  /** Number of round trips to the host so far, for benchmarks and tests. */
+  readonly roundTrips: number;
+  close(): Promise<void>;
+}
+
+/** The run that holds the lock. `lock` returns another run that holds it, or undefined when this run has the lock. */
+export interface LockHolder {
+  readonly operator: string;
+  readonly machine: string;
+  readonly pid: number;
+  readonly command: string;
+  /** ISO 8601. */
+  readonly since: string;
+  readonly run: string;
+}
+
+/** What to observe. Paths are absolute. */
+export interface HostQuestion {
+  readonly service: { readonly kind: "systemd" | "process"; readonly unit: string; readonly unitPath: string };
+  readonly user: string;
+  /** Group that the user's programs run with, besides the user's own groups. */
+  readonly group?: string;
+  /** Text files whose content is returned (at most 256 KiB each); never keys. */
+  readonly texts: readonly string[];
+  /** Paths whose kind, mode, owner and size are returned. */
+  readonly stats: readonly string[];
+  /** Files whose SHA-256 is returned, such as keys; their content stays on the host. */
+  readonly digests: readonly string[];
+  /** Release folders: each holds binaries and a `manifest` of their sizes, times and digests. */
+  readonly releases: readonly string[];
+  /** The folder of the release folders. All releases in it are returned, and the units and processes that use them. */
+  readonly binaries?: string;
+  readonly data: string;
+  readonly wal: string | undefined;
+  /** Folders whose earlier content may have been moved aside, to a path beside them; only `data` by default. */
+  readonly folders?: readonly string[];
+  /** quorate's own folder on the host. */
+  readonly state: string;
+  /** TCP ports whose listeners are returned. */
+  readonly ports: readonly number[];
+  /** Name of a program. All its running processes and their systemd units are returned, whatever started them. */
+  readonly program?: string;
+  /** Return the service's log even when nothing is wrong with the process. */
+  readonly log?: boolean;
+  /** Return the lines of the service's log that are about its Raft streams. */
+  readonly streams?: boolean;
+  /** PEM files whose certificates are returned; other content, such as keys, stays on the host. */
+  readonly certificates?: readonly string[];
+}
+
+/** Path of the member marker. It is defined here because every observation of a host reads the marker. */
+export const markerPath = (state: string): string => `${state}/member.json`;
+
+export interface Reachable {
+  readonly reach: "reachable";
+  /** As GOARCH spells it: amd64, arm64, ppc64le, s390x; otherwise the output of `uname -m`. */
+  readonly arch: string;
+  /** /etc/machine-id and the ID of this boot, since copies of one image share the former; "" without a machine ID. */
+  readonly machineId: string;
+  /** systemd's version number; undefined when PID 1 is something else. */
+  readonly systemd: number | undefined;
+  /** True when actions run as root. */
+  readonly root: boolean;
+  readonly openssl: boolean;
+  /** Set when sudo records what quorate sends to the host (`log_input`). */
+  readonly logsInput?: true;
+  /**
+   * Host clock minus operator clock, in milliseconds: the smallest difference that fits the time of the answer.
+   * undefined when the host's `date` does not print nanoseconds, as with busybox.
+   */
+  readonly clockSkew: number | undefined;
+  readonly memoryTotal: number;
+  /** IP addresses of this host. */
+  readonly addresses: readonly string[];
+  readonly userExists: boolean;
+  readonly texts: Readonly<Record<string, string>>;
+  /** Absent paths have no entry. A link is followed only to data or binaries, and if only root could have made it. */
+  readonly stats: Readonly<Record<string, PathStat>>;
+  readonly digests: Readonly<Record<string, string>>;
+  /**
+   * Digest of a release's manifest when the files match it, "damaged" when they do not, and "unchecked" for a release
+   * that the question does not list. Absent releases have no entry.
+   */
+  readonly releases: Readonly<Record<string, string>>;
+  /** Sorted paths of what was moved aside: `PATH.aside-…`, `PATH.removed-…` and drop-ins `….before-quorate`. */
+  readonly moved: readonly string[];
+  /** Units and processes that run programs from the binaries folder, including this member's own. */
+  readonly binaryUsers: readonly BinaryUser[];
+  readonly disks: Readonly<Record<string, DiskFact>>;
+  /** Folders among the question's paths and above them that its user may not enter without root's capabilities. */
+  readonly closed?: readonly string[];
+  readonly service: ServiceFact;
+  /** Log lines about Raft streams since the service's last start, oldest first. */
+  readonly streamLog?: readonly string[];
+  readonly data: DataFact;
+  /** Users that own the folder `member` of the data and the newest file of its log. */
+  readonly dataOwners?: readonly string[];
+  /** Processes of etcd that have the database open while the service's own process does not; left out when none has. */
+  readonly dataUsers?: readonly DataUser[];
+  /** Size of the database file; left out while the service's process has it open. */
+  readonly databaseBytes?: number;
+  /** How the service's process was started, and how its unit would start the next; each only if it is not quorate's. */
+  readonly foreignStart?: { readonly running: EtcdStart | undefined; readonly next: EtcdStart | undefined };
+  /** Manifests of static pods that name etcd, by path; left out when there are none. */
+  readonly staticPods?: Readonly<Record<string, string>>;
+  /** Listening sockets on the ports in the question. */
+  readonly listeners: readonly {
+    readonly port: number;
+    readonly pid: number | undefined;
+    readonly command: string | undefined;
+  }[];
+  readonly lock: LockHolder | undefined;
+  /** Content of the member marker. */
+  readonly marker: string | undefined;
+  /** Processes of the program in the question. */
+  readonly processes?: readonly ProcessFact[];
+  /** Units of these processes and the unit in the question, by name without .service. Missing units have no entry. */
+  readonly units?: Readonly<Record<string, UnitFact>>;
+  /** PEM text by path, certificates only. */
+  readonly certificates?: Readonly<Record<string, string>>;
+}
+
+/** A running process, whatever started it. */
+export interface ProcessFact {
+  readonly pid: number;
+  readonly user: string;
+  readonly executable: string;
+  /** Working directory; left out when it cannot be read. */
+  readonly folder?: string;
+  /** The process runs in a container or in its own root directory, so its paths are not those of the host. */
+  readonly contained?: boolean;
+  /** Its configuration file was changed after its start. */
+  readonly hasNewerFile?: boolean;
+  /** The first argument is the name of the program. */
+  readonly arguments: readonly string[];
+  /** Only the program's own variables, ETCD_…, and those of Go, such as GOMAXPROCS. */
+  readonly environment: Readonly<Record<string, string>>;
+  /** Path of its control group, such as /system.slice/etcd.service or /kubepods.slice/…. */
+  readonly controlGroup: string;
+  /** Name of the systemd service that the process belongs to, without .service. */
+  readonly unit: string | undefined;
+}
+
+/** What etcd takes its flags from. */
+export interface EtcdStart extends Pick<ProcessFact, "arguments" | "environment"> {
+  /** Text of its configuration file; undefined when it has none, or the file cannot be read. */
+  readonly configuration: string | undefined;
+}
+
+/** A process that has a member's database open. */
+export type DataUser = Pick<ProcessFact, "pid" | "controlGroup">;
+
+/** A systemd service, with the settings that systemd has loaded. */
+export interface UnitFact {
+  /** Path of the unit file. */
+  readonly path: string;
+  readonly dropIns: readonly string[];
+  readonly enabled: boolean;
+  readonly user: string;
+  /** "" for the user's default group. */
+  readonly group: string;
+  /** LimitNOFILE; undefined when there is none. */
+  readonly openFiles: number | undefined;
+  /** MemoryMax, bytes; undefined when there is none. */
+  readonly memoryMax: number | undefined;
+  /** Type=, such as "notify". */
+  readonly type: string;
+  /** Restart=, such as "on-failure". */
+  readonly restart: string;
+  /** StandardOutput=, such as "journal" or "append:/var/log/etcd.log". */
+  readonly output: string;
+}
+
+/** A unit file or drop-in that names the binaries folder, or a process whose executable lies there. */
+export type BinaryUser = { readonly unit: string } | { readonly pid: number; readonly program: string };
+
+export type HostObservation = Reachable | { readonly reach: "unreachable"; readonly error: QuorateError };
+
+/** Who owns a file or a folder. */
+export interface Owner {
+  readonly owner: string;
+  readonly group: string;
+}
+
+export interface OwnedPath extends Owner {
+  readonly path: string;
+  /** Four octal digits, for example "0600". */
+  readonly mode: string;
+}
+
+export interface PathStat extends Omit<OwnedPath, "path"> {
+  readonly kind: "file" | "dir" | "link" | "other";
+  readonly size: number;
+  /** Where a link leads to; undefined for other kinds. */
+  readonly target: string | undefined;
+}
+
+export interface DiskFact {
+  /** The path, or its nearest parent that exists, with every link resolved. */
+  readonly real: string;
+  /** Where the disk is mounted. */
+  readonly mount: string;
+  readonly freeBytes: number;
+  readonly readOnly: boolean;
+  readonly noExec: boolean;
+}
+
+export interface ServiceFact {
+  readonly installed: boolean;
+  readonly enabled: boolean;
+  /** True when systemd has not loaded the current unit file. */
+  readonly needsReload: boolean;
+  /** Drop-in files that systemd applies to the unit; left out when there are none. */
+  readonly dropIns?: readonly string[];
+  readonly state: "stopped" | "starting" | "running" | "failed";
+  /** systemd's ID of the last start; a local member has none. */
+  readonly invocation?: string | undefined;
+  readonly pid: number | undefined;
+  /** QUORATE_CONFIG in the running process's environment: the digest of the configuration it was started with. */
+  readonly config: string | undefined;
+  /**
+   * For a process without QUORATE_CONFIG: SHA-256 of its command line, its ETCD_… variables and its configuration file,
+   * which identifies its configuration.
+   */
+  readonly fingerprint?: string | undefined;
+  /** Names of the process's environment variables that set a proxy for its connections. */
+  readonly proxies?: readonly string[] | undefined;
+  /** The running executable. */
+  readonly executable: string | undefined;
+  /** Folders of the data and the log that the process has open, where those in the question hold other files. */
+  readonly elsewhere?: { readonly data: string | undefined; readonly wal: string | undefined };
+  readonly restarts: number;
+  /** Last log lines of the last start, if the service failed or keeps restarting, or if `log` was requested. */
+  readonly logTail: readonly string[];
+}
+
+export type DataFact =
+  | { readonly kind: "absent" }
+  | { readonly kind: "empty" }
+  /**
+   * Lower-case hexadecimal without leading zeros, read from the metadata record of the write-ahead log. `beside`: names
+   * of other things in the folders of data and log; left out when there are none.
+   */
+  | { readonly kind: "member"; readonly clusterId: string; readonly memberId: string; readonly beside?: string[] }
+  /** The folder holds something else; `found` has some of the names. */
+  | { readonly kind: "foreign"; readonly found: readonly string[] }
+  /** Unknown, because this user may not read the path. */
+  | { readonly kind: "denied"; readonly path: string };
+
+/** A file of the operator's machine, and its name in `member/snap`. */
+export interface RaftSnapshotFile {
+  readonly name: string;
+  readonly file: string;
+  readonly length: number;
+  readonly sha256: string;
+}

@@ -1,0 +1,42 @@
+/**
+ * This machine as a host. Members run as plain processes here, without systemd. The shell has the same loop and frames as
+ * on a remote host, without ssh.
+ */
+import { spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { QuorateError } from "../../base/errors/errors.js";
+import { lostShell } from "./commands/command-failure.js";
+import type { Host } from "./host.js";
+import { ShellHost, type ShellHostOptions } from "./shell-host.js";
+import { shellProgram } from "./shell-loop.js";
+import { Shell, type Ending } from "./shell.js";
+
+/**
+ * @param name the member's name, which stands for the host in messages
+ * @param unitPath absolute path of the run script, which replaces a systemd unit
+ */
+export function openLocalHost(name: string, { unitPath, ...options }: ShellHostOptions & { unitPath: string }): Host {
+  const machine = { script: unitPath, state: options.state };
+  return new ShellHost(name, () => openLocalShell(name), options, machine);
+}
+
+/** @param name the host's name, for messages */
+export function openLocalShell(name: string): Shell {
+  const nonce = randomBytes(12).toString("hex");
+  // In its own session, so that Ctrl-C in the terminal reaches only quorate, which then finishes the running step.
+  const child = spawn("sh", ["-c", shellProgram(nonce)], { detached: true, stdio: "pipe" });
+  return new Shell(child, { nonce, explain: (ending) => explainLocal(name, ending) });
+}
+
+function explainLocal(name: string, ending: Ending): QuorateError {
+  const found = ending.stderr === "" ? ending.reason : ending.stderr;
+  if (!ending.ready) {
+    return new QuorateError("E_HOST_UNREACHABLE", `${name}: no POSIX shell could be started on this machine`, {
+      where: name,
+      found,
+      cause: ending.cause,
+      next: "check that `sh -c true` works on this machine",
+    });
+  }
+  return lostShell(name, ending);
+}

@@ -1,0 +1,77 @@
+/** Parses the output of stat and /proc/self/mounts. Pure; accepts any input. */
+import { posix } from "node:path";
+import type { DiskFact, PathStat } from "../host.js";
+import type { Sections } from "./observe-sections.js";
+
+const kinds: Readonly<Record<number, PathStat["kind"]>> = { 0o100000: "file", 0o040000: "dir", 0o120000: "link" };
+
+/** Parses lines `HEX-MODE:SIZE:OWNER:GROUP:PATH`. @param targets where links lead to, by path */
+export function statsOf(lines: readonly string[], targets: Readonly<Record<string, string>>): Record<string, PathStat> {
+  const stats: Record<string, PathStat> = {};
+  for (const line of lines) {
+    const match = /^([0-9a-f]{1,8}):(\d{1,16}):([^:]*):([^:]*):(\/.*)$/.exec(line);
+    if (match === null) continue;
+    const [, hex = "0", size = "0", owner = "", group = "", path = ""] = match;
+    const mode = Number.parseInt(hex, 16);
+    const kind = kinds[mode & 0o170000] ?? "other";
+    const target = kind === "link" ? targets[path]?.replace(/\n$/, "") : undefined;
+    stats[path] = {
+      kind,
+      mode: (mode & 0o7777).toString(8).padStart(4, "0"),
+      owner,
+      group,
+      size: Number(size),
+      target,
+    };
+  }
+  return stats;
+}
+
+/** @param paths in the order of the script. @returns nothing when the host's answer has another number of lines */
+export function disksOf(sections: Sections, paths: readonly string[]): Record<string, DiskFact> {
+  const sizes = sections.lines("disks");
+  const real = sections.lines("real");
+  if (sizes.length !== paths.length || real.length !== paths.length) return {};
+  const options = mountOptions(sections.lines("mounts"));
+  return Object.fromEntries(
+    paths.map((path, index) => {
+      const resolved = real[index] ?? "/";
+      const { mount, flags } = mountOf(options, resolved);
+      return [
+        path,
+        {
+          ...{ real: resolved, mount },
+          freeBytes: freeBytes(sizes[index] ?? ""),
+          readOnly: flags.includes("ro"),
+          noExec: flags.includes("noexec"),
+        },
+      ];
+    }),
+  );
+}
+
+/** From `FREE-BLOCKS BLOCK-SIZE INODES FREE-INODES`. Without a free inode, no file can be created: 0 bytes are free. */
+function freeBytes(line: string): number {
+  const [blocks = 0, size = 0, inodes = 0, freeInodes = 0] = line.split(" ").map(Number);
+  const free = inodes > 0 && freeInodes === 0 ? 0 : blocks * size;
+  return Number.isFinite(free) ? free : 0;
+}
+
+/** The mount that a path is on. Found by path: bind mounts share a device number, but may differ in their options. */
+function mountOf(options: ReadonlyMap<string, string[]>, path: string): { mount: string; flags: string[] } {
+  for (let point = path; ; point = posix.dirname(point)) {
+    const found = options.get(point);
+    if (found !== undefined || point === "/" || point === ".") return { mount: point, flags: found ?? [] };
+  }
+}
+
+/** Options by mount point. The last mount on a point hides the earlier ones. */
+function mountOptions(lines: readonly string[]): Map<string, string[]> {
+  const options = new Map<string, string[]>();
+  for (const line of lines) {
+    const [, point = "", , flags = ""] = line.split(" ");
+    const path = point.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
+    options.set(path, flags.split(","));
+  }
+  return options;
+}

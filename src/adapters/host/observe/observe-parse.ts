@@ -1,0 +1,154 @@
+/** Parses the output of the observe script. */
+import { QuorateError } from "../../../base/errors/errors.js";
+import { jsonIn } from "../../../base/files/json.js";
+import type { DataFact, HostQuestion, LockHolder, Reachable } from "../host.js";
+import { judgeRelease } from "../manifest.js";
+import { claimsIn } from "./observe-claims.js";
+import { disksOf, statsOf } from "./observe-disk.js";
+import { foreignStartIn } from "./observe-foreign-start.js";
+import { binaryUsersOf } from "./observe-leftovers.js";
+import { addressesOf, listenersOf } from "./observe-network.js";
+import { diskPaths, statPaths } from "./observe-script.js";
+import { fieldsOf, Sections, sectionsOf } from "./observe-sections.js";
+import { processService, systemdService } from "./observe-supervised.js";
+import { processesIn, unitsOf } from "./observe-other-etcds.js";
+
+/** Reads cluster and member ID from the first bytes of a write-ahead log; undefined when the bytes are not from one. */
+export type ReadIdentity = (bytes: Uint8Array) => { readonly clusterId: string; readonly memberId: string } | undefined;
+
+const architectures: Readonly<Record<string, string>> = { x86_64: "amd64", aarch64: "arm64" };
+
+/** Distance of an instant from an interval; 0 inside it. The host read its clock at an unknown time in the interval. */
+const beyond = (instant: number, [begin, end]: readonly [number, number]): number =>
+  instant - Math.min(Math.max(instant, begin), end);
+
+/**
+ * @param during operator clock, in milliseconds, when the question was sent and when the answer was complete
+ * @throws QuorateError E_HOST_OUTPUT when the output is not a complete answer
+ */
+export function parseObservation(
+  output: Buffer,
+  nonce: string,
+  question: HostQuestion,
+  during: readonly [asked: number, answered: number],
+  readIdentity: ReadIdentity,
+): Reachable {
+  const sections = new Sections(sectionsOf(output, nonce));
+  const system = fieldsOf(sections.lines("system"), " ");
+  const hostClock = /^\d{19}$/.exec(sections.all("clock")[0]?.words[0] ?? "")?.[0].slice(0, -6);
+  if (system["arch"] === undefined || !sections.has("clock")) {
+    throw new QuorateError("E_HOST_OUTPUT", "the host's answer is not complete", {
+      found: output.subarray(0, 200).toString("utf8"),
+    });
+  }
+  const systemd = Number.parseInt((system["systemd"] ?? "").replace(/^systemd /, ""), 10);
+  const stats = statsOf(sections.lines("stats"), sections.perPath("link", statPaths(question)));
+  return {
+    reach: "reachable",
+    arch: architectures[system["arch"]] ?? system["arch"],
+    machineId: (system["machine"] ?? "") === "" ? "" : `${system["machine"]} ${system["boot"] ?? ""}`,
+    systemd: Number.isSafeInteger(systemd) ? systemd : undefined,
+    root: system["uid"] === "0",
+    openssl: system["openssl"] === "yes",
+    ...(system["logs-input"] === "yes" && { logsInput: true }),
+    clockSkew: hostClock === undefined ? undefined : beyond(Number(hostClock), during),
+    memoryTotal: (Number.parseInt(system["memory"] ?? "0", 10) || 0) * 1024,
+    addresses: addressesOf(sections.text("net") ?? ""),
+    userExists: system["user"] === "yes",
+    texts: sections.perPath("text", question.texts),
+    stats: Object.fromEntries(Object.entries(stats).filter(([path]) => question.stats.includes(path))),
+    digests: digestsOf(sections, question.digests),
+    releases: releasesOf(sections, question.releases),
+    moved: sections.lines("moved").sort(),
+    binaryUsers: binaryUsersOf(sections),
+    disks: disksOf(sections, diskPaths(question)),
+    closed: sections.lines("closed"),
+    service:
+      question.service.kind === "systemd"
+        ? systemdService(sections)
+        : processService(sections, stats[question.service.unitPath]),
+    ...(sections.has("streams") && { streamLog: sections.lines("streams") }),
+    data: dataOf(sections, readIdentity),
+    dataOwners: [...new Set(sections.lines("owners"))],
+    ...claimsIn(sections),
+    ...foreignStartIn(sections, question),
+    listeners: listeningOf(sections, question.ports),
+    lock: sections.has("lock") ? parseHolder(sections.text("lock") ?? "") : undefined,
+    marker: sections.text("mark"),
+    ...(question.program !== undefined && { processes: processesIn(sections), units: unitsOf(sections) }),
+    ...(question.certificates !== undefined && {
+      certificates: sections.perPath("certificates", question.certificates),
+    }),
+  };
+}
+
+function digestsOf(sections: Sections, paths: readonly string[]): Record<string, string> {
+  const lines = Object.entries(sections.perPath("digest", paths));
+  return Object.fromEntries(
+    lines.flatMap(([path, line]) => (/^[0-9a-f]{64}/.test(line) ? [[path, line.slice(0, 64)]] : [])),
+  );
+}
+
+function releasesOf(sections: Sections, paths: readonly string[]): Record<string, string> {
+  const files = sections.perPath("files", paths);
+  const manifests = Object.entries(sections.perPath("manifest", paths));
+  return Object.fromEntries([
+    ...sections.lines("sealed").map((path) => [path, "unchecked"] as const),
+    ...manifests.map(([path, manifest]) => [path, judgeRelease(manifest, files[path] ?? "")] as const),
+  ]);
+}
+
+/** A new file system contains lost+found, and a restore keeps old data on it. etcd accepts both, so they are ignored. */
+function dataOf(sections: Sections, readIdentity: ReadIdentity): DataFact {
+  const [denied] = sections.lines("denied");
+  if (denied !== undefined) return { kind: "denied", path: denied };
+  const log = sections.body("wal");
+  const identity = log === undefined ? undefined : readIdentity(log);
+  const namesIn = (section: string): string[] =>
+    sections
+      .all(section)
+      .flatMap(({ words, body }) => (words[0] === "folder" ? body.toString("utf8").split("\n") : ["not a folder"]))
+      .filter((name) => name !== "" && name !== "lost+found");
+  const [data, logs] = [namesIn("data"), namesIn("waldir")];
+  if (identity !== undefined) {
+    const { clusterId, memberId } = identity;
+    const others = data.filter((name) => !["member", "fixtures"].includes(name));
+    const beside = [...others, ...logs.filter((name) => !/\.(wal|tmp|broken)$/.test(name))];
+    return { kind: "member", clusterId, memberId, ...(beside.length > 0 && { beside }) };
+  }
+  if (sections.all("data").length + sections.all("waldir").length === 0) return { kind: "absent" };
+  // Data that is set aside stays inside a folder that is a mount point.
+  const names = [...data.filter((name) => !name.startsWith("member.aside-")), ...logs];
+  return names.length === 0
+    ? { kind: "empty" }
+    : { kind: "foreign", found: names.slice(0, 20).map((name) => name.slice(0, 255)) };
+}
+
+function listeningOf(sections: Sections, ports: readonly number[]): Reachable["listeners"] {
+  const owners = new Map(
+    sections
+      .all("owner")
+      .map(({ words: [inode = "", pid = "", ...command] }) => [
+        inode,
+        { pid: Number(pid), command: command.join(" ") },
+      ]),
+  );
+  return listenersOf(sections.lines("listeners"))
+    .filter(({ port }) => ports.includes(port))
+    .map(({ port, inode }) => ({ port, pid: owners.get(inode)?.pid, command: owners.get(inode)?.command }));
+}
+
+/** When the holder's JSON is unreadable, the lock is still held, by an "unknown" run. */
+export function parseHolder(text: string): LockHolder {
+  const parsed = jsonIn(text);
+  const seen: Partial<Record<keyof LockHolder, unknown>> = typeof parsed === "object" && parsed !== null ? parsed : {};
+  const textOf = (value: unknown): string => (typeof value === "string" ? value.slice(0, 500) : "unknown");
+  return {
+    operator: textOf(seen.operator),
+    machine: textOf(seen.machine),
+    pid: typeof seen.pid === "number" ? seen.pid : 0,
+    command: textOf(seen.command),
+    since: textOf(seen.since),
+    run: textOf(seen.run),
+  };
+}

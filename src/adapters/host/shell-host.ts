@@ -1,0 +1,144 @@
+/** A Host over one shell, local or remote. Connects on first use and again after a lost connection. */
+import { randomBytes } from "node:crypto";
+import { QuorateError } from "../../base/errors/errors.js";
+import { failureOf } from "./commands/command-failure.js";
+import { commandsFor, type LocalMember } from "./commands/commands.js";
+import type { Command } from "./commands/command.js";
+import type { Host, HostAction, HostObservation, HostQuestion, LockHolder } from "./host.js";
+import { lockScript, unlockScript } from "./lock-script.js";
+import { observeScript } from "./observe/observe-script.js";
+import { parseHolder, parseObservation, type ReadIdentity } from "./observe/observe-parse.js";
+import type { Answer, Request, Shell } from "./shell.js";
+
+export interface ShellHostOptions {
+  /** quorate's own folder on the host, which holds the lock. Absolute. */
+  readonly state: string;
+  /** Reads cluster and member ID from the first 512 bytes of a write-ahead log. */
+  readonly readIdentity: ReadIdentity;
+}
+
+export class ShellHost implements Host {
+  roundTrips = 0;
+  private shell: Shell | undefined;
+  private lockedBy: Shell | undefined;
+  private underWay = 0;
+
+  /**
+   * @param open starts a shell. It must return at once; if the start fails, the shell rejects all requests
+   * @param local set when the host is this machine, where a member is a plain process
+   */
+  constructor(
+    readonly name: string,
+    private readonly open: () => Shell,
+    private readonly options: ShellHostOptions,
+    private readonly local?: LocalMember,
+  ) {}
+
+  observe(question: HostQuestion): Promise<HostObservation> {
+    return this.count(async () => {
+      try {
+        const nonce = randomBytes(12).toString("hex");
+        const asked = Date.now();
+        const answer = await this.run({ intent: "observe the host", script: observeScript(question, nonce) });
+        return parseObservation(answer.stdout, nonce, question, [asked, Date.now()], this.options.readIdentity);
+      } catch (error) {
+        if (error instanceof QuorateError) return { reach: "unreachable", error };
+        throw error;
+      }
+    });
+  }
+
+  act(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void> {
+    let sent = 0;
+    const report = progress && ((bytes: number) => progress((sent += bytes)));
+    return this.count(() => this.runAll(actions, report));
+  }
+
+  lock(holder: LockHolder, steal = false): Promise<LockHolder | undefined> {
+    return this.count(async () => {
+      this.lockedBy = undefined;
+      const shell = this.connected();
+      const answer = await this.run({ intent: "take the lock", script: lockScript(this.options.state, holder, steal) });
+      const [verdict = "", ...rest] = answer.stdout.toString("utf8").split("\n");
+      if (verdict === "held") return parseHolder(rest.join("\n"));
+      this.lockedBy = shell;
+      return undefined;
+    });
+  }
+
+  unlock(): Promise<void> {
+    return this.count(async () => {
+      const held = this.lockedBy;
+      this.lockedBy = undefined;
+      // The lock was released when the shell that held it ended.
+      if (held === undefined || held.ended !== undefined) return;
+      await this.run({ intent: "release the lock", script: unlockScript(this.options.state) });
+    });
+  }
+
+  async close(): Promise<void> {
+    const shell = this.shell;
+    this.shell = undefined;
+    this.lockedBy = undefined;
+    await shell?.close();
+  }
+
+  /** Concurrent operations wait for the host at the same time, so they count as one round trip. */
+  private async count<T>(operation: () => Promise<T>): Promise<T> {
+    if (this.underWay === 0) this.roundTrips += 1;
+    this.underWay += 1;
+    try {
+      return await operation();
+    } finally {
+      this.underWay -= 1;
+    }
+  }
+
+  private async runAll(actions: readonly HostAction[], progress: Request["progress"]): Promise<void> {
+    if (actions.length === 0) return;
+    const commands = commandsFor(actions, this.local);
+    this.mayChange();
+    const answers = this.connected().chain(
+      commands.map(({ script, payload, timeoutMs }) => ({
+        script,
+        payload,
+        ...(timeoutMs === undefined ? {} : { timeoutMs }),
+        progress,
+      })),
+    );
+    const results = await Promise.allSettled(answers);
+    results.forEach((result, index) => {
+      if (result.status === "rejected") throw result.reason;
+      this.accept(commands[index] as Command, result.value);
+    });
+  }
+
+  /** @throws QuorateError E_LOCK_LOST when the shell that held the lock has ended: another run may hold it by now */
+  private mayChange(): void {
+    const ended = this.lockedBy?.ended;
+    if (ended === undefined) return;
+    throw new QuorateError(
+      "E_LOCK_LOST",
+      `${this.name}: the connection that held the lock was lost, so nothing more is changed`,
+      { where: this.name, found: ended.message },
+    );
+  }
+
+  private async run(command: Command): Promise<Answer> {
+    const answer = await this.connected().run(command);
+    this.accept(command, answer);
+    return answer;
+  }
+
+  /** @throws QuorateError when the command failed. Skipped commands always come after the failed one */
+  private accept(command: Command, answer: Answer): void {
+    if (answer.status !== 0) throw failureOf(this.name, command, answer);
+    command.answerBytes?.(answer.stdout);
+    command.answer?.(answer.stdout.toString("utf8"));
+  }
+
+  private connected(): Shell {
+    if (this.shell === undefined || this.shell.ended !== undefined) this.shell = this.open();
+    return this.shell;
+  }
+}

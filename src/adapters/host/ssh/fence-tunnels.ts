@@ -1,0 +1,38 @@
+/** How quorate itself reaches fenced members: directly on this machine, and through ssh on a host. */
+import { execFile } from "node:child_process";
+import { fenceAddress } from "../../../cluster-file/fence.js";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { sshLimits } from "./ssh-config.js";
+import { sshDestination } from "./ssh-target.js";
+import { openTunnel, type Tunnels } from "./tunnel.js";
+
+/** `through` takes the advertised client port of a member. Each tunnel connects on first use. */
+export function openFenceTunnels(members: readonly MemberSpec[]): Omit<Tunnels, "begin"> {
+  const ways = members.map(({ name, host, client }) => {
+    const inside = { host: fenceAddress, port: client.port };
+    return { client, inside, tunnel: host.kind === "ssh" ? openTunnel(name, host, [inside]) : undefined };
+  });
+  return {
+    async through({ host, port }) {
+      const way = ways.find(({ client }) => client.address === host && client.port === port);
+      return way && (way.tunnel?.pathTo(way.inside) ?? fenceAddress);
+    },
+    close: () => ways.forEach(({ tunnel }) => tunnel?.close()),
+  };
+}
+
+/** @throws QuorateError E_FENCE when the host's sshd refuses to forward a connection to the fenced port */
+export async function checkFence({ name, host, client }: MemberSpec): Promise<void> {
+  if (host.kind !== "ssh") return;
+  const target = `${fenceAddress}:${client.port}`;
+  const options = ["-o", "LogLevel=INFO", "-o", "ControlPath=none", ...sshLimits(10)];
+  const argv = [...options, "-W", target, ...sshDestination(host, process.env)];
+  const printed = await new Promise<string>((resolve) => {
+    execFile("ssh", argv, { timeout: 30_000 }, (_error, _out, stderr) => resolve(stderr)).stdin?.end();
+  });
+  // ssh exits with 255 for a closed port too; only this name of the reason (RFC 4254, 5.1) differs.
+  if (!printed.includes("administratively prohibited")) return;
+  const message = `sshd on ${name} does not forward connections to ${target}, where quorate checks a fenced member`;
+  throw new QuorateError("E_FENCE", message, { where: name });
+}

@@ -1,0 +1,45 @@
+/** A Linux host with systemd, over the operator's own OpenSSH client, which uses its own configuration. */
+import { spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import type { Host } from "../host.js";
+import { ShellHost, type ShellHostOptions } from "../shell-host.js";
+import { remoteCommand } from "../shell-loop.js";
+import { Shell } from "../shell.js";
+import { effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
+import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
+
+/**
+ * Connects on first use.
+ * @param name the member's name, which stands for the host in messages
+ * @throws QuorateError E_HOST_VALUE for a name that must not be passed to ssh
+ */
+export function openSshHost(name: string, target: SshTarget, options: ShellHostOptions & SshOptions): Host {
+  sshDestination(target, options.environment);
+  return new ShellHost(name, () => openSshShell(name, target, options), options);
+}
+
+/** Open a shell on the host. Returns at once; if connecting fails, the shell rejects all requests. */
+export function openSshShell(name: string, target: SshTarget, options: SshOptions = {}): Shell {
+  const nonce = randomBytes(12).toString("hex");
+  const seconds = options.connectSeconds ?? 10;
+  const environment = { ...(options.environment ?? process.env), LC_ALL: "C" };
+  const config = effectiveConfig(target, { ...options, environment });
+  const argv = [
+    "-T",
+    "-e",
+    "none",
+    ...sshLimits(seconds),
+    ...sessionOptions(config),
+    ...sshDestination(target, environment),
+    remoteCommand(nonce, target.become),
+  ];
+  const child = spawn(options.program ?? "ssh", argv, { detached: true, stdio: "pipe", env: environment });
+  return new Shell(child, {
+    nonce,
+    password: options.sudoPassword,
+    waitForReady: target.become === "sudo-password",
+    connectPatience: options.connectPatience ?? (seconds * 2 + 25) * 1_000,
+    explain: async (ending) =>
+      (await import("./ssh-failure.js")).explainSsh(name, target, { ...options, environment }, ending),
+  });
+}

@@ -1,0 +1,180 @@
+/** CA rotation: the desired CA, the CAs that sign and are trusted until it is complete, and clients of former CAs. */
+import { join } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
+import { textNow } from "../../base/files/if-there.js";
+import type { TrustAnchors } from "./authority.js";
+import type { AuthorityOptions, Ca } from "./ca.js";
+import { nowOf } from "./ca.js";
+import { chainTo } from "./chain.js";
+import { readRecord, writeRecord } from "./files.js";
+import { issuedClients } from "./issued-clients.js";
+import { readTlsFile } from "./key-file.js";
+import { ownCa, ownCaCount } from "./own-ca.js";
+import { certificatesIn, fingerprintOf, joinPem, rootsIn, validityOf } from "./pem.js";
+import { revokedSerials } from "./revocation-record.js";
+import { certificatesOnly } from "./supplied-pem.js";
+
+/**
+ * The content of `pki/cas.json`, which is written when there is a second CA. Without this file, the only CA is the one
+ * stored with quorate's own client certificate.
+ */
+interface CaRecord {
+  /** Fingerprints, as in TrustAnchors. */
+  readonly first: readonly string[];
+  readonly signing: readonly string[];
+  /** All trusted CA certificates, in PEM. */
+  readonly trusted: string;
+}
+
+export interface Succession {
+  /** The only CA after the rotation. */
+  readonly desired: Ca;
+  /** The CA that signs now. */
+  signing(): Ca;
+  /** All trusted CA certificates, in PEM; undefined before there is a CA. */
+  trusted(): string | undefined;
+  /** Like trusted(), for supplied certificates, which need a CA. @throws QuorateError E_TLS_FILE */
+  demandTrusted(): Promise<string>;
+  trustAnchors(): Promise<TrustAnchors>;
+  bundle(trustedCas: readonly string[]): string;
+  /** Write `cas.json`, unless there is one CA and quorate's own client certificate is stored with it. */
+  admit(): Promise<void>;
+  /** Write `cas.json` if nothing else in the records would show the CA after the operator has replaced its file. */
+  remember(): Promise<void>;
+  isRecorded(): boolean;
+  adopt(): Promise<void>;
+  forget(): Promise<void>;
+}
+
+/** Shared by the parts of an authority. */
+export interface TrustContext {
+  readonly spec: Spec;
+  readonly tls: TlsSpec;
+  readonly cas: Succession;
+  /** Absolute path of the authority's folder, `pki`. */
+  readonly folder: string;
+  readonly options: AuthorityOptions;
+}
+
+export function succession({ desired, ...context }: Omit<TrustContext, "cas"> & { desired: Ca }): Succession {
+  const { spec, tls, folder, options } = context;
+  const rootsOf = (pem: string | undefined): string[] => rootsIn(pem, desired.file);
+  const clientCaFile = join(folder, "client", "live", "ca.pem");
+  const isRecorded = (): boolean => readRecord(folder, "cas.json") !== undefined;
+
+  function record(): CaRecord | undefined {
+    const pem = desired.trusted();
+    if (pem === undefined) return undefined;
+    const noted = readRecord(folder, "cas.json") as CaRecord | undefined;
+    const base = noted?.trusted ?? textNow(clientCaFile) ?? pem;
+    const first = noted?.first ?? rootsOf(base);
+    const all = joinPem([base, pem], desired.file);
+    const signers = noted?.signing ?? first;
+    const expired = expiredIn(all);
+    return {
+      first,
+      // Members accept no certificate of an expired CA, so its successor signs at once.
+      signing: signers.every((root) => root in expired) ? rootsOf(pem) : signers,
+      trusted: rootsOf(all).length === rootsOf(pem).length ? pem : all,
+    };
+  }
+
+  function expiredIn(pem: string): Record<string, string> {
+    const ends = certificatesIn(pem, desired.file).map((ca) => [fingerprintOf(ca), validityOf(ca).notAfter] as const);
+    const past = ends.filter(([, end]) => end.getTime() < nowOf(options));
+    return Object.fromEntries(past.map(([root, end]) => [root, end.toISOString()]));
+  }
+
+  /** Store all trusted CAs beside each new certificate, not only the CA that signs. */
+  const trusting = (ca: Ca): Ca => ({
+    ...ca,
+    signer: async () => {
+      const signer = await ca.signer();
+      return { ...signer, trusted: record()?.trusted ?? signer.trusted };
+    },
+  });
+
+  function signing(): Ca {
+    const now = record();
+    const isSigning = (ca: Ca): boolean => rootsOf(ca.trusted()).some((root) => now?.signing.includes(root));
+    if (now === undefined || isSigning(desired)) return trusting(desired);
+    for (let index = ownCaCount(folder); index >= 1; index -= 1) {
+      const former = ownCa(spec, tls, folder, options, index);
+      if (isSigning(former)) return trusting(former);
+    }
+    const { file } = desired;
+    const trusted = bundle(now.signing);
+    return { file, trusted: () => trusted, canSign: () => false, signer: () => Promise.reject(formerKeyAbsent(file)) };
+  }
+
+  function bundle(trustedCas: readonly string[]): string {
+    const known = certificatesIn(record()?.trusted ?? "", desired.file);
+    const found = known.filter((certificate) => trustedCas.includes(fingerprintOf(certificate)));
+    const missing = trustedCas.filter((root) => !found.some((certificate) => fingerprintOf(certificate) === root));
+    if (missing.length > 0) {
+      const message = `${missing.join(", ")}: the certificate of this CA is not in the records any more`;
+      throw new QuorateError("E_CA_UNKNOWN", message, { where: folder });
+    }
+    return found.map((certificate) => certificate.toString()).join("");
+  }
+
+  async function change(next: (now: CaRecord) => CaRecord): Promise<void> {
+    const now = record();
+    if (now !== undefined) await writeRecord(folder, "cas.json", next(now));
+  }
+
+  async function remember(): Promise<void> {
+    const hasOwnClient = tls.suppliedClient === undefined && desired.canSign();
+    if (!hasOwnClient && !isRecorded() && textNow(clientCaFile) === undefined) await change((known) => known);
+  }
+
+  /** Names of clients whose newest certificate is valid and not revoked, but was not issued by the desired CA. */
+  async function clientsOfOthers(): Promise<string[]> {
+    const trustedCertificates = certificatesIn(desired.trusted() ?? "", desired.file);
+    const revoked = revokedSerials(folder);
+    const clients = (await issuedClients(spec)).filter(({ isCurrent }) => isCurrent);
+    return clients.flatMap(({ name, cert }) => {
+      const [leaf, ...between] = certificatesIn(cert, name);
+      const isValid = leaf !== undefined && validityOf(leaf).notAfter.getTime() >= nowOf(options);
+      if (!isValid || revoked.has(leaf.serialNumber)) return [];
+      return chainTo(trustedCertificates, leaf, between) === undefined ? [name] : [];
+    });
+  }
+
+  return {
+    desired,
+    signing,
+    trusted: () => record()?.trusted,
+    demandTrusted: async () => record()?.trusted ?? certificatesOnly(await readTlsFile(desired.file), desired.file),
+    bundle,
+    async trustAnchors() {
+      const now = record();
+      const target = rootsOf(desired.trusted());
+      if (now === undefined) return { first: [], desired: target, trusted: [], signing: [], waiting: [] };
+      const trusted = rootsOf(now.trusted);
+      const expired = expiredIn(now.trusted);
+      const changing = trusted.some((root) => !target.includes(root) && !(root in expired));
+      const waiting = changing ? await clientsOfOthers() : [];
+      const anchors = { first: now.first, desired: target, trusted, signing: now.signing, waiting };
+      return Object.keys(expired).length === 0 ? anchors : { ...anchors, expired };
+    },
+    isRecorded,
+    async admit() {
+      const now = record();
+      const hasSecond = now !== undefined && rootsOf(now.trusted).some((root) => !now.first.includes(root));
+      await (hasSecond ? change((known) => known) : remember());
+    },
+    remember,
+    adopt: () => change((now) => ({ ...now, signing: rootsOf(desired.trusted()) })),
+    forget: () => change((now) => ({ ...now, trusted: desired.trusted() ?? now.trusted })),
+  };
+}
+
+function formerKeyAbsent(file: string): QuorateError {
+  const message = "the cluster file no longer names the key of the CA that signs until the CA rotation is complete";
+  return new QuorateError("E_CA_KEY_ABSENT", message, {
+    where: file,
+    next: "finish the CA rotation first: run `quorate up`",
+  });
+}

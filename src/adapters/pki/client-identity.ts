@@ -1,0 +1,146 @@
+/** quorate's own client certificate: issued, supplied, or a member's supplied one that clients can use too. */
+import { join } from "node:path";
+import { inspect } from "node:util";
+import type { Authority, ClientIdentity } from "./authority.js";
+import { nowOf } from "./ca.js";
+import type { TrustContext } from "./ca-succession.js";
+import type { SuppliedPair } from "../../cluster-file/spec.js";
+import { checkLeaf, clientNeeds } from "./check-given.js";
+import { verdictOn, type Requirement } from "./judge.js";
+import { issueSet } from "./leaf.js";
+import { certificatesIn, validityOf } from "./pem.js";
+import { throwAny } from "./problems.js";
+import { probeProfile, rootProfile, type Profile } from "./profile.js";
+import { revokedSerials } from "./revocation-record.js";
+import { Secret } from "./secret.js";
+import { publishSet, readLive, type SetFiles } from "./sets.js";
+import { keysFit } from "./trust-files.js";
+
+const clientFiles = ["ca.pem", "root.pem", "root-key.pem", "probe.pem", "probe-key.pem"] as const;
+
+type ClientPart = Pick<Authority, "client" | "storedClient">;
+
+export function clientIdentity(context: TrustContext): ClientPart {
+  const { spec, tls, cas, options } = context;
+  const folder = join(context.folder, "client");
+  const fitting = remembered();
+  const paired = remembered();
+
+  async function storedFiles(): Promise<SetFiles | undefined> {
+    const files = await readLive(folder, clientFiles);
+    if (files === undefined) return undefined;
+    return paired(textsIn(files), () => keysFit(files, ["root", "probe"])) ? files : undefined;
+  }
+
+  /** Whether the stored pairs are valid and issued by the CA that signs now. If it cannot sign, renewal may be due. */
+  function fit(files: SetFiles): boolean {
+    const ca = cas.signing();
+    const trusted = ca.trusted();
+    if (trusted === undefined) return false;
+    const [now, revoked] = [nowOf(options), revokedSerials(context.folder)];
+    const minute = String(Math.floor(now / 60_000));
+    return fitting([...textsIn(files), trusted, ...revoked, minute], () => {
+      const measure = { trusted: certificatesIn(trusted, ca.file), now, renewAt: tls.renewAt, revoked };
+      // If quorate cannot sign, it uses any pair that the members accept, such as a member's own.
+      const need = (what: string, profile: Profile): Requirement => ({
+        ...{ ...profile, what },
+        ...(!ca.canSign() && { commonName: undefined }),
+      });
+      const pairs = new Map([
+        [need("root", rootProfile), files["root.pem"] ?? ""],
+        [need("probe", probeProfile(spec)), files["probe.pem"] ?? ""],
+      ]);
+      const { state } = verdictOn(pairs, trusted, measure);
+      return state === "ok" || (state === "renewal-due" && !ca.canSign());
+    });
+  }
+
+  /** Nothing can be issued then, and the cluster must still be observed. */
+  function isCaExpired(): boolean {
+    const pem = cas.desired.trusted();
+    if (pem === undefined) return false;
+    return certificatesIn(pem, cas.desired.file).every((ca) => validityOf(ca).notAfter.getTime() < nowOf(options));
+  }
+
+  async function issue(): Promise<ClientIdentity> {
+    const stored = await storedFiles();
+    if (stored !== undefined && (fit(stored) || isCaExpired())) return identity(await withTrusted(stored));
+    const profiles = { root: rootProfile, probe: probeProfile(spec) };
+    const files = await issueSet(profiles, { ...context, ca: cas.signing() });
+    await publishSet(folder, files);
+    return identity(files);
+  }
+
+  /** Add the CAs that are trusted now to the stored pairs. The result is written only if `cas.json` exists. */
+  async function withTrusted(stored: SetFiles): Promise<SetFiles> {
+    const trusted = cas.trusted() ?? "";
+    if (trusted === stored["ca.pem"]) return stored;
+    const files = { ...stored, "ca.pem": trusted };
+    if (cas.isRecorded()) await publishSet(folder, files);
+    return files;
+  }
+
+  function identity(files: SetFiles): ClientIdentity {
+    const live = join(folder, "live");
+    return sealed({
+      ...{ ca: files["ca.pem"]!, cert: files["root.pem"]!, key: files["root-key.pem"]! },
+      probe: { cert: files["probe.pem"]!, key: files["probe-key.pem"]! },
+      files: { ca: join(live, "ca.pem"), cert: join(live, "root.pem"), key: join(live, "root-key.pem") },
+    });
+  }
+
+  /** The supplied client pair. If there is none and quorate cannot sign: a member's pair, as in the tutorial. */
+  const suppliedPair = (): SuppliedPair | undefined =>
+    tls.suppliedClient ?? (cas.desired.canSign() ? undefined : Object.values(tls.supplied ?? {})[0]);
+
+  async function suppliedIdentity(pair: SuppliedPair): Promise<ClientIdentity> {
+    const trusted = await cas.demandTrusted();
+    const checked = await checkLeaf(pair, clientNeeds, certificatesIn(trusted, cas.desired.file), nowOf(options));
+    throwAny(checked.problems);
+    const { cert, key } = checked;
+    // A peer listener compares the names in a certificate with the client's address. A certificate without names passes
+    // from any address, so it can also be the probe.
+    const probe = checked.certificate?.subjectAltName === undefined ? { cert, key } : undefined;
+    return sealed({ ca: trusted, cert, key, probe, files: { ca: cas.desired.file, ...pair } });
+  }
+
+  return {
+    client: shared(() => {
+      const supplied = suppliedPair();
+      return supplied === undefined ? issue() : suppliedIdentity(supplied);
+    }),
+    storedClient: shared(async () => {
+      const supplied = suppliedPair();
+      if (supplied !== undefined) return suppliedIdentity(supplied);
+      const files = await storedFiles();
+      return files === undefined ? undefined : identity({ ...files, "ca.pem": cas.trusted() ?? files["ca.pem"]! });
+    }),
+  };
+}
+
+/** Calls that begin while another one is running get its result. */
+function shared<T>(make: () => Promise<T>): () => Promise<T> {
+  let underWay: Promise<T> | undefined;
+  return () => (underWay ??= make().finally(() => (underWay = undefined)));
+}
+
+const textsIn = (files: SetFiles): string[] => clientFiles.map((name) => files[name] ?? "");
+
+/** Cache the last result while the inputs stay the same: each connection needs the check, which takes milliseconds. */
+function remembered(): (of: readonly string[], judge: () => boolean) => boolean {
+  let last: { readonly of: string; readonly verdict: boolean } | undefined;
+  return (of, judge) => {
+    const all = JSON.stringify(of);
+    if (last?.of !== all) last = { of: all, verdict: judge() };
+    return last.verdict;
+  };
+}
+
+/** An identity whose keys are redacted when it is printed or serialised. */
+const sealed = ({ probe, ...main }: ClientIdentity): ClientIdentity =>
+  redacting({ ...main, probe: probe && redacting(probe) });
+
+function redacting<T extends { key: string }>(value: T): T {
+  const shown = (): object => ({ ...value, key: new Secret(value.key) });
+  return Object.defineProperties(value, { toJSON: { value: shown }, [inspect.custom]: { value: shown } });
+}

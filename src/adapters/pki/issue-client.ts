@@ -1,0 +1,82 @@
+/** Issues more client certificates: `quorate certs issue NAME`. */
+import { join } from "node:path";
+import { QuorateError, invariant } from "../../base/errors/errors.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { nowOf, type AuthorityOptions } from "./ca.js";
+import { exportFiles } from "./export-files.js";
+import { issueSet } from "./leaf.js";
+import { peerNameOf } from "./names.js";
+import { clientsFolder } from "./issued-clients.js";
+import { successionOf } from "./open-authority.js";
+import { publishSet } from "./sets.js";
+import { demandWithin } from "./validity.js";
+
+export interface ClientRequest {
+  /** CN, which etcd uses as the user name. Default: the certificate's name. */
+  readonly commonName?: string | undefined;
+  /** Lifetime in days. Default: the cluster file's, limited to the CA's remaining lifetime. */
+  readonly days?: number | undefined;
+  /** O, for example system:masters. Default: the cluster file's. */
+  readonly organizations?: readonly string[] | undefined;
+  /** Absolute path of a folder for `ca.pem`, `NAME.pem` and `NAME-key.pem`. Default: a folder in `pki/clients/NAME`. */
+  readonly out?: string | undefined;
+}
+
+export interface IssuedClient {
+  readonly cert: string;
+  readonly commonName: string;
+  /** Absolute paths. */
+  readonly files: { readonly ca: string; readonly cert: string; readonly key: string };
+}
+
+/**
+ * Issue a client certificate. A copy is kept in `pki/clients/NAME`, so that it can be revoked. The key is kept there
+ * only if `out` is not set.
+ * @throws QuorateError E_CLIENT_NAME, E_CERT_LIFETIME, E_TLS_EXISTS, and the errors of opening the CA
+ */
+export async function issueClient(
+  spec: Spec,
+  name: string,
+  request: ClientRequest = {},
+  options: AuthorityOptions = {},
+): Promise<IssuedClient> {
+  const { tls } = spec;
+  invariant(tls !== undefined, `${spec.name} has TLS`);
+  const commonName = request.commonName ?? name;
+  demandName(spec, name, commonName);
+  const ca = successionOf(spec, tls, options).signing();
+  if (request.days !== undefined)
+    demandWithin((await ca.signer()).validity, request.days, nowOf(options), `--days ${String(request.days)}`);
+  const { out, organizations } = request;
+  const profile = { commonName, organizations, usages: ["clientAuth"] as const, names: [] };
+  const called = out === undefined ? "client" : name;
+  const issued = await issueSet({ [called]: profile }, { spec, tls, ca, options }, request.days);
+  const { "ca.pem": trusted = "", [`${called}.pem`]: cert = "" } = issued;
+  const folder = join(clientsFolder(spec), name);
+  if (out !== undefined) await exportFiles(out, issued);
+  await publishSet(folder, out === undefined ? issued : { "ca.pem": trusted, "client.pem": cert }, "keep");
+  const at = out ?? join(folder, "live");
+  const files = { ca: join(at, "ca.pem"), cert: join(at, `${called}.pem`), key: join(at, `${called}-key.pem`) };
+  return { cert, commonName, files };
+}
+
+/** The name is also a file name: no slash, no leading dot, no character that a shell or a reader could misread. */
+const plainName = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
+
+function demandName(spec: Spec, name: string, commonName: string): void {
+  const refuse = (found: string, why: string, expected: string): never => {
+    throw new QuorateError("E_CLIENT_NAME", `${JSON.stringify(found)}: ${why}`, { where: name, expected, found });
+  };
+  if (!plainName.test(name) || name === "ca")
+    refuse(name, "is not a name for a client certificate", "up to 63 letters, digits, dots, dashes and underscores");
+  if (commonName === "" || commonName.length > 64 || /\p{Cc}/u.test(commonName)) {
+    refuse(commonName, "is not a common name", "1 to 64 characters, none of them a control character");
+  }
+  if (commonName === peerNameOf(spec)) {
+    refuse(
+      commonName,
+      "is the common name of the members: a client with it could connect to peer ports",
+      "another common name",
+    );
+  }
+}

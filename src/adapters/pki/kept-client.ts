@@ -1,0 +1,43 @@
+/** A client certificate whose key stays in the records, so that it can be exported again. */
+import { join } from "node:path";
+import type { Spec } from "../../cluster-file/spec.js";
+import { invariant } from "../../base/errors/errors.js";
+import type { Authority } from "./authority.js";
+import { nowOf, type AuthorityOptions } from "./ca.js";
+import { chainTo } from "./chain.js";
+import { pkiFolder } from "./files.js";
+import { issueClient } from "./issue-client.js";
+import { clientsFolder } from "./issued-clients.js";
+import { certificatesIn, validityOf } from "./pem.js";
+import { revokedSerials } from "./revocation-record.js";
+import { readLive, type SetFiles } from "./sets.js";
+
+/**
+ * The stored certificate of this name, or a new one if that is due, revoked, or not of the CA that signs now.
+ * @returns `ca.pem`, `client.pem` and `client-key.pem` @throws the errors of `issueClient`
+ */
+export async function keptClient(
+  spec: Spec,
+  authority: Authority,
+  name: string,
+  options: AuthorityOptions,
+): Promise<SetFiles> {
+  const stored = (): Promise<SetFiles | undefined> =>
+    readLive(join(clientsFolder(spec), name), ["ca.pem", "client.pem", "client-key.pem"]);
+  const pem = (await stored())?.["client.pem"];
+  // No organization: the one in the cluster file may grant rights in Kubernetes.
+  if (pem === undefined || !(await isFit(pem, spec, authority, nowOf(options))))
+    await issueClient(spec, name, { organizations: [] }, options);
+  const [files, trusted] = [await stored(), await authority.trusted()];
+  invariant(files !== undefined && trusted !== undefined, `${name} has a certificate`);
+  return { ...files, "ca.pem": trusted };
+}
+
+async function isFit(pem: string, spec: Spec, authority: Authority, now: number): Promise<boolean> {
+  const [leaf, ...between] = certificatesIn(pem, "client.pem");
+  if (leaf === undefined || revokedSerials(pkiFolder(spec)).has(leaf.serialNumber)) return false;
+  const signing = certificatesIn(await authority.bundle((await authority.trustAnchors()).signing), "ca");
+  const { notBefore, notAfter } = validityOf(leaf);
+  const left = (notAfter.getTime() - now) / (notAfter.getTime() - notBefore.getTime());
+  return left > (spec.tls?.renewAt ?? 0) && chainTo(signing, leaf, between) !== undefined;
+}

@@ -1,0 +1,95 @@
+import { invariant } from "../../base/errors/errors.js";
+import { memberNamed, type Spec, type TlsSpec } from "../../cluster-file/spec.js";
+import { adoptedNames, recordAdoptedNames } from "./adopted-names.js";
+import type { Authority, TrustMemory } from "./authority.js";
+import type { AuthorityOptions, Ca } from "./ca.js";
+import { succession, type Succession, type TrustContext } from "./ca-succession.js";
+import { clientIdentity } from "./client-identity.js";
+import { suppliedCa } from "./supplied.js";
+import { memberSets } from "./member-sets.js";
+import { ownCa } from "./own-ca.js";
+import { pkiFolder } from "./files.js";
+import { revocations } from "./revocations.js";
+import { proveListeners } from "./prove-listeners.js";
+import { removeStrayKeys, strayKeysWarning } from "./stray-keys.js";
+
+/** The CA that the cluster file specifies. Writes nothing. */
+export const caOf = (spec: Spec, tls: TlsSpec, options: AuthorityOptions): Ca =>
+  tls.ca.kind === "given" ? suppliedCa(tls.ca, options) : ownCa(spec, tls, pkiFolder(spec), options);
+
+/** The desired CA, and former CAs while clients or members depend on them. */
+export const successionOf = (spec: Spec, tls: TlsSpec, options: AuthorityOptions): Succession =>
+  succession({ spec, tls, desired: caOf(spec, tls, options), folder: pkiFolder(spec), options });
+
+/**
+ * The authority of a cluster. Opening it writes nothing. Its methods throw QuorateError (or QuorateErrors) with the
+ * codes under "trust" in the error catalogue. Its files are in `<stateDir>/pki`:
+ * `ca.pem`, `ca-key.pem` (the next own CA is `ca-2.pem`), `cas.json` when there is a second CA,
+ * `members/NAME/live/{ca,server,server-key,peer,peer-key}.pem`, `client/live/{ca,root,root-key,probe,probe-key}.pem`.
+ */
+export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Authority {
+  const { tls } = spec;
+  if (tls === undefined) return plaintext(spec);
+  const cas = successionOf(spec, tls, options);
+  const context = { spec, tls, cas, folder: pkiFolder(spec), options };
+  const client = clientIdentity(context);
+  let cleaning: Promise<void> | undefined;
+  const clean = async (): Promise<void> => {
+    if (await removeStrayKeys(context.folder)) options.warn?.(strayKeysWarning);
+  };
+  return {
+    trusted: async () => cas.trusted(),
+    trustAnchors: () => cas.trustAnchors(),
+    bundle: async (trustedCas) => cas.bundle(trustedCas),
+    ...memberSets(context),
+    storedClient: client.storedClient,
+    async client() {
+      await (cleaning ??= clean());
+      return client.client();
+    },
+    ...revocations(context),
+    ...(options.observing !== true && { memory: trustMemory(context) }),
+    async adoptCa() {
+      await cas.adopt();
+      await client.client();
+    },
+    async forgetCas() {
+      await cas.forget();
+      await client.client();
+    },
+    prove: (listeners, shown) => proveListeners(listeners, shown, context, client),
+  };
+}
+
+const trustMemory = (context: TrustContext): TrustMemory => ({
+  recordCa: () => context.cas.remember(),
+  knowsPeerOf: (member) => adoptedNames(context.folder, member) !== undefined,
+  async recordPeer(member, pem) {
+    if (await recordAdoptedNames(context, memberNamed(context.spec, member), pem)) await context.cas.remember();
+  },
+});
+
+/** The authority of a cluster without TLS. It issues nothing. */
+function plaintext(spec: Spec): Authority {
+  const none = (): Promise<never> => {
+    invariant(false, `${spec.name} has no TLS, so nothing is issued for it`);
+  };
+  return {
+    trusted: () => Promise.resolve(undefined),
+    trustAnchors: () => Promise.resolve({ first: [], desired: [], trusted: [], signing: [], waiting: [] }),
+    bundle: none,
+    renew: none,
+    adoptCa: none,
+    forgetCas: none,
+    prove: none,
+    revokes: () => false,
+    revocations: none,
+    judgeList: () => "foreign",
+    stored: () => Promise.resolve(undefined),
+    issue: none,
+    sign: none,
+    client: () => Promise.resolve(undefined),
+    storedClient: () => Promise.resolve(undefined),
+    judge: () => ({ state: "ok", reasons: [], foreignCa: false, notAfter: undefined }),
+  };
+}

@@ -1,0 +1,120 @@
+/** Revokes certificates: `quorate certs revoke`. This only changes the records; the next `up` updates the members. */
+import { QuorateError, invariant } from "../../base/errors/errors.js";
+import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
+import { nowOf, type AuthorityOptions } from "./ca.js";
+import { issuedClients } from "./issued-clients.js";
+import { pkiFolder } from "./files.js";
+import { successionOf } from "./open-authority.js";
+import { certificatesIn, validityOf } from "./pem.js";
+import { readRevocations, writeRevocations, type Reason, type RevokedCertificate } from "./revocation-record.js";
+import { hasListOfItsOwn } from "./revocations.js";
+
+/** A certificate that quorate knows, with its name. */
+export interface Known {
+  /** Name of a client or member; `root` for quorate's own certificate, `ca` for a CA's. */
+  readonly name: string;
+  readonly serial: string;
+  /** ISO 8601. */
+  readonly ends: string;
+}
+
+export interface Revocation {
+  /** Recorded by this call. */
+  readonly added: readonly RevokedCertificate[];
+  /** Recorded before this call. */
+  readonly already: readonly RevokedCertificate[];
+  /** Whether the serial belongs to no known certificate. */
+  readonly unknown: boolean;
+}
+
+/** 4 to 20 bytes. A shorter text is more likely a typing error than a serial. */
+const serialForm = /^[0-9A-F]{8,40}$/;
+
+/**
+ * Record certificates as revoked.
+ * @param what a name from `certs issue` or from `known`, or a serial in hex, with or without colons
+ * @param known certificates other than those of clients, such as members'
+ * @throws QuorateError E_REVOKE_UNKNOWN, E_REVOKE_NEEDED, E_REVOCATION_OFF, and the CA's errors when it cannot sign
+ */
+export async function revoke(
+  spec: Spec,
+  what: string,
+  reason: Reason,
+  known: readonly Known[],
+  options: AuthorityOptions = {},
+): Promise<Revocation> {
+  const { tls } = spec;
+  invariant(tls !== undefined, `${spec.name} has TLS`);
+  demandList(spec);
+  await successionOf(spec, tls, options).signing().signer();
+  const now = nowOf(options);
+  const clients = (await issuedClients(spec)).map(({ name, cert }) => knownOf(name, cert));
+  const found = matching([...clients, ...known], what);
+  for (const one of found) demandSpare(tls, what, one.name);
+  const serial = what.replaceAll(":", "").toUpperCase();
+  const entries: RevokedCertificate[] = found.map((one) => ({
+    ...{ serial: one.serial, name: one.name, reason, at: new Date(now).toISOString(), ends: one.ends },
+  }));
+  if (found.length === 0) {
+    if (!serialForm.test(serial)) throw unknown(what);
+    entries.push({ serial: serial.replace(/^0+/, ""), name: "unknown", reason, at: new Date(now).toISOString() });
+  }
+  const folder = pkiFolder(spec);
+  const record = readRevocations(folder);
+  const before = (entry: RevokedCertificate): RevokedCertificate | undefined =>
+    record.revoked.find((one) => one.serial === entry.serial);
+  const added = entries.filter((entry) => before(entry) === undefined);
+  if (added.length > 0) await writeRevocations(folder, { ...record, revoked: [...record.revoked, ...added] });
+  const already = entries.flatMap((entry) => before(entry) ?? []);
+  return { added, already, unknown: found.length === 0 };
+}
+
+function knownOf(name: string, pem: string): Known {
+  const [leaf] = certificatesIn(pem, name);
+  invariant(leaf !== undefined, `a certificate was issued for ${name}`);
+  return { name, serial: leaf.serialNumber, ends: validityOf(leaf).notAfter.toISOString() };
+}
+
+/** Certificates with this name or serial, without duplicates. */
+function matching(known: readonly Known[], what: string): Known[] {
+  const bare = (serial: string): string => serial.replaceAll(":", "").toUpperCase().replace(/^0+/, "");
+  const found = known.filter(({ name, serial }) => name === what || bare(serial) === bare(what));
+  return [...new Map(found.map((one) => [one.serial, one])).values()];
+}
+
+/** Refuse to revoke what quorate cannot replace by itself: a supplied certificate, or the CA's. */
+function demandSpare(tls: TlsSpec, what: string, name: string): void {
+  if (name === "ca") throw needed(what, "this is the CA", "change the CA: `quorate certs rotate-ca`");
+  const isSupplied = tls.supplied?.[name] !== undefined || (name === "root" && tls.suppliedClient !== undefined);
+  if (isSupplied)
+    throw needed(
+      what,
+      "the cluster file supplies this certificate",
+      "name another pair in the file, and run `quorate up`",
+    );
+}
+
+function demandList(spec: Spec): void {
+  const { tls } = spec;
+  const refuse = (message: string, next: string): never => {
+    throw new QuorateError("E_REVOCATION_OFF", `${spec.file}: ${message}`, { where: spec.file, next });
+  };
+  if (tls?.revocation === false) refuse("`tls.revocation` is false", "remove the line from the file, and revoke again");
+  if (tls?.anyClient === true)
+    refuse("clients need no certificate", "remove `tls.clients` from the file, and revoke again");
+  if (hasListOfItsOwn(spec))
+    refuse("the settings name their own CRL", "add the certificate to that CRL, or remove the setting");
+  const isSupplied = tls?.supplied !== undefined || tls?.suppliedClient !== undefined;
+  if (isSupplied && tls?.ca.kind === "given" && tls.ca.key === undefined)
+    refuse("the CA's key is not here, so no CRL can be signed", "have the CA's owner issue one, for `client-crl-file`");
+}
+
+const needed = (what: string, why: string, next: string): QuorateError =>
+  new QuorateError("E_REVOKE_NEEDED", `${what}: ${why}`, { where: what, next });
+
+const unknown = (what: string): QuorateError =>
+  new QuorateError("E_REVOKE_UNKNOWN", `${JSON.stringify(what)}: no certificate is known by this name or serial`, {
+    where: what,
+    expected: "a name used with `quorate certs issue`, a member's name, or a serial of 8 to 40 hex digits",
+    found: what,
+  });

@@ -1,0 +1,72 @@
+/** The CA, certificates and keys that the operator supplies. quorate never writes to their files. */
+import type { KeyObject, X509Certificate } from "node:crypto";
+import { nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
+import { checkCa, checkLeaf, clientNeeds, memberNeeds } from "./check-given.js";
+import { caKey, demandPrivate, readKeyFile } from "./key-file.js";
+import { keyAbsent } from "./own-ca.js";
+import { throwAny, collect } from "./problems.js";
+import { readCertificateFile } from "./supplied-pem.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
+
+export async function openCaKey(path: string, options: AuthorityOptions): Promise<KeyObject> {
+  await demandPrivate(path, "ca");
+  return caKey(await readKeyFile(path), path, options.passphrase);
+}
+
+/** @param files absolute paths */
+export function suppliedCa(files: { cert: string; key: string | undefined }, options: AuthorityOptions): Ca {
+  async function open(): Promise<Signer> {
+    if (files.key === undefined) throw keyAbsent(files.cert, undefined);
+    const key = await openCaKey(files.key, options);
+    const { pem: trusted, problems } = await checkCa(files.cert, nowOf(options), { file: files.key, key });
+    throwAny(problems);
+    return signerOf({ trusted, file: files.cert }, { key, file: files.key });
+  }
+
+  return {
+    file: files.cert,
+    trusted: () => readCertificateFile(files.cert),
+    canSign: () => files.key !== undefined,
+    signer: untilFailure(open),
+  };
+}
+
+/** Every problem with the supplied CA, leaves and client pair; empty when all are usable or none are supplied. */
+export async function checkSupplied(spec: Spec, options: AuthorityOptions = {}): Promise<QuorateError[]> {
+  const { tls } = spec;
+  if (tls === undefined) return [];
+  const now = nowOf(options);
+  const problems: QuorateError[] = [];
+  let trusted: readonly X509Certificate[] | undefined;
+  if (tls.ca.kind === "given") {
+    const { cert, key } = tls.ca;
+    const opened = key === undefined ? undefined : await collect(problems, () => openCaKey(key, options));
+    const checked = await checkCa(
+      cert,
+      now,
+      key === undefined || opened === undefined ? undefined : { file: key, key: opened },
+    );
+    problems.push(...checked.problems);
+    trusted = checked.certificates;
+  } else if (hasSuppliedLeaves(tls) || tls.suppliedClient !== undefined) {
+    const expected = "tls.ca: the CA that signed them";
+    problems.push(
+      new QuorateError("E_CERT_CHAIN", "certificates are supplied without their CA", { where: spec.file, expected }),
+    );
+  }
+  for (const member of spec.members) {
+    const pair = tls.supplied?.[member.name];
+    if (pair !== undefined) problems.push(...(await checkLeaf(pair, memberNeeds(member), trusted, now)).problems);
+  }
+  if (tls.suppliedClient !== undefined)
+    problems.push(...(await checkLeaf(tls.suppliedClient, clientNeeds, trusted, now)).problems);
+  return withoutRepeats(problems);
+}
+
+/** Members can share one pair. A problem of the file itself is reported only once. */
+const withoutRepeats = (problems: readonly QuorateError[]): QuorateError[] => [
+  ...new Map(problems.map((problem) => [`${problem.code} ${problem.message}`, problem])).values(),
+];
+
+const hasSuppliedLeaves = (tls: TlsSpec): boolean => Object.keys(tls.supplied ?? {}).length > 0;

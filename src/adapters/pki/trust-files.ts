@@ -1,0 +1,47 @@
+import { createHash, X509Certificate } from "node:crypto";
+import { sha256Of } from "../../base/files/digest.js";
+import type { MemberTrust, TrustFile } from "./authority.js";
+import { plainKey } from "./key-file.js";
+import type { SetFiles } from "./sets.js";
+
+/** The files of a member's set. */
+export const memberFiles = ["ca.pem", "server.pem", "server-key.pem", "peer.pem", "peer-key.pem"] as const;
+
+/** A set in the form that hosts receive. The content is behind a function, so that printing the value shows no key. */
+export function memberTrust(files: SetFiles): MemberTrust {
+  return {
+    generation: keysDigest(files),
+    files: memberFiles.map((name): TrustFile => {
+      const bytes = Buffer.from(files[name] ?? "", "utf8");
+      return {
+        name,
+        mode: name.endsWith("-key.pem") ? "0600" : "0644",
+        sha256: sha256Of(bytes),
+        bytes: () => Promise.resolve(new Uint8Array(bytes)),
+      };
+    }),
+  };
+}
+
+/** The first 16 hex digits of a SHA-256 over the public keys in a member's certificates. */
+export function keysDigest(files: SetFiles): string {
+  const digest = createHash("sha256");
+  for (const name of ["server.pem", "peer.pem"]) {
+    digest.update(new X509Certificate(files[name] ?? "").publicKey.export({ type: "spki", format: "der" }));
+  }
+  return digest.digest("hex").slice(0, 16);
+}
+
+/** Whether each certificate of a set matches the key stored with it. */
+export function keysFit(files: SetFiles, names: readonly string[]): boolean {
+  return names.every((name) => {
+    const certificate = files[`${name}.pem`];
+    const key = files[`${name}-key.pem`];
+    if (certificate === undefined || key === undefined) return false;
+    try {
+      return new X509Certificate(certificate).checkPrivateKey(plainKey(key, name));
+    } catch {
+      return false; // a damaged set counts as absent and is created again
+    }
+  });
+}

@@ -1,0 +1,127 @@
+/**
+ * Passwords of etcd's users, read from the sources that the cluster file names. For the password applied last, only a
+ * salted digest is kept: it shows whether the source has changed, and does not reveal the password.
+ */
+import { randomBytes, timingSafeEqual } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { makeRecordsFolder } from "../../base/files/durable-file.js";
+import { readRecordFile } from "../../base/files/record-file.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { PasswordSource } from "../../cluster-file/auth-spec.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Passwords } from "./passwords.js";
+import { derive } from "./encrypted-key.js";
+import { writeRecord } from "./files.js";
+import { Secret } from "./secret.js";
+
+/** "none": the user was created or updated without a password. */
+type Applied = "none" | { readonly salt: string; readonly digest: string };
+type Applications = Readonly<Record<string, Applied>>;
+
+export interface PasswordOptions {
+  /** Prompts for a password, at most once for each user. */
+  readonly ask?: ((user: string) => Promise<Secret>) | undefined;
+  /** Users whose password is prompted for again, since quorate cannot detect that a typed password has changed. */
+  readonly anew?: readonly string[] | undefined;
+  readonly env?: Readonly<Record<string, string | undefined>>;
+}
+
+export function openPasswords(
+  { auth, stateDir }: Spec,
+  { ask, anew = [], env = process.env }: PasswordOptions,
+): Passwords {
+  const asked = new Map<string, Promise<Secret>>();
+  const due = new Set(anew);
+  let records: Applications | undefined;
+  const applied = (): Applications => (records ??= readApplications(stateDir));
+
+  async function obtain(user: string, source: PasswordSource): Promise<Secret> {
+    if (source.kind === "env") return fit(user, `$${source.name}`, env[source.name]);
+    if (source.kind === "file") return fit(user, source.path, await firstLine(user, source.path));
+    if (ask === undefined) throw unusable(user, "it must be typed, but this run cannot prompt for it");
+    const answer = asked.get(user) ?? ask(user);
+    asked.set(user, answer);
+    return answer;
+  }
+
+  const write = async (next: Applications): Promise<void> => {
+    records = next;
+    await makeRecordsFolder(stateDir);
+    await writeRecord(stateDir, "users.json", { users: next });
+  };
+
+  return {
+    async of(user) {
+      const source = auth?.users[user]?.password;
+      return source === undefined ? undefined : obtain(user, source);
+    },
+    async isCurrent(user) {
+      const source = auth?.users[user]?.password;
+      const record = applied()[user];
+      if (source === undefined) return record === undefined || record === "none";
+      if (record === undefined || record === "none") return false;
+      if (source.kind === "prompt") return !due.has(user);
+      const text = await obtain(user, source).catch(() => undefined);
+      // Treat an unreadable password as unchanged. It is reported when it is needed.
+      return text === undefined || isSame(await digestOf(text.reveal(), record.salt), record.digest);
+    },
+    async problem(user) {
+      const source = auth?.users[user]?.password;
+      if (source === undefined || source.kind === "prompt") return undefined;
+      return obtain(user, source).then(
+        () => undefined,
+        (error: unknown) => (error as Error).message,
+      );
+    },
+    async kindApplied(user) {
+      const record = applied()[user];
+      return record === undefined ? "unknown" : record === "none" ? "none" : "password";
+    },
+    async record(user, password) {
+      const salt = randomBytes(16).toString("hex");
+      const record: Applied =
+        password === undefined ? "none" : { salt, digest: await digestOf(password.reveal(), salt) };
+      await write({ ...applied(), [user]: record });
+      due.delete(user);
+    },
+    async forget(user) {
+      const { [user]: _gone, ...rest } = applied();
+      await write(rest);
+    },
+  };
+}
+
+/** Format 1 has the users at the top. */
+function readApplications(stateDir: string): Applications {
+  const record = readRecordFile("users.json", join(stateDir, "users.json"));
+  if (record === undefined) return {};
+  return record.format === 1 ? (record.value as Applications) : (record.value as { users: Applications }).users;
+}
+
+const unusable = (user: string, why: string, where?: string): QuorateError =>
+  new QuorateError(
+    "E_AUTH_PASSWORD",
+    `the password of the user ${user} cannot be used: ${where === undefined ? "" : `${where}: `}${why}`,
+  );
+
+function fit(user: string, where: string, text: string | undefined): Secret {
+  if (text === undefined) throw unusable(user, "it is not set", where);
+  if (text === "") throw unusable(user, "it is empty", where);
+  return new Secret(text);
+}
+
+async function firstLine(user: string, path: string): Promise<string> {
+  try {
+    return (await readFile(path, "utf8")).split("\n")[0]?.replace(/\r$/, "") ?? "";
+  } catch (cause) {
+    throw unusable(user, `the file cannot be read (${(cause as NodeJS.ErrnoException).code ?? "unknown"})`, path);
+  }
+}
+
+/** Slow on purpose: each guess takes tens of milliseconds. */
+const digestOf = async (password: string, salt: string): Promise<string> =>
+  (await derive(password, Buffer.from(salt, "hex"), 32, { N: 16_384, r: 8, p: 1 })).toString("hex");
+
+const isSame = (one: string, other: string): boolean =>
+  one.length === other.length && timingSafeEqual(Buffer.from(one), Buffer.from(other));

@@ -1,0 +1,177 @@
+import { mkdir, open, readFile, readdir, rm, rmdir, rename, stat, type FileHandle } from "node:fs/promises";
+import { join } from "node:path";
+import { makeRecordsFolder, swapFile, syncFolder } from "../../base/files/durable-file.js";
+import { ifThere } from "../../base/files/if-there.js";
+import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
+import { recordText, type RecordKind, type StoredRecord } from "../../base/files/record-format.js";
+import type { Formed, Ledger, SavedSnapshot } from "./ledger.js";
+import { digestBytes, endsWithDigest } from "../../base/files/snapshot-digest.js";
+import { existsSync } from "node:fs";
+import { QuorateError } from "../../base/errors/errors.js";
+
+/** The records that end with their cluster. */
+const forgotten: readonly RecordKind[] = [
+  "formed.json",
+  "version.json",
+  "roster.json",
+  "places.json",
+  "unexpected.json",
+  "drills.json",
+  "users.json",
+];
+
+/** The operator's records as files in the cluster's state folder. Each file is replaced atomically. */
+export function openLedger(stateDir: string): Ledger {
+  const runsDir = join(stateDir, "runs");
+  const file = (name: string): string => join(stateDir, name);
+  const read = (kind: RecordKind): StoredRecord | undefined => readRecordFile(kind, file(kind));
+  const write = (kind: RecordKind, value: object): Promise<void> => writeRecord(stateDir, kind, value);
+  return {
+    async formed() {
+      const value = read("formed.json")?.value;
+      return isFormed(value) ? value : undefined;
+    },
+    recordFormed: (formed) => write("formed.json", formed),
+    chosenVersion: async () => versionIn(read("version.json")),
+    recordVersion: (version) => write("version.json", { version }),
+    knownMembers: async () => listIn(read("roster.json")),
+    recordKnownMembers: (members) => write("roster.json", members),
+    places: async () => listIn(read("places.json")),
+    recordPlaces: (places) => write("places.json", places),
+    unexpectedMembers: async () => listIn(read("unexpected.json")),
+    recordUnexpectedMembers: (members) => write("unexpected.json", members),
+    snapshots: () => savedIn(file("snapshots")),
+    async saveSnapshot(label, stream) {
+      await makeRecordsFolder(stateDir);
+      await saveIn(file("snapshots"), label, stream);
+    },
+    drills: async () => listIn(read("drills.json")),
+    recordDrills: (reports) => write("drills.json", reports),
+    async append(run, lines) {
+      await makeRecordsFolder(stateDir);
+      await mkdir(runsDir, { recursive: true, mode: 0o700 });
+      const handle = await open(join(runsDir, `${run}.jsonl`), "a", 0o600);
+      try {
+        await handle.writeFile(`${lines.join("\n")}\n`);
+        await handle.datasync();
+      } finally {
+        await handle.close();
+      }
+    },
+    async runs() {
+      const names = await ifThere(readdir(runsDir));
+      return (names ?? [])
+        .filter((name) => name.endsWith(".jsonl"))
+        .map((name) => name.slice(0, -".jsonl".length))
+        .sort();
+    },
+    read: (run) => readFile(join(runsDir, `${run}.jsonl`), "utf8"),
+    async forget() {
+      for (const kind of forgotten) refuseNewerRecord(kind, file(kind));
+      for (const name of [...forgotten, "pki"]) await rm(file(name), { recursive: true, force: true });
+      for (const name of ["members", "bin"]) await removeEmptyFolders(file(name));
+    },
+  };
+}
+
+/** Remove the folders of local members, deepest first. Folders that still have files, such as old data, stay. */
+async function removeEmptyFolders(folder: string): Promise<void> {
+  const entries = (await ifThere(readdir(folder, { withFileTypes: true }))) ?? [];
+  for (const entry of entries) if (entry.isDirectory()) await removeEmptyFolders(join(folder, entry.name));
+  await rmdir(folder).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== "ENOTEMPTY" && error.code !== "ENOENT") throw error;
+  });
+}
+
+const isFormed = (value: unknown): value is Formed =>
+  typeof value === "object" &&
+  value !== null &&
+  "clusterId" in value &&
+  typeof value.clusterId === "string" &&
+  "at" in value;
+
+/** Format 1 is the version itself. */
+function versionIn(record: StoredRecord | undefined): string | undefined {
+  const version = record?.format === 1 ? record.value : (record?.value as { version?: unknown } | undefined)?.version;
+  return typeof version === "string" ? version : undefined;
+}
+
+const listIn = <T>(record: StoredRecord | undefined): T[] =>
+  Array.isArray(record?.value) ? (record.value as T[]) : [];
+
+async function writeRecord(folder: string, kind: RecordKind, value: object): Promise<void> {
+  await makeRecordsFolder(folder);
+  refuseNewerRecord(kind, join(folder, kind));
+  // To save time during `up`, the folder is not synced. If a power loss brings the old file back, the next run observes
+  // the hosts again.
+  await swapFile(join(folder, kind), recordText(kind, value));
+}
+
+const suffix = ".db";
+/** The size of a database is a multiple of this number (`etcdutl snapshot restore` relies on it too). */
+const sectorBytes = 512;
+
+/**
+ * File names contain the label and the start time, so that older snapshots with the same label are kept. Files whose
+ * size no complete snapshot can have are ignored.
+ */
+export async function savedIn(folder: string): Promise<readonly SavedSnapshot[]> {
+  const names = (await ifThere(readdir(folder))) ?? [];
+  const saved = await Promise.all(
+    names
+      .filter((name) => name.endsWith(suffix))
+      .map(async (name) => {
+        const { mtimeMs: at, size } = await stat(join(folder, name));
+        return { label: name.slice(0, -suffix.length).replace(/\.\d+$/, ""), path: join(folder, name), at, size };
+      }),
+  );
+  return saved.filter(({ size }) => size % sectorBytes === digestBytes).sort((a, b) => a.at - b.at);
+}
+
+/**
+ * Save a snapshot. It gets its final name only when it is complete and synced: every received byte was written, and the
+ * last 32 bytes are the SHA-256 of the others, as read back from the file.
+ * @throws QuorateError E_JOURNAL when the file cannot be written, E_SNAPSHOT when the written snapshot is incomplete
+ */
+export async function saveIn(folder: string, label: string, stream: AsyncIterable<Uint8Array>): Promise<void> {
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await removeAbandoned(folder);
+  const path = join(folder, `${label}.${Date.now()}${suffix}`);
+  const part = `${path}.${process.pid}.part`;
+  const handle = await open(part, "wx+", 0o600);
+  try {
+    let length = 0;
+    for await (const blob of stream) {
+      // Not `write`, which reports no error when a full disk takes only a part.
+      await handle.writeFile(blob).catch(({ message }: Error) => {
+        throw new QuorateError("E_JOURNAL", `the snapshot cannot be written: ${message}`, { where: part });
+      });
+      length += blob.length;
+    }
+    await handle.sync();
+    await demandWhole(handle, length, part);
+    await handle.close();
+    await rename(part, path);
+    await syncFolder(folder);
+  } catch (error) {
+    await handle.close().catch(() => undefined);
+    await rm(part, { force: true });
+    throw error;
+  }
+}
+
+/** Remove the partial files of processes that no longer exist. */
+async function removeAbandoned(folder: string): Promise<void> {
+  for (const name of await readdir(folder)) {
+    const pid = /\.(\d+)\.part$/.exec(name)?.[1];
+    if (pid !== undefined && !existsSync(`/proc/${pid}`)) await rm(join(folder, name), { force: true });
+  }
+}
+
+async function demandWhole(handle: FileHandle, length: number, path: string): Promise<void> {
+  const { size } = await handle.stat();
+  const refuse = (found: string): QuorateError =>
+    new QuorateError("E_SNAPSHOT", "the snapshot on disk is incomplete", { where: path, found });
+  if (size !== length || size <= digestBytes) throw refuse(`${size} of ${length} bytes`);
+  if (!(await endsWithDigest(path))) throw refuse("its checksum does not match its content");
+}

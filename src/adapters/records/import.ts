@@ -1,0 +1,120 @@
+/** Import an operator's records of one cluster from an encrypted file. */
+import { lstat, mkdir, readdir, readFile, rename, rm, symlink } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { makeRecordsFolder, replaceFile, syncFolder, temporaryName, writeNew } from "../../base/files/durable-file.js";
+import { ifThere } from "../../base/files/if-there.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { parseSpec } from "../../cluster-file/load.js";
+import { parseBundle, type RecordsBundle } from "./bundle.js";
+import { unseal, type Key } from "./seal.js";
+
+export interface ImportOptions {
+  readonly content: Uint8Array;
+  /** The state file's name, for errors. */
+  readonly where: string;
+  readonly key: Key;
+  /** Absolute path of the cluster file, which is written if it does not exist. */
+  readonly clusterFile: string;
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly replace: boolean;
+  /** Milliseconds since the epoch. */
+  readonly now: number;
+}
+
+export interface Imported {
+  readonly cluster: string;
+  readonly exportedAt: string;
+  readonly exportedBy: string;
+  readonly stateDir: string;
+  readonly movedTo: string | undefined;
+  readonly hasCaKey: boolean;
+  readonly wroteClusterFile: boolean;
+  readonly clusterFileDiffers: boolean;
+}
+
+/** @throws QuorateError E_STATE_FILE, E_STATE_SEALED, E_STATE_EXISTS; QuorateErrors for an invalid cluster file */
+export async function importRecords(options: ImportOptions): Promise<Imported> {
+  const { where, clusterFile, cwd, env } = options;
+  const bundle = parseBundle(await unseal(options.content, where, options.key), where);
+  const here = await ifThere(readFile(clusterFile, "utf8"));
+  const spec = parseSpec(here ?? bundle.clusterFile, { file: clusterFile, cwd, env });
+  if (spec.name !== bundle.cluster)
+    throw new QuorateError("E_STATE_FILE", `${where} belongs to a different cluster than ${clusterFile}`, {
+      where,
+      expected: spec.name,
+      found: bundle.cluster,
+      next: "import it in another folder, or name its cluster file with --file",
+    });
+  const { stateDir } = spec;
+  const movedTo = await placeRecords(bundle, stateDir, options);
+  if (here === undefined) await replaceFile(clusterFile, bundle.clusterFile, 0o644);
+  const { cluster, exportedAt, exportedBy, hasCaKey } = bundle;
+  return {
+    ...{ cluster, exportedAt, exportedBy, stateDir, movedTo, hasCaKey },
+    wroteClusterFile: here === undefined,
+    clusterFileDiffers: here !== undefined && here !== bundle.clusterFile,
+  };
+}
+
+/**
+ * Put the records on this machine, completely or not at all.
+ * @param stateDir absolute path of the folder where this machine's cluster file keeps its records
+ * @param replace move existing records aside, to a name with the time
+ * @returns where existing records were moved to; undefined when there were none
+ * @throws QuorateError E_STATE_EXISTS
+ */
+async function placeRecords(
+  bundle: RecordsBundle,
+  stateDir: string,
+  { replace, now }: { readonly replace: boolean; readonly now: number },
+): Promise<string | undefined> {
+  const there = (await ifThere(readdir(stateDir))) ?? [];
+  const isThere = there.length > 0;
+  if (there.includes("members"))
+    throw new QuorateError("E_STATE_EXISTS", `members of this machine keep their data in ${stateDir}`, {
+      where: stateDir,
+      next: "import into another folder, or destroy that cluster first",
+    });
+  if (isThere && !replace)
+    throw new QuorateError("E_STATE_EXISTS", `there are records of ${bundle.cluster} in ${stateDir} already`, {
+      where: stateDir,
+      next: "compare them first; with --replace they are moved aside, and nothing is deleted",
+    });
+  await mkdir(dirname(stateDir), { recursive: true, mode: 0o700 });
+  const fresh = temporaryName(stateDir);
+  try {
+    await writeAll(bundle, fresh);
+    const movedTo = isThere ? `${stateDir}.replaced-${new Date(now).toISOString().replace(/[:.]/g, "-")}` : undefined;
+    if (movedTo === undefined) await rm(stateDir, { recursive: true, force: true });
+    else await rename(stateDir, movedTo);
+    await rename(fresh, stateDir);
+    await makeRecordsFolder(stateDir);
+    await syncFolder(dirname(stateDir));
+    return movedTo;
+  } finally {
+    await rm(fresh, { recursive: true, force: true });
+  }
+}
+
+async function writeAll({ entries }: RecordsBundle, folder: string): Promise<void> {
+  await mkdir(folder, { mode: 0o700 });
+  for (const entry of entries) {
+    const path = join(folder, entry.path);
+    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+    await refuseLinksAbove(folder, entry.path);
+    if ("link" in entry) await symlink(entry.link, path);
+    else await writeNew(path, Buffer.from(entry.base64, "base64"));
+  }
+  await syncFolder(folder);
+}
+
+/** An earlier entry may be a link. Refuse to write through it. */
+async function refuseLinksAbove(root: string, path: string): Promise<void> {
+  for (let folder = dirname(path); folder !== "."; folder = dirname(folder)) {
+    if ((await lstat(join(root, folder))).isSymbolicLink())
+      throw new QuorateError("E_STATE_FILE", `the path of the entry ${JSON.stringify(path)} contains a symbolic link`, {
+        where: path,
+      });
+  }
+}

@@ -1,0 +1,62 @@
+import type { MemberSpec, ListedMember } from "../../cluster-file/spec.js";
+import type { DrillReport } from "./drill-report.js";
+
+/** The operator's durable records of one cluster: its ID, version and members, and the journal of every run. */
+export interface Ledger {
+  /** The cluster that was created, as recorded; undefined when none is recorded. */
+  formed(): Promise<Formed | undefined>;
+  recordFormed(formed: Formed): Promise<void>;
+  /** The version that quorate chose because the cluster file names none. */
+  chosenVersion(): Promise<string | undefined>;
+  recordVersion(version: string): Promise<void>;
+  /** Every member as quorate last put it on a host, until the member is removed and its host is clean. */
+  knownMembers(): Promise<readonly MemberSpec[]>;
+  recordKnownMembers(members: readonly MemberSpec[]): Promise<void>;
+  /** Every host and path where a member was placed, until the cluster is destroyed or the member moves its data. */
+  places(): Promise<readonly MemberSpec[]>;
+  recordPlaces(places: readonly MemberSpec[]): Promise<void>;
+  /** Members of the last known member list whose hosts neither the cluster file nor the records name. */
+  unexpectedMembers(): Promise<readonly ListedMember[]>;
+  recordUnexpectedMembers(members: readonly ListedMember[]): Promise<void>;
+  /** Saved snapshots of the database, oldest first. */
+  snapshots(): Promise<readonly SavedSnapshot[]>;
+  /**
+   * Save a snapshot of the database under a label, completely or not at all.
+   * @throws the stream's errors; QuorateError E_JOURNAL when the file cannot be written, E_SNAPSHOT when it is
+   * incomplete
+   */
+  saveSnapshot(label: string, stream: AsyncIterable<Uint8Array>): Promise<void>;
+  /** Reports of drills, newest first. */
+  drills(): Promise<readonly DrillReport[]>;
+  recordDrills(reports: readonly DrillReport[]): Promise<void>;
+  /** Append lines to a run's journal and sync them. The first line of a run creates it. */
+  append(run: string, lines: readonly string[]): Promise<void>;
+  runs(): Promise<readonly string[]>;
+  read(run: string): Promise<string>;
+  /** Delete the records of the cluster, its certificates and its keys. Journals, backups and their signing key stay. */
+  forget(): Promise<void>;
+}
+
+export interface SavedSnapshot {
+  readonly label: string;
+  /** Absolute path. */
+  readonly path: string;
+  /** Bytes. */
+  readonly size: number;
+  /** Milliseconds since the epoch. */
+  readonly at: number;
+}
+
+export interface Formed {
+  readonly clusterId: string;
+  /** Revision (decimal) at which a restored cluster began. */
+  readonly bumpedTo?: string;
+  /** The restore that made this cluster has not reported its end, so running it again must not restore again. */
+  readonly unreported?: true;
+  /** Exact version that every member ran after the last successful run. */
+  readonly version?: string;
+  /** Text of the record of the latest recovery. */
+  readonly recovery?: string;
+  /** ISO 8601. */
+  readonly at: string;
+}

@@ -1,0 +1,25 @@
+import type { Transfer } from "../backup/fetch.js";
+import type { Manifest } from "../backup/manifest.js";
+import type { Store } from "../backup/store.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
+import { storeState } from "../../adapters/etcd/database/mvcc.js";
+import type { Moment } from "./moment.js";
+import type { Reached } from "./events.js";
+import { withReplay } from "./replayed.js";
+
+export interface Replayed extends Reached {
+  /** The backup's manifest with the revisions, the hash and the key count of the new file, for its proof. */
+  readonly manifest: Manifest;
+}
+
+/** Write a snapshot of any moment to a new file with mode 0600. @throws like `withReplay` */
+export const snapshotAt = (store: Store, moment: Moment & Transfer, path: string): Promise<Replayed> =>
+  withReplay(store, moment, async (replay, reached) => {
+    await replay.write(path);
+    return withBoltFile(path, (file) => {
+      const [revision, compactRevision] = [`${reached.revision}`, `${storeState(file).compactRevision}`];
+      const source = { revision, hashKv: hashKvOf(file), keys: replay.index.size };
+      return { ...reached, manifest: { ...reached.backup.manifest, revision, compactRevision, source } };
+    });
+  });

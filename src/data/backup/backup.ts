@@ -1,0 +1,43 @@
+/** What is in the vaults, as values. */
+import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
+import type { VaultProblem } from "./failure.js";
+import type { Manifest, Proof } from "./manifest.js";
+
+export interface Copy {
+  readonly vault: Vault;
+  readonly objects: readonly VaultObject[];
+  /** The last proof of this copy, whatever its result. */
+  readonly proof: Proof | undefined;
+  /** Why this copy cannot be restored: a part is missing or cut, or its last proof failed. */
+  readonly damage: string | undefined;
+}
+
+export interface Backup {
+  readonly name: string;
+  readonly manifest: Manifest;
+  /** False only when the operator has allowed unsigned backups. */
+  readonly signed: boolean;
+  readonly copies: readonly Copy[];
+  /** The newest proof of an undamaged copy; undefined: the backup is not proven. */
+  readonly proof: Proof | undefined;
+}
+
+/** A backup that is not accepted, or that a vault should have and does not show. */
+export interface Refused extends VaultProblem {
+  readonly name: string;
+}
+
+export interface Catalogue {
+  /** The newest first. */
+  readonly backups: readonly Backup[];
+  readonly refused: readonly Refused[];
+  /** Vaults that could not be read. What they hold is unknown. */
+  readonly unreachable: readonly VaultProblem[];
+}
+
+/** Whether it was taken with `--allow-stale` from a member that was not known to have the cluster's data. */
+export const isStale = ({ manifest }: Pick<Backup, "manifest">): boolean => manifest.stale !== undefined;
+
+/** Whether it counts as a backup of the cluster: it is not stale, and a copy without known damage exists. */
+export const isUsable = (backup: Backup): boolean =>
+  !isStale(backup) && backup.copies.some(({ damage }) => damage === undefined);

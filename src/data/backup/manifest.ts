@@ -1,0 +1,84 @@
+/** The documents of a backup. Numbers of 64 bits are decimal strings, IDs are hex, and times are ISO 8601. */
+import * as z from "zod/mini";
+import { isObjectName } from "../../adapters/vault/vault.js";
+
+const matching = (pattern: RegExp) => z.string().check(z.regex(pattern));
+const int64 = matching(/^-?\d{1,20}$/);
+const version = matching(/^\d+\.\d+\.\d+[\w.+-]*$/);
+const name = matching(/^\w[\w.-]*$/);
+const strings = z.readonly(z.array(z.string()));
+
+/** `size` and `sha256` describe the object in the vault; `plainSize` is the size of its content. */
+export const partShape = z.object({
+  ...{ name: z.string().check(z.refine(isObjectName)), sha256: matching(/^[0-9a-f]{64}$/) },
+  ...{ size: z.int(), plainSize: z.int() },
+});
+
+/** Signed, but never encrypted: listing and retention need no identity. */
+export const manifestShape = z.object({
+  ...{ cluster: name, clusterId: matching(/^[0-9a-f]{1,16}$/), takenAt: z.iso.datetime() },
+  /** The source: its name and its version of etcd. */
+  ...{ member: name, version },
+  /** The version of quorate. */
+  tool: version,
+  /** The snapshot has the history from `compactRevision` ("0": all of it) to `revision`. */
+  ...{ revision: int64, compactRevision: int64, raftTerm: int64, raftIndex: int64 },
+  /** The source's HashKV and key count at `revision`; at a slightly earlier one if it was compacted meanwhile. */
+  source: z.object({ revision: int64, hashKv: z.int(), keys: z.int() }),
+  /** Present in a copy of `--allow-stale`: why its source was not known to have the cluster's data. */
+  stale: z.optional(z.string()),
+  /** Why the keys of the v2 API are missing, although the source may have had some. */
+  v2Missing: z.optional(z.string()),
+  parts: z.object({
+    snapshot: partShape,
+    context: partShape,
+    caKeys: z.optional(partShape),
+    /** The keys of the v2 API, if the source had any. */
+    v2: z.optional(partShape),
+  }),
+});
+
+const grant = z.object({ kind: z.enum(["read", "write", "readwrite"]), key: z.string(), end: z.string() });
+
+/** What a restore needs besides the database. It is encrypted like the database. */
+export const contextShape = z.object({
+  clusterFile: z.string(),
+  members: z.array(
+    z.object({
+      ...{ id: z.string(), name: z.string(), peerUrls: strings, clientUrls: strings, isLearner: z.boolean() },
+      /** Absent: the member did not answer. */
+      version: z.optional(z.string()),
+    }),
+  ),
+  /** Absent: they could not be listed. The database has them in any case. */
+  auth: z.optional(
+    z.object({
+      enabled: z.boolean(),
+      users: z.array(z.object({ name: z.string(), roles: strings })),
+      roles: z.array(z.object({ name: z.string(), grants: z.readonly(z.array(grant)) })),
+    }),
+  ),
+  /** Of more than 64 leases, and in a stale copy, each has its granted time left, as after a restore. */
+  leases: z.array(z.object({ id: int64, grantedSeconds: z.number(), remainingSeconds: z.number() })),
+  /** The database has too many leases to list them. */
+  leasesOmitted: z.optional(z.boolean()),
+  /** Public certificates in PEM: `ca.pem`, `MEMBER/server.pem` and `MEMBER/peer.pem`. */
+  certificates: z.record(z.string(), z.string()),
+});
+
+/** The files of the CA by their name in the folder `pki` of the records, in base64. */
+export const caKeysShape = z.record(name, z.string());
+
+/** The result of one proof of one copy. */
+export const proofShape = z.object({
+  at: z.iso.datetime(),
+  /** Absent: the copy has restored to what its manifest says. */
+  failure: z.optional(z.string()),
+  /** From the first byte read to a serving etcd, and the part of that time that reading the vault took. */
+  ...{ rtoMs: z.number(), fetchMs: z.number() },
+});
+
+export type Part = z.infer<typeof partShape>;
+export type Manifest = z.infer<typeof manifestShape>;
+export type BackupContext = z.infer<typeof contextShape>;
+export type Proof = z.infer<typeof proofShape>;

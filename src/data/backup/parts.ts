@@ -1,0 +1,96 @@
+/** A part is an object that is compressed and encrypted as the settings say. A signed document holds its digest. */
+import { createHash } from "node:crypto";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Chunks, Vault } from "../../adapters/vault/vault.js";
+import { decrypted, encrypted } from "./age-payload.js";
+import { tapped } from "./blocks.js";
+import { fanOut } from "./fan-out.js";
+import { gunzipped, gzipped } from "./gzip.js";
+import type { Part } from "./manifest.js";
+import type { Store } from "./store.js";
+
+/**
+ * Stream content into vaults, in constant memory.
+ * @param name gets the endings `.gz` and `.age` as they apply
+ * @param contentDigest the content's SHA-256 in hex once it has ended, if the caller computes that anyway
+ * @returns the part, which is in every vault that `failures` does not name
+ * @throws the content's own errors; QuorateError E_BACKUP_KEY
+ */
+export async function writePart(
+  { settings, keys }: Store,
+  vaults: readonly Vault[],
+  name: string,
+  content: Chunks,
+  failures = new Map<Vault, QuorateError>(),
+  contentDigest?: () => string,
+): Promise<{ part: Part; failures: Map<Vault, QuorateError> }> {
+  const [envelope, hash] = [await keys.envelope(), createHash("sha256")];
+  const part = { name: `${name}${settings.compress ? ".gz" : ""}${envelope ? ".age" : ""}`, size: 0, plainSize: 0 };
+  let stream = tapped(content, ({ length }) => (part.plainSize += length));
+  if (settings.compress) stream = gzipped(stream);
+  if (envelope !== undefined) stream = encrypted(stream, envelope);
+  const known = settings.compress || envelope !== undefined ? undefined : contentDigest;
+  stream = tapped(stream, (chunk) => {
+    if (known === undefined) hash.update(chunk);
+    part.size += chunk.length;
+  });
+  await fanOut(vaults, part.name, stream, failures);
+  return { part: { ...part, sha256: known?.() ?? hash.digest("hex") }, failures };
+}
+
+const damaged = ({ url }: Vault, { name }: Part, how: string): QuorateError =>
+  new QuorateError("E_BACKUP_DAMAGED", `${name} is not what was stored: ${how}`, { where: url });
+
+/** The bytes as they are in the vault. @throws QuorateError E_VAULT; E_BACKUP_DAMAGED at the end */
+export async function* storedBytes(vault: Vault, part: Part, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
+  const hash = createHash("sha256");
+  let size = 0;
+  for await (const chunk of vault.read(part.name, signal)) {
+    size += chunk.length;
+    if (size > part.size) throw damaged(vault, part, `it has more than ${part.size} bytes`);
+    hash.update(chunk);
+    yield chunk;
+  }
+  if (size < part.size) throw damaged(vault, part, `it has ${size} of ${part.size} bytes`);
+  if (hash.digest("hex") !== part.sha256) throw damaged(vault, part, "its SHA-256 differs from the signed one");
+}
+
+/** Compare a part with its digest. Needs no key. @throws QuorateError E_VAULT, E_BACKUP_DAMAGED */
+export async function checkPart(vault: Vault, part: Part, signal?: AbortSignal): Promise<void> {
+  for await (const chunk of storedBytes(vault, part, signal)) void chunk;
+}
+
+/**
+ * The original content of a part. The digest is checked at the end, so nothing may be trusted before that.
+ * @throws QuorateError E_VAULT, E_BACKUP_DAMAGED, E_BACKUP_KEY
+ */
+export async function* readPart(
+  store: Store,
+  vault: Vault,
+  part: Part,
+  signal?: AbortSignal,
+): AsyncGenerator<Uint8Array> {
+  let [size, checked] = [0, false];
+  let stream: Chunks = (async function* () {
+    yield* storedBytes(vault, part, signal);
+    checked = true;
+  })();
+  if (part.name.endsWith(".age")) stream = decrypted(stream, store.keys);
+  if (/\.gz(\.age)?$/.test(part.name)) stream = gunzipped(stream);
+  const chunks = tapped(stream, ({ length }) => {
+    if ((size += length) > part.plainSize) throw new Error("its content is too long");
+  });
+  const explained = async (error: Error): Promise<never> => {
+    if (!(error instanceof QuorateError)) throw damaged(vault, part, error.message);
+    // A changed age header must not be reported as a wrong key.
+    if (error.code === "E_BACKUP_KEY") await checkPart(vault, part, signal);
+    throw error;
+  };
+  try {
+    for (let next; (next = await chunks.next().catch(explained)).done !== true;) yield next.value;
+  } finally {
+    await chunks.return(undefined);
+  }
+  // gunzip ends early at padding, and the digest would then never be compared.
+  if (!checked || size !== part.plainSize) throw damaged(vault, part, "its content ends early");
+}

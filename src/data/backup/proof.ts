@@ -1,0 +1,71 @@
+/** Checks that a snapshot file restores to what its source had. */
+import { QuorateError } from "../../base/errors/errors.js";
+import { asEtcdError, EtcdError, type KvHash, type Member } from "../../adapters/etcd/cluster.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
+import { storeState } from "../../adapters/etcd/database/mvcc.js";
+import { CompactedError } from "../../adapters/etcd/keys/api.js";
+import { Event_EventType } from "../../adapters/etcd/proto/kv.js";
+import { currentHash, fingerprintAt } from "./fingerprint.js";
+import type { Manifest } from "./manifest.js";
+
+/** Milliseconds for each request. */
+const deadline = 60_000;
+
+/**
+ * Compare revision, HashKV and key count of a throw-away etcd that has just started with the manifest.
+ * @param file the snapshot that it serves
+ * @throws QuorateError E_BACKUP_PROOF when they differ, E_SCRATCH_ETCD when they cannot be compared
+ */
+export async function compareWithManifest(member: Member, manifest: Manifest, file?: string): Promise<void> {
+  const demand = (what: string, expected: string | number, found: bigint | number): void => {
+    if (`${expected}` === `${found}`) return;
+    throw new QuorateError("E_BACKUP_PROOF", `the restored ${what} is ${found}, but the source had ${expected}`);
+  };
+  try {
+    const [{ revision }, claimed] = [await member.status(deadline), BigInt(manifest.revision)];
+    if (revision <= claimed || !(await onlyExpiredAfter(member, claimed, revision)))
+      demand("revision", manifest.revision, revision);
+    const restored = await fingerprintAt(member, BigInt(manifest.source.revision), hashOf(member, manifest, file));
+    demand("compacted revision", manifest.compactRevision, restored.compactRevision);
+    demand("key count", manifest.source.keys, restored.keys);
+    demand("HashKV", manifest.source.hashKv, restored.hashKv);
+  } catch (error) {
+    throw new QuorateError("E_SCRATCH_ETCD", `the restored etcd could not be compared: ${asEtcdError(error).message}`);
+  }
+}
+
+/**
+ * Short leases may expire before the first request. That raises the revision, but only by deleting their keys. A watch
+ * shows the lease of each deleted key in every version, which a list of keys without values does not.
+ */
+async function onlyExpiredAfter(member: Member, claimed: bigint, now: bigint): Promise<boolean> {
+  const client = await member.keys();
+  const all = { rangeEnd: "\0", startRevision: claimed + 1n, prevKv: true, fragment: true };
+  try {
+    for await (const { revision, events } of client.watch("\0", { ...all, signal: AbortSignal.timeout(deadline) })) {
+      if (!events.every(({ type, prevKv }) => type === Event_EventType.DELETE && (prevKv?.lease ?? 0n) !== 0n))
+        return false;
+      if (revision >= now) return true;
+    }
+  } catch (error) {
+    if (error instanceof CompactedError) return false;
+    throw error;
+  }
+  throw new EtcdError("deadline", `the changes after revision ${claimed} did not arrive`);
+}
+
+/** Once a lease has expired, most versions no longer hash the revision of the last compaction. The file still has it. */
+async function hashOf(member: Member, manifest: Manifest, file: string | undefined): Promise<KvHash> {
+  const revision = BigInt(manifest.source.revision);
+  const hash = await currentHash(member, revision).catch(asEtcdError);
+  const isLost = hash instanceof EtcdError || hash.compactRevision !== revision;
+  const isCompacted = manifest.source.revision === manifest.compactRevision;
+  if (isLost && isCompacted && file !== undefined && (await member.status(deadline)).revision > revision)
+    return withBoltFile(file, (opened) => ({
+      hash: hashKvOf(opened, revision),
+      compactRevision: storeState(opened).compactRevision,
+    }));
+  if (hash instanceof EtcdError) throw hash;
+  return hash;
+}

@@ -1,0 +1,64 @@
+/** What a restore must know of a snapshot, and the changes to it that etcd's own tools do not make. */
+import { User } from "../../adapters/etcd/proto/auth.js";
+import { openBoltFile, withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
+import { changesIn, revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
+import { sortedByKey, writeSnapshot } from "../../adapters/etcd/database/snapshot-writer.js";
+
+export interface SnapshotContent {
+  readonly revision: bigint;
+  /**
+   * The revision of the last stored change, from which etcdutl bumps; 0n when there is none. It is below `revision`
+   * when no key was ever written, or when a compaction has removed a last deletion.
+   */
+  readonly storedRevision: bigint;
+  /** The cluster's version, such as "3.5.0"; undefined when the snapshot has none. */
+  readonly clusterVersion: string | undefined;
+  /** Users with the role root; undefined when authentication is disabled. */
+  readonly roots: readonly string[] | undefined;
+  /** It has alarms or an enabled downgrade, which would apply to the new cluster too. */
+  readonly hasOldState: boolean;
+}
+
+/** Reads a few pages. @throws DamagedDatabase */
+export const snapshotContent = (path: string): SnapshotContent =>
+  withBoltFile(path, (file) => {
+    const { revision, authEnabled } = storeState(file);
+    const cluster = new Map([...file.entries("cluster")].map(({ key, value }) => [key.toString(), value.toString()]));
+    const roots = [...file.entries("authUsers")].filter(({ value }) => User.decode(value).roles.includes("root"));
+    const [last] = changesIn(file, true);
+    return {
+      revision,
+      storedRevision: last?.revision ?? 0n,
+      clusterVersion: /^\d+\.\d+\.\d+$/.exec(cluster.get("clusterVersion") ?? "")?.[0],
+      roots: authEnabled ? roots.map(({ key }) => key.toString()) : undefined,
+      hasOldState:
+        [...file.entries("alarm")].length > 0 || cluster.get("downgrade")?.includes('"enabled":true') === true,
+    };
+  });
+
+/**
+ * Write a defragmented copy without the old cluster's members, version and alarms. etcdctl 3.4 would leave the members
+ * in the v3 store, where they break a later upgrade to 3.6 (etcd-io/etcd#20967).
+ * @param bumpTo the new revision, which is marked as compacted in the way of etcdutl 3.5.10 and later
+ * @throws DamagedDatabase
+ */
+export async function writeCleanSnapshot(from: string, to: string, bumpTo: bigint | undefined): Promise<void> {
+  const file = openBoltFile(from);
+  try {
+    const bump = bumpTo !== undefined && bumped(file, revisionKey(bumpTo));
+    await writeSnapshot(to, file, { members: [], members_removed: [], cluster: [], alarm: [], ...bump });
+  } finally {
+    file.close();
+  }
+}
+
+function bumped(file: BoltFile, revision: Buffer): Record<"key" | "meta", Iterable<Pair>> {
+  const scheduled = { key: Buffer.from("scheduledCompactRev"), value: revision };
+  const others = [...file.entries("meta")].filter(({ key }) => !key.equals(scheduled.key));
+  function* changes(): Generator<Pair> {
+    yield* file.entries("key");
+    yield { key: revision, value: Buffer.alloc(0) };
+  }
+  return { key: changes(), meta: sortedByKey([...others, scheduled]) };
+}

@@ -1,0 +1,69 @@
+/**
+ * A signed document has two lines of JSON: the content, and an Ed25519 signature of that line with its line feed. The
+ * content includes the object's name, so that a vault cannot return one document in place of another.
+ */
+import { createPublicKey, sign, verify, type KeyObject } from "node:crypto";
+import * as z from "zod/mini";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { sha256Of } from "../../base/files/digest.js";
+import { jsonIn } from "../../base/files/json.js";
+import type { Vault } from "../../adapters/vault/vault.js";
+import { wholeOf } from "../../adapters/vault/whole.js";
+import { createNew } from "./fan-out.js";
+import type { Store } from "./store.js";
+
+/** The newest that is read. A document names it only when a quorate that knows only format 1 would misread it. */
+const format = 2;
+const frame = z.object({ format: z.int(), object: z.string() });
+const seal = z.object({ key: z.string().check(z.regex(/^[0-9a-f]{16}$/)), ed25519: z.string() });
+
+const unknownKey = "is signed with an unknown key";
+
+const fingerprintOf = (key: KeyObject): string => sha256Of(key.export({ type: "spki", format: "der" })).slice(0, 16);
+
+/** The document is not encrypted. @throws QuorateError E_VAULT, E_VAULT_TAKEN, E_BACKUP_KEY */
+export async function writeSigned({ keys }: Store, vault: Vault, name: string, value: object): Promise<void> {
+  const signer = await keys.signer();
+  const content = Buffer.from(`${JSON.stringify({ format: 1, object: name, ...value })}\n`);
+  const signature = {
+    key: fingerprintOf(createPublicKey(signer)),
+    ed25519: sign(null, content, signer).toString("base64"),
+  };
+  await createNew(vault, name, [content, Buffer.from(`${JSON.stringify(signature)}\n`)]);
+}
+
+/**
+ * @param shape a `z.object` for the content
+ * @throws QuorateError E_VAULT, E_BACKUP_SIGNATURE, E_BACKUP_FORMAT, E_BACKUP_DAMAGED
+ */
+export async function readSigned<T>(store: Store, vault: Vault, name: string, shape: z.ZodMiniType<T>): Promise<T> {
+  const { value, unsigned } = await readClaimed(store, vault, name, shape);
+  if (unsigned !== undefined && !store.keys.allowUnsigned) throw unsigned;
+  return value;
+}
+
+/** Like `readSigned`, but returns what is wrong with the signature beside the content, which is then only a claim. */
+export async function readClaimed<T>({ keys }: Store, vault: Vault, name: string, shape: z.ZodMiniType<T>) {
+  const refuse = (code: ErrorCode, why: string) => new QuorateError(code, `${name} ${why}`, { where: vault.url });
+  const bytes = await wholeOf(vault.read(name), 16 << 20);
+  const content = bytes.subarray(0, bytes.indexOf("\n") + 1 || bytes.length);
+  const json = jsonIn(content.toString());
+  const [head, value] = [frame.safeParse(json).data, shape.safeParse(json).data];
+  if (head !== undefined && head.format > format)
+    throw refuse("E_BACKUP_FORMAT", `has format ${head.format}; this quorate reads up to format ${format}`);
+  if (head === undefined || value === undefined) throw refuse("E_BACKUP_DAMAGED", "cannot be parsed");
+  if (head.object !== name) throw refuse("E_BACKUP_DAMAGED", "has the content of another object");
+  const fault = signatureFault(content, bytes.subarray(content.length).toString(), await keys.trusted());
+  const isForeign = fault?.startsWith(unknownKey) === true;
+  return { value, isForeign, unsigned: fault === undefined ? undefined : refuse("E_BACKUP_SIGNATURE", fault) };
+}
+
+function signatureFault(content: Buffer, line: string, trusted: readonly KeyObject[]): string | undefined {
+  const { data } = seal.safeParse(jsonIn(line));
+  if (data === undefined) return "is not signed";
+  const key = trusted.find((one) => fingerprintOf(one) === data.key);
+  if (key === undefined) return `${unknownKey} (${data.key})`;
+  return verify(null, content, key, Buffer.from(data.ed25519, "base64"))
+    ? undefined
+    : "was changed after it was signed";
+}

@@ -1,0 +1,70 @@
+/** The operator's Ed25519 key. It is outside `pki`, since it must outlive the cluster that `destroy` removes. */
+import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
+import { existsSync } from "node:fs";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import { digestOf } from "../../base/files/digest.js";
+import { makeRecordsFolder } from "../../base/files/durable-file.js";
+import { ifThere } from "../../base/files/if-there.js";
+import { makeFolder, writeOnce } from "../../adapters/pki/files.js";
+import { keyPem } from "../../adapters/pki/keys.js";
+import type { Keyring } from "./store.js";
+
+export const signingKeyPath = (stateDir: string): string => join(stateDir, "signing", "key.pem");
+const publicPem = (key: KeyObject): string => key.export({ type: "spki", format: "pem" }).toString();
+
+/** @throws QuorateError E_BACKUP_KEY */
+export const readKeyFile = (path: string): Promise<string> =>
+  readFile(path, "utf8").catch((cause: NodeJS.ErrnoException) => {
+    throw new QuorateError("E_BACKUP_KEY", `${path} cannot be read (${cause.code})`, { cause });
+  });
+
+async function keyIn(path: string, kind: "public" | "private"): Promise<KeyObject> {
+  const reading = Promise.resolve(await readKeyFile(path));
+  const key = await reading.then(kind === "public" ? createPublicKey : createPrivateKey).catch(() => undefined);
+  if (key?.asymmetricKeyType === "ed25519") return key;
+  throw new QuorateError("E_BACKUP_KEY", `${path} has no ${kind} Ed25519 key in PEM`);
+}
+
+async function record(stateDir: string, name: string, pem: string): Promise<string> {
+  await makeRecordsFolder(stateDir);
+  await makeFolder(join(stateDir, "signing"));
+  return writeOnce(join(stateDir, "signing", name), pem);
+}
+
+async function recordOwn(stateDir: string, key: KeyObject): Promise<void> {
+  await record(stateDir, "key.pub", publicPem(createPublicKey(await record(stateDir, "key.pem", keyPem(key)))));
+}
+
+/** Trust a key file from now on. A private key also becomes the signing key, unless the records have one. */
+export async function adoptSigningKey(stateDir: string, path: string): Promise<void> {
+  const pem = publicPem(await keyIn(path, "public"));
+  await record(stateDir, `${digestOf(pem)}.pub`, pem);
+  const key = await keyIn(path, "private").catch(() => undefined);
+  if (key !== undefined) await recordOwn(stateDir, key);
+}
+
+/** @param supplied a key file: it is trusted, and signs if it is private @param others more files to trust */
+export function signingKeys(
+  stateDir: string | undefined,
+  supplied: string | undefined,
+  others: readonly string[],
+): Pick<Keyring, "signer" | "trusted"> {
+  return {
+    async signer() {
+      if (supplied !== undefined) return keyIn(supplied, "private");
+      if (stateDir === undefined) throw new QuorateError("E_BACKUP_KEY", "no signing key was supplied");
+      if (!existsSync(signingKeyPath(stateDir))) await recordOwn(stateDir, generateKeyPairSync("ed25519").privateKey);
+      return keyIn(signingKeyPath(stateDir), "private");
+    },
+    async trusted() {
+      const folder = stateDir && join(stateDir, "signing");
+      const names = folder === undefined ? [] : ((await ifThere(readdir(folder))) ?? []);
+      const recorded = names.filter((name) => /\.(pem|pub)$/.test(name)).map((name) => `${folder}/${name}`);
+      return Promise.all(
+        [...recorded, ...others, ...(supplied ? [supplied] : [])].map((path) => keyIn(path, "public")),
+      );
+    },
+  };
+}

@@ -1,0 +1,91 @@
+/** Asks the members whether a snapshot can be taken from them. */
+import type { ListedMember } from "../../cluster-file/spec.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { asEtcdError, EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
+
+export interface Candidate {
+  readonly name: string;
+  readonly member: Member;
+}
+
+export interface Source extends Candidate {
+  readonly status: MemberStatus;
+  /** The cluster's members, as this one knows them. */
+  readonly listed: readonly ListedMember[];
+}
+
+/** A member that a backup did not use, and why. */
+export interface PassedOver {
+  readonly member: string;
+  readonly reason: "unreachable" | "learner" | "removed" | "cut-off" | "lags" | "alarm" | "differs" | "not-compared";
+  /** Goes on after the member's name: "does not answer: …". */
+  readonly message: string;
+}
+
+/** What the members of the cluster file have answered. */
+export interface Answers {
+  /** Each has answered a linearizable read, so it has applied every write that its cluster has acknowledged. */
+  readonly serving: readonly Source[];
+  /** These report their status, but fail such a read. */
+  readonly isolated: readonly (Source & { readonly failure: EtcdError })[];
+  readonly silent: readonly PassedOver[];
+}
+
+/** No member is known to have the cluster's data, so only a stale copy can be taken. */
+export class NoSoundSource extends QuorateError {
+  readonly passedOver: readonly PassedOver[];
+
+  constructor(code: ErrorCode, why: string, passedOver: readonly PassedOver[], canCopy = true) {
+    super(code, why, {
+      ...(passedOver.length > 0 && { found: passedOver.map((one) => `${one.member} ${one.message}`).join("; ") }),
+      ...(canCopy && { next: "`quorate backup --allow-stale` saves what one member has; then see `quorate status`" }),
+    });
+    this.passedOver = passedOver;
+  }
+}
+
+/** Milliseconds for each request. */
+export const deadline = 5_000;
+
+/** Never rejects because of a member. */
+export async function askMembers(candidates: readonly Candidate[]): Promise<Answers> {
+  const answers = await Promise.all(candidates.map((candidate) => ask(candidate)));
+  return {
+    serving: answers.flatMap((answer) => ("status" in answer && !("failure" in answer) ? [answer] : [])),
+    isolated: answers.filter((answer) => "failure" in answer),
+    silent: answers.filter((answer) => "reason" in answer),
+  };
+}
+
+async function ask({ name, member }: Candidate): Promise<Source | Answers["isolated"][number] | PassedOver> {
+  const read = await member.proveQuorum(deadline).catch(asEtcdError);
+  try {
+    if (read instanceof EtcdError && !read.sent) throw read;
+    const status = await member.status(deadline);
+    const listed = status.isLearner ? [] : (await member.memberList(deadline)).members;
+    return { name, member, status, listed, ...(read instanceof EtcdError && { failure: read }) };
+  } catch (error) {
+    return { member: name, reason: "unreachable", message: `does not answer: ${asEtcdError(error).message}` };
+  }
+}
+
+/** Whether a member has this revision once it has applied all that its cluster has acknowledged. @throws EtcdError */
+export async function reaches({ member }: Candidate, revision: bigint): Promise<boolean> {
+  await member.proveQuorum(deadline);
+  return (await member.status(deadline)).revision >= revision;
+}
+
+/** The sources of a stale copy: voters that answer at all, the one that has applied the most first. */
+export function lastResorts({ serving, isolated }: Answers): Source[] {
+  const voters = [...serving, ...isolated].filter(({ status }) => !status.isLearner);
+  const companions = ({ status }: Source): number =>
+    voters.filter((other) => other.status.clusterId === status.clusterId).length;
+  const isAlarmed = ({ status }: Source): number =>
+    Number(status.errors.some((error) => error.includes(`memberID:${BigInt(`0x${status.memberId}`)} alarm:CORRUPT`)));
+  return voters.sort(
+    (a, b) =>
+      companions(b) - companions(a) ||
+      isAlarmed(a) - isAlarmed(b) ||
+      Number(b.status.raftAppliedIndex - a.status.raftAppliedIndex),
+  );
+}

@@ -1,0 +1,62 @@
+/** What backups need of the outside world. Types only. */
+import type { KeyObject } from "node:crypto";
+import type { BackupSpec } from "../../cluster-file/backup-spec.js";
+import type { Member } from "../../adapters/etcd/cluster.js";
+import type { Secret } from "../../adapters/pki/secret.js";
+import type { Vault } from "../../adapters/vault/vault.js";
+
+/** The vaults of a cluster, and the keys for what is in them. */
+export interface Store {
+  readonly vaults: readonly Vault[];
+  readonly keys: Keyring;
+  readonly settings: BackupSpec;
+  /** Whose backups count, since clusters may share a vault; undefined: the vault was named on the command line. */
+  readonly cluster: string | undefined;
+  /** Folder of this machine's notes about these vaults; undefined together with `cluster`. */
+  readonly records: string | undefined;
+  close(): Promise<void>;
+}
+
+export interface StoreOptions {
+  /** Vaults to use instead of those in the cluster file. The backups of every cluster in them count. */
+  readonly from?: readonly string[] | undefined;
+  /** Where relative folders in `from` start. Default: the current directory. */
+  readonly cwd?: string | undefined;
+  /** Absolute path of an Ed25519 key in PEM. To read backups, the public key is enough. */
+  readonly signingKey?: string | undefined;
+  /** Accept manifests that no trusted key has signed, or that were changed afterwards. */
+  readonly allowUnsigned?: boolean | undefined;
+  /** Absolute paths of age identity files, instead of the one in the cluster file. */
+  readonly identities?: readonly string[] | undefined;
+  /** Absolute path, instead of the one in the cluster file. */
+  readonly passphraseFile?: string | undefined;
+  /** Called when an object needs a passphrase and no file has it. */
+  readonly passphrase?: (() => Promise<Secret>) | undefined;
+}
+
+/** Keys are read at their first use. Calls reject with QuorateError E_BACKUP_KEY. */
+export interface Keyring {
+  /** The operator's Ed25519 key. It is created if the cluster's records have none. */
+  signer(): Promise<KeyObject>;
+  /** Public keys whose signatures are accepted. Creates nothing. */
+  trusted(): Promise<readonly KeyObject[]>;
+  /** The operator accepts what none of these keys has signed. */
+  readonly allowUnsigned: boolean;
+  /** The age header for a new object; undefined when objects are not encrypted. */
+  envelope(): Promise<Envelope | undefined>;
+  /** The key inside an age header. The last headers of `envelope` need no identity. */
+  fileKey(header: Buffer): Promise<Uint8Array>;
+}
+
+export interface Envelope {
+  readonly header: Buffer;
+  readonly fileKey: Uint8Array;
+}
+
+/** A throw-away etcd of one member on loopback. It ends with this process at the latest. */
+export interface ScratchEtcd {
+  /** Connected as root, so it also works when the snapshot has authentication enabled. */
+  readonly member: Member;
+  /** End the process and remove its data. */
+  stop(): Promise<void>;
+}

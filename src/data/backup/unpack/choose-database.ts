@@ -1,0 +1,44 @@
+/** Of the databases in a member's data folder, the one that has the most. */
+import { posix } from "node:path";
+import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.js";
+import type { MemberData } from "./data-folder.js";
+import { checkDatabase, type CheckedDatabase } from "./database-file.js";
+import { Unusable, type FoundFile } from "./found-file.js";
+import { describeLog, readLogAfter } from "./log-beyond.js";
+
+export interface ChosenDatabase {
+  readonly database: CheckedDatabase;
+  readonly notes: readonly string[];
+}
+
+const nameOf = ({ name }: FoundFile): string => posix.basename(name);
+
+const indexInName = (file: FoundFile): bigint => BigInt(`0x${nameOf(file).slice(0, 16)}`);
+
+export const describeDamage = ({ damage, message }: DamagedDatabase): string =>
+  `${damage === "truncated" ? "is cut" : "cannot be used"}: ${message}`;
+
+/** @throws Unusable */
+export async function chooseDatabase({ database, pending, segments }: MemberData): Promise<ChosenDatabase> {
+  const own = database && (await checkDatabase(database));
+  let best = own instanceof DamagedDatabase ? undefined : own;
+  const notes: string[] = [];
+  for (const file of pending.toSorted((one, other) => Number(indexInName(other) - indexInName(one)))) {
+    const checked = await checkDatabase(file);
+    if (!(checked instanceof DamagedDatabase)) {
+      if (checked.index > (best?.index ?? -1n)) best = checked;
+    } else if (indexInName(file) > (best?.index ?? -1n)) notes.push(`${nameOf(file)} ${describeDamage(checked)}`);
+  }
+  const damage = own instanceof DamagedDatabase ? `db ${describeDamage(own)}` : undefined;
+  if (best === undefined) throw new Unusable(`has no whole database: ${damage ?? notes.join("; ")}`);
+  const log = await readLogAfter(segments, best.index);
+  if (best !== own) {
+    // Only the log shows that a damaged database was not the newer one.
+    if (damage !== undefined && log?.log.snapshotIndex !== indexInName(best.file)) {
+      const next = `${nameOf(best.file)} beside it is whole, but may be older; name that file to restore it`;
+      throw new Unusable(`has a damaged database: ${damage}`, next);
+    }
+    notes.push(`${nameOf(best.file)} is used in place of db: the member had received it from its leader`);
+  }
+  return { database: best, notes: [...notes, ...describeLog(log, best.index)] };
+}

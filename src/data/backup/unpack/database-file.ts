@@ -1,0 +1,95 @@
+/** Checks a database file that has no valid digest, and makes a snapshot of it. */
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { appendFile, stat, truncate } from "node:fs/promises";
+import { withBoltFile, type BoltFile } from "../../../adapters/etcd/database/bolt-file.js";
+import { DamagedDatabase, metaIn, type BoltMeta } from "../../../adapters/etcd/database/bolt-meta.js";
+import { changesIn, storeState } from "../../../adapters/etcd/database/mvcc.js";
+import { digestBytes } from "../../../base/files/snapshot-digest.js";
+import { writeStream } from "../../../base/files/write-stream.js";
+import { withinRoom } from "./extract.js";
+import { readHead, Unusable, type FoundFile } from "./found-file.js";
+
+export interface CheckedDatabase {
+  readonly file: FoundFile;
+  readonly meta: BoltMeta;
+  /** The last entry of the Raft log that it contains. */
+  readonly index: bigint;
+  /** It is as long as a snapshot, so its last bytes were meant as a digest. */
+  readonly hasDigestBytes: boolean;
+  /** Why only its keys could be checked; undefined when all pages were. */
+  readonly unchecked: string | undefined;
+}
+
+/** Every size of a page is a multiple of this; etcdutl recognizes a digest in the same way. */
+const sectorBytes = 512;
+
+/** Reads every page in use, and every key. @returns the damage, if there is any @throws Unusable */
+export async function checkDatabase(file: FoundFile): Promise<CheckedDatabase | DamagedDatabase> {
+  let meta: BoltMeta | undefined;
+  try {
+    meta = metaIn(await readHead(file.path));
+    const { index, unchecked } = readWhole(file.path);
+    const rest = (await stat(file.path)).size % sectorBytes;
+    if (rest !== 0 && rest !== digestBytes)
+      return new DamagedDatabase("truncated", "the file ends neither with a page nor with a digest");
+    return { file, meta, index, unchecked, hasDigestBytes: rest === digestBytes };
+  } catch (error) {
+    if (!(error instanceof DamagedDatabase)) throw error;
+    if (meta !== undefined) await demandUnchanged(file, meta);
+    return error;
+  }
+}
+
+function readWhole(path: string): Pick<CheckedDatabase, "index" | "unchecked"> {
+  return withBoltFile(path, (bolt) => {
+    if (!["key", "meta"].every((bucket) => bolt.buckets().includes(bucket)))
+      throw new DamagedDatabase("not-a-database", "it is a bbolt file of another program, without etcd's buckets");
+    const unchecked = checkPages(bolt);
+    for (const _ of changesIn(bolt));
+    return { index: storeState(bolt).consistentIndex, unchecked };
+  });
+}
+
+/** What a newer etcd may have written is no damage. @returns what that is */
+function checkPages(bolt: BoltFile): string | undefined {
+  try {
+    bolt.check();
+    return undefined;
+  } catch (error) {
+    if (error instanceof DamagedDatabase && error.damage === "unknown-format") return error.message;
+    throw error;
+  }
+}
+
+/**
+ * Append the digest to the pages in use, as etcd does. A file outside the work folder is copied for that.
+ * @param copy where to write that copy, in `folder`
+ * @returns the path of the snapshot
+ */
+export async function makeSnapshot({ file, meta }: CheckedDatabase, folder: string, copy: string): Promise<string> {
+  const length = meta.pages * meta.pageBytes;
+  const hash = createHash("sha256");
+  async function* hashed(): AsyncGenerator<Buffer> {
+    for await (const chunk of createReadStream(file.path, { end: length - 1, highWaterMark: 1 << 20 })) {
+      hash.update(chunk as Buffer);
+      yield chunk as Buffer;
+    }
+  }
+  if (file.isCopy) {
+    for await (const _ of hashed());
+    await truncate(file.path, length);
+  } else {
+    await writeStream(copy, withinRoom(hashed(), folder));
+    await demandUnchanged(file, meta);
+  }
+  const path = file.isCopy ? file.path : copy;
+  await appendFile(path, hash.digest());
+  return path;
+}
+
+/** A running etcd reuses pages, so a copy could mix several states. @throws Unusable */
+async function demandUnchanged({ path }: FoundFile, { transaction }: BoltMeta): Promise<void> {
+  if (metaIn(await readHead(path)).transaction === transaction) return;
+  throw new Unusable("has changed while it was read", "stop the etcd that uses it, and run the same command again");
+}

@@ -1,0 +1,101 @@
+/** The keys of the v2 API. etcd's snapshots do not have them, so they are a part of their own. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import * as z from "zod/mini";
+import type { Spec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { asEtcdError, EtcdError, type Member, type V2Key } from "../../adapters/etcd/cluster.js";
+import { raftSnapshotWith, type NewCluster } from "../../adapters/etcd/v2/raft-snapshot.js";
+import { sha256Of } from "../../base/files/digest.js";
+import type { RaftSnapshotFile } from "../../adapters/host/host.js";
+import { compareVersions } from "../../base/versions/versions.js";
+import type { Backup } from "./backup.js";
+import { readJson } from "./fetch.js";
+import type { Source } from "./source.js";
+import type { Store } from "./store.js";
+
+const key = z.object({
+  path: z.string(),
+  value: z.optional(z.string()),
+  ttl: z.optional(z.number()),
+  createdIndex: z.number(),
+  modifiedIndex: z.number(),
+});
+const partShape = z.object({ format: z.literal(1), keys: z.array(key) });
+
+/** Both are absent when the source has no such keys. */
+export interface V2Reading {
+  readonly part?: z.infer<typeof partShape>;
+  /** Why they could not be read. */
+  readonly missing?: string;
+}
+
+/** Milliseconds. */
+const deadline = 30_000;
+
+/** Whether this version of etcd can serve the v2 API at all. */
+export const canServeV2 = (version: string): boolean => compareVersions(version, "3.6.0") < 0;
+
+const enablesV2 = ({ etcd }: Spec): boolean => etcd.settings["enable-v2"] === "true";
+
+/** Whether a cluster of this file and version serves the v2 API. */
+export const servesV2 = (spec: Spec, version: string): boolean => canServeV2(version) && enablesV2(spec);
+
+/**
+ * The source is asked whatever the cluster file says, since an adopted member may have settings of its own. A failure
+ * does not fail the backup: the database is worth saving without them.
+ */
+export async function readV2Part(spec: Spec, { name, member, status }: Source): Promise<V2Reading> {
+  // With this setting, the v2 API shows keys that are in the database.
+  const isEmulated = Object.entries(spec.etcd.settings).some(([flag, value]) => flag.endsWith("enable-v2v3") && value);
+  if (!canServeV2(status.version) || isEmulated) return {};
+  const keys = await member.v2Keys?.(deadline).catch(asEtcdError);
+  if (Array.isArray(keys)) return keys.length === 0 ? {} : { part: { format: 1, keys } };
+  // With `listen-client-http-urls`, the client port does not speak HTTP/1.1, so no answer alone shows nothing.
+  if (keys instanceof EtcdError && (keys.kind === "status" || enablesV2(spec)))
+    return { missing: `${name}: ${keys.message}` };
+  return enablesV2(spec) ? { missing: `${name} does not serve the v2 API, although the cluster file enables it` } : {};
+}
+
+/** @returns undefined when the backup has none @throws like `fetchSnapshot` */
+export async function fetchV2Keys(store: Store, backup: Backup): Promise<readonly V2Key[] | undefined> {
+  const { v2 } = backup.manifest.parts;
+  return v2 && (await readJson(store, backup, v2, partShape)).keys;
+}
+
+/** Write the file that gives a new cluster these keys. @param now milliseconds since the epoch, when the TTLs begin */
+export async function writeRaftSnapshot(
+  folder: string,
+  keys: readonly V2Key[],
+  cluster: NewCluster,
+  now: number,
+): Promise<RaftSnapshotFile> {
+  const { name, bytes } = raftSnapshotWith(keys, cluster, now);
+  const file = join(folder, name);
+  await writeFile(file, bytes, { mode: 0o600 });
+  return { name, file, length: bytes.length, sha256: sha256Of(bytes) };
+}
+
+/**
+ * Compare what a throw-away etcd serves with the keys that it was given. Those with a TTL may have expired meanwhile.
+ * @param elapsedMs since their TTLs began to run
+ * @throws QuorateError E_BACKUP_PROOF when they differ, E_SCRATCH_ETCD when they cannot be compared
+ */
+export async function compareV2Keys(member: Member, saved: readonly V2Key[], elapsedMs: () => number): Promise<void> {
+  const served = await member.v2Keys?.(deadline).catch(asEtcdError);
+  if (!Array.isArray(served))
+    throw new QuorateError("E_SCRATCH_ETCD", `the restored v2 keys could not be read: ${served?.message ?? "no API"}`);
+  const found = new Map(served.map((one) => [one.path, one]));
+  const expired = new Set<string>();
+  const overMs = elapsedMs();
+  for (const { path, value, ttl } of saved) {
+    const one = found.get(path);
+    const isOver = 1000 * (ttl ?? Infinity) <= overMs || expired.has(path.slice(0, path.lastIndexOf("/")));
+    if (one === undefined && isOver) expired.add(path);
+    else if (one === undefined || one.value !== value || (one.ttl === undefined) !== (ttl === undefined))
+      throw new QuorateError(
+        "E_BACKUP_PROOF",
+        "a restored key of the v2 API is missing, or differs from the saved one",
+      );
+  }
+}

@@ -1,0 +1,117 @@
+/** Writes one backup. The manifest comes last: without it, the other objects are not a backup. */
+import { invariant, QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.js";
+import type { Pages } from "../../adapters/etcd/database/pages.js";
+import { positionReader, type Position } from "../../adapters/etcd/database/position.js";
+import { checkDigest } from "../../adapters/etcd/snapshot-check.js";
+import { versionOfQuorate } from "../../base/files/package-file.js";
+import type { Chunks, Vault } from "../../adapters/vault/vault.js";
+import { tapped } from "./blocks.js";
+import { asFailure } from "./failure.js";
+import type { Transfer } from "./fetch.js";
+import { fingerprintAt, type Fingerprint } from "./fingerprint.js";
+import type { BackupContext, Manifest, Part } from "./manifest.js";
+import { folderOf, manifestOf } from "./names.js";
+import { writePart } from "./parts.js";
+import { writeSigned } from "./signed.js";
+import type { Source } from "./source.js";
+import type { Store } from "./store.js";
+import type { V2Reading } from "./v2-part.js";
+
+export interface NewBackup extends Transfer, Pick<Manifest, "cluster" | "takenAt" | "stale"> {
+  readonly name: string;
+  readonly source: Source;
+  /** The source's fingerprint at a revision from before the transfer. */
+  readonly early: Promise<Fingerprint>;
+  /** Called with the snapshot's revision. Rejects when the snapshot must not become a backup. */
+  readonly confirm?: (revision: bigint) => Promise<void>;
+  readonly context: (pages: Pages) => Promise<BackupContext>;
+  readonly v2: Promise<V2Reading>;
+  readonly caKeys: object | undefined;
+}
+
+/** A quorate that does not know `stale` would restore such a copy by default, so it must refuse the manifest. */
+const staleFormat = 2;
+
+/**
+ * @param failures vaults to leave out; those that fail are added
+ * @throws QuorateErrors when no vault has the backup; EtcdError, RangeError when the source fails
+ */
+export async function writeBackup(
+  store: Store,
+  backup: NewBackup,
+  failures: Map<Vault, QuorateError>,
+): Promise<Manifest> {
+  const { name, source, stale, progress } = backup;
+  const remaining = (): Vault[] => {
+    if (failures.size === store.vaults.length) throw new QuorateErrors([...failures.values()]);
+    return store.vaults.filter((vault) => !failures.has(vault));
+  };
+  const write = async (file: string, content: Chunks, digest?: () => string): Promise<Part> => {
+    const written = await writePart(store, remaining(), folderOf(name) + file, content, failures, digest);
+    remaining();
+    return written.part;
+  };
+  const writeJson = (file: string, value: object): Promise<Part> =>
+    write(file, [Buffer.from(`${JSON.stringify(value)}\n`)]);
+
+  const reader = positionReader();
+  let done = 0;
+  let sha256 = "";
+  const checked = checkDigest(source.member.snapshot(backup.signal, false), (whole) => (sha256 = whole));
+  const stream = tapped(checked, (chunk) => {
+    reader.push(chunk);
+    progress?.((done += chunk.length), Number(source.status.dbSize), `snapshot from ${source.name}`);
+  });
+  const snapshot = await write("snapshot.db", stream, () => sha256);
+  const position = reader.end();
+  const [fingerprint] = await Promise.all([fingerprintFor(position, backup), backup.confirm?.(position.revision)]);
+
+  const context = await writeJson("context.json", await backup.context(reader.pages()));
+  invariant(backup.caKeys === undefined || context.name.endsWith(".age"), "the CA's key would not be encrypted");
+  const { part: v2Keys, missing: v2Missing } = await backup.v2;
+  const parts = {
+    snapshot,
+    context,
+    ...(backup.caKeys && { caKeys: await writeJson("ca-keys.json", backup.caKeys) }),
+    ...(v2Keys && { v2: await writeJson("v2-keys.json", v2Keys) }),
+  };
+
+  const manifest = { ...described(backup, position, fingerprint), ...(v2Missing && { v2Missing }), parts };
+  const document = stale === undefined ? manifest : { format: staleFormat, ...manifest };
+  for (const vault of remaining())
+    await writeSigned(store, vault, manifestOf(name), document).catch((error) => failures.set(vault, asFailure(error)));
+  remaining();
+  return manifest;
+}
+
+/** After a compaction during the transfer, only the hash from before it is comparable with the snapshot's. */
+async function fingerprintFor({ revision, compactRevision }: Position, backup: NewBackup): Promise<Fingerprint> {
+  const { member, status } = backup.source;
+  if (revision < status.revision) throw new RangeError(`it ends at revision ${revision}, before ${status.revision}`);
+  const early = await backup.early.catch(asEtcdError);
+  const isExact = "keys" in early && early.revision === revision;
+  const exact = isExact ? early : await fingerprintAt(member, revision).catch(asEtcdError);
+  const found = [exact, early].find((one) => "keys" in one && one.compactRevision === compactRevision) ?? exact;
+  if (found instanceof EtcdError) throw found;
+  if (found.compactRevision !== compactRevision) throw new RangeError("it was compacted before it could be hashed");
+  return found;
+}
+
+function described(backup: NewBackup, position: Position, fingerprint: Fingerprint): Omit<Manifest, "parts"> {
+  const { status, name } = backup.source;
+  return {
+    cluster: backup.cluster,
+    clusterId: status.clusterId,
+    takenAt: backup.takenAt,
+    member: name,
+    version: status.version,
+    tool: versionOfQuorate(),
+    revision: `${position.revision}`,
+    compactRevision: `${position.compactRevision}`,
+    raftTerm: `${position.term || status.raftTerm}`,
+    raftIndex: `${position.index}`,
+    source: { revision: `${fingerprint.revision}`, hashKv: fingerprint.hashKv, keys: fingerprint.keys },
+    ...(backup.stale !== undefined && { stale: backup.stale }),
+  };
+}

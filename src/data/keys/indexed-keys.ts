@@ -1,0 +1,24 @@
+import { nameOf, type Place } from "../../adapters/etcd/database/key-index.js";
+import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
+import { KeyValue } from "../../adapters/etcd/proto/kv.js";
+import { endedLeaseTtl, type KeySet } from "./key-set.js";
+
+/** Reads keys from local files, which must stay open. @param leases TTLs in seconds by ID */
+export function indexedKeys(
+  index: ReadonlyMap<string, Place>,
+  leases: ReadonlyMap<bigint, bigint>,
+): Omit<KeySet, "source" | "revision"> {
+  const read = ({ file, position, length }: Place): KeyValue => KeyValue.decode(file.read(position, length));
+  return {
+    async *list(prefix) {
+      const start = nameOf(bytesOf(prefix));
+      const chosen = [...index].filter(([name]) => name.startsWith(start));
+      for (const [, place] of chosen.sort(([one], [other]) => (one < other ? -1 : 1))) yield read(place);
+    },
+    async get(key) {
+      const place = index.get(nameOf(bytesOf(key)));
+      return place && read(place);
+    },
+    ttlOf: async (lease) => leases.get(lease) ?? endedLeaseTtl,
+  };
+}

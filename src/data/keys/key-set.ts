@@ -1,0 +1,22 @@
+/** The keys at one revision: of a backup, of an export, or of a running cluster. */
+import type { KeyValue } from "../../adapters/etcd/keys/api.js";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
+
+export interface KeySet {
+  /** Where the keys are from, in words: "backup NAME". */
+  readonly source: string;
+  readonly revision: bigint;
+  /** Only keys with this prefix were exported. */
+  readonly scope?: Uint8Array;
+  /** The keys with this prefix, in the order of their bytes. */
+  list(prefix: Bytes): AsyncGenerator<KeyValue, void>;
+  get(key: Bytes): Promise<KeyValue | undefined>;
+  /** The seconds that a lease was granted for. */
+  ttlOf(lease: bigint): Promise<bigint>;
+}
+
+/** Seconds for a lease that ended before its TTL could be read. */
+export const endedLeaseTtl = 60n;
+
+/** As etcdctl prints it, without leading zeros. */
+export const leaseText = (lease: bigint): string => BigInt.asUintN(64, lease).toString(16);

@@ -1,0 +1,45 @@
+import { QuorateError } from "../../base/errors/errors.js";
+import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import { prefixRange } from "../../adapters/etcd/keys/bytes.js";
+import { isTooLarge } from "../../adapters/etcd/keys/error-names.js";
+import { endedLeaseTtl, type KeySet } from "./key-set.js";
+
+/** Pages grow towards this size, because etcd counts all remaining keys for each page. */
+const pageBytes = 8 << 20;
+const [firstPageKeys, mostPageKeys] = [32, 10_000];
+
+/**
+ * The keys of a running cluster, read in pages that all have the same revision.
+ * @param at the newest revision by default
+ * @throws QuorateError E_KEYS_READ, also from the methods
+ */
+export async function livingKeys(member: Member, source: string, at?: bigint): Promise<KeySet> {
+  const { kv, lease } = await member.keys();
+  const failed = (error: unknown): never => {
+    throw new QuorateError("E_KEYS_READ", `${source}: ${asEtcdError(error).message}`);
+  };
+  const { header } = await kv.range("\0", { revision: at ?? 0n }).catch(failed);
+  const revision = at ?? header?.revision ?? 0n;
+  return {
+    source,
+    revision,
+    async *list(prefix) {
+      const { key: first, rangeEnd } = prefixRange(prefix);
+      for (let [key, limit] = [first, firstPageKeys]; ;) {
+        const page = await kv.range(key, { rangeEnd, revision, limit: BigInt(limit) }).catch(asEtcdError);
+        if (page instanceof EtcdError) {
+          limit = isTooLarge(page) && limit > 1 ? 1 : failed(page);
+          continue;
+        }
+        yield* page.kvs;
+        const last = page.kvs.at(-1);
+        if (!page.more || last === undefined) return;
+        key = Buffer.concat([last.key, Buffer.of(0)]);
+        const bytes = page.kvs.reduce((sum, one) => sum + one.key.length + one.value.length, 0);
+        limit = Math.min(mostPageKeys, 4 * limit, Math.ceil((limit * pageBytes) / bytes));
+      }
+    },
+    get: async (key) => (await kv.range(key, { revision }).catch(failed)).kvs[0],
+    ttlOf: async (id) => (await lease.timeToLive(id).catch(failed)).grantedTTL || endedLeaseTtl,
+  };
+}

@@ -1,0 +1,87 @@
+/** Writes the Raft state of a data folder on this machine: its log, its snapshot, and their part of the database. */
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
+import { writeBoltFile, type Pair } from "../../adapters/etcd/database/bolt-writer.js";
+import { revisionKey } from "../../adapters/etcd/database/mvcc.js";
+import { sortedByKey } from "../../adapters/etcd/database/snapshot-writer.js";
+import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
+import type { LogPosition } from "../../adapters/etcd/wal/raft-log.js";
+import { snapshotFile, snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
+import type { Membership } from "../../adapters/etcd/wal/v2-store.js";
+import { firstSegment, segmentFrames, type EntryContent } from "../../adapters/etcd/wal/write-log.js";
+
+export const partOf = (data: string, part: "snap" | "wal"): string => join(data, "member", part);
+
+export const databaseIn = (data: string): string => join(partOf(data, "snap"), "db");
+
+export async function makeDataFolder(data: string): Promise<void> {
+  await rm(data, { recursive: true, force: true });
+  for (const part of ["snap", "wal"] as const) await mkdir(partOf(data, part), { recursive: true, mode: 0o700 });
+}
+
+export const writeEmptyDatabase = (path: string): Promise<void> =>
+  writeBoltFile(path, new Map(["key", "meta"].map((bucket) => [bucket, []])));
+
+export async function writeRaftFiles(
+  data: string,
+  identity: WalIdentity,
+  snapshot: RaftSnapshot | undefined,
+  entries: Iterable<EntryContent> = [],
+): Promise<void> {
+  await writeFile(join(partOf(data, "wal"), firstSegment), segmentFrames(identity, snapshot, entries));
+  if (snapshot !== undefined)
+    await writeFile(join(partOf(data, "snap"), snapshotName(snapshot)), snapshotFile(snapshot));
+}
+
+export interface DatabaseState extends LogPosition {
+  readonly membership: Membership;
+  readonly clearsAlarms?: boolean;
+  /** The new revision. As after etcdutl's bump, etcd compacts up to it when it starts. */
+  readonly bumpTo?: bigint | undefined;
+}
+
+/** Make the database that of these members at this entry. @throws DamagedDatabase */
+export function setDatabaseState(path: string, { index, term, membership, clearsAlarms, bumpTo }: DatabaseState): void {
+  const meta = withBoltFile(
+    path,
+    (file) => new Map(Array.from(file.entries("meta"), ({ key, value }) => [key.toString(), value])),
+    { mayBeCut: true },
+  );
+  meta.set("consistent_index", eightBytes(index));
+  // etcd tells the version of the file by these two, which came with 3.5.
+  if (meta.has("term")) meta.set("term", eightBytes(term));
+  if (meta.has("confState")) meta.set("confState", Buffer.from(confStateJson(membership.members)));
+  if (bumpTo !== undefined) meta.set("scheduledCompactRev", revisionKey(bumpTo));
+  patchBoltFile(path, {
+    replaced: {
+      meta: bucketOf([...meta]),
+      members: bucketOf(membership.members.map((member) => [member.id, memberJson(member)])),
+      members_removed: bucketOf(membership.removed.map((id) => [id, "removed"])),
+      ...(clearsAlarms === true && { alarm: [] }),
+    },
+    appended: bumpTo === undefined ? {} : { key: { key: revisionKey(bumpTo), value: Buffer.alloc(0) } },
+  });
+}
+
+const bucketOf = (entries: readonly (readonly [string, string | Buffer])[]): Pair[] =>
+  sortedByKey(entries.map(([key, value]) => ({ key: Buffer.from(key), value: Buffer.from(value) })));
+
+function eightBytes(number: bigint): Buffer {
+  const bytes = Buffer.alloc(8);
+  bytes.writeBigUInt64BE(number);
+  return bytes;
+}
+
+/** IDs are JSON numbers of 64 bits, which JSON.stringify cannot write. */
+const decimalId = ({ id }: ListedMember): string => String(BigInt(`0x${id}`));
+
+const confStateJson = (members: readonly ListedMember[]): string =>
+  `{"voters":[${members.map(decimalId).join(",")}],"auto_leave":false}`;
+
+function memberJson(member: ListedMember): string {
+  const rest = JSON.stringify({ peerURLs: member.peerUrls, name: member.name, clientURLs: member.clientUrls });
+  return `{"id":${decimalId(member)},${rest.slice(1)}`;
+}

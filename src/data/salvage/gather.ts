@@ -1,0 +1,102 @@
+/** Brings a member's two stores to this machine, with every entry applied that is to be kept. */
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "../../base/errors/errors.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { headBytes, metaIn } from "../../adapters/etcd/database/bolt-meta.js";
+import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.js";
+import type { LogEntry } from "../../adapters/etcd/wal/raft-log.js";
+import { storeChangedBy } from "../../adapters/etcd/wal/requests.js";
+import { emptyV2Store, parseV2Store, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
+import { writeEmptyDatabase } from "./data-folder.js";
+import type { MemberFiles } from "./member-files.js";
+import type { SalvageOrder } from "./order.js";
+import { replayV2, replayV3, type Replaying } from "./replay.js";
+import type { Program } from "./throw-away.js";
+
+export interface Gathering {
+  readonly files: MemberFiles;
+  readonly order: SalvageOrder;
+  readonly program: Program;
+  /** A private folder. */
+  readonly folder: string;
+}
+
+export interface DatabaseContent extends StoreState {
+  readonly clusterVersion: string | undefined;
+  readonly removed: readonly string[];
+}
+
+const copyAttempts = 10;
+
+/** @throws DamagedDatabase */
+export const contentOf = (database: string): DatabaseContent =>
+  withBoltFile(
+    database,
+    (file) => ({
+      ...storeState(file),
+      clusterVersion: [...file.entries("cluster")]
+        .find(({ key }) => key.toString() === "clusterVersion")
+        ?.value.toString(),
+      removed: Array.from(file.entries("members_removed"), ({ key }) => key.toString()),
+    }),
+    { mayBeCut: true },
+  );
+
+/** @param to path of the new file @throws QuorateError E_CHANGED, E_SCRATCH_ETCD, E_SNAPSHOT; DamagedDatabase */
+export async function gatherDatabase(gathering: Gathering, to: string): Promise<void> {
+  const { files, order } = gathering;
+  await (order.database === undefined ? writeEmptyDatabase(to) : copyAtRest(files, order.database, to));
+  const { consistentIndex, clusterVersion } = contentOf(to);
+  const keep = BigInt(order.keep);
+  if (consistentIndex >= keep) return;
+  const entries = await entriesAfter(files, consistentIndex, keep, ["v3"]);
+  if (BigInt(entries.count) !== keep - consistentIndex)
+    throw new QuorateError("E_CHANGED", `the log does not have all entries from ${consistentIndex + 1n} to ${keep}`);
+  if (entries.chosen.length > 0) await replayV3(replayingIn(gathering, "v3"), to, clusterVersion, entries.chosen);
+}
+
+/** @throws QuorateError E_SCRATCH_ETCD */
+export async function gatherV2Store(gathering: Gathering): Promise<V2Store> {
+  const { files, order } = gathering;
+  const snapshot = order.snapshot === undefined ? undefined : await files.readSnapshot(order.snapshot);
+  if (!order.replaysV2) return snapshot === undefined ? emptyV2Store : parseV2Store(snapshot.v2Store);
+  const entries = await entriesAfter(files, snapshot?.index ?? 0n, BigInt(order.keep), ["v2", "members"]);
+  return replayV2(replayingIn(gathering, "v2"), snapshot, entries.chosen);
+}
+
+const replayingIn = ({ program, order, folder }: Gathering, name: string): Replaying => ({
+  program,
+  identity: order,
+  data: join(folder, name),
+});
+
+/** A member without a quorum gets no writes, but it may still be compacting. */
+async function copyAtRest(files: MemberFiles, name: string, to: string): Promise<void> {
+  const transaction = async (): Promise<bigint> => metaIn(await files.readHead(name, headBytes)).transaction;
+  for (let attempt = 0; attempt < copyAttempts; attempt += 1) {
+    const before = await transaction();
+    await files.copy(name, to);
+    if ((await transaction()) === before) return;
+    await pause(1_000);
+  }
+  const next = "run `quorate stop`, and the same command again";
+  throw new QuorateError("E_CHANGED", "the database keeps changing while it is copied", { next });
+}
+
+/** @returns the entries for these stores, and the number of all entries in the range */
+async function entriesAfter(
+  files: MemberFiles,
+  after: bigint,
+  last: bigint,
+  stores: readonly ReturnType<typeof storeChangedBy>[],
+): Promise<{ chosen: LogEntry[]; count: number }> {
+  const byIndex = new Map<bigint, LogEntry | undefined>();
+  await files.readLog(after + 1n, (entry) => {
+    if (entry.index <= after || entry.index > last) return;
+    const isChosen = stores.includes(storeChangedBy(entry));
+    byIndex.set(entry.index, isChosen ? { ...entry, data: Buffer.from(entry.data) } : undefined);
+  });
+  const chosen = [...byIndex.values()].filter((entry) => entry !== undefined);
+  return { chosen: chosen.sort((one, other) => Number(one.index - other.index)), count: byIndex.size };
+}

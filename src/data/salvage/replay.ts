@@ -1,0 +1,123 @@
+/**
+ * Lets etcd itself apply log entries, so that their compares, revisions and indexes come out as on every other member.
+ * etcd applies committed entries without a leader. It gets none here, so it expires no lease and writes nothing else.
+ */
+import { readdir, readFile, rename } from "node:fs/promises";
+import { join } from "node:path";
+import { crc32c } from "../../adapters/etcd/wal/crc32c.js";
+import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
+import { bytesAt, fieldsOf, messageOf, numberAt } from "../../adapters/etcd/wal/fields.js";
+import { parseSnapshot, snapshotsAmong, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
+import {
+  emptyV2Store,
+  membershipIn,
+  parseV2Store,
+  v2StoreJson,
+  withMembership,
+  type Membership,
+  type V2Store,
+} from "../../adapters/etcd/wal/v2-store.js";
+import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
+import {
+  databaseIn,
+  makeDataFolder,
+  partOf,
+  setDatabaseState,
+  writeEmptyDatabase,
+  writeRaftFiles,
+} from "./data-folder.js";
+import { nowhere, runUntil, type Program } from "./throw-away.js";
+
+export interface Replaying {
+  readonly program: Program;
+  readonly identity: WalIdentity;
+  /** A folder to create, in a private one. */
+  readonly data: string;
+}
+
+/** Apply requests of the v3 API to a database of this machine. @throws QuorateError E_SCRATCH_ETCD; DamagedDatabase */
+export async function replayV3(
+  replaying: Replaying,
+  database: string,
+  clusterVersion: string | undefined,
+  entries: readonly EntryContent[],
+): Promise<void> {
+  const { data, identity } = replaying;
+  const self = { id: identity.memberId, name: "replay", peerUrls: [nowhere], clientUrls: [], isLearner: false };
+  const membership: Membership = { members: [self], removed: [], clusterVersion };
+  const v2Store = v2StoreJson(withMembership(emptyV2Store, membership));
+  const start: RaftSnapshot = { index: 1n, term: 1n, voters: [self.id], learners: [], v2Store };
+  await makeDataFolder(data);
+  await rename(database, databaseIn(data));
+  setDatabaseState(databaseIn(data), { index: start.index, term: start.term, membership });
+  await applyAll(replaying, start, entries);
+  await rename(databaseIn(data), database);
+}
+
+/**
+ * @param entries the requests of the v2 API, and all that concern members, since they count in the v2 store's index
+ * @throws QuorateError E_SCRATCH_ETCD
+ */
+export async function replayV2(
+  replaying: Replaying,
+  snapshot: RaftSnapshot | undefined,
+  entries: readonly EntryContent[],
+): Promise<V2Store> {
+  const { data } = replaying;
+  await makeDataFolder(data);
+  await writeEmptyDatabase(databaseIn(data));
+  if (snapshot !== undefined) {
+    const { index, term } = snapshot;
+    setDatabaseState(databaseIn(data), { index, term, membership: cutOffMembers(parseV2Store(snapshot.v2Store)) });
+  }
+  const { v2Store } = await applyAll(replaying, snapshot && cutOffSnapshot(snapshot), entries.map(cutOffEntry));
+  return parseV2Store(v2Store);
+}
+
+/** etcd commits its database and writes a snapshot as soon as it has applied two entries more. */
+async function applyAll(
+  { program, identity, data }: Replaying,
+  start: RaftSnapshot | undefined,
+  entries: readonly EntryContent[],
+): Promise<RaftSnapshot> {
+  const empty: EntryContent = { isChange: false, data: new Uint8Array() };
+  await writeRaftFiles(data, identity, start, [...entries, empty, empty]);
+  const last = (start?.index ?? 0n) + BigInt(entries.length);
+  const flags = ["--snapshot-count=1", "--election-timeout=50000", "--initial-election-tick-advance=false"];
+  const folder = partOf(data, "snap");
+  return runUntil(program, { data, flags, purpose: "apply the last entries of the log" }, async () => {
+    const [newest] = snapshotsAmong(await readdir(folder));
+    const snapshot = newest === undefined ? undefined : parseSnapshot(await readFile(join(folder, newest)));
+    return snapshot !== undefined && snapshot.index > last ? snapshot : undefined;
+  });
+}
+
+/** etcd dials every member that it learns of. It also rejects a member whose URL is taken, so URLs stay distinct. */
+function cutOffUrl(url: string): string {
+  const hash = crc32c(Buffer.from(url));
+  return `https://127.${(hash >>> 16) & 255}.${(hash >>> 8) & 255}.${hash & 255}:0`;
+}
+
+function cutOffMembers(store: V2Store): Membership {
+  const membership = membershipIn(store);
+  const members = membership.members.map((member) => ({ ...member, peerUrls: member.peerUrls.map(cutOffUrl) }));
+  return { ...membership, members };
+}
+
+function cutOffSnapshot(snapshot: RaftSnapshot): RaftSnapshot {
+  const store = parseV2Store(snapshot.v2Store);
+  return { ...snapshot, v2Store: v2StoreJson(withMembership(store, cutOffMembers(store))) };
+}
+
+/** The member is changed as text, since JSON.parse would round its ID. */
+function cutOffEntry(entry: EntryContent): EntryContent {
+  if (!entry.isChange) return entry;
+  const change = fieldsOf(entry.data);
+  const member = Buffer.from(bytesAt(change, 4))
+    .toString()
+    .replace(/(?<="peerURLs":)\[("[^"]*",?)*\]/, (urls) =>
+      JSON.stringify((JSON.parse(urls) as string[]).map(cutOffUrl)),
+    );
+  const data = messageOf(numberAt(change, 1), numberAt(change, 2), numberAt(change, 3), Buffer.from(member));
+  return { isChange: true, data };
+}

@@ -1,0 +1,134 @@
+/**
+ * Makes the data of a cluster of one from a member's files, on this machine. The member is only read, and may run.
+ * The result has the keys, leases and users of the member, a higher revision and term, and a log without entries, so
+ * that members who join get the whole database.
+ */
+import { createHash } from "node:crypto";
+import { constants, createReadStream } from "node:fs";
+import { cp, readdir, stat } from "node:fs/promises";
+import { join } from "node:path";
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
+import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
+import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
+import {
+  membershipIn,
+  v2StoreJson,
+  withMembership,
+  withSkippedIndexes,
+  type V2Store,
+} from "../../adapters/etcd/wal/v2-store.js";
+import { workFolder } from "../../base/files/work-folder.js";
+import type { Host } from "../../adapters/host/host.js";
+import { thisArch } from "../../adapters/release/arch.js";
+import type { Release } from "../../adapters/release/release.js";
+import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
+import { contentOf, gatherDatabase, gatherV2Store, type Gathering } from "./gather.js";
+import { MemberFiles } from "./member-files.js";
+import type { Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
+import { runUntil } from "./throw-away.js";
+
+/** As many as `restore` skips of revisions at the least. */
+const skippedV2Indexes = 1_000_000_000;
+const deadline = 30_000;
+
+/** See `World.salvage`. */
+export async function salvage(
+  release: Release,
+  host: Host,
+  member: MemberSpec,
+  order: SalvageOrder,
+): Promise<Salvaged> {
+  const { version } = order;
+  const program = { etcd: join((await release.fetch(version, thisArch())).path, "etcd"), version };
+  const folder = await workFolder();
+  const gathering: Gathering = { files: new MemberFiles(host, member), order, program, folder: folder.path };
+  const data = join(folder.path, "new");
+  try {
+    await makeDataFolder(data);
+    await gatherDatabase(gathering, databaseIn(data));
+    const revision = await makeAlone(data, member, order, await gatherV2Store(gathering));
+    const files = await filesOf(data, member.host.kind !== "local");
+    return { files, tryOut: () => tryOut(gathering, data, revision), remove: () => folder.remove() };
+  } catch (error) {
+    await folder.remove();
+    if (!(error instanceof DamagedDatabase)) throw error;
+    throw new QuorateError("E_SNAPSHOT", error.message, { where: member.name });
+  }
+}
+
+/** @returns the revision with which etcd must start */
+async function makeAlone(data: string, member: MemberSpec, order: SalvageOrder, v2: V2Store): Promise<bigint> {
+  const content = contentOf(databaseIn(data));
+  if (content.revision < BigInt(order.revision)) {
+    const message = `the database of ${member.name} is at revision ${content.revision}, and was at ${order.revision}`;
+    throw new QuorateError("E_CHANGED", message);
+  }
+  const id = order.memberId;
+  const self = {
+    id,
+    name: member.name,
+    peerUrls: [member.peer.url],
+    clientUrls: [member.client.url],
+    isLearner: false,
+  };
+  const removed = new Set([...order.removed, ...content.removed, ...membershipIn(v2).removed]);
+  removed.delete(id);
+  const membership = { members: [self], removed: [...removed], clusterVersion: content.clusterVersion };
+  const bumpTo = BigInt(order.bumpTo) > content.revision ? BigInt(order.bumpTo) : undefined;
+  const alone = withMembership(v2, membership);
+  const snapshot: RaftSnapshot = {
+    index: BigInt(order.keep) + 1n,
+    term: BigInt(order.term),
+    voters: [id],
+    learners: [],
+    v2Store: v2StoreJson(bumpTo === undefined ? alone : withSkippedIndexes(alone, skippedV2Indexes)),
+  };
+  const { index, term } = snapshot;
+  setDatabaseState(databaseIn(data), { index, term, membership, clearsAlarms: true, bumpTo });
+  await writeRaftFiles(data, order, snapshot);
+  return bumpTo ?? content.revision;
+}
+
+async function filesOf(data: string, areSent: boolean): Promise<SalvagedFile[]> {
+  const files: SalvagedFile[] = [];
+  for (const folder of ["snap", "wal"] as const) {
+    for (const name of await readdir(partOf(data, folder))) {
+      const file = join(partOf(data, folder), name);
+      const sha256 = areSent ? await sha256Of(file) : undefined;
+      files.push({ folder, name, file, length: (await stat(file)).size, sha256 });
+    }
+  }
+  return files;
+}
+
+async function sha256Of(file: string): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of createReadStream(file, { highWaterMark: 1 << 20 })) hash.update(chunk as Buffer);
+  return hash.digest("hex");
+}
+
+/** At its start, etcd visits every page of the database and decodes every key. */
+async function tryOut({ program, order, folder }: Gathering, made: string, revision: bigint): Promise<void> {
+  const data = join(folder, "trial");
+  await cp(made, data, { recursive: true, mode: constants.COPYFILE_FICLONE }).catch((error: Error) => {
+    throw new QuorateError("E_SCRATCH_ETCD", `the new data cannot be copied: ${error.message}`, { where: data });
+  });
+  const flags = ["--heartbeat-interval=10", "--election-timeout=100"];
+  const faults = await runUntil(program, { data, flags, purpose: "serve the new data" }, (member) =>
+    faultsOf(member, revision, BigInt(order.term)).catch(ifEtcdFails(undefined)),
+  );
+  if (faults.length > 0) throw new QuorateError("E_SCRATCH_ETCD", `on the new data, etcd has ${faults.join(", ")}`);
+}
+
+async function faultsOf(member: Member, revision: bigint, term: bigint): Promise<string[]> {
+  await member.proveQuorum(2_000);
+  const status = await member.status(deadline);
+  const { members } = await member.memberList(deadline);
+  return [
+    ...(status.revision < revision ? [`revision ${status.revision} instead of ${revision}`] : []),
+    ...(status.raftTerm < term ? [`term ${status.raftTerm} instead of ${term}`] : []),
+    ...(members.length === 1 ? [] : [`${members.length} members instead of one`]),
+  ];
+}

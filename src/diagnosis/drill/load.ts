@@ -1,0 +1,44 @@
+/** The workload of a drill on the operator's cluster. */
+import type { Spec } from "../../cluster-file/spec.js";
+import { invariant } from "../../base/errors/errors.js";
+import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
+import { prefixEnd } from "../../adapters/etcd/keys/bytes.js";
+import { clientOf } from "./clients/client.js";
+import { startWorkload, type Workload } from "./clients/workload.js";
+
+/** Drills write and delete keys only below this prefix. */
+export const drillPrefix = "quorate-drill/";
+
+/** @param urls client URLs of the voters @throws QuorateError E_DRILL when the first keys cannot be written */
+export async function startLoad(spec: Spec, cluster: Cluster, urls: readonly string[], run: string): Promise<Workload> {
+  const clients = await Promise.all(urls.map((url) => clientOf(cluster.member(url))));
+  const electionMs = Number(spec.etcd.settings["election-timeout"]) || 1_000;
+  return startWorkload({
+    endpoints: () => urls,
+    open(url) {
+      const client = clients[urls.indexOf(url)];
+      invariant(client !== undefined, `${url} is one of the endpoints`);
+      return client;
+    },
+    // The member list may have URLs that this machine cannot reach.
+    sync: "never",
+    prefix: `${drillPrefix}${run}/`,
+    attempt: Math.max(500, electionMs / 2),
+    // An election starts within two timeouts, and may have to be repeated.
+    overall: Math.max(10_000, 10 * electionMs),
+  });
+}
+
+/** Deletes the keys of all drills, also of those that were killed. Needs the lock. @returns whether it succeeded */
+export async function removeDrillKeys(cluster: Cluster, urls: readonly string[]): Promise<boolean> {
+  for (const url of urls) {
+    try {
+      const { kv } = await cluster.member(url).keys();
+      await kv.deleteRange(drillPrefix, { rangeEnd: prefixEnd(drillPrefix) }, { deadline: 5_000 });
+      return true;
+    } catch (error) {
+      if (!(error instanceof EtcdError)) throw error;
+    }
+  }
+  return false;
+}

@@ -1,0 +1,252 @@
+/** Applies a plan, and reports everything as events. */
+import { randomBytes } from "node:crypto";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Host, HostObservation } from "../../adapters/host/host.js";
+import { equal } from "../observe/facts.js";
+import { completed, observeEndpoints } from "../observe/observe.js";
+import type { Observation } from "../observe/observation.js";
+import { formatQuorum, observedQuorum } from "../observe/quorum.js";
+import { questionFor } from "../observe/question.js";
+import { stateOwnerOf } from "../plan/desired.js";
+import type { Deviation } from "../conformance/deviation.js";
+import type { Expectation } from "../conformance/expectation.js";
+import { goals } from "../plan/goals/goals.js";
+import type { Plan } from "../plan/plan.js";
+import { refused } from "../plan/plan.js";
+import { everyPlace, memberNamed, type Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+import type { Emit, Failure, Listener, Outcome } from "./events.js";
+import { causeNow } from "./explain-failure.js";
+import { Journal } from "./journal.js";
+import { holderOf, takeLock } from "./lock.js";
+import { observeFinally } from "./final-observation.js";
+import { confirm, performStage, type StageContext } from "./perform-stage.js";
+import { recordReached, recordKnownMembers, recordUnexpectedMembers } from "./known-members.js";
+import { keepsQuorum, reportRestoredQuorum } from "./quorum-watch.js";
+import { Silence } from "./silence.js";
+import { failureOf, emitRest, type Begun } from "./step-events.js";
+import { Watcher } from "./watcher.js";
+
+export interface ApplyOptions {
+  readonly spec: Spec;
+  readonly world: World;
+  readonly plan: Plan;
+  /** Releases that were checked on the hosts when the plan was made. */
+  readonly versions: readonly string[];
+  /** The state with which the cluster is compared at the end. */
+  readonly expected: Expectation;
+  /** Plans again from a new observation, under the lock. The plan is applied only if the stages are the same. */
+  readonly replan: (observation: Observation) => Promise<Plan>;
+  /** The operator's command line, for the lock and the journal. */
+  readonly command: string;
+  /** Text of the cluster file that is applied; without it, `undo` cannot return to this run. */
+  readonly file?: string;
+  readonly listen?: Listener;
+  /** Aborting ends the run after the current stage; a later run can continue from there. */
+  readonly signal?: AbortSignal;
+  /** Wraps the stages in other work under the same lock, such as the clients of a drill. */
+  readonly around?: (stages: () => Promise<StagesResult>, run: string) => Promise<StagesResult>;
+  /** Has the last word on how the run ends, before the journal records that. */
+  readonly conclude?: (ended: Ending & Pick<Report, "run" | "deviations">) => Promise<Ending>;
+  /** Take over the lock if another run holds it. */
+  readonly steal?: boolean;
+}
+
+export interface Report {
+  readonly run: string;
+  readonly outcome: Outcome;
+  readonly failure: Failure | undefined;
+  /** Deviations from the desired state after all steps; empty when the run failed or was interrupted. */
+  readonly deviations: readonly Deviation[];
+  readonly stagesDone: number;
+  readonly milliseconds: number;
+}
+
+const finalCheck = { title: "compare the cluster with its file", steps: [] };
+
+export type Ending = Pick<Report, "outcome" | "failure">;
+
+export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone">;
+
+/**
+ * @returns the result, which includes failures of steps
+ * @throws QuorateError before any step: E_REFUSED, E_LOCKED, E_CHANGED, E_JOURNAL, and errors of taking the lock;
+ * E_JOURNAL also at the end, when the record could not be completed
+ */
+export async function apply(options: ApplyOptions): Promise<Report> {
+  const { spec, world, plan, signal } = options;
+  if (refused(plan)) throw new QuorateError("E_REFUSED", "the plan has problems that must be resolved first");
+  const begun = world.clock.now();
+  const started = world.clock.elapsed();
+  const run = runName(begun);
+  const journal = new Journal(world.ledger, run, stateOwnerOf(spec));
+  const emit: Emit = (body) => {
+    const event = { at: new Date(world.clock.now()).toISOString(), run, ...body };
+    journal.record(event);
+    silence.hear(body);
+    options.listen?.(event);
+  };
+  const silence = new Silence({ emit, findCause: () => causeNow(spec, world) });
+  const holder = holderOf(options.command, run, begun);
+  const hosts = reachableHosts(options);
+  const observed: Record<string, HostObservation> = {};
+  const lock = await takeLock(hosts, holder, {
+    steal: options.steal ?? false,
+    alongside: (host) => observeHost(host, options, observed),
+  });
+  let acting = false;
+  try {
+    await lock.alongside;
+    const observation = await observeLocked(options, observed);
+    const again = await options.replan(observation);
+    if (refused(again) || !equal(again.stages, plan.stages))
+      throw new QuorateError("E_CHANGED", "hosts or members have changed since the plan was made");
+    const { command, file } = options;
+    const { operator, machine } = holder;
+    emit({ type: "run-started", command, operator, machine, plan, file });
+    const formed = await world.ledger.formed();
+    await recordUnexpectedMembers(world, spec, observation);
+    if (goals[plan.goal].fulfilsFile === true) {
+      if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
+      await recordKnownMembers(world, spec, plan);
+    }
+    await journal.synced();
+    acting = true;
+    const watcher = new Watcher({
+      spec,
+      world,
+      versions: options.versions,
+      observation,
+      formed,
+      saved: plan.before.saved,
+      emit,
+    });
+    const stages = (): Promise<StagesResult> =>
+      runStages(
+        plan,
+        {
+          spec,
+          world,
+          watcher,
+          journal,
+          emit,
+          keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
+        },
+        silence,
+        signal,
+      );
+    const result = await (options.around?.(stages, run) ?? stages());
+    const { versions, expected } = options;
+    const look = { world, watcher, expected, versions, before: observation };
+    const deviations = result.outcome === "done" ? await silence.during(finalCheck, () => observeFinally(look)) : [];
+    const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");
+    const ending: Ending = {
+      outcome: result.outcome === "done" && isShort ? "degraded" : result.outcome,
+      failure: result.failure,
+    };
+    const { outcome, failure } = (await options.conclude?.({ ...ending, run, deviations })) ?? ending;
+    if (outcome === "done" && goals[plan.goal].fulfilsFile === true)
+      await recordReached(world, spec, plan, watcher.facts());
+    if (outcome === "done" && goals[plan.goal].clearsHosts === true) await world.ledger.forget();
+    const milliseconds = world.clock.elapsed() - started;
+    emit({
+      type: "run-finished",
+      outcome,
+      milliseconds,
+      deviations: deviations.length > 0 ? deviations : undefined,
+      failure,
+    });
+    await journal.synced();
+    return { run, outcome, failure, deviations, stagesDone: result.stagesDone, milliseconds };
+  } finally {
+    // The lock is released after the last journal lines, in the same round trip.
+    const sent = acting ? sendJournal(options, hosts, journal) : undefined;
+    await Promise.allSettled([journal.synced(), sent, lock.release()]);
+  }
+}
+
+async function runStages(
+  plan: Plan,
+  stageContext: StageContext,
+  silence: Silence,
+  signal: AbortSignal | undefined,
+): Promise<StagesResult> {
+  let stagesDone = 0;
+  const unconfirmed: Begun[] = [];
+  // The list is emptied first, so that each step is reported once, even when confirming fails.
+  const confirmAll = (): Promise<void> => confirm(unconfirmed.splice(0), stageContext);
+  const quorumNow = async (): Promise<string | undefined> => {
+    if (unconfirmed.length > 0) return undefined;
+    await stageContext.watcher.observeCluster();
+    // The wait that saw the loss may have ended before it looked again.
+    reportRestoredQuorum(stageContext);
+    return formatQuorum(observedQuorum(stageContext.watcher.facts()));
+  };
+  try {
+    for (const [index, stage] of plan.stages.entries()) {
+      if (signal?.aborted === true) {
+        await confirmAll();
+        return { outcome: "interrupted", failure: undefined, stagesDone };
+      }
+      stageContext.emit({ type: "stage-started", stage: index, title: stage.title });
+      const before = unconfirmed.length;
+      await silence.during(stage, async () => {
+        await performStage(index, stage, stageContext, unconfirmed);
+        if (unconfirmed.length === before || stage === plan.stages.at(-1)) await confirmAll();
+      });
+      stageContext.emit({ type: "stage-done", stage: index, quorum: await quorumNow() });
+      stagesDone += 1;
+    }
+    return { outcome: "done", failure: undefined, stagesDone };
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error;
+    await emitRest(unconfirmed, new Map(), stageContext);
+    return { outcome: "failed", failure: failureOf(error), stagesDone };
+  }
+}
+
+function reachableHosts({ spec, world, plan }: ApplyOptions): Host[] {
+  return everyPlace(spec)
+    .filter(({ name }) => plan.before.members[name]?.reachable === "yes")
+    .map(({ name }) => world.host(name));
+}
+
+async function observeHost(
+  host: Host,
+  { spec, versions }: ApplyOptions,
+  observed: Record<string, HostObservation>,
+): Promise<void> {
+  observed[host.name] = await host.observe(questionFor(spec, memberNamed(spec, host.name), versions));
+}
+
+async function observeLocked(
+  { spec, world, plan }: ApplyOptions,
+  observed: Record<string, HostObservation>,
+): Promise<Observation> {
+  const at = world.clock.now();
+  const hosts: Record<string, HostObservation> = {};
+  for (const { name } of everyPlace(spec)) {
+    hosts[name] = observed[name] ?? { reach: "unreachable", error: unreachableBefore(plan, name) };
+  }
+  return completed(spec, world, { at, hosts, etcd: await observeEndpoints(spec, world) });
+}
+
+function unreachableBefore(plan: Plan, name: string): QuorateError {
+  const problem = plan.problems.find(({ member }) => member === name);
+  return new QuorateError(
+    "E_HOST_UNREACHABLE",
+    problem?.message ?? `the host of ${name} was unreachable when the plan was made`,
+    {
+      where: name,
+    },
+  );
+}
+
+async function sendJournal({ spec, plan }: ApplyOptions, hosts: readonly Host[], journal: Journal): Promise<void> {
+  if (goals[plan.goal].clearsHosts === true) return;
+  await Promise.allSettled(hosts.map((host) => host.act(journal.outstanding(memberNamed(spec, host.name)))));
+}
+
+/** Names sort by time; the random suffix separates runs that start at the same time. */
+export const runName = (at: number): string =>
+  `${new Date(at).toISOString().replace(/[:.]/g, "-")}-${randomBytes(3).toString("hex")}`;

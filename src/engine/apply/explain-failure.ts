@@ -1,0 +1,42 @@
+/** Adds the cause to the failure of a wait, from the logs of all members. */
+import type { Spec } from "../../cluster-file/spec.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import type { Cause } from "../observe/causes/cause.js";
+import { explainCauses } from "../observe/causes/explain.js";
+import { findConnectionCauses } from "../observe/causes/find-causes.js";
+import { gatherEvidence } from "../observe/causes/gather.js";
+import type { World } from "../../world/world.js";
+
+/** Failures that only say what did not happen. */
+const symptoms: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_NO_EFFECT", "E_NO_QUORUM", "E_NOT_SERVING"];
+
+/** To be called before a member is stopped or put back, which ends the fault. @returns the error to report */
+export async function explainFailure(error: unknown, spec: Spec, world: World): Promise<unknown> {
+  if (!(error instanceof QuorateError) || !symptoms.includes(error.code)) return error;
+  const causes = await causesNow(spec, world);
+  if (causes.length === 0 && error.code !== "E_NOT_CONNECTED") return error;
+  const { text, next } = explainCauses(causes, error.details.where ?? "MEMBER");
+  return new QuorateError(error.code, `${error.message}. ${text}`, { ...error.details, next });
+}
+
+/** @returns why members are not connected, in words; undefined when that is not known */
+export async function causeNow(spec: Spec, world: World): Promise<string | undefined> {
+  const causes = await causesNow(spec, world);
+  return causes.length === 0 ? undefined : explainCauses(causes, "MEMBER").text;
+}
+
+/** Causes that no waiting ends, unlike a peer that does not answer while it reads a large database. */
+const lasting = ["ca-expired", "certificate-expired", "certificate-refused", "source-address"];
+
+export const hasLastingCause = async (spec: Spec, world: World): Promise<boolean> =>
+  (await causesNow(spec, world)).some(({ id }) => lasting.includes(id));
+
+async function causesNow(spec: Spec, world: World): Promise<Cause[]> {
+  try {
+    return findConnectionCauses(await gatherEvidence(spec, world));
+  } catch (error) {
+    // The failure that is to be explained matters more than this one.
+    if (error instanceof QuorateError) return [];
+    throw error;
+  }
+}

@@ -1,0 +1,109 @@
+/** The check at the end of a run: observes everything again, and compares it with the desired state. */
+import { QuorateError } from "../../base/errors/errors.js";
+import { EtcdError } from "../../adapters/etcd/cluster.js";
+import type { Deviation } from "../conformance/deviation.js";
+import type { Evidence, Expectation, UnexpectedMember } from "../conformance/expectation.js";
+import { deviationsFrom } from "../conformance/judge.js";
+import { unexpectedMembersIn } from "../conformance/unexpected-members.js";
+import { servingUrl, type Observation } from "../observe/observation.js";
+import { observe, observeEndpoint, peersIn } from "../observe/observe.js";
+import type { World } from "../../world/world.js";
+import type { Watcher } from "./watcher.js";
+
+/** Milliseconds for elections, for connections and for members to catch up. */
+const settlingTime = 60_000;
+/** Milliseconds between two observations: half of the time waited so far, within 50 and 1,000. */
+const pauseAfter = (waited: number): number => Math.min(1_000, Math.max(50, waited / 2));
+/** Milliseconds for one request. */
+const deadline = 2_000;
+
+export interface FinalObservation {
+  readonly world: World;
+  readonly watcher: Watcher;
+  readonly expected: Expectation;
+  /** Releases to check on the hosts. */
+  readonly versions: readonly string[];
+  /** Observation from the start of the run; needed for unexpected members when etcd no longer serves at the end. */
+  readonly before: Observation;
+}
+
+/** @returns the deviations: at once when one is not transient, or else when none is left or at the timeout */
+export async function observeFinally(look: FinalObservation): Promise<Deviation[]> {
+  const { clock } = look.world;
+  const begun = clock.elapsed();
+  const until = begun + Math.max(settlingTime, look.watcher.connectTimeout);
+  for (;;) {
+    const deviations = deviationsFrom(look.expected, await gather(look));
+    if (deviations.length === 0) return deviations;
+    const mayPass = look.watcher.awaitsProof() || deviations.every(({ transient }) => transient === true);
+    if (!mayPass || clock.elapsed() >= until) return deviations;
+    await clock.sleep(pauseAfter(clock.elapsed() - begun));
+  }
+}
+
+async function gather({ world, watcher, expected, versions, before }: FinalObservation): Promise<Evidence> {
+  const observed = await observe(expected.spec, world, versions, { streams: watcher.needsStreams });
+  const etcd = watcher.proven(observed.etcd, observed.hosts);
+  const observation = { ...observed, etcd, peers: peersIn(expected.spec, etcd) };
+  const unexpectedMembers = new Map(
+    [...unexpectedMembersIn(expected.spec, before), ...unexpectedMembersIn(expected.spec, observation)].map((one) => [
+      one.id,
+      one,
+    ]),
+  );
+  return {
+    observation,
+    unexpectedMembers: await Promise.all([...unexpectedMembers.values()].map((one) => askUnexpectedMember(world, one))),
+    unwritten: await unwritten(world, expected, observation),
+    uncompacted: await uncompacted(world, expected, observation),
+  };
+}
+
+async function askUnexpectedMember(
+  { cluster }: World,
+  unexpected: UnexpectedMember & { readonly clientUrls: readonly string[] },
+): Promise<UnexpectedMember> {
+  for (const url of unexpected.clientUrls) {
+    const endpoint = await observeEndpoint(cluster.member(url), deadline);
+    if (endpoint.state !== "silent") return { ...unexpected, endpoint };
+  }
+  return { ...unexpected, endpoint: undefined };
+}
+
+async function unwritten(
+  { cluster, keyWriter }: World,
+  { spec }: Expectation,
+  { etcd }: Observation,
+): Promise<Evidence["unwritten"]> {
+  if (keyWriter === undefined) return undefined;
+  for (const member of spec.members.filter(({ name }) => etcd[name]?.state === "serving")) {
+    try {
+      return await keyWriter.unwritten(cluster.member(servingUrl({ etcd }, member)));
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error;
+    }
+  }
+  return "unknown";
+}
+
+async function uncompacted(
+  { cluster }: World,
+  { spec, compactTo = "" }: Expectation,
+  { etcd }: Observation,
+): Promise<Evidence["uncompacted"]> {
+  if (compactTo === "") return undefined;
+  const serving = spec.members.filter(({ name }) => etcd[name]?.state === "serving");
+  const answers = await Promise.all(
+    serving.map(async (member): Promise<[string, "answers" | "unknown"][]> => {
+      const { name } = member;
+      try {
+        const asked = cluster.member(servingUrl({ etcd }, member));
+        return (await asked.isCompacted(BigInt(compactTo), deadline)) ? [] : [[name, "answers"]];
+      } catch (error) {
+        if (!(error instanceof EtcdError)) throw error;
+        return [[name, "unknown"]];
+      }
+    }),
+  );
+  return Object.fromEntries(answers.flat());
+}

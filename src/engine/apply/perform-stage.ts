@@ -1,0 +1,229 @@
+/** Performs one stage: members in parallel, each member's steps in order, then a check that all steps took effect. */
+import type { Stage } from "../plan/plan.js";
+import { servingUrl } from "../observe/observation.js";
+import { everyone, memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { failsAs } from "../steps/ask-cluster.js";
+import { effectOf, kindOf, type Step } from "../steps/kinds.js";
+import { affectsMember, type StepContext } from "../steps/step.js";
+import type { Clock } from "../../base/time/clock.js";
+import type { Emit } from "./events.js";
+import type { Journal } from "./journal.js";
+import { explainFailure } from "./explain-failure.js";
+import { putBack } from "./restore-member.js";
+import { QuorumWatch, type Waiting } from "./quorum-watch.js";
+import { missing, waitForEffect, waitForGuard } from "./wait.js";
+import { emitDone, emitRest, type Begun } from "./step-events.js";
+
+export interface StageContext extends Waiting {
+  readonly spec: Spec;
+  readonly journal: Journal;
+  readonly emit: Emit;
+}
+
+/** Sources in which the effect of a step is checked. */
+const elsewhere = ["peer", "client", "cluster", "connections", "auth"] as const;
+const everywhere = ["host", ...elsewhere] as const;
+
+/** The error of each failed step. */
+type Failures = Map<Begun, unknown>;
+
+/**
+ * @param unconfirmed receives the steps whose effect on the host is still to be confirmed
+ * @throws the error of the first failed step, after the steps of all members have ended
+ */
+export async function performStage(
+  index: number,
+  stage: Stage,
+  stageContext: StageContext,
+  unconfirmed: Begun[],
+): Promise<void> {
+  const members = [...new Set(stage.steps.map(({ member }) => member))];
+  const outcomes = await Promise.allSettled(
+    members.map((member) => {
+      const since = stageContext.world.clock.elapsed();
+      const begun = stage.steps.map((step, position) => ({ id: `${index + 1}.${position + 1}`, step, since }));
+      const own = begun.filter(({ step }) => step.member === member);
+      return performMember(member, own, stageContext, unconfirmed);
+    }),
+  );
+  const failed = outcomes.find((outcome) => outcome.status === "rejected");
+  if (failed !== undefined) throw failed.reason;
+}
+
+async function performMember(
+  member: string,
+  steps: readonly Begun[],
+  stageContext: StageContext,
+  unconfirmed: Begun[],
+): Promise<void> {
+  const { begun, failures } = await actAll(member, steps, stageContext);
+  if (failures.size === 0) await seeAll(begun, failures, stageContext);
+  if (failures.size > 0) {
+    for (const [one, error] of failures) {
+      const explained = await explainFailure(error, stageContext.spec, stageContext.world);
+      failures.set(one, await putBack(one, explained, stageContext));
+    }
+    await emitRest(begun, failures, stageContext);
+    throw [...failures.values()][0];
+  }
+  for (const one of begun) {
+    if (kindOf(one.step).confirmLater === true) unconfirmed.push(one);
+    else emitDone(one, stageContext);
+  }
+}
+
+/** Sends steps on the host without waiting for each one: a host executes commands in the order of sending. */
+async function actAll(
+  member: string,
+  steps: readonly Begun[],
+  stageContext: StageContext,
+): Promise<{ begun: readonly Begun[]; failures: Failures }> {
+  const begun: Begun[] = [];
+  const running: Promise<void>[] = [];
+  const prefetched = await prefetchAll(steps, stageContext);
+  // When a prefetch fails, no step is performed.
+  if (prefetched.failures.size > 0) return { begun: steps, failures: prefetched.failures };
+  // Other members and operators may have changed these facts since planning.
+  for (const source of ["cluster", "auth"] as const)
+    if (steps.some(({ step }) => kindOf(step).guardedBy?.includes(source) === true))
+      await stageContext.watcher.look(member, source);
+  let facts = stageContext.watcher.facts();
+  for (const one of steps) {
+    const isAlone = kindOf(one.step).actsOn !== "host";
+    if (isAlone && (await hasFailed(Promise.all(running)))) break;
+    const acted = waitForGuard(one.step, facts, stageContext);
+    const refused = await hasFailed(acted);
+    const performed = refused ? acted : performStep(one, stageContext, prefetched.of);
+    performed.catch(() => undefined); // Checked below, when all have ended.
+    begun.push(one);
+    running.push(performed);
+    if (refused || (isAlone && (await hasFailed(performed)))) break;
+    facts = effectOf(one.step, facts);
+  }
+  await new Promise(setImmediate); // Let the steps send first: the observation follows in the same round trip.
+  const hostObserved = willBeSeenOnHost(steps, stageContext) ? stageContext.watcher.look(member, "host") : undefined;
+  const [outcomes] = await Promise.all([Promise.allSettled(running), hostObserved]);
+  const failures: Failures = new Map();
+  for (const [index, one] of begun.entries()) {
+    const outcome = outcomes[index];
+    if (outcome?.status === "rejected") failures.set(one, outcome.reason);
+  }
+  return { begun, failures };
+}
+
+const hasFailed = (work: Promise<unknown>): Promise<boolean> =>
+  work.then(
+    () => false,
+    () => true,
+  );
+
+/** The results of `prefetch` by step; undefined when no step has a prefetch. */
+type Prefetched = ReadonlyMap<Begun, unknown> | undefined;
+
+/** Reports the steps as started before it fetches anything, since that can take minutes. */
+async function prefetchAll(
+  steps: readonly Begun[],
+  stageContext: StageContext,
+): Promise<{ of: Prefetched; failures: Failures }> {
+  const failures: Failures = new Map();
+  if (steps.every(({ step }) => kindOf(step).prefetch === undefined)) return { of: undefined, failures };
+  for (const one of steps) emitStarted(one, stageContext);
+  const prefetched = new Map<Begun, unknown>();
+  await Promise.all(
+    steps.map(async (one) => {
+      try {
+        prefetched.set(one, await kindOf(one.step).prefetch?.(one.step, doingOf(one, stageContext)));
+      } catch (error) {
+        failures.set(one, error);
+      }
+    }),
+  );
+  return { of: prefetched, failures };
+}
+
+/** Whether to observe the host right after the commands: no step affects a running member, and one changes the host. */
+function willBeSeenOnHost(steps: readonly Begun[], { watcher }: StageContext): boolean {
+  const facts = watcher.facts();
+  return (
+    steps.every(({ step }) => !affectsMember(kindOf(step).risk)) &&
+    steps.some(({ step }) => missing(step, facts).includes("host"))
+  );
+}
+
+function emitStarted({ id, step }: Begun, { emit }: StageContext): void {
+  emit({ type: "step-started", step: id, member: step.member, title: kindOf(step).title(step) });
+}
+
+function doingOf({ id, step }: Begun, stageContext: StageContext): StepContext {
+  const { spec, world, emit, watcher } = stageContext;
+  const quorumWatch = new QuorumWatch(step.member, stageContext);
+  // A step that polls the cluster sleeps between its requests; the quorum is checked at these moments.
+  const sleep: Clock["sleep"] = async (milliseconds, signal) => {
+    await quorumWatch.look();
+    await world.clock.sleep(milliseconds, signal);
+  };
+  return {
+    spec,
+    world: { ...world, clock: { ...world.clock, sleep } },
+    hostOf: (member) => watcher.host(member),
+    urlOf: (member) => servingUrl(watcher.observation(), memberNamed(spec, member)),
+    progress: (done, total, what) => emit({ type: "step-progress", step: id, member: step.member, done, total, what }),
+    warn: (message) => emit({ type: "step-warning", step: id, member: step.member, message }),
+  };
+}
+
+const startsProcess = (step: Step): boolean => ["starts", "restarts"].includes(kindOf(step).process ?? "");
+
+async function seeAll(begun: readonly Begun[], failures: Failures, stageContext: StageContext): Promise<void> {
+  for (const one of begun) {
+    // Earlier answers of the member's API say nothing about the new process.
+    if (startsProcess(one.step)) stageContext.watcher.forget(one.step.member);
+    try {
+      await waitForEffect(one.step, kindOf(one.step).confirmLater === true ? elsewhere : everywhere, stageContext);
+    } catch (error) {
+      failures.set(one, error);
+      return;
+    }
+  }
+}
+
+async function performStep(one: Begun, stageContext: StageContext, prefetched: Prefetched): Promise<void> {
+  const { step } = one;
+  const { spec, world, journal } = stageContext;
+  const kind = kindOf(step);
+  if (prefetched === undefined) emitStarted(one, stageContext);
+  const member = everyone(spec).find(({ name }) => name === step.member);
+  // The host may be unreachable, for example when that is why its member is removed.
+  const isThere = stageContext.watcher.host(step.member)?.reach === "reachable";
+  const lines = member === undefined || !isThere || kind.clearsHost === true ? [] : journal.outstanding(member);
+  const journalled = lines.length === 0 ? undefined : world.host(step.member).act(lines);
+  if (startsProcess(step)) stageContext.watcher.expectStart(step.member);
+  const acted = kind.run(step, doingOf(one, stageContext), prefetched?.get(one));
+  // The member may have just failed. That is a failed step, not an internal error of quorate.
+  const failed = failsAs("E_CHANGE_REFUSED", "the request to etcd failed", step.member);
+  await Promise.all([journalled, acted]).catch(failed);
+}
+
+/**
+ * Observes hosts first, since a member can only be expected to serve when enough others run.
+ * @throws the error of the first step that is not confirmed, after all steps were checked
+ */
+export async function confirm(unconfirmed: readonly Begun[], stageContext: StageContext): Promise<void> {
+  const facts = stageContext.watcher.facts();
+  const open = unconfirmed.filter(({ step }) => missing(step, facts).includes("host"));
+  await Promise.all(open.map(({ step }) => stageContext.watcher.look(step.member, "host")));
+  const outcomes = await Promise.allSettled(
+    unconfirmed.map(async (one) => {
+      try {
+        await waitForEffect(one.step, everywhere, stageContext);
+      } catch (failure) {
+        const error = await explainFailure(failure, stageContext.spec, stageContext.world);
+        await emitRest([one], new Map([[one, error]]), stageContext);
+        throw error;
+      }
+      emitDone(one, stageContext);
+    }),
+  );
+  const failed = outcomes.find((outcome) => outcome.status === "rejected");
+  if (failed !== undefined) throw failed.reason;
+}

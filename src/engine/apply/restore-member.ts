@@ -1,0 +1,105 @@
+/** Restarts a member with its earlier settings when it fails after a restart with new ones. */
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import type { Facts } from "../observe/facts.js";
+import { isHealthy, isVoter } from "../observe/quorum.js";
+import { lineOf } from "../../base/versions/versions.js";
+import { configIn } from "../observe/unit-flags.js";
+import { installing } from "../steps/install-unit.js";
+import { bringBack } from "../steps/drop-ins.js";
+import { kindOf } from "../steps/kinds.js";
+import { isUnitOf, stopAndStart, type RestartWithUnit } from "../steps/restart-member.js";
+import type { StageContext } from "./perform-stage.js";
+import type { Begun } from "./step-events.js";
+
+/** Failures of the member itself; others, such as a lost connection to its host, leave no way to restore it. */
+const curable: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_MEMBER_FAILED", "E_NO_EFFECT"];
+
+/** Milliseconds between two checks whether the member serves and is connected again. */
+const pause = 500;
+
+/** @returns the error to report: the original one with the result of the restore. Never throws errors of the host. */
+export async function putBack(one: Begun, error: unknown, stageContext: StageContext): Promise<unknown> {
+  const step = kindOf(one.step).restart?.(one.step);
+  if (step === undefined || !(error instanceof QuorateError) || !curable.includes(error.code)) return error;
+  const { member } = step;
+  const found = await unitBefore(step, stageContext);
+  if ("reason" in found)
+    return withOutcome(error, `${member} was not restored to its earlier settings: ${found.reason}`);
+  try {
+    await startAsBefore(step, found.text, stageContext);
+  } catch (failure) {
+    if (!(failure instanceof QuorateError)) throw failure;
+    return withOutcome(error, `${member} could not be restored to its earlier settings: ${failure.message}`);
+  }
+  const healthy = await isHealthyAgain(member, stageContext);
+  stageContext.emit({ type: "member-put-back", step: one.id, member, healthy });
+  const now = healthy ? "is healthy again" : `is not healthy ${stageContext.watcher.connectTimeout / 1000} s later`;
+  return withOutcome(error, `${member} was restored to its earlier settings, and ${now}`);
+}
+
+const withOutcome = ({ code, message, details }: QuorateError, outcome: string): QuorateError =>
+  new QuorateError(code, `${message}. ${outcome}`, details);
+
+/**
+ * @returns the text of the earlier unit, or the reason why the member must not be restored. The text is undefined when
+ * the earlier unit belongs to a package: it applies again once quorate's unit is removed.
+ */
+async function unitBefore(
+  { member, version, file, before }: RestartWithUnit,
+  { watcher }: StageContext,
+): Promise<{ readonly text: string | undefined } | { readonly reason: string }> {
+  if (before === undefined) return { reason: "this change cannot be reverted" };
+  await watcher.look(member, "host");
+  const host = watcher.host(member);
+  if (host?.reach !== "reachable") return { reason: "its host cannot be reached" };
+  const ofPackage = before.adoptedUnit === "absent";
+  const text = ofPackage ? undefined : host.texts[before.kept];
+  if (!ofPackage && (text === undefined || !isUnitOf(text, before)))
+    return { reason: "its earlier unit file is no longer available" };
+  const facts = watcher.facts();
+  const hasMoved = text !== undefined && configIn(text) !== undefined && listensAt(text) !== listensAt(file.text);
+  if (hasMoved || facts.members[member]?.listedPeerUrl !== before.listedPeerUrl)
+    return { reason: "its address has changed" };
+  // When every member runs a newer minor version, the cluster version follows, and older binaries are refused.
+  if (lineOf(version) !== lineOf(before.version) && !anotherRuns(lineOf(before.version), facts, member))
+    return {
+      reason: `no other member runs etcd ${lineOf(before.version)} any more, so the cluster may refuse that version`,
+    };
+  return { text };
+}
+
+const listensAt = (text: string): string | undefined => /--listen-peer-urls=([^\s"']+)/.exec(text)?.[1];
+
+const anotherRuns = (line: string, facts: Facts, member: string): boolean =>
+  Object.entries(facts.members).some(
+    ([name, other]) => name !== member && isVoter(other) && other.version !== "" && lineOf(other.version) === line,
+  );
+
+async function startAsBefore(
+  { member, unit, file }: RestartWithUnit,
+  text: string | undefined,
+  stageContext: StageContext,
+): Promise<void> {
+  await stageContext.world
+    .host(member)
+    .act([
+      ...bringBack(file.path, file.dropIns ?? []),
+      ...(text === undefined
+        ? ([{ do: "remove", path: file.path }, { do: "reload-units" }] as const)
+        : installing(unit, { ...file, text, dropIns: [] })),
+      ...stopAndStart(unit),
+    ]);
+}
+
+async function isHealthyAgain(member: string, { world, watcher }: StageContext): Promise<boolean> {
+  const until = world.clock.elapsed() + watcher.connectTimeout;
+  watcher.forget(member);
+  for (;;) {
+    await watcher.observeCluster();
+    await watcher.observeConnections();
+    const facts = watcher.facts().members[member];
+    if (facts !== undefined && isHealthy(facts)) return true;
+    if (world.clock.elapsed() >= until) return false;
+    await world.clock.sleep(pause);
+  }
+}

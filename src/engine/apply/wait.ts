@@ -1,0 +1,150 @@
+/** Waits until a guard allows a step, and until the effect of a step is observed. */
+import { QuorateError } from "../../base/errors/errors.js";
+import { failureIn } from "../observe/etcd-failure.js";
+import { equal, type Facts } from "../observe/facts.js";
+import { restartsTolerated } from "../plan/crash-looping.js";
+import { effectOf, kindOf, type Step } from "../steps/kinds.js";
+import { affectsMember, type FactSource, type Refusal } from "../steps/step.js";
+import { hasLastingCause } from "./explain-failure.js";
+import { QuorumWatch, type Waiting } from "./quorum-watch.js";
+import { Connecting } from "./wait-for-connections.js";
+import { changedSources, type Watcher } from "./watcher.js";
+import { reachableHost } from "../observe/observation.js";
+
+/** Milliseconds between two checks over the network: 2 per cent of the time waited so far, within 5 and 1,000. */
+const networkPause = (waited: number): number => Math.min(1_000, Math.max(5, waited / 50));
+/** Milliseconds between two observations of a host, each of which needs a round trip. */
+const hostPause = 1_000;
+/** The same when only the host can show the effect. */
+const hostAlonePause = 100;
+/** Milliseconds between two searches for a reason why the members that a step waits for will never serve. */
+const hopelessPause = 20_000;
+
+/**
+ * @throws QuorateError with the guard's own code when the guard still refuses at the timeout, E_MEMBER_FAILED when
+ * the host reports that the process has failed, E_NO_QUORUM when the quorum is lost during the wait
+ */
+export async function waitForGuard(step: Step, before: Facts, waiting: Waiting): Promise<void> {
+  const { world, watcher } = waiting;
+  const kind = kindOf(step);
+  let refusal: Refusal | undefined = kind.guard?.(step, before);
+  const started = world.clock.elapsed();
+  let hostSeenAt = started;
+  let searchedAt = started;
+  const quorumWatch = new QuorumWatch(step.member, waiting);
+  const timeout = kind.process === "restarts" ? watcher.connectTimeout : (kind.guardTimeoutMs ?? kind.timeoutMs);
+  while (refusal !== undefined && world.clock.elapsed() - started < timeout) {
+    for (const source of kind.guardedBy ?? []) {
+      if (source === "host") {
+        if (world.clock.elapsed() - hostSeenAt < hostPause) continue;
+        hostSeenAt = world.clock.elapsed();
+      }
+      await watcher.look(step.member, source);
+    }
+    refusal = kind.guard?.(step, watcher.facts());
+    if (refusal === undefined) return;
+    await quorumWatch.look();
+    // A step without risk waits until the process serves, so a failed process ends the wait; other steps may repair it.
+    if (!affectsMember(kind.risk) && world.clock.elapsed() - hostSeenAt >= hostPause) {
+      hostSeenAt = world.clock.elapsed();
+      await watcher.look(step.member, "host");
+      throwIfGivenUp(step.member, watcher);
+    }
+    if (refusal.code === "E_NOT_SERVING" && world.clock.elapsed() - searchedAt >= hopelessPause) {
+      searchedAt = world.clock.elapsed();
+      for (const member of "members" in step ? step.members : []) {
+        await watcher.look(member, "host");
+        throwIfGivenUp(member, watcher);
+      }
+      if (await hasLastingCause(watcher.spec, world)) break;
+    }
+    await world.clock.sleep(Math.min(1_000, 4 * networkPause(world.clock.elapsed() - started)));
+  }
+  if (refusal !== undefined)
+    throw new QuorateError(refusal.code, refusal.message, { where: step.member, found: logOf(step.member, watcher) });
+}
+
+/**
+ * Observes `sources` until they show the effect of the step.
+ * @throws QuorateError E_NO_EFFECT at the timeout, E_MEMBER_FAILED when the host reports that the process has failed,
+ * E_NOT_CONNECTED when it runs without connections to the other members, E_NO_QUORUM when the quorum is lost
+ */
+export async function waitForEffect(step: Step, sources: readonly FactSource[], waiting: Waiting): Promise<void> {
+  const { world, watcher } = waiting;
+  const { timeoutMs, risk, process, initialDelayMs } = kindOf(step);
+  const started = world.clock.elapsed();
+  const initialDelay = initialDelayMs?.(step) ?? 0;
+  if (initialDelay > 0) await world.clock.sleep(initialDelay);
+  let hostSeenAt = sources.includes("host") ? Number.NEGATIVE_INFINITY : started;
+  const quorumWatch = new QuorumWatch(step.member, waiting);
+  const connecting = new Connecting(step.member, world, watcher);
+  for (;;) {
+    const open = missing(step, watcher.facts()).filter((source) => sources.includes(source));
+    if (open.length === 0) return;
+    const now = world.clock.elapsed();
+    if (now - started > timeoutMs) throw noEffect(step, watcher, now - started);
+    const network = open.filter((source) => source !== "host");
+    const around = network.includes("cluster");
+    await Promise.all(
+      network
+        .filter((source) => source !== "connections" && (!around || source === "peer"))
+        .map((source) => watcher.look(step.member, source)),
+    );
+    if (around) await watcher.observeCluster();
+    await quorumWatch.look();
+    await connecting.look(network);
+    // The network is checked first: while the member is silent, the host can only show whether the process has failed.
+    const hostIsDue =
+      network.length === 0 ? now - hostSeenAt >= hostAlonePause : affectsMember(risk) && now - hostSeenAt >= hostPause;
+    if (hostIsDue) {
+      hostSeenAt = now;
+      await watcher.look(step.member, "host");
+      if (process === "starts" || process === "restarts") throwIfGivenUp(step.member, watcher);
+    }
+    if (missing(step, watcher.facts()).some((source) => sources.includes(source)))
+      await world.clock.sleep(networkPause(now - started));
+  }
+}
+
+/** The sources that do not show the effect of a step yet. */
+export function missing(step: Step, now: Facts): FactSource[] {
+  const after = effectOf(step, now);
+  const sources = changedSources(now.members[step.member], after.members[step.member]);
+  if (!equal(now.alarms, after.alarms) || now.downgrade !== after.downgrade) sources.add("cluster");
+  if (!equal(now.auth, after.auth)) sources.add("auth");
+  const others = kindOf(step).others?.(step) ?? [];
+  if (others.some((name) => !equal(now.members[name], after.members[name]))) sources.add("cluster");
+  return [...sources];
+}
+
+function throwIfGivenUp(member: string, watcher: Watcher): void {
+  const service = watcher.service(member);
+  if (service === undefined) return;
+  const { state, restarts } = service;
+  if (state !== "failed" && restarts < restartsTolerated) return;
+  const what =
+    state === "failed"
+      ? `etcd on ${member} ended right after its start`
+      : `etcd on ${member} was restarted ${restarts} times`;
+  const found = logOf(member, watcher);
+  const { cause, next } = failureIn(found.split("\n"), watcher.spec, member) ?? {};
+  const message = cause === undefined ? what : `${what}: ${cause}`;
+  throw new QuorateError("E_MEMBER_FAILED", message, { where: member, found, ...(next !== undefined && { next }) });
+}
+
+const logOf = (member: string, watcher: Watcher): string =>
+  reachableHost(watcher.observation(), member)?.service.logTail.join("\n") ?? "";
+
+function noEffect(step: Step, watcher: Watcher, waited: number): QuorateError {
+  const host = watcher.host(step.member);
+  if (host?.reach === "unreachable")
+    return new QuorateError(host.error.code, host.error.message, { ...host.error.details, where: step.member });
+  const facts = watcher.facts();
+  const [now, expected] = [facts.members[step.member], effectOf(step, facts).members[step.member]];
+  const differing = Object.keys(expected ?? {}).filter((key) => {
+    const field = key as keyof NonNullable<typeof now>;
+    return JSON.stringify(now?.[field]) !== JSON.stringify(expected?.[field]);
+  });
+  const message = `"${kindOf(step).title(step)}" did not take full effect within ${Math.round(waited / 1000)} s; still not as expected: ${differing.join(", ")}`;
+  return new QuorateError("E_NO_EFFECT", message, { where: step.member, found: logOf(step.member, watcher) });
+}

@@ -1,0 +1,239 @@
+/**
+ * Keeps the observation of a run up to date, by reading only the sources that show a step's effect. Members are polled
+ * often over the network; hosts, which need a round trip, seldom.
+ */
+import type { PeerLink } from "../../adapters/etcd/cluster.js";
+import type { HostObservation, ServiceFact } from "../../adapters/host/host.js";
+import { factsOf } from "../observe/facts-of.js";
+import { equal, withMember, type Facts, type MemberFacts } from "../observe/facts.js";
+import { servingIn, servingUrl, type Observation } from "../observe/observation.js";
+import { observeEndpoint, observeTrust, perMember, withAuth, withLinks, withPublished } from "../observe/observe.js";
+import { runningQuorum } from "../observe/quorum.js";
+import { questionFor } from "../observe/question.js";
+import { everyone, everyPlace, type Spec } from "../../cluster-file/spec.js";
+import type { FactSource } from "../steps/step.js";
+import type { World } from "../../world/world.js";
+import type { Emit } from "./events.js";
+import { dialTimeoutOf, Restarts } from "./restarts.js";
+import { StreamLogs } from "./stream-logs.js";
+import type { Formed } from "../../adapters/records/ledger.js";
+
+/** Milliseconds for one request to a member. */
+const observationDeadline = 1_000;
+/** Milliseconds for a started member to dial the others, besides the time for which a connection must be active. */
+const timeToDial = 22_000;
+
+const seenElsewhere: Partial<Record<keyof MemberFacts, FactSource>> = {
+  peer: "peer",
+  serving: "client",
+  version: "client",
+  caughtUp: "client",
+  fragmented: "client",
+  belowQuota: "client",
+  connected: "connections",
+  corrupt: "cluster",
+  storage: "cluster",
+  leader: "cluster",
+  learner: "cluster",
+  listed: "cluster",
+  listedPeerUrl: "cluster",
+};
+
+/** The sources of the facts that differ between two states of a member; empty when the states are equal. */
+export function changedSources(now: MemberFacts | undefined, expected: MemberFacts | undefined): Set<FactSource> {
+  const sources = new Set<FactSource>();
+  if (now === undefined || expected === undefined) return sources;
+  for (const key of Object.keys(expected) as (keyof MemberFacts)[]) {
+    if (!equal(now[key], expected[key])) sources.add(seenElsewhere[key] ?? "host");
+  }
+  return sources;
+}
+
+interface WatcherContext {
+  readonly spec: Spec;
+  readonly world: World;
+  readonly versions: readonly string[];
+  readonly observation: Observation;
+  readonly formed: Formed | undefined;
+  readonly saved: readonly string[];
+  readonly emit?: Emit;
+}
+
+export class Watcher {
+  readonly spec: Spec;
+  /** A lost quorum was reported and has not been restored yet. */
+  quorumLost = false;
+  /** Milliseconds for a member to be connected after its first answer. */
+  readonly connectTimeout: number;
+  readonly #world: World;
+  readonly #context: WatcherContext;
+  #observation: Observation;
+  readonly #peers = new Map<string, boolean>();
+  readonly #restarts: Restarts;
+  readonly #streamLogs: StreamLogs;
+  readonly #earlierStarts = new Map<string, string | undefined>();
+  /** By member: whether enough voters ran for a quorum right before the member was started. */
+  readonly #hadQuorum = new Map<string, boolean>();
+  /** Facts of the current observation; undefined until they are needed. */
+  #facts: Facts | undefined;
+
+  constructor(context: WatcherContext) {
+    this.spec = context.spec;
+    const dialTimeout = dialTimeoutOf(context.spec, context.observation.hosts);
+    this.#restarts = new Restarts(dialTimeout);
+    this.#streamLogs = new StreamLogs({ ...context, dialTimeout });
+    this.connectTimeout = timeToDial + dialTimeout;
+    this.#world = context.world;
+    this.#context = context;
+    this.#observation = context.observation;
+  }
+
+  facts(): Facts {
+    this.#facts ??= this.#fold();
+    return this.#facts;
+  }
+
+  #fold(): Facts {
+    const { versions, formed, saved } = this.#context;
+    let facts = factsOf(this.spec, this.#observation, versions, formed, saved);
+    for (const [name, serves] of this.#peers) {
+      if (serves) facts = withMember(facts, name, { peer: "yes" });
+    }
+    return facts;
+  }
+
+  host(name: string): HostObservation | undefined {
+    return this.#observation.hosts[name];
+  }
+
+  /** The last observation of everything. */
+  observation(): Observation {
+    return this.#observation;
+  }
+
+  /** Call before starting a member's process: from then on, the supervisor's reports on earlier starts are ignored. */
+  expectStart(name: string): void {
+    const host = this.host(name);
+    this.#earlierStarts.set(name, host?.reach === "reachable" ? host.service.invocation : undefined);
+    this.#hadQuorum.set(name, runningQuorum(this.facts()).spare >= 0);
+  }
+
+  /** The supervisor's report about a member's process; undefined while it is about a start before this run's own. */
+  service(name: string): ServiceFact | undefined {
+    const host = this.host(name);
+    if (host?.reach !== "reachable") return undefined;
+    const { invocation } = host.service;
+    return invocation !== undefined && invocation === this.#earlierStarts.get(name) ? undefined : host.service;
+  }
+
+  /** To be called after a member was started: discards its earlier answers and connections. */
+  forget(name: string): void {
+    this.#peers.delete(name);
+    this.#streamLogs.forget(name);
+    this.#restarts.note(name, this.#observation.etcd, this.#hadQuorum.get(name));
+    const silence = { state: "silent", why: "it has just been started", kind: "unreachable" } as const;
+    this.#observation = { ...this.#observation, etcd: { ...this.#observation.etcd, [name]: silence } };
+    this.#facts = undefined;
+  }
+
+  /** Observes the member's host, including the log of its process. */
+  async readLog(name: string): Promise<HostObservation | undefined> {
+    const member = everyone(this.spec).find((candidate) => candidate.name === name);
+    if (member === undefined) return undefined;
+    const question = { ...questionFor(this.spec, member, this.#context.versions), log: true };
+    return this.#world.host(name).observe(question);
+  }
+
+  /** Observes the client APIs of all members in parallel. */
+  async observeCluster(): Promise<void> {
+    const etcd = await perMember(everyone(this.spec), ({ client }) =>
+      observeEndpoint(this.#world.cluster.member(client.url), observationDeadline),
+    );
+    const observation = await withPublished(this.spec, this.#world, { ...this.#observation, etcd });
+    // Hosts may have been observed in the meantime.
+    this.#observation = { ...this.#observation, etcd: keepLinks(observation.etcd, this.#observation.etcd) };
+    this.#facts = undefined;
+  }
+
+  /** Reads the connections that all members report. @param relied whether a step depends on them */
+  async observeConnections(relied = false): Promise<void> {
+    const { clock } = this.#world;
+    const reported = (await withLinks(this.spec, this.#world, this.#observation)).etcd;
+    let etcd = this.#restarts.proven(reported, clock.elapsed(), relied);
+    if (!equal(linksOf(etcd), linksOf(reported))) {
+      const at = clock.elapsed();
+      const hosts = await this.#streamLogs.read(this.#restarts.unproven(at));
+      etcd = this.#restarts.proven(reported, at, relied, hosts);
+    }
+    this.#observation = { ...this.#observation, etcd };
+    this.#facts = undefined;
+  }
+
+  /** Whether an observation of the hosts should include their members' Raft streams. */
+  get needsStreams(): boolean {
+    return this.#restarts.hasStarted && this.spec.service.kind !== "process";
+  }
+
+  /**
+   * @returns the same answers; connections are inactive until both sides have dialled. On one machine, that is so
+   * before members that were started together elect a leader.
+   * @param hosts observed together with the answers
+   */
+  proven(etcd: Observation["etcd"], hosts: Observation["hosts"] = {}): Observation["etcd"] {
+    return this.#restarts.proven(etcd, this.#world.clock.elapsed(), this.spec.service.kind !== "process", hosts);
+  }
+
+  /** Whether `proven` withholds connections that are active. A wait for the timer is reported. */
+  awaitsProof(): boolean {
+    if (this.spec.service.kind === "process") return false;
+    const unproven = this.#restarts.unproven(this.#world.clock.elapsed());
+    this.#streamLogs.reportTimer(unproven);
+    return unproven.size > 0;
+  }
+
+  async look(name: string, source: FactSource): Promise<void> {
+    if (source === "cluster") {
+      await this.observeCluster();
+      return this.observeConnections(true);
+    }
+    if (source === "connections") return this.observeConnections(true);
+    if (source === "auth") {
+      this.#observation = await withAuth(this.spec, this.#world, this.#observation);
+      this.#facts = undefined;
+      return undefined;
+    }
+    const member = everyPlace(this.spec).find((candidate) => candidate.name === name);
+    if (member === undefined) return undefined;
+    if (source === "host") {
+      const host = await this.#world.host(name).observe(questionFor(this.spec, member, this.#context.versions));
+      const hosts = { ...this.#observation.hosts, [name]: host };
+      const trust = await observeTrust(this.spec, this.#world, hosts, this.#world.clock.now());
+      this.#observation = { ...this.#observation, hosts: { ...this.#observation.hosts, [name]: host }, ...trust };
+    } else if (source === "peer") {
+      this.#peers.set(name, await this.#world.cluster.peerServes(member.peer.url, observationDeadline));
+    } else {
+      const url = servingUrl(this.#observation, member);
+      const endpoint = { ...(await observeEndpoint(this.#world.cluster.member(url), observationDeadline)), url };
+      this.#observation = {
+        ...this.#observation,
+        etcd: { ...this.#observation.etcd, ...keepLinks({ [name]: endpoint }, this.#observation.etcd) },
+      };
+    }
+    this.#facts = undefined;
+    return undefined;
+  }
+}
+
+/** Connections are read less often than other facts; the last known ones are kept until then. */
+function keepLinks(now: Observation["etcd"], before: Observation["etcd"]): Observation["etcd"] {
+  return Object.fromEntries(
+    Object.entries(now).map(([name, endpoint]) => {
+      const known = before[name];
+      if (endpoint.state !== "serving" || known?.state !== "serving") return [name, endpoint];
+      const same = endpoint.status.memberId === known.status.memberId;
+      return [name, same ? { ...endpoint, links: known.links } : endpoint];
+    }),
+  );
+}
+
+const linksOf = (etcd: Observation["etcd"]): readonly PeerLink[] => servingIn(etcd).flatMap(({ links = [] }) => links);

@@ -1,0 +1,61 @@
+/** The desired state that a cluster is compared with, and the observations that are used. */
+import type { EndpointObservation, Observation } from "../observe/observation.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Goal } from "../plan/plan.js";
+
+export interface Expectation {
+  /** The cluster file, with the former members of the operator's records. */
+  readonly spec: Spec;
+  readonly goal: Goal;
+  /** Exact version of etcd that every member is to run. */
+  readonly version: string;
+  /** Members whose certificates were to be renewed; undefined means all. */
+  readonly only?: readonly string[] | undefined;
+  /** Cluster ID (hex) in the operator's records; undefined before the cluster is formed. */
+  readonly clusterId?: string | undefined;
+  /** Members and places whose hosts will not return, as the operator says. */
+  readonly givenUp?: readonly string[] | undefined;
+  /** The cluster that a restore was to make, or to bring back. */
+  readonly restored?:
+    | {
+        readonly clusterId: string;
+        /** The lowest revision (decimal) that it may have. */
+        readonly bumpedTo: string;
+        /** Only when the restore is undone, by changed member: whether it served before. */
+        readonly undoing?: Readonly<Record<string, { readonly served: boolean }>> | undefined;
+      }
+    | undefined;
+  /** The case that a recovery was to solve, the members that it names, and its record. */
+  readonly recovered?:
+    | {
+        readonly case: string;
+        readonly members: readonly string[];
+        readonly record?: Record<"survivor" | "copy" | "revision" | "bumpTo", string> & {
+          readonly removes: readonly string[];
+        };
+      }
+    | undefined;
+  /** The member whose data was to be replaced. */
+  readonly rebuild?: string | undefined;
+  /** Revision (decimal) up to which history was to be compacted; "" or undefined when none was. */
+  readonly compactTo?: string | undefined;
+}
+
+/** The observation of hosts and members, and results of other checks. */
+export interface Evidence {
+  readonly observation: Observation;
+  /** Members that are known only from etcd's member list, now or when the run began. */
+  readonly unexpectedMembers: readonly UnexpectedMember[];
+  /** Members, by name, that still have history that was to be compacted, or did not answer that question. */
+  readonly uncompacted?: Readonly<Record<string, "answers" | "unknown">> | undefined;
+  /** Members, by name, whose data differs from the majority's, where hashes were compared. */
+  readonly differing?: readonly string[] | undefined;
+  /** Keys that were to be written and differ from their source. */
+  readonly unwritten?: readonly string[] | "unknown" | undefined;
+}
+
+export interface UnexpectedMember {
+  readonly name: string;
+  readonly peerUrl: string;
+  readonly endpoint: EndpointObservation | undefined;
+}

@@ -1,0 +1,68 @@
+/** Whether the desired members serve as one cluster: they answer, have caught up, have one leader and are connected. */
+import type { MemberStatus } from "../../adapters/etcd/cluster.js";
+import { type EndpointObservation, type Observation, highest } from "../observe/observation.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
+
+/** Log entries that a busy cluster may write between two answers, which are taken milliseconds apart. */
+const tolerableLag = 1_000n;
+
+export function serviceDeviations(spec: Spec, observation: Observation): Deviation[] {
+  const statuses = spec.members.flatMap(({ name }) => {
+    const endpoint = observation.etcd[name];
+    return endpoint?.state === "serving" ? [{ name, status: endpoint.status }] : [];
+  });
+  return [
+    ...spec.members.flatMap(({ name }) => answerDeviations(name, observation.etcd[name])),
+    ...agreementDeviations(statuses),
+    ...statuses.flatMap(({ name, status }) => lagDeviations(name, status, statuses)),
+    ...connectionDeviations(statuses, observation),
+  ];
+}
+
+function answerDeviations(name: string, endpoint: EndpointObservation | undefined): Deviation[] {
+  if (endpoint?.state === "serving")
+    return endpoint.status.isLearner ? [transient(deviates(name, "a voter", "a learner"))] : [];
+  if (endpoint?.state === "silent") return [transient(deviates(name, "to serve clients", "no answer"))];
+  if (endpoint?.state === "denied") return [notSeen(name, "to serve clients", "it refuses to give its status")];
+  return [notSeen(name, "to serve clients", "it was not asked")];
+}
+
+type Answer = { readonly name: string; readonly status: MemberStatus };
+
+function agreementDeviations(answers: readonly Answer[]): Deviation[] {
+  const clusters = new Set(answers.map(({ status }) => status.clusterId));
+  const leaders = new Set(answers.map(({ status }) => status.leaderId));
+  const leaderless = answers.filter(({ status }) => status.leaderId === "0");
+  const [leader = ""] = leaders;
+  return [
+    ...(clusters.size > 1 ? [deviates(undefined, "one cluster", `the IDs ${[...clusters].join(", ")}`)] : []),
+    ...leaderless.map(({ name }) => transient(deviates(name, "to know a leader", "none"))),
+    ...(leaderless.length === 0 && leaders.size > 1
+      ? [transient(deviates(undefined, "one leader", `the leaders ${[...leaders].join(", ")}`))]
+      : []),
+    ...(leaderless.length === 0 && leaders.size === 1 && !answers.some(({ status }) => status.memberId === leader)
+      ? [transient(deviates(undefined, "a leader that answers", `${leader} leads and did not answer`))]
+      : []),
+  ];
+}
+
+function lagDeviations(name: string, status: MemberStatus, answers: readonly Answer[]): Deviation[] {
+  const furthest = highest([status.raftIndex, ...answers.map((other) => other.status.raftAppliedIndex)]);
+  const lag = furthest - status.raftAppliedIndex;
+  return lag <= tolerableLag ? [] : [transient(deviates(name, "caught up with the others", `${lag} entries behind`))];
+}
+
+function connectionDeviations(answers: readonly Answer[], { peers }: Observation): Deviation[] {
+  if (peers === undefined) return [];
+  return answers.flatMap(({ name }) => {
+    const connected = peers[name];
+    const others = answers.filter((other) => other.name !== name);
+    if (others.length === 0) return [];
+    if (connected === undefined)
+      return [transient(notSeen(name, "connections to the others", "it does not list them"))];
+    return others
+      .filter(({ status }) => !connected.includes(status.memberId))
+      .map((other) => transient(deviates(name, `a connection to ${other.name}`, "none")));
+  });
+}

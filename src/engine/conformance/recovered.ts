@@ -1,0 +1,57 @@
+/** After a recovery: the members are one cluster that clients can reach, and nothing of the old one runs. */
+import { fenceAddress } from "../../cluster-file/fence.js";
+import { reachableHost, servingIn, type Observation } from "../observe/observation.js";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
+import type { Evidence, Expectation } from "./expectation.js";
+import { serviceDeviations } from "./members-serve.js";
+import { membershipDeviations } from "./membership.js";
+import { alarmDeviations } from "./upkeep.js";
+
+export function recoveryDeviations({ spec, recovered }: Expectation, { observation }: Evidence): Deviation[] {
+  const { case: which, members = [], record } = recovered ?? {};
+  if (which === "old-members") return members.flatMap((name) => stillRuns(name, observation));
+  const serving = servingIn(observation.etcd);
+  if (which === "stopped")
+    return members
+      .filter((member) => !serving.some(({ name, status }) => name === member && status.leaderId !== "0"))
+      .map((name) => transient(deviates(name, "to serve with a leader", "no answer, or no leader")));
+  // The plan reports hosts that are down; their members could not join.
+  const listed = serving.flatMap(({ listing }) => listing?.members.flatMap(({ peerUrls }) => peerUrls) ?? []);
+  const there = {
+    ...spec,
+    members: spec.members.filter(({ name, peer }) => reachableHost(observation, name) || listed.includes(peer.url)),
+  };
+  const floor = [record?.bumpTo, record?.revision].map((one = "0") => BigInt(one));
+  return [
+    ...serviceDeviations(there, observation),
+    ...membershipDeviations(there, observation),
+    ...alarmDeviations(observation),
+    ...serving
+      .filter(({ status }) => record?.removes.includes(status.memberId))
+      .map(({ name }) => deviates(name, "a new member", "the old one")),
+    ...serving
+      .filter(({ status }) => floor.some((revision) => status.revision < revision))
+      .map(({ name, status }) => transient(deviates(name, "the recovered revision", `revision ${status.revision}`))),
+    ...spec.members.flatMap(({ name, paths }) => {
+      const { texts = {}, moved, data, stats, disks } = reachableHost(observation, name) ?? {};
+      const copy = `${paths.data}.${record?.copy}`;
+      const isInside = data?.kind === "member" && data.beside?.includes(`member.${record?.copy}`) === true;
+      // The copy of a linked folder lies beside the real one, where nothing is observed.
+      const isLinked = stats?.[paths.data]?.kind === "link" || disks?.[paths.data]?.real !== paths.data;
+      return [
+        ...(texts[paths.unit]?.includes(fenceAddress) === true ? [deviates(name, "open to clients", "fenced")] : []),
+        ...(name === record?.survivor && !isInside && !isLinked && moved?.includes(copy) === false
+          ? [deviates(name, `a copy in ${copy}`, "none")]
+          : []),
+      ];
+    }),
+  ];
+}
+
+function stillRuns(name: string, observation: Observation): Deviation[] {
+  const state = reachableHost(observation, name)?.service.state;
+  if (state === undefined) return [notSeen(name, "stopped", "its host cannot be reached")];
+  return state === "stopped" && observation.etcd[name]?.state === "silent"
+    ? []
+    : [deviates(name, "stopped", "it runs")];
+}

@@ -1,0 +1,48 @@
+/** Users and roles, when the file names any. */
+import type { Observation } from "../observe/observation.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
+
+export function userDeviations({ auth: desired }: Spec, { auth: observed }: Observation): Deviation[] {
+  if (desired === undefined) return [];
+  if (observed?.state !== "seen") {
+    const why = observed?.state === "refused" ? "etcd does not show them to this user" : "no member could be asked";
+    return [transient(notSeen(undefined, "the users and roles of the file", why))];
+  }
+  const users = Object.entries(desired.users).flatMap(([user, { roles }]) => {
+    const has = observed.users[user];
+    if (has === undefined) return [deviates(undefined, `the user ${user}`, "none")];
+    const stale = observed.stale.includes(user)
+      ? [deviates(undefined, `the password of ${user} as given`, "another")]
+      : [];
+    return isSame(has, roles)
+      ? stale
+      : [...stale, deviates(undefined, `${user} with ${listText(roles)}`, listText(has))];
+  });
+  const roles = Object.entries(desired.roles).flatMap(([role, grants]) => {
+    const has = observed.roles[role];
+    if (has === undefined) return [deviates(undefined, `the role ${role}`, "none")];
+    return isSame(has, grants) ? [] : [deviates(undefined, `the role ${role} with ${listText(grants)}`, listText(has))];
+  });
+  const extra = [
+    ...Object.keys(observed.users).filter((user) => desired.users[user] === undefined && user !== observed.self),
+    ...Object.keys(observed.roles).filter((role) => desired.roles[role] === undefined),
+  ];
+  return [
+    ...(observed.enabled === desired.enabled
+      ? []
+      : [deviates(undefined, `authentication ${onOff(desired.enabled)}`, onOff(observed.enabled))]),
+    ...users,
+    ...roles,
+    ...(desired.exclusive
+      ? extra.map((name) => deviates(undefined, "the users and roles of the file alone", name))
+      : []),
+  ];
+}
+
+const isSame = (a: readonly string[], b: readonly string[]): boolean =>
+  JSON.stringify(a.toSorted()) === JSON.stringify(b.toSorted());
+
+const listText = (all: readonly string[]): string => (all.length === 0 ? "nothing" : all.join(", "));
+
+const onOff = (enabled: boolean): string => (enabled ? "on" : "off");

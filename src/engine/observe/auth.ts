@@ -1,0 +1,115 @@
+/** Reads users, roles and permissions from one member; only when the cluster file has the section `auth`. */
+import { X509Certificate } from "node:crypto";
+import { EtcdError, type MemberAuth } from "../../adapters/etcd/cluster.js";
+import { rootCommonName } from "../../adapters/pki/names.js";
+import { grantText } from "../../cluster-file/grant.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+import { servingUrl, type Observation } from "./observation.js";
+import type { AuthFacts, Facts } from "./facts.js";
+
+/** Milliseconds for one request. */
+const deadline = 3_000;
+
+export type AuthObservation =
+  | {
+      readonly state: "seen";
+      /** etcd user name of quorate: the CN of its client certificate. */
+      readonly self: string;
+      readonly enabled: boolean;
+      readonly roles: Readonly<Record<string, readonly string[]>>;
+      /** Roles of each user. */
+      readonly users: Readonly<Record<string, readonly string[]>>;
+      /** Users in the cluster file whose password is not known to be the one that the file specifies. */
+      readonly stale: readonly string[];
+      /** By user: why the password could not be read. */
+      readonly unreadable: Readonly<Record<string, string>>;
+    }
+  /** No serving voter has answered. */
+  | { readonly state: "unasked"; readonly self: string; readonly unreadable: Readonly<Record<string, string>> }
+  | { readonly state: "refused"; readonly self: string; readonly why: string };
+
+/** @returns undefined when the cluster file has no section `auth`. Never rejects because of a member. */
+export async function observeAuth(
+  spec: Spec,
+  world: World,
+  etcd: Observation["etcd"],
+): Promise<AuthObservation | undefined> {
+  if (spec.auth === undefined) return undefined;
+  const voters = spec.members.filter(({ name }) => isVoter(etcd[name]));
+  const self = commonNameIn((await world.authority.storedClient())?.cert);
+  const unreadable = await unreadablePasswords(spec.auth, world);
+  for (const voter of voters) {
+    const { auth } = world.cluster.member(servingUrl({ etcd }, voter));
+    try {
+      const [enabled, roles, users, stale] = await Promise.all([
+        auth.isEnabled(deadline),
+        grantsOf(auth),
+        rolesOfUsers(auth),
+        staleUsers(spec.auth, world),
+      ]);
+      return { state: "seen", self, enabled, roles, users, stale, unreadable };
+    } catch (error) {
+      if (!(error instanceof EtcdError)) throw error;
+      if (!isPassing(error)) return { state: "refused", self, why: error.message };
+    }
+  }
+  return { state: "unasked", self, unreadable };
+}
+
+/** gRPC's INVALID_ARGUMENT (a user without a name), PERMISSION_DENIED, FAILED_PRECONDITION and UNAUTHENTICATED. */
+const refusals: readonly number[] = [3, 7, 9, 16];
+
+/** Whether the error may be temporary, such as a request forwarded to a leader that just failed (etcd waits 7 s). */
+const isPassing = ({ status }: EtcdError): boolean => !refusals.some((refusal) => refusal === status);
+
+const isVoter = (endpoint: Observation["etcd"][string] | undefined): boolean =>
+  endpoint?.state === "serving" && !endpoint.status.isLearner && endpoint.status.leaderId !== "0";
+
+const grantsOf = async (auth: MemberAuth): Promise<Record<string, readonly string[]>> =>
+  ofEach(await auth.roles(deadline), async (role) => (await auth.grants(role, deadline)).map(grantText).sort());
+
+const rolesOfUsers = async (auth: MemberAuth): Promise<Record<string, readonly string[]>> =>
+  ofEach(await auth.users(deadline), (user) => auth.rolesOf(user, deadline));
+
+async function staleUsers({ users }: NonNullable<Spec["auth"]>, { passwords }: World): Promise<readonly string[]> {
+  const current = await ofEach(Object.keys(users), (user) => passwords.isCurrent(user));
+  return Object.keys(current).filter((user) => current[user] === false);
+}
+
+async function unreadablePasswords(
+  { users }: NonNullable<Spec["auth"]>,
+  { passwords }: World,
+): Promise<Record<string, string>> {
+  const found = await ofEach(Object.keys(users), (user) => passwords.problem(user));
+  return Object.fromEntries(Object.entries(found).flatMap(([user, why]) => (why === undefined ? [] : [[user, why]])));
+}
+
+/** The answers by name. All requests run in parallel. */
+async function ofEach<T>(names: readonly string[], ask: (name: string) => Promise<T>): Promise<Record<string, T>> {
+  return Object.fromEntries(await Promise.all(names.map(async (name) => [name, await ask(name)] as const)));
+}
+
+/** The user name that etcd derives from the certificate; quorate's default when the certificate cannot be read. */
+export function commonNameIn(cert: string | undefined): string {
+  try {
+    const { subject } = new X509Certificate(cert ?? "");
+    return /^CN=(.*)$/m.exec(subject)?.[1] ?? rootCommonName;
+  } catch {
+    return rootCommonName;
+  }
+}
+
+/** A cluster that is not formed yet has no users. */
+export const nobody: AuthFacts = { self: rootCommonName, enabled: "no", roles: {}, users: {} };
+
+export function authFacts(spec: Spec, observed: AuthObservation | undefined, isNew: boolean): Pick<Facts, "auth"> {
+  if (spec.auth === undefined) return {};
+  if (observed?.state !== "seen") return isNew ? { auth: { ...nobody, self: observed?.self ?? rootCommonName } } : {};
+  const { self, enabled, roles, stale } = observed;
+  const users = Object.entries(observed.users).map(
+    ([name, has]) =>
+      [name, { roles: has, password: stale.includes(name) ? ("stale" as const) : ("current" as const) }] as const,
+  );
+  return { auth: { self, enabled: enabled ? "yes" : "no", roles, users: Object.fromEntries(users) } };
+}

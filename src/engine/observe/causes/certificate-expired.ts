@@ -1,0 +1,46 @@
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { caExpired } from "./ca-expired.js";
+import type { CauseFinder, Evidence } from "./cause.js";
+import { endOf, hasExpired, howToReissue, leavesOf } from "./certificates.js";
+import { dialLine, failedDials } from "./dials.js";
+import { namesText, silenceOf } from "./symptoms.js";
+
+/** A member's own certificate has expired. With an expired CA this is no cause, since a new one would not help. */
+export const certificateExpired: CauseFinder = (evidence) => {
+  const underExpiredCa = caExpired(evidence).flatMap(({ members }) => members);
+  const affected = evidence.spec.members
+    .filter(({ name }) => !underExpiredCa.includes(name))
+    .map((member) => ({ name: member.name, signs: signsOfExpiry(evidence, member) }))
+    .filter(({ signs }) => signs.length > 0);
+  if (affected.length === 0) return [];
+  const members = affected.map(({ name }) => name);
+  const what =
+    members.length === 1
+      ? `a certificate of ${namesText(members)} has expired`
+      : `certificates of ${namesText(members)} have expired`;
+  return [
+    {
+      id: "certificate-expired",
+      members,
+      what,
+      evidence: affected.flatMap(({ signs }) => signs.slice(0, 1)),
+      next: howToReissue(evidence, "quorate certs renew"),
+    },
+  ];
+};
+
+function signsOfExpiry(evidence: Evidence, member: MemberSpec): string[] {
+  const { at } = evidence.observation;
+  const silence = silenceOf(evidence, member.name);
+  // A peer whose clock is ahead reports the same, so the date in its error must have passed here too.
+  const hasPassed = (error: string): boolean => Date.parse(/ is after ([\dT:-]+Z)/.exec(error)?.[1] ?? "") < at;
+  return [
+    ...leavesOf(evidence, member)
+      .filter((leaf) => hasExpired(leaf, at))
+      .map((leaf) => `host of ${member.name}: the certificate was valid until ${endOf(leaf)}`),
+    ...(silence?.code === "CERT_HAS_EXPIRED" ? [silence.why] : []),
+    ...failedDials(evidence, /x509: certificate has expired/)
+      .filter(({ to, error }) => to === member && hasPassed(error))
+      .map(dialLine),
+  ];
+}

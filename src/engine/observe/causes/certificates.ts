@@ -1,0 +1,38 @@
+/** The certificates in the evidence. Text that is no certificate shows nothing, and is left out. */
+import { X509Certificate } from "node:crypto";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { reachableHost } from "../observation.js";
+import { trustPaths } from "../question.js";
+import type { Evidence } from "./cause.js";
+
+export function certificatesInPem(pem = ""): X509Certificate[] {
+  return (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).flatMap((block) => {
+    try {
+      return [new X509Certificate(block)];
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** The member's server and peer certificates, where its host has them in quorate's folder. */
+export function leavesOf({ spec, observation }: Evidence, member: MemberSpec): X509Certificate[] {
+  const texts = reachableHost(observation, member.name)?.texts ?? {};
+  const { server, peer } = trustPaths(spec, member).texts;
+  return [server, peer].flatMap((path) => certificatesInPem(texts[path]).slice(0, 1));
+}
+
+export const hasExpired = ({ validTo }: X509Certificate, now: number): boolean => Date.parse(validTo) < now;
+
+export const endOf = ({ validTo }: X509Certificate): string =>
+  `${new Date(validTo).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+
+/** quorate issues no certificates when they are supplied, or without the CA's key. */
+export const canIssue = ({ spec: { tls } }: Evidence): boolean =>
+  tls?.supplied === undefined && (tls?.ca.kind !== "given" || tls.ca.key !== undefined);
+
+export function howToReissue(evidence: Evidence, command: string): string {
+  return canIssue(evidence)
+    ? `run \`${command}\``
+    : "get new ones from their issuer, name them under `tls`, and run `quorate up`";
+}

@@ -1,0 +1,32 @@
+/** The failed connections in the members' logs, with the members at both ends. */
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { reachableHost } from "../observation.js";
+import type { Evidence } from "./cause.js";
+import { peerFailuresIn, type PeerFailure } from "./peer-log.js";
+import { idOf, isLinked } from "./symptoms.js";
+
+export interface Dial {
+  readonly from: MemberSpec;
+  readonly to: MemberSpec;
+  readonly error: string;
+}
+
+export function failuresOf({ observation }: Evidence, name: string): PeerFailure[] {
+  const host = reachableHost(observation, name);
+  return host === undefined ? [] : peerFailuresIn(host.service.logTail, observation.at + (host.clockSkew ?? 0));
+}
+
+/** For each pair that is not known to be connected now, the last failed dial with such an error. */
+export function failedDials(evidence: Evidence, pattern: RegExp): Dial[] {
+  const { members } = evidence.spec;
+  return members.flatMap((from) => {
+    const dials = failuresOf(evidence, from.name).filter((failure) => failure.kind === "dial");
+    return members.flatMap((to) => {
+      const id = idOf(evidence, to.name);
+      const dial = dials.findLast(({ peerId, error }) => peerId === id && pattern.test(error));
+      return dial === undefined || isLinked(evidence, from.name, to.name) ? [] : [{ from, to, error: dial.error }];
+    });
+  });
+}
+
+export const dialLine = ({ from, to, error }: Dial): string => `log of ${from.name}, dialling ${to.name}: ${error}`;

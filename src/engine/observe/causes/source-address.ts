@@ -1,0 +1,59 @@
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { adviceWord } from "../../../base/errors/advice.js";
+import { reachableHost } from "../observation.js";
+import { restoreFacts } from "../restore-facts.js";
+import type { Cause, CauseFinder, Evidence } from "./cause.js";
+import { canIssue } from "./certificates.js";
+import { dialLine, failedDials, failuresOf } from "./dials.js";
+import type { Rejection } from "./peer-log.js";
+import { isLinked } from "./symptoms.js";
+
+/** Errors of checkCertSAN in etcd's transport package, for certificates without and with DNS names. */
+const unnamedSource = /^x509: certificate is valid for .*, not |^tls: ".*" does not match any of DNSNames/;
+
+/** What the dialling member logs: the other side closes the connection after the handshake, without a reason. */
+const closed = /\bEOF\b|connection reset by peer|broken pipe/;
+
+/** A member dials from an address that its peer certificate lacks. Only the log of the other end says so. */
+export const sourceAddress: CauseFinder = (evidence) => {
+  const { members } = evidence.spec;
+  const rejections = members.flatMap((by) =>
+    failuresOf(evidence, by.name)
+      .filter((failure) => failure.kind === "rejected")
+      .filter(({ error }) => unnamedSource.test(error))
+      .map((rejection) => ({ by, rejection })),
+  );
+  const dials = failedDials(evidence, closed);
+  return members.flatMap((member): Cause[] => {
+    const dialTo = (by: MemberSpec): string[] =>
+      dials.filter(({ from, to }) => from === member && to === by).map(dialLine);
+    // Others are rejected in the same way, such as an operator who uses a member's certificate.
+    const found = rejections.findLast(({ by, rejection }) => {
+      if (by === member || isLinked(evidence, member.name, by.name)) return false;
+      const isNamed = rejection.names.includes(member.peer.address);
+      return isOnlyOwner(evidence, member, rejection) || (isNamed && dialTo(by).length > 0);
+    });
+    if (found === undefined) return [];
+    const { by, rejection } = found;
+    const isRestoring = restoreFacts({ ...evidence.observation, trust: {} }, member).restore !== undefined;
+    const otherWay = canIssue(evidence)
+      ? `add ${rejection.source} to \`tls.sans\` and run ${isRestoring ? "`quorate restore`" : "`quorate up`"}`
+      : `supply a peer certificate that also names ${rejection.source}`;
+    return [
+      {
+        id: "source-address",
+        members: [member.name],
+        what: `${member.name} dials its peers from ${rejection.source}, which its peer certificate does not name`,
+        evidence: [`log of ${by.name}, rejecting ${rejection.source}: ${rejection.error}`, ...dialTo(by)],
+        next:
+          `make its host dial from ${member.peer.address} (\`ip route get ${adviceWord(by.peer.address)}\` there ` +
+          `shows the source), or ${otherWay}`,
+      },
+    ];
+  });
+};
+
+function isOnlyOwner({ spec, observation }: Evidence, member: MemberSpec, { source }: Rejection): boolean {
+  const owners = spec.members.filter(({ name }) => reachableHost(observation, name)?.addresses.includes(source));
+  return owners.length === 1 && owners[0] === member;
+}

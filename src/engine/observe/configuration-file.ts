@@ -1,0 +1,51 @@
+/** Reads etcd's --config-file. Keys are flag names, and shorter in the two TLS parts (server/embed/config.go). */
+import { goDuration } from "../../cluster-file/quantities.js";
+import { settingKind } from "../../cluster-file/flags/kinds.js";
+import { yamlIn } from "../../base/files/yaml.js";
+import type { Flag } from "./flags.js";
+
+/** Keys that restrict the certificates of incoming connections. Their flags start with `client-` or `peer-`. */
+const visitorKeys: Readonly<Record<string, string>> = {
+  "allowed-cn": "cert-allowed-cn",
+  "allowed-hostname": "cert-allowed-hostname",
+};
+
+const tlsKeys: readonly string[] = [
+  ...["cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file"],
+  ...["client-cert-auth", "auto-tls", "skip-client-san-verification"],
+];
+
+/** @returns undefined when the text is not a mapping */
+export function configurationFlags(text: string): Record<string, Flag> | undefined {
+  const value = yamlIn(text, { schema: "failsafe" });
+  if (!isMapping(value)) return undefined;
+  const flags: Record<string, Flag> = {};
+  const put = (name: string, written: unknown): void => {
+    const plain = textOf(name, written);
+    if (plain !== undefined && plain !== "") flags[name] = { value: plain, source: "configuration file" };
+  };
+  for (const [key, written] of Object.entries(value)) {
+    const prefix = key === "client-transport-security" ? "" : key === "peer-transport-security" ? "peer-" : undefined;
+    if (prefix === undefined) put(key, written);
+    else if (isMapping(written))
+      for (const [inner, each] of Object.entries(written))
+        if (tlsKeys.includes(inner)) put(`${prefix}${inner}`, each);
+        else if (visitorKeys[inner] !== undefined) put(`${prefix || "client-"}${visitorKeys[inner]}`, each);
+  }
+  return flags;
+}
+
+/** A duration in this file may be a whole number of nanoseconds. Lists become text with commas. */
+function textOf(name: string, written: unknown): string | undefined {
+  if (Array.isArray(written)) return written.map(String).join(",");
+  if (isMapping(written))
+    return Object.entries(written)
+      .map(([key, each]) => `${key}=${String(each)}`)
+      .join(",");
+  if (typeof written !== "string" || /^(null|~)$/.test(written)) return undefined;
+  const nanoseconds = settingKind(name) === "duration" && /^\d{7,}$/.test(written) ? Number(written) : undefined;
+  return nanoseconds === undefined ? written : goDuration(nanoseconds / 1_000_000);
+}
+
+const isMapping = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);

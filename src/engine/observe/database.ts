@@ -1,0 +1,48 @@
+/** The state of a member's database file: how much of it is free, and how near it is to its quota. */
+import type { MemberStatus } from "../../adapters/etcd/cluster.js";
+import { parseSize } from "../../cluster-file/quantities.js";
+import type { EtcdSpec, Spec } from "../../cluster-file/spec.js";
+import type { TriState } from "./facts.js";
+
+/** etcd's default quota in bytes (server/etcdserver DefaultQuotaBytes). */
+const defaultQuota = 2n << 30n;
+/** File size in bytes up to which defragmenting is not worth the pause, unless the quota is near. */
+const worthwhile = 100n << 20n;
+
+type Sizes = Pick<MemberStatus, "dbSize" | "dbSizeInUse" | "dbSizeQuota">;
+type Asked = { readonly etcd: Pick<EtcdSpec, "settings"> };
+
+/** Maximum size of the database file in bytes; undefined when the cluster file disables the limit. */
+export function quotaOf({ etcd }: Asked, { dbSizeQuota }: Pick<Sizes, "dbSizeQuota">): bigint | undefined {
+  const asked = etcd.settings["quota-backend-bytes"];
+  if (asked?.startsWith("-") === true) return undefined;
+  const bytes = BigInt(parseSize(asked ?? "0") ?? 0);
+  if (bytes > 0n) return bytes;
+  return dbSizeQuota > 0n ? dbSizeQuota : defaultQuota;
+}
+
+/** More than 45 per cent of the file is free, and either the file is large or the quota is near. */
+export function isFragmented(spec: Asked, status: Sizes): TriState {
+  if (status.dbSize === 0n) return "unknown";
+  const free = status.dbSize - status.dbSizeInUse;
+  if (free * 100n <= status.dbSize * 45n) return "no";
+  const quota = quotaOf(spec, status);
+  const near = quota !== undefined && status.dbSize * 100n > quota * 80n;
+  return status.dbSize > worthwhile || near ? "yes" : "no";
+}
+
+/** The data in use exceeds 80 per cent of the quota, so defragmenting helps only for a short time. */
+export function isNearlyFull(spec: Spec, status: Sizes): boolean {
+  const quota = quotaOf(spec, status);
+  return quota !== undefined && status.dbSizeInUse * 100n > quota * 80n;
+}
+
+/** At most 10 per cent of the file is free, so defragmenting would gain little. */
+export const isTight = ({ dbSize, dbSizeInUse }: Sizes): boolean => (dbSize - dbSizeInUse) * 10n <= dbSize;
+
+/** etcd raises the NOSPACE alarm when the file, including its free pages, reaches the quota. */
+export function isBelowQuota(spec: Spec, status: Sizes): TriState {
+  if (status.dbSize === 0n) return "unknown";
+  const quota = quotaOf(spec, status);
+  return quota === undefined || status.dbSize < quota ? "yes" : "no";
+}

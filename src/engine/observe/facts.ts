@@ -1,0 +1,235 @@
+/**
+ * The part of an observation that planning needs: plain values without secrets, serial numbers or sizes, so that two
+ * sets of facts can be compared. Each kind of step defines how it changes the facts.
+ */
+import { invariant } from "../../base/errors/errors.js";
+import type { CrlCheck } from "../../adapters/pki/authority.js";
+import type { PhasedRecord } from "./restore-record.js";
+import type { RecoveryRecord } from "./recovery-record.js";
+
+export interface Facts {
+  /** Cluster ID (hex) from the members, the operator's records or a member marker; "no" when none has one. */
+  readonly formed: string;
+  /** Raised alarms, such as "NOSPACE b" for member b; sorted. "UNKNOWN" when no member lists the raised alarms. */
+  readonly alarms: readonly string[];
+  /** Version (MAJOR.MINOR) of a downgrade that is enabled in etcd; "" when none is. */
+  readonly downgrade: string;
+  /** CAs that quorate trusts, as in TrustAnchors, joined with "+"; absent without TLS. */
+  readonly trusted?: string | undefined;
+  /** CAs of which one signs now, in the same format. */
+  readonly signing?: string | undefined;
+  /** Results of checks in this run; absent before the first. */
+  readonly found?: Findings | undefined;
+  /** Labels of the snapshots that were saved in the last hour. */
+  readonly saved: readonly string[];
+  /** Revision (decimal) up to which every member has compacted; absent when not observed. */
+  readonly compactedTo?: string | undefined;
+  /** Digest of the differences of keys that a plan has written; the final check reads the keys themselves. */
+  readonly keysWritten?: string;
+  /** Members whose database files are known to have next to no free space; absent when not observed. */
+  readonly defragmented?: readonly string[] | undefined;
+  /** Users and roles; absent when the file has no section `auth`, or they could not be read. */
+  readonly auth?: AuthFacts | undefined;
+  /** The latest recovery of this cluster; absent when there was none. */
+  readonly recovery?: RecoveryRecord | undefined;
+  /** By name: desired members, and members that only the operator's records or etcd's member list have. */
+  readonly members: Readonly<Record<string, MemberFacts>>;
+}
+
+/** Results of steps in this run that no observation shows. */
+export interface Findings {
+  /** Steps of a recovery that this run has done. */
+  readonly copied?: true;
+  readonly othersRemoved?: true;
+  readonly survivorChecked?: true;
+  readonly bumped?: true;
+  readonly sameData?: true;
+  /** CAs whose certificates all listeners accepted, and those whose certificates they showed; joined with "+". */
+  readonly accepted?: string | undefined;
+  readonly shown?: string | undefined;
+  /** CAs with which all members were connected while trusting no other CA. */
+  readonly alone?: string | undefined;
+  /** Version (MAJOR.MINOR) for which the members in every v3 store have been compared with etcd's member list. */
+  readonly comparedFor?: string | undefined;
+  /** The same for the second comparison, right before the first member starts that version. */
+  readonly comparedAgainFor?: string | undefined;
+  /** Members whose hosts have passed the trial before a restore. */
+  readonly tried?: readonly string[] | undefined;
+  /** Token of the restore whose members were checked. */
+  readonly restored?: string | undefined;
+  /** Members whose data has no keys of the v2 API. */
+  readonly withoutV2?: readonly string[] | undefined;
+  /** Former members whose hosts will not return, according to the operator. */
+  readonly forgotten?: readonly string[] | undefined;
+  /** The member that the fault of a drill was inflicted on. */
+  readonly drilled?: string | undefined;
+  /** Members that were restarted as they are, at the operator's request. */
+  readonly restarted?: readonly string[] | undefined;
+}
+
+export interface AuthFacts {
+  /** etcd user name of quorate's client certificate. */
+  readonly self: string;
+  readonly enabled: "yes" | "no";
+  /** Permissions of each role as texts; sorted. */
+  readonly roles: Readonly<Record<string, readonly string[]>>;
+  readonly users: Readonly<Record<string, UserFacts>>;
+}
+
+export interface UserFacts {
+  /** Sorted. */
+  readonly roles: readonly string[];
+  /** stale: not known to be the password in the cluster file. Users that are not in the file are "current". */
+  readonly password: "current" | "stale";
+}
+
+export type TriState = "yes" | "no" | "unknown";
+
+export interface MemberFacts {
+  /**
+   * desired: the cluster file names the member. former: quorate installed the member, and the file no longer names it.
+   * unexpected: only etcd's member list has the member, so nothing is known of its host.
+   */
+  readonly membership: "desired" | "former" | "unexpected";
+  /** Whether the host answers. If not, all other facts about the host are unknown. */
+  readonly reachable: TriState;
+  /** GOARCH; "" when unknown. */
+  readonly arch: string;
+  readonly user: TriState;
+  /** Path → "0700 etcd:etcd"; absent paths have no entry. */
+  readonly directories: Readonly<Record<string, string>>;
+  /**
+   * By version: "sealed" when the files match their manifest, "damaged" when they do not, "unchecked" when the
+   * observation did not ask for this version.
+   */
+  readonly releases: Readonly<Record<string, "sealed" | "damaged" | "unchecked">>;
+  /** Other units and processes that use the binaries folder, as texts; absent when there are none. */
+  readonly sharedWith?: readonly string[] | undefined;
+  /**
+   * renewal-forced: not due, but requested by the operator. outdated: issued by this cluster for the present keys, but
+   * with wrong names, uses or dates; new certificates for the same keys are sufficient.
+   */
+  readonly trust: "none" | "ok" | "renewal-due" | "renewal-forced" | "outdated" | "wrong" | "unknown";
+  /** The cluster file supplies another certificate than the outdated one on the host: who issued the new one. */
+  readonly superseded?: "same-ca" | "other-ca" | undefined;
+  /** CAs in the file of trusted CAs on the host, joined with "+"; absent when unknown. */
+  readonly trustedCas?: string | undefined;
+  /** Whether the desired CA or a former one issued the member's certificates; absent when unknown. */
+  readonly issuer?: "desired" | "former" | undefined;
+  /** State of the CRL on the host; absent when there is none, or it is unknown. */
+  readonly list?: CrlCheck | undefined;
+  /** Digest of the unit file on disk; "absent" or "unknown". */
+  readonly unit: string;
+  /** Whether the supervisor starts the member at boot and has loaded the current unit file. */
+  readonly enabled: TriState;
+  /** "up": the process runs, with or without a quorum. */
+  readonly process: "stopped" | "up" | "failed" | "unknown";
+  /**
+   * Digest of the configuration that the running process was started with; "" when it does not run. After a change of
+   * the CA, the digest is followed by the CAs that the process has loaded, such as ".A+B".
+   */
+  readonly config: string;
+  /** The accepted state of an adopted member; absent once quorate has started it. */
+  readonly adopted?: Adopted | undefined;
+  /** Settings in which a member that quorate did not start differs from the cluster file, as texts; else absent. */
+  readonly drift?: readonly string[] | undefined;
+  /** Drop-ins of the adopted unit, which quorate sets aside when it installs its own; absent when there were none. */
+  readonly setAside?: readonly string[] | undefined;
+  readonly data: "absent" | "ours" | "foreign" | "unknown";
+  /** Another cluster, or an etcd that quorate did not install, uses the member's paths. */
+  readonly occupied?: true | undefined;
+  /** Mount point of the disk with the data folder; absent when unknown. */
+  readonly mount?: string | undefined;
+  /** Its data folders that are mount points, and cannot be renamed; absent when there are none. */
+  readonly mountPoints?: readonly string[] | undefined;
+  /** The host has the member marker: this member has had data of the cluster. */
+  readonly marker: TriState;
+  /** Token of the restore whose data lies ready beside the member's; absent when there is none. */
+  readonly staged?: string | undefined;
+  /** The unfinished restore that the host records; absent when there is none. */
+  readonly restore?: Pick<PhasedRecord, "token" | "phase" | "undone"> | undefined;
+  /** Progress of the recovery that the host has a record of. */
+  readonly recoveryNoted?: number | undefined;
+  /** Its data or its process is that of a member that a recovery has removed. */
+  readonly old?: true | undefined;
+  /** The peer listener answers /members. */
+  readonly peer: TriState;
+  /** The client API serves. */
+  readonly serving: TriState;
+  /** Exact version of the etcd that serves; "" when unknown. */
+  readonly version: string;
+  /** Storage version (MAJOR.MINOR), which etcd reports from 3.6 on; "" when unknown. */
+  readonly storage: string;
+  /** The member knows a leader, and has applied nearly all entries that the most advanced member has applied. */
+  readonly caughtUp: TriState;
+  /**
+   * The member serves and is connected with the others in both directions (connections.ts). unknown: the metrics of a
+   * member could not be read.
+   */
+  readonly connected: TriState;
+  /** Enough of the database file is free for defragmenting to be worth the pause. */
+  readonly fragmented?: TriState | undefined;
+  /** The database file is smaller than its quota. */
+  readonly belowQuota?: TriState | undefined;
+  /** A CORRUPT alarm or a comparison of hashes shows that the member's data differs from the others'; else absent. */
+  readonly corrupt?: true | undefined;
+  readonly leader: boolean;
+  readonly learner: boolean;
+  /** State in etcd's member list. unstarted: added, but never started. */
+  readonly listed: "started" | "unstarted" | "absent" | "unknown";
+  /** Peer URL in etcd's member list; "" when the list has none. */
+  readonly listedPeerUrl: string;
+  /** The member was added to an existing cluster and has never started: it gets the member list from the others. */
+  readonly added?: true | undefined;
+}
+
+/** Unit and configuration of an adopted member, accepted in place of quorate's own until either of them changes. */
+export interface Adopted {
+  /** Digest of the unit file at adoption; "absent" when there was none at the path that quorate uses. */
+  readonly unit: string;
+  /** Digest of the configuration that the cluster file specified at adoption. */
+  readonly config: string;
+  /** Drop-ins of that unit, whose settings the cluster file has too; absent when there were none. */
+  readonly dropIns?: readonly string[] | undefined;
+}
+
+/** Facts about the API of a member whose process has ended. */
+export const silent = {
+  serving: "no",
+  caughtUp: "no",
+  connected: "no",
+  version: "",
+  storage: "",
+  leader: false,
+  fragmented: "unknown",
+  belowQuota: "unknown",
+} as const;
+
+/** @returns the facts about a member of the cluster file, which always exist, even if all values are unknown */
+export function factsAbout(facts: Facts, { name }: { readonly name: string }): MemberFacts {
+  const member = facts.members[name];
+  invariant(member !== undefined, `there are no facts about ${name}`);
+  return member;
+}
+
+/** The facts with one member's changed. */
+export function withMember(facts: Facts, member: string, change: Partial<MemberFacts>): Facts {
+  const before = facts.members[member];
+  if (before === undefined) return facts;
+  return { ...facts, members: { ...facts.members, [member]: { ...before, ...change } } };
+}
+
+export const withFindings = (facts: Facts, findings: Findings): Facts => ({
+  ...facts,
+  found: { ...facts.found, ...findings },
+});
+
+/** Structural equality of plain JSON values, independent of key order. As in JSON, undefined equals a missing entry. */
+export function equal(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
+  if (Array.isArray(a) !== Array.isArray(b)) return false;
+  if (Array.isArray(a) && a.length !== (b as readonly unknown[]).length) return false;
+  const [left, right] = [a as Record<string, unknown>, b as Record<string, unknown>];
+  return Object.keys({ ...left, ...right }).every((key) => equal(left[key], right[key]));
+}

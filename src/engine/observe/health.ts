@@ -1,0 +1,175 @@
+/** Checks health: a linearizable read through every member, then its alarms and the leader that it reports. */
+import { milliseconds as now } from "../../base/time/monotonic.js";
+import { within } from "../../base/time/within.js";
+import {
+  asEtcdError,
+  EtcdError,
+  type Alarm,
+  type Cluster,
+  type Member,
+  type MemberStatus,
+} from "../../adapters/etcd/cluster.js";
+import type { ClusterVerdict } from "./verdict/verdict.js";
+
+export interface MemberHealth {
+  readonly name: string;
+  readonly url: string;
+  readonly healthy: boolean;
+  /** Duration of the read; of all requests to the member when it is unhealthy. */
+  readonly tookMilliseconds: number;
+  /** Why the member is not healthy, in the words of etcdctl. */
+  readonly error: string | undefined;
+  readonly alarms: readonly Alarm[];
+  /** undefined when the member did not report it. */
+  readonly status: MemberStatus | undefined;
+  /** The failure of the connection, when the member gave no answer at all. */
+  readonly unreached?: EtcdError;
+}
+
+export interface Health {
+  readonly members: readonly MemberHealth[];
+  /** Every member is healthy, and all agree on cluster and leader. */
+  readonly healthy: boolean;
+  /** Name of the member that all report as the leader. */
+  readonly leader: string | undefined;
+  /** Findings about the cluster as a whole or about single members: learners, disagreement, members that lag behind. */
+  readonly remarks: readonly string[];
+  /** The state of the cluster with its causes, when `health` finds it not healthy. */
+  readonly verdict?: ClusterVerdict;
+}
+
+/** Milliseconds for one member, as etcdctl's command timeout. With a busy disk, a working member may need seconds. */
+export const healthDeadline = 5_000;
+
+/** Entries that a member may lack before it is reported as behind; a few hundred are normal under load. */
+const lagTolerated = 5_000n;
+
+/** The members to check; a Spec has this shape. */
+export interface Endpoints {
+  readonly members: readonly { readonly name: string; readonly client: { readonly url: string } }[];
+}
+
+/** Milliseconds to wait for all connections before the timed reads start, so that no TLS handshake delays a read. */
+const assembly = 250;
+
+/** Checks all members in parallel. Never rejects because of a member. @param deadline milliseconds per member */
+export async function proveHealth(spec: Endpoints, cluster: Cluster, deadline = healthDeadline): Promise<Health> {
+  const asked = spec.members.map(({ name, client: { url } }) => {
+    const member = cluster.member(url);
+    const startedAt = now();
+    const reached = member.connect(deadline).catch(asEtcdError);
+    const status = member.status(deadline).catch(asEtcdError);
+    return { name, url, member, startedAt, reached, status };
+  });
+  await within(assembly, Promise.all(asked.map(({ reached }) => reached)), undefined);
+  const proofs = await Promise.all(asked.map((one) => proveMember(one, deadline)));
+  const alarms = await alarmsOf(proofs, cluster, deadline);
+  return judgeHealth(proofs.map((proof) => heeding(proof, alarms)));
+}
+
+interface Asked {
+  readonly name: string;
+  readonly url: string;
+  readonly member: Member;
+  readonly startedAt: number;
+  /** Resolves to the error when the member could not be connected. */
+  readonly reached: Promise<EtcdError | void>;
+  readonly status: Promise<MemberStatus | EtcdError>;
+}
+
+async function proveMember(
+  { name, url, member, startedAt, reached, status }: Asked,
+  deadline: number,
+): Promise<MemberHealth> {
+  const unreached = await reached;
+  const left = Math.max(1, deadline - (now() - startedAt));
+  const read = unreached ?? member.proveQuorum(left).catch(asEtcdError);
+  const statusAnswer = await status;
+  const base = { name, url, alarms: [], status: statusAnswer instanceof EtcdError ? undefined : statusAnswer };
+  const failed = (error: EtcdError): MemberHealth => ({
+    ...base,
+    healthy: false,
+    tookMilliseconds: now() - startedAt,
+    error: withoutUrl(error.message, url),
+  });
+  // A refusal is an answer too: the member runs, and may still allow the read.
+  if (statusAnswer instanceof EtcdError && statusAnswer.kind !== "status")
+    return { ...failed(statusAnswer), unreached: statusAnswer };
+  const proof = await read;
+  if (proof instanceof EtcdError) return failed(proof);
+  return { ...base, healthy: true, tookMilliseconds: proof.tookMilliseconds, error: undefined };
+}
+
+/** All members have the same alarms, so one list is enough. @returns undefined when no member lists them */
+async function alarmsOf(
+  proofs: readonly MemberHealth[],
+  cluster: Cluster,
+  deadline: number,
+): Promise<readonly Alarm[] | undefined> {
+  const proven = proofs.filter(({ healthy }) => healthy);
+  const statuses = proofs.flatMap(({ status }) => status ?? []);
+  if (statuses.length > 0 && !statuses.some(mentionsAlarm)) return [];
+  for (const { url } of proven) {
+    const alarms = await cluster.member(url).alarms(deadline).catch(asEtcdError);
+    if (!(alarms instanceof EtcdError)) return alarms;
+  }
+  return undefined;
+}
+
+/** Like etcdctl, treats every member as unhealthy while the cluster has an alarm. */
+function heeding(proof: MemberHealth, alarms: readonly Alarm[] | undefined): MemberHealth {
+  if (!proof.healthy) return proof;
+  if (alarms === undefined) return { ...proof, healthy: false, error: "Unable to fetch the alarm list" };
+  if (alarms.length === 0) return proof;
+  return { ...proof, healthy: false, error: formatAlarms(alarms), alarms };
+}
+
+/** With the trailing space that etcdctl prints (etcdctl/ctlv3/command/ep_command.go). */
+const formatAlarms = (alarms: readonly Alarm[]): string =>
+  `Active Alarm(s): ${alarms.map(({ kind }) => `${kind} `).join("")}`;
+
+const withoutUrl = (message: string, url: string): string =>
+  message.startsWith(`${url}: `) ? message.slice(url.length + 2) : message;
+
+/** Pure: combines the answers of all members. */
+export function judgeHealth(members: readonly MemberHealth[]): Health {
+  const answers = members.flatMap(({ name, status }) => (status === undefined ? [] : [{ name, status }]));
+  const nameOf = (id: string): string => answers.find(({ status }) => status.memberId === id)?.name ?? `member ${id}`;
+  const leaders = new Set(answers.map(({ status }) => status.leaderId));
+  const clusters = new Set(answers.map(({ status }) => status.clusterId));
+  const [only = "0"] = leaders;
+  const agreed = leaders.size === 1 && only !== "0";
+  const newest = answers.reduce((most, { status }) => (status.raftIndex > most ? status.raftIndex : most), 0n);
+  const disagreement = [
+    ...(clusters.size > 1
+      ? [
+          `the members belong to different clusters: ${answers.map(({ name, status }) => `${name} to ${status.clusterId}`).join(", ")}`,
+        ]
+      : []),
+    ...(leaders.size > 1
+      ? [
+          `the members disagree about the leader: ${answers.map(({ name, status }) => `${name} reports ${status.leaderId === "0" ? "none" : nameOf(status.leaderId)}`).join(", ")}`,
+        ]
+      : []),
+    ...(leaders.size === 1 && only === "0" ? ["there is no leader"] : []),
+  ];
+  const remarks = answers.flatMap(({ name, status }) => [
+    ...(status.isLearner ? [`${name} is a learner and has no vote`] : []),
+    ...(newest - status.raftAppliedIndex > lagTolerated
+      ? [`${name} is ${newest - status.raftAppliedIndex} entries behind`]
+      : []),
+    ...status.errors.map((error) => `${name} reports: ${error}`),
+  ]);
+  return {
+    members,
+    healthy: members.every(({ healthy }) => healthy) && disagreement.length === 0,
+    leader: agreed ? nameOf(only) : undefined,
+    remarks: [...disagreement, ...remarks],
+  };
+}
+
+/**
+ * Whether the alarm list must be requested. That request is a Raft proposal: every member writes it to disk, and reads
+ * wait for it. The status is cheap, and lists alarms as errors (server/etcdserver/api/v3rpc/maintenance.go).
+ */
+export const mentionsAlarm = ({ errors }: MemberStatus): boolean => errors.some((error) => /\balarm:/.test(error));

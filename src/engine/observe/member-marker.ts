@@ -1,0 +1,65 @@
+/** The member marker: a file on the host that records that the member has had data, and how the member was adopted. */
+import { parseRecord, recordText } from "../../base/files/record-format.js";
+import type { ServiceFact } from "../../adapters/host/host.js";
+import type { Adopted } from "./facts.js";
+
+export interface MemberMarker {
+  readonly member: string;
+  readonly clusterId: string;
+  /** Mount point of the disk that the data was on; absent in markers of older versions. */
+  readonly mount?: string | undefined;
+  readonly adopted?: AdoptedMarker | undefined;
+}
+
+/** What was accepted when the member was adopted. */
+export interface AdoptedMarker extends Adopted {
+  /** Fingerprint of the process, as in ServiceFact. */
+  readonly process: string;
+}
+
+export const markerText = (marker: MemberMarker): string => recordText("member.json", marker);
+
+/**
+ * @returns undefined when the marker is absent or damaged; the write-ahead log is the stronger evidence
+ * @throws QuorateError E_RECORD_FORMAT
+ */
+export function readMarker(text: string | undefined): Omit<MemberMarker, "member"> | undefined {
+  if (text === undefined) return undefined;
+  const marker = parseRecord("member.json", text).value;
+  if (!isMapping(marker) || typeof marker["clusterId"] !== "string") return undefined;
+  const { clusterId, adopted, mount } = marker;
+  return {
+    clusterId,
+    ...(typeof mount === "string" && { mount }),
+    adopted: isAdopted(adopted) ? adopted : undefined,
+  };
+}
+
+/**
+ * An adopted process counts as started with the configuration accepted at adoption, until another process replaces it.
+ * @param up whether a process runs
+ */
+export function acceptedIn(
+  marker: Omit<MemberMarker, "member"> | undefined,
+  { config, fingerprint }: ServiceFact,
+  up: boolean,
+): { readonly config: string; readonly adopted?: Adopted } {
+  const accepted = config === undefined ? marker?.adopted : undefined;
+  if (accepted === undefined) return { config: up ? (config ?? "") : "" };
+  return { config: up && fingerprint === accepted.process ? accepted.config : "", adopted: acceptedOf(accepted) };
+}
+
+export const acceptedOf = ({ unit, config, dropIns }: AdoptedMarker): Adopted => ({
+  ...{ unit, config },
+  ...(dropIns !== undefined && { dropIns }),
+});
+
+const isMapping = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null;
+
+const isAdopted = (value: unknown): value is AdoptedMarker =>
+  isMapping(value) &&
+  ["process", "unit", "config"].every((key) => typeof value[key] === "string") &&
+  (value["dropIns"] === undefined || isTexts(value["dropIns"]));
+
+const isTexts = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) && value.every((each) => typeof each === "string");

@@ -1,0 +1,83 @@
+/** Everything that was observed at one instant. A fact may be unknown, and unknown is never "absent". */
+import type { Alarm, MemberListing, MemberStatus, PeerLink } from "../../adapters/etcd/cluster.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import type { HostObservation, Reachable } from "../../adapters/host/host.js";
+import type { AuthObservation } from "./auth.js";
+import type { Endpoints } from "./health.js";
+import type { TrustAnchors, CrlCheck, CertificateCheck } from "../../adapters/pki/authority.js";
+
+export interface Observation {
+  /** Milliseconds since the epoch, operator's clock. */
+  readonly at: number;
+  /** By member name. */
+  readonly hosts: Readonly<Record<string, HostObservation>>;
+  readonly etcd: Readonly<Record<string, EndpointObservation>>;
+  /** IDs of the members that each serving member is connected to; undefined when it did not answer. */
+  readonly peers?: Readonly<Record<string, readonly string[] | undefined>>;
+  /** Check of the certificates that each host has; no entry when it has none. */
+  readonly trust: Readonly<Record<string, CertificateCheck>>;
+  /** Check of the CRL that each host has; no entry when it has none. */
+  readonly lists?: Readonly<Record<string, CrlCheck>>;
+  /** Whether members are to read a CRL. */
+  readonly revokes?: boolean;
+  /** Absent without TLS. */
+  readonly trustAnchors?: TrustAnchors | undefined;
+  /** Absent when the file has no section `auth`. */
+  readonly auth?: AuthObservation | undefined;
+}
+
+/** The host of a member; undefined when it could not be reached. */
+export function reachableHost({ hosts }: Pick<Observation, "hosts">, name: string): Reachable | undefined {
+  const host = hosts[name];
+  return host?.reach === "reachable" ? host : undefined;
+}
+
+/** The URL at which a member serves clients now: the cluster file's, unless it was found at another one. */
+export function servingUrl({ etcd }: Pick<Observation, "etcd">, { name, client }: Whereabouts): string {
+  const endpoint = etcd[name];
+  return (endpoint !== undefined && "url" in endpoint ? endpoint.url : undefined) ?? client.url;
+}
+
+type Whereabouts = Pick<MemberSpec, "name" | "client">;
+
+/** The members of the cluster file, each with the URL at which it serves now. */
+export const endpointsIn = ({ members }: Pick<Spec, "members">, observation: Pick<Observation, "etcd">): Endpoints => ({
+  members: members.map((member) => ({ name: member.name, client: { url: servingUrl(observation, member) } })),
+});
+
+/** The members that serve, each with its name and its answers. */
+export const servingIn = (etcd: Observation["etcd"]): (ServingEndpoint & { readonly name: string })[] =>
+  Object.entries(etcd).flatMap(([name, endpoint]) => (endpoint.state === "serving" ? [{ name, ...endpoint }] : []));
+
+/** The highest of several Raft indexes; 0 when there is none. */
+export const highest = (indexes: readonly bigint[]): bigint =>
+  indexes.reduce((most, one) => (one > most ? one : most), 0n);
+
+export type ServingEndpoint = Extract<EndpointObservation, { state: "serving" }>;
+
+/** What one member's client API answered. */
+export type EndpointObservation =
+  | {
+      readonly state: "serving";
+      /** URL of the request; absent when it is that of the cluster file. */
+      readonly url?: string;
+      readonly status: MemberStatus;
+      /** The member's own view (a serializable read); undefined when the request failed. */
+      readonly listing: MemberListing | undefined;
+      /** unknown: the status mentions an alarm, but the alarms could not be listed. */
+      readonly alarms: readonly Alarm[] | "unknown";
+      /** Connections with its peers; absent when not observed, or when the metrics could not be read. */
+      readonly links?: readonly PeerLink[] | undefined;
+    }
+  | {
+      readonly state: "silent";
+      readonly why: string;
+      readonly kind: string;
+      /** Code of the underlying error, such as CERT_HAS_EXPIRED or E_SSH_DENIED. */
+      readonly code?: string;
+      readonly url?: string;
+    }
+  /** The member serves, but refuses its status to this user, because authentication is enabled. */
+  | { readonly state: "denied"; readonly why: string }
+  /** Nothing was requested, because there is no client certificate; the member's state is unknown. */
+  | { readonly state: "not-asked" };

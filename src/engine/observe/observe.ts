@@ -1,0 +1,225 @@
+/** Observes all hosts and members in parallel: one round trip per host, one burst of requests per member. */
+import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
+import type { HostQuestion } from "../../adapters/host/host.js";
+import type { CrlCheck, CertificateCheck } from "../../adapters/pki/authority.js";
+import { everyone, everyPlace, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+import { mentionsAlarm, healthDeadline } from "./health.js";
+import { observeAuth } from "./auth.js";
+import { endpointAfter } from "./failed-request.js";
+import { refuseNewerHostRecords } from "./host-records.js";
+import { readListing } from "./member-list.js";
+import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
+import { otherClientUrls, questionFor, trustPaths } from "./question.js";
+
+/**
+ * @param versions releases to check on each host: the desired version, and those that the cluster may run now
+ * @param more what to ask each host besides
+ * @returns the observation; never rejects because of a host or a member, whose errors are part of it
+ * @throws QuorateError E_RECORD_FORMAT when a newer quorate has written a record on a host
+ */
+export async function observe(
+  spec: Spec,
+  world: World,
+  versions: readonly string[],
+  more: Pick<HostQuestion, "streams"> = {},
+): Promise<Observation> {
+  const at = world.clock.now();
+  const [hosts, etcd] = await Promise.all([
+    perMember(everyPlace(spec), (member) =>
+      world.host(member.name).observe({ ...questionFor(spec, member, versions), ...more }),
+    ),
+    observeEndpoints(spec, world),
+  ]);
+  const observation = await completed(spec, world, { at, hosts, etcd });
+  return { ...observation, peers: peersIn(spec, observation.etcd) };
+}
+
+/** Adds certificates, members at other addresses, connections, users and roles to the first answers. */
+export async function completed(
+  spec: Spec,
+  world: World,
+  answered: Pick<Observation, "at" | "hosts" | "etcd">,
+): Promise<Observation> {
+  refuseNewerHostRecords(spec, answered);
+  const trust = await observeTrust(spec, world, answered.hosts, answered.at);
+  const observation = await withPublished(spec, world, { ...answered, ...trust });
+  return withAuth(spec, world, await withLinks(spec, world, observation));
+}
+
+/** Adds the connections that the serving members report. */
+export async function withLinks(spec: Spec, world: World, observation: Observation): Promise<Observation> {
+  const etcd = await Promise.all(
+    Object.entries(observation.etcd).map(async ([name, endpoint]): Promise<[string, EndpointObservation]> => {
+      if (endpoint.state !== "serving") return [name, endpoint];
+      const { memberId } = endpoint.status;
+      const published = endpoint.listing?.members.find(({ id }) => id === memberId)?.clientUrls ?? [];
+      const inFile = everyone(spec).flatMap((member) => (member.name === name ? [member.client.url] : []));
+      for (const url of new Set([...inFile, ...published])) {
+        const links = await world.cluster.peerLinks(url, healthDeadline);
+        // Another member may use this address now.
+        if (links?.every(({ from }) => from === memberId)) return [name, { ...endpoint, links }];
+      }
+      return [name, { ...endpoint, links: undefined }];
+    }),
+  );
+  return { ...observation, etcd: Object.fromEntries(etcd) };
+}
+
+/** Adds the users and roles that a serving member reports. */
+export async function withAuth(spec: Spec, world: World, observation: Observation): Promise<Observation> {
+  return { ...observation, auth: await observeAuth(spec, world, observation.etcd) };
+}
+
+/**
+ * Also queries members at the addresses in the member list. An unexpected member counts for the quorum like any other.
+ * A member that is to change its address still serves at the old one, and another member may still use the new one.
+ */
+export async function withPublished(
+  spec: Spec,
+  world: Pick<World, "cluster">,
+  answered: Observation,
+): Promise<Observation> {
+  const observation = { ...answered, etcd: { ...answered.etcd, ...(await askWhereStarted(spec, world, answered)) } };
+  const { entries, unexpectedMembers } = readListing(spec, observation);
+  const elsewhere = [...entries, ...unexpectedMembers].filter(
+    ([name, { id }]) => !speaksFor(observation.etcd[name], id),
+  );
+  const asked = await Promise.all(
+    elsewhere.map(async ([name, { id, clientUrls }]) => {
+      const own = everyone(spec).find((member) => member.name === name)?.client.url;
+      const others = clientUrls.filter((url) => url !== own);
+      for (const url of others) {
+        const endpoint = await observeEndpoint(world.cluster.member(url));
+        if (speaksFor(endpoint, id)) return [name, { ...endpoint, url }] as const;
+      }
+      const before = observation.etcd[name];
+      // The first request has returned the reason.
+      if (before !== undefined && before.state !== "serving") return [name, before] as const;
+      const why = before === undefined ? "it does not answer" : "another member answers at its address";
+      return [name, { state: "silent", why, kind: "unreachable" } satisfies EndpointObservation] as const;
+    }),
+  );
+  return { ...observation, etcd: { ...observation.etcd, ...Object.fromEntries(asked) } };
+}
+
+/**
+ * Queries silent members that no entry of the member list matches, at the client URLs in their units and in the
+ * operator's records. When all members are to get new URLs, none answers at those of the cluster file.
+ */
+async function askWhereStarted(
+  spec: Spec,
+  world: Pick<World, "cluster">,
+  answered: Observation,
+): Promise<Observation["etcd"]> {
+  const { hosts, etcd } = answered;
+  const { entries } = readListing(spec, answered);
+  const isSeen = (id: string): boolean => Object.values(etcd).some((endpoint) => speaksFor(endpoint, id));
+  const found = await Promise.all(
+    everyone(spec).map(async (member) => {
+      if (etcd[member.name]?.state !== "silent" || entries.has(member.name)) return [];
+      for (const url of otherClientUrls(member, hosts[member.name])) {
+        const endpoint = await observeEndpoint(world.cluster.member(url));
+        // Another member may use this address now.
+        const isOther = endpoint.state === "serving" && isSeen(endpoint.status.memberId);
+        if (endpoint.state === "serving" && !isOther) return [[member.name, { ...endpoint, url }] as const];
+      }
+      return [];
+    }),
+  );
+  return Object.fromEntries(found.flat());
+}
+
+const speaksFor = (endpoint: EndpointObservation | undefined, id: string): boolean =>
+  endpoint?.state === "serving" && endpoint.status.memberId === id;
+
+/** Observes the client APIs at the URLs of the cluster file, and no hosts. */
+export async function observeEndpoints(spec: Spec, world: World): Promise<Record<string, EndpointObservation>> {
+  const identity = await world.authority.storedClient();
+  if (spec.tls !== undefined && identity === undefined) {
+    return perMember(everyone(spec), async ({ client }) => {
+      const plain = world.cluster.plaintext?.(client.url);
+      return plain === undefined ? { state: "not-asked" } : observeEndpoint(plain);
+    });
+  }
+  return perMember(everyone(spec), (member) => observeEndpoint(world.cluster.member(member.client.url)));
+}
+
+export async function observeEndpoint(member: Member, deadline: number = healthDeadline): Promise<EndpointObservation> {
+  try {
+    const [status, listing] = await Promise.all([
+      member.status(deadline),
+      member.memberList(deadline).catch(ifEtcdFails(undefined)),
+    ]);
+    const alarms = mentionsAlarm(status) ? await member.alarms(deadline).catch(ifEtcdFails("unknown")) : [];
+    return { state: "serving", status, listing, alarms };
+  } catch (error) {
+    if (!(error instanceof EtcdError)) throw error;
+    return endpointAfter(error);
+  }
+}
+
+/** IDs of the peers that each desired member reports as connected; undefined when it does not report them. */
+export function peersIn({ members }: Spec, etcd: Observation["etcd"]): NonNullable<Observation["peers"]> {
+  return Object.fromEntries(
+    members.map(({ name }) => {
+      const endpoint = etcd[name];
+      const links = endpoint?.state === "serving" ? endpoint.links : undefined;
+      return [name, links?.filter(({ active }) => active).map(({ to }) => to)] as const;
+    }),
+  );
+}
+
+/** Checks the certificates and CRLs on the hosts, and reads the CAs in the operator's records. */
+export async function observeTrust(
+  spec: Spec,
+  world: World,
+  hosts: Observation["hosts"],
+  now: number,
+): Promise<Pick<Observation, "trust" | "lists" | "revokes" | "trustAnchors">> {
+  if (spec.tls === undefined) return { trust: {} };
+  return {
+    trust: judgeAll(spec, world, hosts, now),
+    lists: judgeLists(spec, world, hosts, now),
+    revokes: world.authority.revokes(),
+    trustAnchors: await world.authority.trustAnchors(),
+  };
+}
+
+function judgeLists(spec: Spec, world: World, hosts: Observation["hosts"], now: number): Record<string, CrlCheck> {
+  return Object.fromEntries(
+    spec.members.flatMap((member) => {
+      const digest = reachableHost({ hosts }, member.name)?.digests[trustPaths(spec, member).list];
+      return digest === undefined ? [] : [[member.name, world.authority.judgeList(digest, now)] as const];
+    }),
+  );
+}
+
+export function judgeAll(
+  spec: Spec,
+  world: World,
+  hosts: Observation["hosts"],
+  now: number,
+): Record<string, CertificateCheck> {
+  const verdicts: Record<string, CertificateCheck> = {};
+  for (const member of spec.members) {
+    const host = hosts[member.name];
+    if (host?.reach !== "reachable") continue;
+    const { texts, keys } = trustPaths(spec, member);
+    const [ca, server, peer] = [host.texts[texts.ca], host.texts[texts.server], host.texts[texts.peer]];
+    if (ca === undefined || server === undefined || peer === undefined) continue;
+    const keyDigests = keys.flatMap((path) => host.digests[path] ?? []);
+    verdicts[member.name] = world.authority.judge(member.name, { ca, server, peer, keyDigests }, now);
+  }
+  return verdicts;
+}
+
+/** Observes all members in parallel. @returns the results by member name */
+export async function perMember<T>(
+  members: readonly MemberSpec[],
+  look: (member: MemberSpec) => Promise<T>,
+): Promise<Record<string, T>> {
+  return Object.fromEntries(
+    await Promise.all(members.map(async (member) => [member.name, await look(member)] as const)),
+  );
+}

@@ -1,0 +1,17 @@
+import type { Spec } from "../../cluster-file/spec.js";
+import { readMarker } from "./member-marker.js";
+import { reachableHost, type Observation } from "./observation.js";
+import { configIn } from "./unit-flags.js";
+
+/** The configuration digest of each member that has one: that of its process, or else of its unit or its adoption. */
+export function presentConfigs({ members }: Spec, observation: Pick<Observation, "hosts">): Record<string, string> {
+  const configs: Record<string, string> = {};
+  for (const { name, paths } of members) {
+    const host = reachableHost(observation, name);
+    if (host === undefined) continue;
+    const config =
+      host.service.config ?? configIn(host.texts[paths.unit] ?? "") ?? readMarker(host.marker)?.adopted?.config;
+    if (config !== undefined) configs[name] = config;
+  }
+  return configs;
+}

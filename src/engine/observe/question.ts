@@ -1,0 +1,93 @@
+/** Derives from the spec what to observe on one host. */
+import { dirname, join } from "node:path";
+import type { HostObservation, HostQuestion } from "../../adapters/host/host.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { restoreRecordPath, stagedPath } from "./restore-record.js";
+import { recoveryPath } from "./recovery-record.js";
+import { flagIn } from "./unit-flags.js";
+
+/** The cluster's own folder for certificates: the parent folder may be shared, such as /etc/kubernetes/ssl. */
+export const trustRoot = (spec: Spec, member: MemberSpec): string => join(member.paths.certificates, spec.name);
+
+/** The link to the set of certificates in use. @param folder contains the sets */
+export const liveSet = (folder: string): string => join(folder, "live");
+
+/** The certificate files of the set in use. Keys are only digested; their content stays on the host. */
+export function trustPaths(
+  spec: Spec,
+  member: MemberSpec,
+): { live: string; texts: Record<"ca" | "server" | "peer", string>; keys: string[]; list: string } {
+  const live = liveSet(trustRoot(spec, member));
+  return {
+    live,
+    texts: { ca: join(live, "ca.pem"), server: join(live, "server.pem"), peer: join(live, "peer.pem") },
+    keys: [join(live, "server-key.pem"), join(live, "peer-key.pem")],
+    // Outside the sets, since all of them use the same CRL.
+    list: join(trustRoot(spec, member), "revoked.crl"),
+  };
+}
+
+export const releasePath = (member: MemberSpec, version: string): string =>
+  join(member.paths.binaries, `etcd-v${version}`);
+
+/** The folders of a member's data: one, or two when its write-ahead log is elsewhere. */
+export const dataFolders = ({ paths: { data, wal } }: MemberSpec): string[] =>
+  wal === undefined ? [data] : [data, wal];
+
+/** The link to the release in use, for people and their scripts. */
+export const currentLink = (member: MemberSpec): string => join(member.paths.binaries, "current");
+
+export const bootstrapPath = (member: MemberSpec): string => join(member.paths.state, "bootstrap.env");
+
+/** The names of all runs that a host has taken part in, one per line. */
+export const runsIndex = (member: MemberSpec): string => join(member.paths.state, "runs", "index");
+
+export const journalPath = (member: MemberSpec, run: string): string =>
+  join(dirname(runsIndex(member)), `${run}.jsonl`);
+
+/** Copy of the unit that the running process was started with, kept so that a failed restart can be reverted. */
+export const keptUnitPath = (member: MemberSpec): string => join(member.paths.state, "unit.before");
+
+/** Client URLs in the operator's records and in the units on the member's host, except that of the cluster file. */
+export function otherClientUrls(member: MemberSpec, host: HostObservation | undefined): readonly string[] {
+  const texts = host?.reach === "reachable" ? host.texts : {};
+  const units = [texts[keptUnitPath(member)], texts[member.paths.unit]];
+  const urls = units.flatMap((text) => flagIn(text ?? "", "advertise-client-urls")?.split(",") ?? []);
+  return [...new Set([...urls, ...(member.earlierUrls ?? [])])].filter((url) => url !== member.client.url);
+}
+
+export function questionFor(spec: Spec, member: MemberSpec, versions: readonly string[]): HostQuestion {
+  const { paths } = member;
+  const trust = trustPaths(spec, member);
+  const metricsPorts = (member.metrics ?? []).map((url) => Number(new URL(url).port));
+  return {
+    service: { kind: spec.service.kind, unit: member.unit, unitPath: paths.unit },
+    user: spec.service.user,
+    group: spec.service.group,
+    texts: [
+      paths.unit,
+      restoreRecordPath(member),
+      stagedPath(member),
+      recoveryPath(member),
+      runsIndex(member),
+      keptUnitPath(member),
+      ...(member.recordedUnit === undefined ? [] : [member.recordedUnit]),
+      ...(spec.tls === undefined ? [] : Object.values(trust.texts)),
+    ],
+    stats: [
+      ...dataFolders(member),
+      paths.binaries,
+      currentLink(member),
+      paths.state,
+      ...(spec.tls === undefined ? [] : [trustRoot(spec, member), trust.live, ...trust.keys]),
+    ],
+    digests: spec.tls === undefined ? [] : [...trust.keys, trust.list],
+    releases: versions.map((version) => releasePath(member, version)),
+    binaries: paths.binaries,
+    data: paths.data,
+    wal: paths.walDir,
+    folders: dataFolders(member),
+    state: paths.state,
+    ports: [...new Set([member.client.port, member.peer.port, ...metricsPorts])],
+  };
+}

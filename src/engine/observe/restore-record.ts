@@ -1,0 +1,87 @@
+/** What each host records of a restore, so that any operator can continue it without the backup. */
+import { join } from "node:path";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { parseRecord } from "../../base/files/record-format.js";
+import { reachableHost, type Observation } from "./observation.js";
+
+/** begun: the old data is in place. replaced: the new data is. checked: the members may serve clients. */
+export const restorePhases = ["begun", "replaced", "checked", "done"] as const;
+export type RestorePhase = (typeof restorePhases)[number];
+
+export interface RestoreRecord {
+  /** The new cluster token, which identifies the restore. */
+  readonly token: string;
+  /** Higher than that of every earlier restore on these hosts; clocks may jump. */
+  readonly number: number;
+  readonly clusterId: string;
+  /** ID of the cluster before the restore; "no" when there was none. */
+  readonly replaces: string;
+  /** What the operator asked for, such as "revision 7"; "" for the latest proven backup. */
+  readonly asked: string;
+  /** What is restored, in words. */
+  readonly source: string;
+  /** Revision (decimal) of the restored data, and the one at which the cluster continues. */
+  readonly revision: string;
+  readonly bumpedTo: string;
+  readonly keys: number;
+  readonly version: string;
+  /** Milliseconds since the epoch. */
+  readonly at: number;
+  /** The data was started with its bump before the restore began. Earlier releases did not do that. */
+  readonly tried?: true;
+  /** The operator asked for the fence. */
+  readonly fenced?: true;
+  /** The restore is being undone or, in the phase "done", was undone. */
+  readonly undone?: true;
+}
+
+/** A restore that was not tried beforehand may have been bumped from an earlier revision than its data's. */
+export const lowestRevision = ({ tried, revision, bumpedTo }: RestoreRecord): bigint =>
+  tried === true || bumpedTo === revision ? BigInt(bumpedTo) : BigInt(bumpedTo) - BigInt(revision);
+
+export type PhasedRecord = RestoreRecord & { readonly phase: RestorePhase };
+
+export const restoreRecordPath = ({ paths }: MemberSpec): string => join(paths.state, "restore.json");
+
+/** Contains the token of the restore whose data lies ready beside the member's. */
+export const stagedPath = ({ paths }: MemberSpec): string => join(paths.state, "restore.staged");
+
+/** Contains what a host had before an unfinished restore. */
+export const keptPath = ({ paths }: MemberSpec): string => join(paths.state, "restore.before.json");
+
+type RequiredField = Exclude<keyof PhasedRecord, "tried" | "fenced" | "undone">;
+
+/** Some fields become parts of paths. */
+const forms: Readonly<Record<RequiredField, RegExp>> = {
+  ...{ token: /^[\w-]+$/, clusterId: /^[0-9a-f]+$/, replaces: /^\w+$/, version: /^\d+\.\d+\.\d+$/ },
+  ...{ number: /^\d+$/, revision: /^\d+$/, bumpedTo: /^\d+$/, keys: /^\d+$/, at: /^\d+$/, asked: /^/, source: /^/ },
+  phase: new RegExp(`^(${restorePhases.join("|")})$`),
+};
+
+/** @returns undefined when the record is absent or damaged, or the host is unreachable */
+export function restoreOn(observation: Observation, member: MemberSpec): PhasedRecord | undefined {
+  const text = reachableHost(observation, member.name)?.texts[restoreRecordPath(member)];
+  if (text === undefined) return undefined;
+  const record = parseRecord("restore.json", text).value as PhasedRecord;
+  try {
+    const fields = Object.keys(forms) as RequiredField[];
+    return fields.every((field) => forms[field].test(record[field].toString())) ? record : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The latest restore, with the phases that the hosts have reached in it. */
+export function latestRestore(
+  { members }: Spec,
+  observation: Observation,
+): { readonly record: RestoreRecord; readonly phases: readonly RestorePhase[] } | undefined {
+  const all = members.flatMap((member) => restoreOn(observation, member) ?? []);
+  // One host that has begun to undo the restore decides for all.
+  const [latest] = all.toSorted(
+    (one, other) => other.number - one.number || Number(other.undone === true) - Number(one.undone === true),
+  );
+  if (latest === undefined) return undefined;
+  const { phase: _phase, ...record } = latest;
+  return { record, phases: all.filter(({ token }) => token === record.token).map(({ phase }) => phase) };
+}

@@ -1,0 +1,50 @@
+/** The manifest of a static pod → etcd's command line, and the host's paths for those in the container. */
+import { yamlIn } from "../../base/files/yaml.js";
+
+export interface StaticPod {
+  /** The first word is the executable. */
+  readonly arguments: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+  /** Path in the container → path on the host. */
+  hostPath(path: string): string;
+}
+
+/** @returns undefined when no container of the pod runs etcd */
+export function staticPodOf(text: string): StaticPod | undefined {
+  const spec = at(yamlIn(text), "spec");
+  for (const container of list(at(spec, "containers"))) {
+    const words = [...list(at(container, "command")), ...list(at(container, "args"))].map(String);
+    if (!/(^|\/)etcd$/.test(words[0] ?? "")) continue;
+    const mounts = mountsOf(container, spec);
+    return {
+      arguments: words,
+      environment: Object.fromEntries(
+        list(at(container, "env")).map((each) => [String(at(each, "name")), String(at(each, "value") ?? "")]),
+      ),
+      hostPath(path) {
+        const mount = mounts.find(([inside]) => path === inside || path.startsWith(`${inside}/`));
+        return mount === undefined ? path : mount[1] + path.slice(mount[0].length);
+      },
+    };
+  }
+  return undefined;
+}
+
+/** Pairs of a path in the container and its path on the host, longest container path first. */
+function mountsOf(container: unknown, spec: unknown): [string, string][] {
+  const volumes = new Map(
+    list(at(spec, "volumes")).map((volume) => [
+      String(at(volume, "name")),
+      String(at(at(volume, "hostPath"), "path") ?? ""),
+    ]),
+  );
+  return list(at(container, "volumeMounts"))
+    .map((mount): [string, string] => [String(at(mount, "mountPath")), volumes.get(String(at(mount, "name"))) ?? ""])
+    .filter(([, path]) => path !== "")
+    .sort(([a], [b]) => b.length - a.length);
+}
+
+const at = (value: unknown, key: string): unknown =>
+  typeof value === "object" && value !== null ? (value as Record<string, unknown>)[key] : undefined;
+
+const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -1,0 +1,15 @@
+/** The etcd flags and the version in a unit or a run script. */
+import { fenceAddress } from "../../cluster-file/fence.js";
+
+/** @returns the value of a flag; undefined when the text does not set it */
+export const flagIn = (text: string, flag: string): string | undefined =>
+  new RegExp(`(['"]?)--${flag}[= ](.*?)\\1(?=\\s|$)`, "m").exec(text)?.[2];
+
+/** @returns the version of etcd that the text starts; undefined when quorate did not install that etcd */
+export const versionIn = (text: string): string | undefined => /\/etcd-v(\d+\.\d+\.\d+)\/etcd\b/.exec(text)?.[1];
+
+/** Whether the text starts a member that clients cannot reach. */
+export const isFencedUnit = (text: string): boolean => text.includes(`//${fenceAddress}:`);
+
+/** QUORATE_CONFIG in a unit or run script; undefined in one that quorate did not write. */
+export const configIn = (text: string): string | undefined => /QUORATE_CONFIG=["']?([0-9a-z.+]+)/.exec(text)?.[1];

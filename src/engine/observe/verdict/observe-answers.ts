@@ -1,0 +1,42 @@
+/** Asks for what a verdict needs beyond an observation. Changes nothing. */
+import type { Spec } from "../../../cluster-file/spec.js";
+import { asEtcdError } from "../../../adapters/etcd/cluster.js";
+import type { World } from "../../../world/world.js";
+import { evidenceFrom, observeLogs } from "../causes/gather.js";
+import { healthDeadline } from "../health.js";
+import { servingIn, type Observation } from "../observation.js";
+import { withLinks } from "../observe.js";
+import { judgeCluster } from "./judge-cluster.js";
+import type { Answers, ClusterVerdict, Read } from "./verdict.js";
+
+/** Adds one linearizable read through each member. @param deadline milliseconds for a read */
+export async function observeAnswers(
+  spec: Spec,
+  world: Pick<World, "cluster" | "authority">,
+  observation: Observation,
+  deadline: number = healthDeadline,
+): Promise<Answers> {
+  // Without a leader the read would only wait for its timeout, and a learner refuses it.
+  const readers = servingIn(observation.etcd).filter(({ status }) => !status.isLearner && status.leaderId !== "0");
+  const reads = await Promise.all(
+    readers.map(async ({ name, url }): Promise<[string, Read | undefined]> => {
+      const at = url ?? spec.members.find((member) => member.name === name)?.client.url;
+      if (at === undefined) return [name, undefined];
+      return [name, await world.cluster.member(at).proveQuorum(deadline).catch(asEtcdError)];
+    }),
+  );
+  return { ...(await evidenceFrom(spec, world, observation)), observation, reads: Object.fromEntries(reads) };
+}
+
+/** The verdict on an observation of members and hosts. The members' logs are read only when something is wrong. */
+export async function observeVerdict(spec: Spec, world: World, observation: Observation): Promise<ClusterVerdict> {
+  const answers = await observeAnswers(spec, world, observation);
+  const verdict = judgeCluster(answers);
+  if (verdict.state === "healthy") return verdict;
+  // A host that did not answer would only cause the same wait again.
+  const members = spec.members.filter(({ name }) => observation.hosts[name]?.reach === "reachable");
+  const hosts = { ...observation.hosts, ...(await observeLogs({ ...spec, members, former: [] }, world)) };
+  const isLinked = servingIn(observation.etcd).every((endpoint) => "links" in endpoint);
+  const linked = isLinked ? observation : await withLinks(spec, world, observation);
+  return judgeCluster({ ...answers, observation: { ...linked, hosts } });
+}

@@ -1,0 +1,63 @@
+/**
+ * Planning is simulation: the stage of the first rule that proposes one is appended, its effects are applied to the
+ * facts, and so on until no rule proposes anything.
+ */
+import { invariant } from "../../base/errors/errors.js";
+import { quorum, formatQuorum } from "../observe/quorum.js";
+import type { Facts } from "../observe/facts.js";
+import { effectOf } from "../steps/kinds.js";
+import { goals } from "./goals/goals.js";
+import type { Plan, Problem, Stage } from "./plan.js";
+import { inPhase } from "./trust-phase.js";
+import type { Rule, PlanRequest } from "./request.js";
+
+/** Upper bound on stages; exceeding it means that a rule does not converge. */
+const stageLimit = 200;
+
+/** @param inOrder the rules to apply, in order; tests pass wrong rules to check that they are detected */
+export function converge(
+  request: PlanRequest,
+  before: Facts,
+  problems: readonly Problem[],
+  inOrder: readonly Rule[] = goals[request.goal].rules,
+): Plan {
+  const stages: Stage[] = [];
+  const isRefused = problems.some(({ severity }) => severity === "refuse");
+  let now = before;
+  if (!isRefused) {
+    for (;;) {
+      const proposed = firstProposed(inOrder, request, now);
+      if (proposed === undefined) break;
+      invariant(stages.length !== stageLimit, `planning does not end; the last stage was "${proposed.title}"`);
+      now = proposed.steps.reduce((facts, step) => effectOf(step, facts), now);
+      stages.push({ ...proposed, quorum: formatQuorum(quorum(now)) });
+    }
+  }
+  const { spec, goal, version, clusterId } = request;
+  const unmet = isRefused
+    ? []
+    : (goals[goal].unmetGoals?.(inPhase(request, now), now, stages.length > 0, before) ?? []);
+  const blocked = problems.filter(({ code }) => code === "E_DATA_FOREIGN").map(({ member }) => member);
+  // E_DATA_FOREIGN already explains why such a member has not joined.
+  const short = unmet.filter(({ code, member }) => code !== "E_NOT_JOINED" || !blocked.includes(member));
+  return {
+    format: 1,
+    cluster: spec.name,
+    goal,
+    version,
+    clusterId,
+    before,
+    stages,
+    after: now,
+    problems: [...problems, ...short],
+  };
+}
+
+function firstProposed(inOrder: readonly Rule[], original: PlanRequest, now: Facts): ReturnType<Rule> {
+  const request = inPhase(original, now);
+  for (const rule of inOrder) {
+    const stage = rule(request, now);
+    if (stage !== undefined && stage.steps.length > 0) return stage;
+  }
+  return undefined;
+}

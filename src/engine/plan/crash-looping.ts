@@ -1,0 +1,37 @@
+/** Members that keep failing and that no step repairs: while there is one, a plan must not report "nothing to do". */
+import { failureIn } from "../observe/etcd-failure.js";
+import { worstLines } from "../observe/etcd-log.js";
+import { reachableHost, type Observation } from "../observe/observation.js";
+import { kindOf } from "../steps/kinds.js";
+import { affectsMember } from "../steps/step.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Plan, Problem } from "./plan.js";
+
+/** Number of restarts by the supervisor after which another restart is not expected to help. */
+export const restartsTolerated = 3;
+
+/** Members that keep being restarted and that no step affects, because a restarting process counts as running. */
+export function crashLoopingMembers(spec: Spec, observation: Observation, plan: Plan): Problem[] {
+  if (plan.problems.some(({ severity }) => severity === "refuse")) return [];
+  return spec.members.flatMap(({ name }): Problem[] => {
+    const { restarts = 0, logTail = [] } = reachableHost(observation, name)?.service ?? {};
+    if (plan.before.members[name]?.serving !== "no" || restarts < restartsTolerated || isTouched(plan, name)) return [];
+    const usual = "read its log, resolve the cause, and run the same command again";
+    const { cause = "its configuration matches the cluster file", next = usual } = failureIn(logTail, spec, name) ?? {};
+    const message = `etcd on ${name} keeps failing: it was restarted ${restarts} times, and ${cause}`;
+    return [
+      {
+        code: "E_MEMBER_FAILED",
+        member: name,
+        message,
+        severity: "degraded",
+        passing: true, // The cause may have been resolved.
+        ...(logTail.length > 0 && { found: worstLines(logTail).join("\n") }),
+        next,
+      },
+    ];
+  });
+}
+
+const isTouched = ({ stages }: Plan, name: string): boolean =>
+  stages.flatMap(({ steps }) => steps).some((step) => step.member === name && affectsMember(kindOf(step).risk));

@@ -1,0 +1,150 @@
+/** spec → the exact files and facts of one host. */
+import { dirname, join } from "node:path";
+import type { OwnedPath, Owner } from "../../adapters/host/host.js";
+import { renderRunScript } from "../../adapters/host/run-script.js";
+import { renderUnit } from "../../adapters/host/unit.js";
+import type { Observation } from "../observe/observation.js";
+import { presentConfigs } from "../observe/present-configs.js";
+import { bootstrapPath, trustRoot } from "../observe/question.js";
+import { joinCas } from "../observe/trusted-cas.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { bootstrapVariables, formingText } from "./bootstrap.js";
+import { etcdArguments } from "./etcd-arguments.js";
+import { settingsDigest } from "./settings-digest.js";
+import { everyFlag } from "../../cluster-file/flags/lines.js";
+
+export interface Desired {
+  readonly directories: readonly OwnedPath[];
+  readonly unit: { readonly path: string; readonly mode: string; readonly text: string };
+  /** Digest of everything that determines how the process is started. */
+  readonly config: string;
+  readonly bootstrap: { readonly path: string; readonly text: string };
+  /** Owner of quorate's own files on the host. */
+  readonly owner: Owner;
+}
+
+/** Suffix of the configuration digest of a member that serves clients both with TLS and without. */
+export const servesBothWays = "+http";
+
+/** Owner of quorate's own files on a host. */
+export function stateOwnerOf({ service }: Spec): Owner {
+  return service.kind === "systemd" ? { owner: "root", group: "root" } : { owner: service.user, group: service.group };
+}
+
+/**
+ * The spec with what the records and hosts add: whether a CRL is read, the CAs as if no CA change were in progress, and
+ * the members' present digests.
+ */
+export function settledSpec(
+  spec: Spec,
+  { trustAnchors, revokes, hosts }: Pick<Observation, "trustAnchors" | "revokes" | "hosts">,
+): Spec {
+  const { first = [], desired: cas = [] } = trustAnchors ?? {};
+  const phase = { cas, reported: joinCas(cas) !== joinCas(first), renew: false, issuer: "desired" } as const;
+  return { ...spec, tls: spec.tls && { ...spec.tls, revokes, phase }, presentConfigs: presentConfigs(spec, { hosts }) };
+}
+
+/** Cache: rules ask for the same desired state many times, and a spec never changes. */
+const known = new WeakMap<Spec, WeakMap<MemberSpec, Map<string, Desired>>>();
+
+export function desiredOf(spec: Spec, member: MemberSpec, version: string, arch: string): Desired {
+  const ofSpec = known.get(spec) ?? new WeakMap<MemberSpec, Map<string, Desired>>();
+  const ofMember = ofSpec.get(member) ?? new Map<string, Desired>();
+  const key = `${version} ${arch}`;
+  const desired = ofMember.get(key) ?? makeDesired(spec, member, version, arch);
+  known.set(spec, ofSpec.set(member, ofMember.set(key, desired)));
+  return desired;
+}
+
+function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: string): Desired {
+  const { service } = spec;
+  const { paths } = member;
+  const own = { owner: service.user, group: service.group };
+  const owner = stateOwnerOf(spec);
+  const argv = etcdArguments(spec, member, version);
+  const environment = { ...service.environment, ...unsupportedArch(version, arch) };
+  const settings = settingsDigest(
+    { argv, environment, user: own, files: service.openFiles, memory: service.memoryMax },
+    spec.presentConfigs?.[member.name],
+  );
+  const phase = spec.tls?.phase;
+  const both = spec.tls !== undefined && member.client.listen.some((url) => url.startsWith("http://"));
+  const way = both ? `${settings}${servesBothWays}` : settings;
+  const config = phase?.reported === true ? `${way}.${joinCas(phase.cas)}` : way;
+  const text = serviceText(spec, member, argv, { ...environment, QUORATE_CONFIG: config });
+  return {
+    directories: [
+      { path: paths.state, mode: "0755", ...owner },
+      { path: paths.binaries, mode: "0755", ...owner },
+      ...(spec.tls === undefined ? [] : [{ path: trustRoot(spec, member), mode: "0755", ...owner }]),
+      { path: paths.data, mode: "0700", ...own },
+      ...(paths.wal === undefined ? [] : [{ path: paths.wal, mode: "0700", ...own }]),
+    ],
+    unit: { path: paths.unit, mode: service.kind === "systemd" ? "0644" : "0755", text },
+    config,
+    bootstrap: { path: bootstrapPath(member), text: formingText(spec, member) },
+    owner,
+  };
+}
+
+function serviceText(
+  spec: Spec,
+  member: MemberSpec,
+  argv: readonly string[],
+  environment: Record<string, string>,
+): string {
+  const { service } = spec;
+  const { paths } = member;
+  if (service.kind === "process") {
+    return renderRunScript({
+      execStart: argv,
+      environment,
+      environmentFile: bootstrapPath(member),
+      workingDirectory: dirname(paths.data),
+    });
+  }
+  return renderUnit({
+    description: `etcd member ${member.name} of ${spec.name}`,
+    user: service.user,
+    group: service.group,
+    execStart: argv,
+    environment,
+    bootstrapFile: bootstrapPath(member),
+    logFolder: paths.walDir ?? join(paths.data, "member", "wal"),
+    unsetEnvironment: notToInherit([...Object.keys(environment), ...bootstrapVariables]),
+    workingDirectory: paths.data,
+    readWritePaths: [paths.data, ...(paths.walDir === undefined ? [] : [dirname(paths.walDir)])],
+    logFileFolders: logFileFolders(spec),
+    openFiles: service.openFiles,
+    memoryMax: service.memoryMax,
+  });
+}
+
+const logFileFolders = ({ etcd }: Spec): string[] =>
+  (etcd.settings["log-outputs"] ?? "")
+    .split(",")
+    .filter((target) => target.startsWith("/"))
+    .map(dirname);
+
+/** 3.4 supports only amd64 and ppc64le (server/etcdmain/etcd.go checkSupportArch); elsewhere it has to be forced. */
+function unsupportedArch(version: string, arch: string): Record<string, string> {
+  return version.startsWith("3.4.") && !["amd64", "ppc64le", ""].includes(arch) ? { ETCD_UNSUPPORTED_ARCH: arch } : {};
+}
+
+/**
+ * Variables that a member must not inherit from systemd's DefaultEnvironment, /etc/environment or a drop-in. etcd uses
+ * proxies that are named there, reads flags from variables, and refuses to start when a flag is set twice.
+ */
+const proxies = ["http_proxy", "https_proxy", "no_proxy", "all_proxy"];
+
+const inheritable: readonly string[] = [
+  ...proxies,
+  ...proxies.map((name) => name.toUpperCase()),
+  "ETCD_UNSUPPORTED_ARCH",
+  ...everyFlag.map((flag) => `ETCD_${flag.toUpperCase().replaceAll("-", "_")}`),
+].toSorted();
+
+/** @param inherited variables that the unit sets itself; systemd would unset these too */
+function notToInherit(inherited: readonly string[]): readonly string[] {
+  return inheritable.filter((name) => !inherited.includes(name));
+}

@@ -1,0 +1,109 @@
+import { unexpectedMemberHazards } from "../hazards/membership.js";
+import { occupiedHazards, unitHazards } from "../hazards/places.js";
+import { reachEveryPlace } from "../hazards/reach.js";
+import { stopAll } from "../rules/stop.js";
+import type { GoalKind } from "./goal.js";
+import { quote } from "../../../adapters/host/quote.js";
+import { otherUsers } from "../../observe/leftovers.js";
+import { reachableHost } from "../../observe/observation.js";
+import { everyPlace, everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
+import type { HazardCheck } from "../hazards.js";
+import type { Problem } from "../plan.js";
+import type { MemberFacts } from "../../observe/facts.js";
+import { currentLink, dataFolders, releasePath, trustRoot } from "../../observe/question.js";
+import { onSameMachine } from "../../../cluster-file/former-members.js";
+import type { RemoveFiles } from "../../steps/remove-files.js";
+import type { Rule } from "../request.js";
+
+const removeEverything: Rule = ({ spec, version }, now) => {
+  const members = everyone(spec).flatMap((member): RemoveFiles[] => {
+    const facts = now.members[member.name];
+    if (facts?.reachable !== "yes" || facts.occupied === true || !leftovers(spec, member, facts)) return [];
+    // An interrupted run may have left the desired version without a manifest, so that it is not listed.
+    const releases = isShared(facts) ? [] : [...new Set([...Object.keys(facts.releases), version])];
+    const { unit, state } = member.paths;
+    const data = dataFolders(member);
+    const paths = [unit, ...data, trustRoot(spec, member), ...binaries(member, releases), state];
+    const { name, unit: service } = member;
+    return [{ kind: "remove-files", member: name, unit: service, data, paths, releases, dropIns: facts.setAside }];
+  });
+  const places = (spec.places ?? []).flatMap((place): RemoveFiles[] => {
+    const facts = now.members[place.name];
+    if (facts?.reachable !== "yes") return [];
+    const here = everyone(spec).filter((member) => onSameMachine(member, place));
+    // The steps of members on the same machine remove the paths that these members use.
+    const used = here.flatMap((member) => [...dataFolders(member), trustRoot(spec, member), member.paths.state]);
+    const isShared = here.some(({ paths }) => paths.binaries === place.paths.binaries);
+    const releases = isShared ? [] : Object.keys(facts.releases);
+    const folders = Object.keys(facts.directories).filter((path) => !used.includes(path));
+    const paths = [...folders, ...binaries(place, releases)];
+    const data = dataFolders(place);
+    return paths.length === 0
+      ? []
+      : [{ kind: "remove-files", member: place.name, unit: undefined, data, paths, releases }];
+  });
+  return { title: "remove the members with their units and data", steps: [...members, ...places] };
+};
+
+const binaries = (member: MemberSpec, releases: readonly string[]): string[] =>
+  releases.length === 0 ? [] : [currentLink(member), ...releases.map((release) => releasePath(member, release))];
+
+const isShared = ({ sharedWith = [] }: MemberFacts): boolean => sharedWith.length > 0;
+
+/** Whether anything is left to remove. quorate's own folder does not count: taking the lock creates it. */
+function leftovers(spec: Spec, member: MemberSpec, facts: MemberFacts): boolean {
+  const folders = [...dataFolders(member), trustRoot(spec, member)];
+  const kept =
+    folders.some((path) => facts.directories[path] !== undefined) ||
+    (!isShared(facts) && Object.keys(facts.releases).length > 0);
+  return kept || facts.unit !== "absent" || facts.data !== "absent" || facts.trust !== "none" || facts.marker === "yes";
+}
+
+/** What remains on the hosts when a cluster is destroyed: data that was moved aside, and binaries that others use. */
+const keptHazards: HazardCheck = ({ spec, observation }) => {
+  // Two places on one machine may have the same folders.
+  const reported = new Set<string>();
+  return everyPlace(spec).flatMap((member) => {
+    const host = reachableHost(observation, member.name);
+    if (host === undefined) return [];
+    const kept = (paths: readonly string[], message: string, next: string): Problem[] =>
+      paths.length === 0 || reported.size === reported.add([host.machineId, ...paths].join("\n")).size
+        ? []
+        : [
+            {
+              code: "E_KEPT",
+              member: member.name,
+              message,
+              severity: "warn",
+              limits: true,
+              found: paths.join(", "),
+              next,
+            },
+          ];
+    // Drop-ins are put back when the unit is removed.
+    const moved = host.moved.filter((path) => !path.startsWith(`${member.paths.unit}.d/`));
+    const users = otherUsers(spec, observation, member);
+    return [
+      ...kept(
+        moved,
+        `data that was moved aside on the host of ${member.name} is kept`,
+        `when it is no longer needed, run on that host: rm -r -- ${moved.map(quote).join(" ")}`,
+      ),
+      ...kept(
+        users.length === 0 ? [] : Object.keys(host.releases).sort(),
+        `binaries on the host of ${member.name} are kept: ${users.join(", ")} uses ${member.paths.binaries}`,
+        "remove them when nothing starts from that folder any more",
+      ),
+    ];
+  });
+};
+
+/** Nothing of the cluster is left. */
+export const absent: GoalKind<"absent"> = {
+  goal: "absent",
+  rules: [stopAll, removeEverything],
+  hazards: [unitHazards, occupiedHazards, reachEveryPlace, unexpectedMemberHazards, keptHazards],
+  nothingToDo: (cluster, but) => `Nothing to do: nothing of ${cluster} is left${but}.`,
+  stopsMembers: true,
+  clearsHosts: true,
+};

@@ -1,0 +1,40 @@
+/** The goal contract: everything that planning, applying and printing need to know about a goal. */
+import type { Facts } from "../../observe/facts.js";
+import type { Observation } from "../../observe/observation.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import type { HazardCheck } from "../hazards.js";
+import type { Plan, Problem } from "../plan.js";
+import type { Rule, PlanRequest } from "../request.js";
+
+export interface GoalKind<N extends string = string> {
+  readonly goal: N;
+  /** In order: the first one that proposes a stage is applied. */
+  readonly rules: readonly Rule[];
+  /** Checks that run before anything is planned. */
+  readonly hazards: readonly HazardCheck[];
+  /**
+   * What a finished plan does not reach, and why.
+   * @param begun the plan has stages, so that the run ends as a partial success instead of being refused
+   */
+  unmetGoals?(request: PlanRequest, after: Facts, begun: boolean, before: Facts): Problem[];
+  /** Observed problems that no step of the plan repairs. */
+  unmended?(spec: Spec, observation: Observation, plan: Plan): Problem[];
+  /**
+   * One sentence for a plan without stages.
+   * @param but limits the sentence, such as ", but for what is named above"; otherwise ""
+   */
+  nothingToDo(cluster: string, but: string): string;
+  /**
+   * The goal is the state in the cluster file: the upgrade path to the file's version is planned, and the version, the
+   * members and the text of the file are recorded.
+   */
+  readonly fulfilsFile?: true;
+  /** Its steps only send requests to etcd, so it does not matter who owns the members on their hosts. */
+  readonly changesNoHost?: true;
+  /** All members stop, also those whose hosts are unknown and that no member lists any more. */
+  readonly stopsMembers?: true;
+  /** Members are stopped and fenced on the way, so the quorum is not watched, and fenced members are no hazard. */
+  readonly fences?: true;
+  /** Nothing of quorate is left on the hosts, so the journal is not copied there at the end. */
+  readonly clearsHosts?: true;
+}

@@ -1,0 +1,48 @@
+/** What may prevent a plan, found in the observation before planning. One small check per hazard; all are run. */
+import type { Observation } from "../observe/observation.js";
+import type { Facts } from "../observe/facts.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { goals } from "./goals/goals.js";
+import { expiryHazards } from "./hazards/expiry.js";
+import { otherFilesHazards, ownershipHazards } from "./hazards/ownership.js";
+import { unfinishedHazards } from "./hazards/unfinished.js";
+import type { Goal, Problem } from "./plan.js";
+import type { PlanRequest } from "./request.js";
+
+export interface HazardContext {
+  readonly spec: Spec;
+  readonly request: PlanRequest;
+  readonly goal: Goal;
+  readonly version: string;
+  readonly clusterId: string;
+  readonly observation: Observation;
+  readonly facts: Facts;
+  readonly moveAside: readonly string[];
+  /** The cluster ID in the operator's records. */
+  readonly recordedClusterId?: string | undefined;
+  /** The plan is the basis of an adoption, which makes the members' units quorate's. */
+  readonly adopts?: boolean | undefined;
+}
+
+export type HazardCheck = (context: HazardContext) => Problem[];
+
+export function hazards(context: HazardContext): Problem[] {
+  const goal = goals[context.goal];
+  const changesHosts = goal.changesNoHost !== true;
+  const foreign = changesHosts ? ownershipHazards(context, goal) : [];
+  // The other checks would advise changes to what is not quorate's.
+  if (foreign.length > 0) return foreign;
+  const unfinished = goal.fences === true || goal.stopsMembers === true ? [] : unfinishedHazards(context);
+  // The other checks would advise on a state that is about to change, such as to move data aside.
+  if (unfinished.length > 0) return unfinished;
+  const expired = expiryHazards(context);
+  if (expired.length > 0) return expired;
+  const problems = goal.hazards.flatMap((check) => check(context));
+  return changesHosts ? withRefusals(problems, otherFilesHazards(context, goal, problems)) : problems;
+}
+
+/** A refusal takes the place of a milder report of the same problem. */
+function withRefusals(problems: readonly Problem[], refusals: readonly Problem[]): Problem[] {
+  const isSame = (one: Problem, other: Problem): boolean => one.code === other.code && one.member === other.member;
+  return [...problems.filter((problem) => !refusals.some((refusal) => isSame(problem, refusal))), ...refusals];
+}

@@ -1,0 +1,143 @@
+import { adviceWord } from "../../../base/errors/advice.js";
+import type { DataFact } from "../../../adapters/host/host.js";
+import { denied } from "../../observe/etcd-failure.js";
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
+import { readMarker } from "../../observe/member-marker.js";
+import { answeringQuorum, quorumOf } from "../../observe/quorum.js";
+import { reachableHost } from "../../observe/observation.js";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
+import { type Problem, refuse } from "../plan.js";
+import { isGivenUp } from "../rules/remove-members.js";
+import { markerAdvice } from "./ownership.js";
+import { elsewhere } from "./places.js";
+
+/** A member is never started on data that is not its own, and never without data that it had before. */
+export const dataHazards: HazardCheck = (context) =>
+  context.spec.members.flatMap((member): Problem[] => {
+    const now = factsAbout(context.facts, member);
+    const moved = elsewhere(context, member, now);
+    if (moved.length > 0) return moved;
+    if (now.data === "foreign") return foreignData(context, member, now);
+    if (now.data === "unknown" && now.process !== "up") return unreadableData(context, member);
+    return now.data === "absent" ? missingData(context, member, now) : [];
+  });
+
+function unreadableData({ spec, observation }: HazardContext, member: MemberSpec): Problem[] {
+  const data = reachableHost(observation, member.name)?.data;
+  if (data?.kind !== "denied") return [];
+  const { cause, next } = denied(spec, member, data.path);
+  return [{ ...refuse("E_PERMISSION", member.name, `the data of ${member.name} cannot be read: ${cause}`), next }];
+}
+
+function foreignData(context: HazardContext, member: MemberSpec, now: MemberFacts): Problem[] {
+  const { facts, moveAside } = context;
+  if (!moveAside.includes(member.name)) {
+    const problem = describeForeign(context, member);
+    return [isLeftAlone(facts) ? { ...problem, severity: "degraded" } : problem];
+  }
+  if (now.process === "up")
+    return [
+      refuse("E_FOREIGN_ETCD", member.name, `an etcd of another cluster runs on ${member.paths.data}; stop it first`),
+    ];
+  // Once the foreign data is moved aside, the member has no data, which can be a hazard of its own.
+  return missingData(context, member, now);
+}
+
+function missingData(context: HazardContext, member: MemberSpec, now: MemberFacts): Problem[] {
+  const { facts, request } = context;
+  const { marker, listed, process } = now;
+  const isLost = listed === "started" && isGivenUp(request, member.name);
+  const { data, state } = member.paths;
+  if (process === "up") return [];
+  // With a quorum, a member without data can be removed and join again as a new one. This must not happen only because
+  // a disk is not mounted.
+  if (listed !== "unknown" && answeringQuorum(facts).spare >= 0)
+    return listed === "started" && !isLost ? [isDiskMounted(context, member, now)] : [];
+  if (isLost && isLeftAlone(facts)) return [];
+  if (marker === "yes" || listed === "started") {
+    const witness = listed === "started" ? "the cluster's member list" : `the member marker in ${state}`;
+    const message = `the data of ${member.name} is missing in ${data}: according to ${witness}, it had data before`;
+    return [leaveAlone(facts, { ...refuse("E_DATA_LOST", member.name, message), ...whileOthersStart(facts) })];
+  }
+  if (facts.formed === "no" || listed !== "unknown") return [];
+  const message = `${data} is empty although cluster ${facts.formed} was formed, and no member serves that could say whether ${member.name} had started`;
+  return [leaveAlone(facts, { ...refuse("E_DATA_LOST", member.name, message), ...whileOthersStart(facts) })];
+}
+
+/** Asks before a member whose data is missing is removed. */
+export function isDiskMounted({ observation }: HazardContext, member: MemberSpec, { mount }: MemberFacts): Problem {
+  const { name, paths } = member;
+  const before = readMarker(reachableHost(observation, name)?.marker)?.mount;
+  const message = `the data of ${name} is missing in ${paths.data}; is its disk mounted?`;
+  const next = `mount the disk and run the same command again; if the data is gone for good, run \`quorate up --replace-data ${name}\``;
+  const moved = before !== undefined && mount !== undefined && before !== mount;
+  return {
+    ...refuse("E_DATA_LOST", member.name, message),
+    ...(moved && { expected: `a disk mounted at ${before}`, found: `a folder on the disk mounted at ${mount}` }),
+    next,
+  };
+}
+
+/** Members that run may serve soon, and then list which members have started. */
+const whileOthersStart = ({ members }: Facts): Pick<Problem, "passing"> =>
+  Object.values(members).some(({ process }) => process === "up") ? { passing: true } : {};
+
+const isLeftAlone = (facts: Facts): boolean => facts.formed !== "no" && canServeWithout(facts);
+
+/** If the others can serve without the member, they start first, and can then list whether it had started. */
+function leaveAlone(facts: Facts, problem: Problem): Problem {
+  if (isLeftAlone(facts)) return { ...problem, severity: "degraded", next: mountFirst };
+  const isAllLost = Object.values(facts.members).every(({ data }) => data === "absent");
+  return isAllLost ? { ...problem, next: beginAnew } : problem;
+}
+
+const mountFirst = "if its disk is not mounted, mount it; then run the same command again when the other members serve";
+
+const beginAnew =
+  "mount the disk and run the same command again; if the data is gone for good, `quorate restore` brings a backup back, or `quorate destroy` and then `quorate up` make an empty cluster";
+
+/** Enough members have their data to make a quorum, which then lists the members that have started. */
+function canServeWithout({ members }: Facts): boolean {
+  const all = Object.values(members);
+  return all.filter(({ process, data }) => process === "up" || data === "ours").length >= quorumOf(all.length);
+}
+
+function describeForeign({ observation, clusterId }: HazardContext, member: MemberSpec): Problem {
+  const { name, paths } = member;
+  const data = reachableHost(observation, name)?.data;
+  const moving = `\`quorate up --move-aside ${name}\` renames it`;
+  if (data?.kind === "member" && data.clusterId === clusterId) {
+    const message = `the cluster has removed ${name}, whose old data is in ${paths.data}`;
+    return {
+      ...refuse("E_DATA_FOREIGN", member.name, message),
+      next: `${moving}, and ${name} joins again as a new member`,
+    };
+  }
+  const message = `${paths.data} holds ${describeData(data)}, not data that ${name} has in cluster ${clusterId}`;
+  return {
+    ...refuse("E_DATA_FOREIGN", member.name, message),
+    next: `check what it is; then ${moving}, or set another \`paths.data\``,
+  };
+}
+
+function describeData(data: DataFact | undefined): string {
+  if (data?.kind === "member") return `data of cluster ${data.clusterId} (member ${data.memberId})`;
+  if (data?.kind !== "foreign") return "nothing";
+  return data.found.includes("member")
+    ? "etcd's data without a readable write-ahead log"
+    : data.found.slice(0, 5).join(", ");
+}
+
+/** A running unit of a member that quorate did not start. */
+export const changeHazards: HazardCheck = (context) =>
+  context.spec.members.flatMap((member): Problem[] => {
+    const now = context.facts.members[member.name];
+    if (context.adopts === true || now?.reachable !== "yes" || now.process !== "up" || now.config !== "") return [];
+    const message = `unit ${member.unit} runs, but quorate did not start it`;
+    const next =
+      now.data === "ours" && now.marker !== "yes"
+        ? `if it is this cluster's member, ${markerAdvice(context, member)}`
+        : `if it is to end, run \`systemctl stop ${adviceWord(member.unit)}\` on its host, and the same command again`;
+    return [refuse("E_FOREIGN_ETCD", member.name, message, next)];
+  });

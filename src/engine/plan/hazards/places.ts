@@ -1,0 +1,115 @@
+/** Data, units and owners that differ from the cluster file: a member started as the file says would not find its data. */
+import { join } from "node:path";
+import type { DataFact } from "../../../adapters/host/host.js";
+import { adviceWord } from "../../../base/errors/advice.js";
+import { factsAbout, type MemberFacts } from "../../observe/facts.js";
+import { reachableHost } from "../../observe/observation.js";
+import { dataFolders, trustPaths, trustRoot } from "../../observe/question.js";
+import { flagIn } from "../../observe/unit-flags.js";
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
+import type { Problem } from "../plan.js";
+import { isBehind } from "../rules/roll.js";
+
+export const placeHazards: HazardCheck = (context) =>
+  context.spec.members.flatMap((member) => elsewhere(context, member, factsAbout(context.facts, member)));
+
+/** A unit that has another name than in the file: the new unit would start a second etcd on the same data. */
+export const unitHazards: HazardCheck = ({ spec, observation }) =>
+  spec.members.flatMap(({ name, paths, recordedUnit = "" }): Problem[] => {
+    if (reachableHost(observation, name)?.texts[recordedUnit] === undefined) return [];
+    const message = `the unit of ${name} is to be ${paths.unit}, and is ${recordedUnit}`;
+    const next =
+      "put `service.unit` or `paths.unit` back as it was; or run `quorate stop` with the file of before, disable and remove the unit on each host, and run `quorate up`";
+    return [{ code: "E_UNIT_ELSEWHERE", member: name, message, severity: "refuse", next }];
+  });
+
+/** Members whose paths are in use by somebody else: nothing there is stopped, restarted or removed. */
+export const occupiedHazards: HazardCheck = ({ spec, facts, goal, request }) =>
+  everyone(spec)
+    .filter(({ name }) => facts.members[name]?.occupied === true)
+    .map(({ name, paths }) => {
+      const isGivenUp = request.remove.includes(name);
+      const message = `${paths.unit} or ${paths.data} on the host of ${name} belongs to another cluster, or to an etcd that quorate did not install`;
+      const givingUp =
+        goal === "absent" ? `; if nothing of ${spec.name} is there, add --remove ${adviceWord(name)}` : "";
+      return {
+        ...{ code: "E_FOREIGN_ETCD", member: name, message, ...(isGivenUp && { limits: true as const }) },
+        severity: goal === "restarted" || goal === "drilled" ? "refuse" : isGivenUp ? "warn" : "degraded",
+        next: `nothing is changed there; check the host, the unit and the paths in the cluster file${givingUp}`,
+      };
+    });
+
+/** Data or keys that only another user can read: the next start of the member would fail. */
+export const ownerHazards: HazardCheck = ({ spec, request, observation, facts }) => {
+  const { kind, user, group } = spec.service;
+  const found = spec.members.flatMap((member) => {
+    const { dataOwners = [], stats = {} } = reachableHost(observation, member.name) ?? {};
+    const now = factsAbout(facts, member);
+    const keys = trustPaths(spec, member).keys.flatMap((path) => stats[path]?.owner ?? []);
+    const others = new Set([...(now.data === "ours" ? dataOwners : []), ...keys].filter((owner) => owner !== user));
+    const folders = [...dataFolders(member), trustRoot(spec, member)].filter((path) => stats[path] !== undefined);
+    const isUp = now.process === "up";
+    const starts = !isUp || isBehind(request, facts, member);
+    return [...others].map((owner) => ({ owner: `${owner} on ${member.name}`, folders, isUp, starts }));
+  });
+  // A plain process runs as the user who logs in, whatever the file says.
+  if (found[0] === undefined || kind !== "systemd") return [];
+  const message = `\`service.user\` is ${user}, but data or keys of members belong to another user`;
+  const give = `chown -RH ${user}:${group} ${found[0].folders.map(adviceWord).join(" ")}`;
+  const stop = found.some(({ isUp }) => isUp) ? "`quorate stop`, then " : "";
+  const next = `put \`service.user\` back if it was changed; or run ${stop}\`${give}\` as root on each of these hosts, and \`quorate up\``;
+  const severity = found.some(({ starts }) => starts) ? "refuse" : "warn";
+  const owners = { expected: user, found: found.map(({ owner }) => owner).join(", ") };
+  return [{ code: "E_DATA_OWNER", member: undefined, message, severity, ...owners, next }];
+};
+
+/** Folders above those of a member that its user may not enter. In quorate's unit, root has no capabilities. */
+export const closedHazards: HazardCheck = ({ spec, request, observation, facts }) =>
+  spec.members.flatMap((member): Problem[] => {
+    const { closed = [], disks = {} } = reachableHost(observation, member.name) ?? {};
+    const own = [...dataFolders(member), member.paths.binaries, trustRoot(spec, member)];
+    const paths = own.flatMap((path) => [path, disks[path]?.real ?? path]);
+    const folders = closed.filter((folder) => paths.some((path) => path.startsWith(`${folder}/`)));
+    if (folders.length === 0 || spec.service.kind !== "systemd") return [];
+    const starts = factsAbout(facts, member).process !== "up" || isBehind(request, facts, member);
+    const message = `etcd on ${member.name} is to run as ${spec.service.user} without capabilities, and may not enter ${folders.join(", ")}`;
+    const next = `run \`chmod a+x ${folders.map(adviceWord).join(" ")}\` as root on its host, and the same command again`;
+    return [{ code: "E_PERMISSION", member: member.name, message, severity: starts ? "refuse" : "warn", next }];
+  });
+
+/** Compares the folders of the cluster file with those that the process has open, or else with those in the unit. */
+export function elsewhere(context: HazardContext, member: MemberSpec, now: MemberFacts): Problem[] {
+  const { observation, moveAside, request } = context;
+  const { name, paths } = member;
+  const host = reachableHost(observation, name);
+  // What lies where the file says may be a copy of the data that the process uses.
+  const open = host?.data.kind === "denied" ? undefined : host?.service.elsewhere;
+  const unit = host?.texts[paths.unit] ?? "";
+  const flags = open ? [open.data ?? paths.data, open.wal] : [flagIn(unit, "data-dir"), flagIn(unit, "wal-dir")];
+  // A unit that quorate did not write may contain a variable instead of a path, or leave the folders to another file.
+  const [data, wal] = flags[0]?.startsWith("/") === true ? flags : unnamedFolders(member, now, host?.data);
+  if ((now.data === "ours" && open === undefined) || data === undefined) return [];
+  const hasHadData = now.process === "up" || now.marker === "yes" || now.listed === "started";
+  const isGivenUp = now.process !== "up" && [...moveAside, ...(request.replaceData ?? [])].includes(name);
+  if (!hasHadData || isGivenUp) return [];
+  const inData = (folder: string): string => join(folder, "member", "wal");
+  const [what, inFile, found] =
+    open?.data !== undefined || data !== paths.data
+      ? ["`paths.data` names another folder: the data", paths.data, data]
+      : ["`paths.wal` names another folder: the log", paths.walDir ?? inData(paths.data), wal ?? inData(data)];
+  if (inFile === found && open === undefined) return [];
+  // A link, or a disk that was mounted later, can hide the folder that a process uses.
+  const message = `${what} of ${name} is to be in ${inFile}, and is in ${inFile === found ? "another folder of that name" : found}`;
+  const next =
+    "put the field or its link back as it was; or run `quorate stop`, move the folder on each host (a copy that was made before is out of date), and run `quorate up`";
+  return [{ code: "E_DATA_ELSEWHERE", member: name, message, severity: "refuse", next }];
+}
+
+/** Where the data and the log of an adopted member are, as far as the folders of the cluster file show it. */
+function unnamedFolders({ paths }: MemberSpec, now: MemberFacts, data: DataFact | undefined): string[] {
+  if (now.adopted === undefined) return [];
+  if (data?.kind === "foreign" && data.found.includes("member")) return [paths.data, "another folder"];
+  // Without a process, the disk may just not be mounted.
+  return now.process === "up" && now.data === "absent" ? ["another folder"] : [];
+}

@@ -1,0 +1,75 @@
+import type { Observation } from "../../observe/observation.js";
+import { everyone, everyPlace, type MemberSpec } from "../../../cluster-file/spec.js";
+import type { ErrorCode } from "../../../base/errors/errors.js";
+import { adviceWord } from "../../../base/errors/advice.js";
+import { quorumOf } from "../../observe/quorum.js";
+import type { HazardCheck } from "../hazards.js";
+import type { Problem } from "../plan.js";
+
+/** Errors that mean that a machine, or the network to it, is down. */
+const down = new Set<ErrorCode>([
+  "E_HOST_UNREACHABLE",
+  "E_HOST_LOST",
+  "E_HOST_SILENT",
+  "E_SSH_REFUSED",
+  "E_SSH_TIMEOUT",
+  "E_SSH_NO_ROUTE",
+]);
+
+/** Unreachable hosts of desired members; the plan leaves these members out. */
+export const reachHazards: HazardCheck = ({ spec, observation }) => away(spec.members, observation);
+
+/** The same for every member, including former ones. */
+export const reachEveryone: HazardCheck = ({ spec, observation }) => away(everyone(spec), observation);
+
+/** The same for every place that was ever used. A host that the operator has given up is only a warning. */
+export const reachEveryPlace: HazardCheck = ({ spec, observation, facts, request: { remove } }) => {
+  const places = everyPlace(spec);
+  const names = new Set([...places.map(({ name }) => name), ...Object.keys(facts.members)]);
+  const unknown = remove.find((name) => !names.has(name));
+  if (unknown !== undefined) {
+    const message = `--remove ${unknown}: this cluster has never had a member of that name`;
+    const expected = [...names].join(", ");
+    return [{ code: "E_USAGE", member: undefined, message, severity: "refuse", expected, next: "correct the name" }];
+  }
+  return away(places, observation).map((problem): Problem => {
+    const name = problem.member ?? "";
+    if (remove.includes(name))
+      return {
+        ...problem,
+        severity: "warn",
+        limits: true,
+        next: "if the host ever returns, stop etcd there and remove its files",
+      };
+    const next = `${problem.next ?? "run the same command again"}; if its host is gone for good, add --remove ${adviceWord(name)}`;
+    // A host that was left long ago may be inaccessible for good, so it does not prevent the plan.
+    return {
+      ...problem,
+      next,
+      severity: everyone(spec).some((one) => one.name === name) ? problem.severity : "degraded",
+    };
+  });
+};
+
+/** A new cluster needs a quorum of its hosts. */
+export const formHazards: HazardCheck = ({ spec, observation, facts }) => {
+  const reachable = spec.members.filter(({ name }) => observation.hosts[name]?.reach !== "unreachable").length;
+  const needed = quorumOf(spec.members.length);
+  if (facts.formed !== "no" || reachable >= needed) return [];
+  const message = `${reachable} of ${spec.members.length} hosts can be reached; a new cluster needs ${needed} to form a quorum`;
+  return [{ code: "E_TOO_FEW_HOSTS", member: undefined, message, severity: "refuse" }];
+};
+
+function away(members: readonly MemberSpec[], observation: Observation): Problem[] {
+  const problems: Problem[] = [];
+  for (const { name } of members) {
+    const host = observation.hosts[name];
+    if (host?.reach !== "unreachable") continue;
+    // A host that answers but refuses access (a key, a password, sudo) is not left out: the operator has to fix that.
+    const severity = down.has(host.error.code) ? "degraded" : "refuse";
+    const { code, message, next, details } = host.error;
+    const { expected, found } = details;
+    problems.push({ code, member: name, message, severity, next, expected, found });
+  }
+  return problems;
+}

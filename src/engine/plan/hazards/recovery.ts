@@ -1,0 +1,67 @@
+/** What keeps a recovery from being planned, and what a recovery keeps other goals from. */
+import { invariant } from "../../../base/errors/errors.js";
+import { servingIn } from "../../observe/observation.js";
+import { isLive } from "../../observe/quorum.js";
+import { settingsHazards } from "../etcd-settings.js";
+import type { HazardCheck } from "../hazards.js";
+import { refuse, type Problem } from "../plan.js";
+import { machineHazards } from "./machine.js";
+import { networkHazards } from "./network.js";
+import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.js";
+import { listHazards, trustHazards } from "./trust.js";
+import { accessHazards } from "./upkeep.js";
+import { writeLimitHazards } from "./write-limits.js";
+
+const forStarts = [
+  unitHazards,
+  placeHazards,
+  machineHazards,
+  networkHazards,
+  ownerHazards,
+  closedHazards,
+  trustHazards,
+  listHazards,
+  settingsHazards,
+  writeLimitHazards,
+];
+
+export const diagnosisHazards: HazardCheck = (context) => {
+  const { spec, request, observation, facts } = context;
+  const { objections = [], record, choice } = request.diagnosis ?? {};
+  const problems = [...accessHazards(context), ...objections.map((one): Problem => ({ ...one, severity: "refuse" }))];
+  if (record === undefined || objections.length > 0) return problems;
+  // The diagnosis is older than the observation under the lock.
+  const hasLeader = servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");
+  const { serial = 0, phase } = facts.recovery ?? {};
+  if (
+    serial > record.serial ||
+    (choice !== undefined && (hasLeader || (serial === record.serial && phase !== "begun")))
+  )
+    return [refuse("E_CHANGED", undefined, "the cluster has changed since its members were surveyed")];
+  if (!spec.members.some(({ name }) => name === record.survivor))
+    return [
+      refuse(
+        "E_NO_SURVIVOR",
+        undefined,
+        `the cluster file does not name the survivor ${record.survivor}`,
+        "put it back until the recovery is complete",
+      ),
+    ];
+  return [...problems, ...forStarts.flatMap((check) => check(context))];
+};
+
+/** Old members have the cluster's ID and a member list of their own, so a plan could take them for the cluster. */
+export const recoveryHazards: HazardCheck = ({ facts }) => {
+  invariant(facts.recovery !== undefined, "no recovery is recorded");
+  if (facts.recovery.phase !== "done")
+    return [refuse("E_UNFINISHED", undefined, "a recovery is unfinished", "run `quorate recover`, which continues it")];
+  return Object.entries(facts.members)
+    .filter(([, member]) => member.old === true && isLive(member))
+    .map(([name]) =>
+      refuse(
+        "E_SECOND_CLUSTER",
+        name,
+        `${name} runs with its data from before the recovery, and may serve clients as part of a second cluster`,
+      ),
+    );
+};

@@ -1,0 +1,117 @@
+import { reachableHost, servingIn } from "../../observe/observation.js";
+import { flagIn } from "../../observe/unit-flags.js";
+import type { CertificateCheck } from "../../../adapters/pki/authority.js";
+import { factsAbout, type MemberFacts } from "../../observe/facts.js";
+import { loadedCas } from "../../observe/trusted-cas.js";
+import { replacesExpiredCa } from "../trust-phase.js";
+import { isBehind } from "../rules/roll.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
+import { type Problem, refuse } from "../plan.js";
+import { compareVersions } from "../../../base/versions/versions.js";
+
+/** Earlier versions cannot serve http and https on one port: they pass plaintext requests to the TLS server. */
+const servesBoth = "3.5.0";
+
+/** Members that use TLS between each other never get a unit without TLS: they could not connect with the others. */
+export const tlsOffHazards: HazardCheck = (context) => {
+  if (context.spec.tls !== undefined || !peerSchemes(context).includes("https")) return [];
+  const message =
+    "the members reach each other with TLS, and the file says `tls: off`: one that is started without TLS cannot join the others";
+  const next = "put back the `tls` that the file had; quorate cannot change a cluster with data from TLS to plaintext";
+  return [refuse("E_TLS_SWITCH", undefined, message, next)];
+};
+
+/** The phased change to TLS needs a cluster that serves, and an etcd that serves http and https on one port. */
+export const tlsHazards: HazardCheck = (context) => {
+  const { spec, facts } = context;
+  if (spec.tls === undefined) return [];
+  const isListed = spec.members.some(({ name }) => facts.members[name]?.listed !== "unknown");
+  const schemes = peerSchemes(context);
+  if (!isListed && schemes.includes("http") && !schemes.includes("https")) {
+    const message =
+      "the members were last started without TLS, and none of them answers; the change to TLS needs a cluster that serves";
+    const next = "put `tls: off` back into the file, run `quorate up`, and then change `tls`";
+    return [refuse("E_TLS_SWITCH", undefined, message, next)];
+  }
+  return spec.members.flatMap(({ name }): Problem[] => {
+    const { listedPeerUrl = "", version = "" } = facts.members[name] ?? {};
+    // A member that does not serve does not report its version.
+    const isOld = version !== "" && compareVersions(version, servesBoth) < 0;
+    if (!listedPeerUrl.startsWith("http://") || !isOld) return [];
+    const message = `${name} runs etcd ${version}, which cannot serve clients with TLS and without on one port`;
+    return [refuse("E_TLS_SWITCH", name, message, "go to 3.5 first, with `tls: off` as it is, and then change `tls`")];
+  });
+};
+
+/** Schemes of the peer URLs on the member list or, while no member returns it, in the units of members with data. */
+const peerSchemes = ({ spec, facts, observation }: HazardContext): string[] =>
+  spec.members.flatMap((member) => {
+    const { listedPeerUrl = "", data } = facts.members[member.name] ?? {};
+    const unit = data === "ours" ? reachableHost(observation, member.name)?.texts[member.paths.unit] : undefined;
+    const url = listedPeerUrl === "" ? flagIn(unit ?? "", "listen-peer-urls") : listedPeerUrl;
+    return url?.split(":")[0] ?? [];
+  });
+
+/** A running member that trusts another CA, and certificates that expire and that quorate cannot renew. */
+export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
+  spec.members.flatMap((member): Problem[] => {
+    const now = facts.members[member.name];
+    const certificates = observation.trust[member.name];
+    if (now?.reachable !== "yes" || certificates === undefined) return [];
+    if (certificates.foreignCa && now.config !== "") {
+      const message = `${member.name} runs with certificates of another CA: ${certificates.reasons.join("; ")}`;
+      const next = "that CA has expired: to change to the cluster file's, run `quorate stop`, and then `quorate up`";
+      const problem: Problem = { code: "E_TRUST_REPLACED", member: member.name, message, severity: "refuse" };
+      // With an own CA, the records that belong to this cluster may only be missing.
+      return [certificates.caExpired === true && spec.tls?.ca.kind === "given" ? { ...problem, next } : problem];
+    }
+    return isBeyondUs(certificates)
+      ? [{ code: "E_CERT_DUE", member: member.name, message: formatDue(member.name, certificates), severity: "warn" }]
+      : [];
+  });
+
+/** A supplied client certificate of a new CA is of no use while the members do not trust that CA. */
+export const suppliedClientHazards: HazardCheck = ({ spec, request, observation, facts }) => {
+  const { tls } = spec;
+  const isSupplied = tls?.suppliedClient !== undefined || (tls?.ca.kind === "given" && tls.ca.key === undefined);
+  if (!isSupplied || servingIn(observation.etcd).length > 0 || replacesExpiredCa(request, facts)) return [];
+  const { first = [], desired = [] } = request.trustAnchors ?? {};
+  const running = spec.members.map((member) => factsAbout(facts, member)).filter(({ process }) => process === "up");
+  const isApart = (member: MemberFacts): boolean =>
+    loadedCas(member, first)?.some((ca) => desired.includes(ca)) === false;
+  if (running.length === 0 || !running.every(isApart)) return [];
+  const message =
+    "the members do not trust the CA of the cluster file yet, so they refuse quorate's supplied certificate";
+  const next =
+    "run `quorate up` three times: with both CAs in the CA's file and the old certificates, then with the new certificates, then with the new CA alone";
+  return [refuse("E_TRUST_REPLACED", undefined, message, next)];
+};
+
+/** Clients that a member serves and will refuse after its restart, as far as its unit shows it. */
+export const clientHazards: HazardCheck = ({ spec, request, observation, facts }) =>
+  spec.members.flatMap((member): Problem[] => {
+    const unit = reachableHost(observation, member.name)?.texts[member.paths.unit] ?? "";
+    if (spec.tls === undefined || flagIn(unit, "cert-file") === undefined || !isBehind(request, facts, member))
+      return [];
+    const asks = flagIn(unit, "trusted-ca-file") !== undefined || /--client-cert-auth(?!=false)/.test(unit);
+    const urls = factsAbout(facts, member).adopted === undefined ? "" : flagIn(unit, "listen-client-urls");
+    const refused = [
+      ...(asks || spec.tls.anyClient === true ? [] : ["clients without a certificate"]),
+      ...(urls?.split(",").filter((url) => url.startsWith("http://")) ?? []).map((url) => `clients that use ${url}`),
+    ];
+    const message = `after its restart, ${member.name} refuses ${refused.join(" and ")}`;
+    return refused.length === 0 ? [] : [{ code: "E_CLIENTS_REFUSED", member: member.name, message, severity: "warn" }];
+  });
+
+/** An unknown CRL may list revoked certificates that are not in these records. */
+export const listHazards: HazardCheck = ({ spec, observation }) =>
+  spec.members.flatMap(({ name }): Problem[] => {
+    if (observation.lists?.[name] !== "foreign") return [];
+    const message = `${name} has a CRL that is not in this machine's records`;
+    return [{ code: "E_LIST_FOREIGN", member: name, message, severity: "refuse" }];
+  });
+
+const isBeyondUs = ({ state, renewable }: CertificateCheck): boolean => state === "renewal-due" && renewable === false;
+
+const formatDue = (name: string, { reasons, notAfter }: CertificateCheck): string =>
+  `the certificates of ${name} end on ${notAfter?.slice(0, 10) ?? "an unknown day"}, and quorate cannot renew them: ${reasons.join("; ")}`;

@@ -1,0 +1,138 @@
+/** Preconditions for maintaining the database. */
+import type { Facts, MemberFacts } from "../../observe/facts.js";
+import { canRemove, formatQuorum, isVoter, quorum, runningQuorum, without } from "../../observe/quorum.js";
+import { hazardsOf } from "../../../base/versions/hazards.js";
+import { reachableHost } from "../../observe/observation.js";
+import { memberNamed, type Spec } from "../../../cluster-file/spec.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
+import { type Problem, refuse } from "../plan.js";
+import { isDowntime, isOpen, isWorthIt } from "../rules/defragment.js";
+import { fitMembers, isFit, isFull } from "../rules/reliable-members.js";
+import { isBad } from "../rules/rebuild.js";
+import { isGivenUp } from "../rules/remove-members.js";
+import { noUpkeep } from "../upkeep.js";
+import { deniedHazards } from "./auth.js";
+import { isDiskMounted } from "./data.js";
+import { reachHazards } from "./reach.js";
+import { tlsOffHazards } from "./trust.js";
+
+const nobodyFit = "no voter in the cluster file serves and is known to have caught up with the others";
+
+/** What keeps quorate from the hosts, or from the members' API. */
+export const accessHazards: HazardCheck = (context) =>
+  [reachHazards, tlsOffHazards, deniedHazards].flatMap((check) => check(context));
+
+/** Maintenance needs a quorum, and no sign that the members' data differs. */
+export const soundHazards: HazardCheck = ({ spec, facts }) => {
+  const { live, voters, needed, spare } = runningQuorum(facts);
+  if (spare < 0)
+    return [refuse("E_NO_QUORUM", undefined, `${live} of ${voters} voters run and ${needed} are needed to agree`)];
+  if (fitMembers(spec, facts).length === 0) return [refuse("E_NO_QUORUM", undefined, nobodyFit)];
+  if (facts.alarms.includes("UNKNOWN")) {
+    const unlisted = "a member reports an alarm, and no member lists the alarms; one of them may be CORRUPT";
+    return [{ ...refuse("E_CORRUPT", undefined, unlisted, "run the same command again"), passing: true }];
+  }
+  const suspect = facts.alarms.filter((alarm) => alarm.startsWith("CORRUPT "));
+  if (suspect.length === 0) return [];
+  const message = `an alarm reports that data differs (${suspect.join(", ")}); nothing is discarded before that is resolved`;
+  return [refuse("E_CORRUPT", undefined, message, "see `quorate hash-check`, then `quorate rebuild MEMBER`")];
+};
+
+/** While a member pauses, the others must serve without it; its version must be safe to defragment. */
+export const pauseHazards: HazardCheck = ({ spec, request, facts }) => {
+  const paused =
+    request.goal === "writable"
+      ? isFull(facts)
+      : Object.keys(facts.members).some((name) => isWorthIt(request, facts, name));
+  if (!paused) return [];
+  const members = Object.entries(facts.members).filter(([, member]) => isVoter(member));
+  const unsafe = members.flatMap(([name, { version }]): Problem[] => {
+    if (request.upkeep?.force === true) return [];
+    const faults = hazardsOf({ trigger: "defragment", running: [version] });
+    return faults
+      .filter(({ severity }) => severity === "refuse")
+      .map(({ text, source, next }) =>
+        refuse("E_DEFRAGMENT_UNSAFE", name, `${name} runs ${version}: ${text} (${source})`, `${next}; or give --force`),
+      );
+  });
+  const closed = request.goal === "writable" ? stayingFull(spec, facts) : undefined;
+  if (closed !== undefined) {
+    const message = `${closed} is full and cannot be defragmented: it is a learner, not in the cluster file, or its host cannot be reached`;
+    return [...unsafe, refuse("E_DEFRAGMENT", closed, message, "run `quorate up`, and then the same command again")];
+  }
+  if (isDowntime(request, facts)) {
+    const late = spec.members.find((one) => isOpen(facts, one) && facts.members[one.name]?.caughtUp !== "yes")?.name;
+    if (late === undefined) return unsafe;
+    const message = `${late} is not known to have caught up with the others, so it cannot be defragmented yet`;
+    return [...unsafe, { ...refuse("E_NOT_CAUGHT_UP", late, message), passing: true }];
+  }
+  const unhealthy = members.find(([name]) => !isFit(facts, name));
+  if (unhealthy !== undefined) {
+    const message = `${unhealthy[0]} does not serve or lags behind; a member that pauses needs all the others`;
+    return [...unsafe, refuse("E_NO_SPARE", unhealthy[0], message, "bring it back, and run the same command again")];
+  }
+  if (quorum(facts).spare >= 1) return unsafe;
+  const message = "no voter can be spared while it pauses";
+  return [...unsafe, refuse("E_NO_SPARE", undefined, message, "add members first, or give --accept-downtime")];
+};
+
+/** A full member that cannot be defragmented: it would raise NOSPACE again with the next write. Stopped ones do not. */
+const stayingFull = (spec: Spec, facts: Facts): string | undefined =>
+  Object.keys(facts.members).find(
+    (name) =>
+      facts.members[name]?.belowQuota === "no" &&
+      !spec.members.some((member) => member.name === name && isOpen(facts, member)),
+  );
+
+/** A member is rebuilt only while the others are known to have all data, and have a quorum without it. */
+export const rebuildHazards: HazardCheck = (context) => {
+  const { rebuild, doubt, cleared } = context.request.upkeep ?? noUpkeep;
+  const now = context.facts.members[rebuild];
+  if (now === undefined) return [];
+  const others = Object.entries(context.facts.members).filter(([name]) => name !== rebuild);
+  const learner = others.find(([, member]) => member.learner);
+  if (learner !== undefined)
+    return [refuse("E_LEARNER_WAITS", learner[0], `${learner[0]} is a learner; etcd allows one at a time`)];
+  if (now.reachable !== "yes")
+    return [
+      refuse("E_HOST_UNREACHABLE", rebuild, `the host of ${rebuild} cannot be reached, so it cannot be rebuilt there`),
+    ];
+  if (isReturning(now)) return othersAgree(context, rebuild);
+  if (!isBad(now)) return cleared.includes(rebuild) ? [] : [refuse("E_HASH_SPLIT", rebuild, unsettled(rebuild))];
+  if (now.data === "absent" && now.process !== "up" && !isGivenUp(context.request, rebuild))
+    return [isDiskMounted(context, memberNamed(context.spec, rebuild), now)];
+  return [
+    ...(isGivenUp(context.request, rebuild) ? [] : folderStays(context, rebuild)),
+    ...othersAgree(context, rebuild),
+    ...(doubt === "" ? [] : [refuse("E_HASH_SPLIT", undefined, doubt)]),
+  ];
+};
+
+/** Checked before the member is removed: if its data folder cannot be renamed, it could not join again. */
+function folderStays({ spec, observation }: HazardContext, name: string): Problem[] {
+  const { data, wal } = memberNamed(spec, name).paths;
+  return [data, wal].flatMap((path): Problem[] => {
+    const disk = path === undefined ? undefined : reachableHost(observation, name)?.disks[path];
+    if (path === undefined || disk === undefined || disk.real === "/" || disk.real !== disk.mount) return [];
+    const message = `a disk is mounted at ${disk.mount}, so the data of ${name} in ${path} cannot be renamed`;
+    const next = `stop its etcd, keep a copy, empty ${path}, and run \`quorate up --replace-data ${name}\``;
+    return [refuse("E_DATA_MOUNT", name, message, next)];
+  });
+}
+
+const unsettled = (name: string): string =>
+  `it is unknown whether ${name} has the data of the majority, so it is neither rebuilt nor considered correct`;
+
+/** An earlier run has begun to rebuild the member. */
+const isReturning = ({ listed, learner }: MemberFacts): boolean =>
+  learner || listed === "absent" || listed === "unstarted";
+
+function othersAgree({ spec, facts }: HazardContext, rebuild: string): Problem[] {
+  const others = without(facts, rebuild);
+  const canSpare = canRemove(facts, rebuild);
+  if (canSpare && fitMembers(spec, facts).some((name) => name !== rebuild)) return [];
+  const message = canSpare
+    ? `without ${rebuild}, ${nobodyFit}`
+    : `without ${rebuild} there is no quorum to rebuild it from: ${formatQuorum(quorum(others))}`;
+  return [refuse("E_NO_SPARE", rebuild, message)];
+}

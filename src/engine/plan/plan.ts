@@ -1,0 +1,72 @@
+/** A plan is data: stages of steps from the observed to the desired state. Plain JSON, no functions, no secrets. */
+import type { ErrorCode } from "../../base/errors/errors.js";
+import type { Facts } from "../observe/facts.js";
+import type { Step } from "../steps/kinds.js";
+import type { Goal } from "./goals/goals.js";
+
+export type { Goal };
+
+export interface Plan {
+  readonly format: 1;
+  readonly cluster: string;
+  readonly goal: Goal;
+  readonly version: string;
+  /** Cluster ID that the members will form or have formed. */
+  readonly clusterId: string;
+  readonly before: Facts;
+  readonly stages: readonly Stage[];
+  /** The facts after all steps. */
+  readonly after: Facts;
+  readonly problems: readonly Problem[];
+}
+
+export interface Stage {
+  readonly title: string;
+  /** Steps of different members run side by side; steps of one member in order. */
+  readonly steps: readonly Step[];
+  /** The quorum after the stage, as text. */
+  readonly quorum: string;
+}
+
+export interface Problem {
+  readonly code: ErrorCode;
+  /** The member concerned, if one is. */
+  readonly member: string | undefined;
+  readonly message: string;
+  /** refuse: nothing is done. degraded: the rest is done, and the run ends as a partial success. warn: reported. */
+  readonly severity: "refuse" | "degraded" | "warn";
+  /** The problem limits the statement that there is nothing to do, or nothing left. */
+  readonly limits?: true;
+  /** The problem may end by itself within seconds. */
+  readonly passing?: true;
+  readonly expected?: string;
+  readonly found?: string;
+  readonly next?: string;
+}
+
+/** A problem that refuses the plan. */
+export const refuse = (code: ErrorCode, member: string | undefined, message: string, next?: string): Problem => ({
+  ...{ code, member, message, severity: "refuse", next },
+});
+
+export const refused = (plan: Plan): boolean => plan.problems.some((problem) => problem.severity === "refuse");
+
+/** Whether everything that blocks the plan may end by itself within seconds, so that planning again may help. */
+export const isTransient = ({ before, problems, stages }: Plan): boolean => {
+  const refuses = problems.some(({ severity }) => severity === "refuse");
+  if (!refuses && stages.length > 0) return false;
+  // What the whole cluster waits for, such as clients that must change first, keeps nothing else from ending.
+  const refusals = problems.filter(({ severity, member, passing }) =>
+    refuses ? severity === "refuse" : severity === "degraded" && (member !== undefined || passing === true),
+  );
+  return (
+    refusals.length > 0 &&
+    refusals.every(
+      ({ code, member, passing }) =>
+        // A member that runs may soon serve, or catch up.
+        passing === true || (code === "E_NO_SPARE" && before.members[member ?? ""]?.process === "up"),
+    )
+  );
+};
+
+export const isEmpty = (plan: Plan): boolean => plan.stages.length === 0;

@@ -1,0 +1,48 @@
+/** The phases of a recovery, as rules. */
+import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import type { Facts } from "../observe/facts.js";
+import { isFenced, progressOf, recoveryPath, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
+import type { NoteRecovery } from "../steps/note-recovery.js";
+import { stateOwnerOf } from "./desired.js";
+import type { PlanRequest, Rule } from "./request.js";
+import { behindFence } from "./restoration.js";
+
+export type RecoveryRule = (
+  request: PlanRequest,
+  now: Facts,
+  record: RecoveryRecord,
+  survivor: MemberSpec,
+) => ReturnType<Rule>;
+
+export const reachable = (members: readonly MemberSpec[], now: Facts): MemberSpec[] =>
+  members.filter(({ name }) => now.members[name]?.reachable === "yes");
+
+/** The rules that lead to a phase, and then the one that records it. None of them applies once it is recorded. */
+export const leadingTo = (phase: Phase, title: string, ...rules: RecoveryRule[]): Rule[] =>
+  [...rules, note(phase, title)].map((rule) => (request, now) => {
+    const record = request.diagnosis?.record;
+    if (record === undefined || (now.recovery && progressOf(now.recovery) >= progressOf({ ...record, phase })))
+      return undefined;
+    const spec = phase !== "done" && isFenced(record) ? behindFence(request.spec) : request.spec;
+    return rule({ ...request, spec }, now, record, memberNamed(spec, record.survivor));
+  });
+
+export const noting = (spec: Spec, member: MemberSpec, record: RecoveryRecord): NoteRecovery => ({
+  kind: "note-recovery",
+  member: member.name,
+  path: recoveryPath(member),
+  ...stateOwnerOf(spec),
+  record,
+});
+
+/** Every host learns of the beginning and the end; in between, that of the survivor is enough. */
+const note =
+  (phase: Phase, title: string): RecoveryRule =>
+  ({ spec }, now, record, survivor) => {
+    const hosts = reachable(spec.members, now);
+    const isForAll = phase === "begun" || phase === "done" || !hosts.includes(survivor);
+    return {
+      title,
+      steps: (isForAll ? hosts : [survivor]).map((member) => noting(spec, member, { ...record, phase })),
+    };
+  };

@@ -1,0 +1,130 @@
+/** What a restore is to do: decided once, before it is planned. */
+import { fenced } from "../../cluster-file/fence.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { invariant } from "../../base/errors/errors.js";
+import type { Reachable, RaftSnapshotFile } from "../../adapters/host/host.js";
+import type { Facts } from "../observe/facts.js";
+import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
+import type { RecordFile } from "../steps/note-restore.js";
+import { desiredOf, stateOwnerOf, type Desired } from "./desired.js";
+import type { PlanRequest } from "./request.js";
+
+export interface Restoration {
+  readonly record: RestoreRecord;
+  /** The checked file on this machine, and the bump (decimal) that it still needs; undefined when a restore continues. */
+  readonly snapshot:
+    | {
+        readonly file: string;
+        readonly length: number;
+        readonly bump: string;
+        readonly raftSnapshot?: RaftSnapshotFile | undefined;
+      }
+    | undefined;
+  /** Some host records that the members may serve: clients may have written since, so no data is replaced. */
+  readonly isChecked: boolean;
+  /** Whether the members first start where clients cannot reach them, and are checked there. */
+  readonly fence: boolean;
+  readonly skipHostChecks?: boolean | undefined;
+  /** Only when the restore is undone: the members that it has changed, by name. */
+  readonly undoing?: Readonly<Record<string, Undoing>>;
+  /** IDs of the clusters whose data may be moved aside. */
+  readonly own: readonly string[];
+  /** By member: its data folder, and that of its log if it is a separate one. */
+  readonly folders: Readonly<Record<string, readonly RestoreFolder[]>>;
+  /** Former members whose hosts cannot be reached. */
+  readonly lost: readonly string[];
+}
+
+/** What undoing a restore does to one member. */
+export interface Undoing {
+  /** Where its old data is kept; empty when it had none. */
+  readonly from: readonly string[];
+  /** Its old process has never stopped. */
+  readonly keepsRunning: boolean;
+  /** It ran before the restore. */
+  readonly starts: boolean;
+  /** It served clients before the restore. */
+  readonly served: boolean;
+}
+
+export interface PreparedRestore
+  extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot" | "fence">> {
+  /** Milliseconds that the restore into a throw-away etcd took; absent when a restore continues. */
+  readonly measuredMs?: number;
+  /** What becomes of the keys of the v2 API, in words. */
+  readonly v2Outcome?: string | undefined;
+  readonly hasLater?: boolean | undefined;
+  /** The revision of the old cluster; absent when no member serves. */
+  readonly oldRevision?: bigint | undefined;
+}
+
+export type RestoreFolder = Readonly<Record<"path" | "staged" | "aside", string>>;
+
+/** New and old data stay on the disk of the data: beside its real folder, or inside if that is a mount point. */
+export function restoreFolders({ paths }: MemberSpec, host: Reachable | undefined, token: string): RestoreFolder[] {
+  const of = (folder: string, path: string): RestoreFolder => {
+    const disk = host?.stats[folder] === undefined ? undefined : host.disks[folder];
+    const stem = disk !== undefined && disk.real === disk.mount ? `${disk.real}/member` : (disk?.real ?? folder);
+    return { path, staged: `${stem}.aside-staged`, aside: `${stem}.aside-${token}` };
+  };
+  return [of(paths.data, paths.data), ...(paths.wal === undefined ? [] : [of(paths.wal, paths.walDir ?? paths.wal)])];
+}
+
+/** The cluster that is there when a restore has ended, or was undone. */
+export interface RestoreResult {
+  readonly clusterId: string;
+  /** The lowest revision (decimal) that it may have. */
+  readonly bumpedTo: string;
+  /** Only when the restore is undone: what each changed member had before. */
+  readonly undoing?: Restoration["undoing"];
+}
+
+export function resultOf(restoration: Restoration | undefined): RestoreResult | undefined {
+  if (restoration === undefined) return undefined;
+  const { record, undoing } = restoration;
+  if (undoing !== undefined) return { clusterId: record.replaces, bumpedTo: "0", undoing };
+  return { clusterId: record.clusterId, bumpedTo: String(lowestRevision(record)) };
+}
+
+export function restorationOf({ restoration }: PlanRequest): Restoration {
+  invariant(restoration !== undefined, "a restore is planned without its survey");
+  return restoration;
+}
+
+/** The members whose hosts record this phase of the restore; undefined: no unfinished one. */
+export const membersAt = (request: PlanRequest, now: Facts, phase: RestorePhase | undefined): MemberSpec[] =>
+  request.spec.members.filter(({ name }) => {
+    const { restore } = now.members[name] ?? {};
+    return (restore?.token === restorationOf(request).record.token ? restore.phase : undefined) === phase;
+  });
+
+export const isChecked = (request: PlanRequest, now: Facts): boolean =>
+  restorationOf(request).isChecked ||
+  now.found?.restored !== undefined ||
+  membersAt(request, now, "checked").length > 0;
+
+/** With this check, members that start together wait for each other's hashes, seven seconds per member. */
+export const startCheck = "experimental-initial-corrupt-check";
+
+/** Without etcd's own check, unless the cluster file sets it. */
+export function withoutStartCheck(spec: Spec): Spec {
+  if (/initial-?corrupt-?check/i.test(JSON.stringify(spec.etcd.settings))) return spec;
+  return { ...spec, etcd: { ...spec.etcd, settings: { ...spec.etcd.settings, [startCheck]: "false" } } };
+}
+
+export const behindFence = (spec: Spec): Spec => fenced(withoutStartCheck(spec));
+
+/**
+ * The unit for a start of all members at once. The check that it leaves out has no effect after the start, so the
+ * process reports the configuration of the usual unit, which replaces this one without a restart.
+ */
+export function forStartTogether(spec: Spec, member: MemberSpec, version: string, arch: string): Desired {
+  const usual = desiredOf(spec, member, version, arch);
+  const { unit, config } = desiredOf(withoutStartCheck(spec), member, version, arch);
+  return { ...usual, unit: { ...unit, text: unit.text.replaceAll(config, usual.config) } };
+}
+
+export const recordFile = (request: PlanRequest, member: MemberSpec, phase: RestorePhase): RecordFile => ({
+  ...{ path: restoreRecordPath(member), record: { ...restorationOf(request).record, phase } },
+  ...stateOwnerOf(request.spec),
+});

@@ -1,0 +1,81 @@
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
+import { currentLink, releasePath } from "../../observe/question.js";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import type { Step } from "../../steps/kinds.js";
+import type { OwnedPath } from "../../../adapters/host/host.js";
+import type { Desired } from "../desired.js";
+import { digestOf } from "../../../base/files/digest.js";
+import type { Rule, PlanRequest } from "../request.js";
+import { desiredNext } from "../goal-version.js";
+import { isBehind } from "./roll.js";
+import { trustSteps } from "./trust.js";
+
+/**
+ * New files are installed on all hosts in parallel, since they do not affect a running member. The unit of a member
+ * that is to be restarted is installed by its restart.
+ */
+export const prepare: Rule = (request, now) => {
+  const steps = request.spec.members.flatMap((member) => {
+    const facts = factsAbout(now, member);
+    return facts.reachable === "yes" ? prepareMember(request, now, member, facts) : [];
+  });
+  return { title: "prepare the hosts", steps };
+};
+
+function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, facts: MemberFacts): Step[] {
+  const { spec } = request;
+  const desired = desiredNext(request, now, member);
+  const { version } = desired;
+  if (isAsAdopted(facts, desired) && !isBehind(request, now, member)) return [];
+  const steps: Step[] = [];
+  if (facts.user !== "yes" || desired.directories.some((directory) => isAmiss(directory, member, facts))) {
+    const { user, group } = spec.service;
+    steps.push({
+      kind: "prepare-host",
+      member: member.name,
+      user,
+      newUser: facts.user !== "yes",
+      group,
+      home: member.paths.data,
+      directories: desired.directories,
+    });
+  }
+  if (facts.releases[version] !== "sealed") {
+    const path = releasePath(member, version);
+    steps.push({
+      kind: "install-release",
+      member: member.name,
+      version,
+      arch: facts.arch,
+      path,
+      current: currentLink(member),
+      ...desired.owner,
+    });
+  }
+  steps.push(...trustSteps(spec, member, facts));
+  if (!isBehind(request, now, member) && (facts.unit !== digestOf(desired.unit.text) || facts.enabled !== "yes")) {
+    steps.push({
+      kind: "install-unit",
+      member: member.name,
+      unit: member.unit,
+      ...desired.unit,
+      ...desired.owner,
+      dropIns: facts.adopted?.dropIns,
+    });
+  }
+  return steps;
+}
+
+/** An adopted member stays as it is until the file asks for something else or its unit changes. */
+const isAsAdopted = ({ adopted, unit }: MemberFacts, desired: Desired): boolean =>
+  adopted !== undefined && adopted.config === desired.config && adopted.unit === unit;
+
+/** Whether a folder has to be created or corrected. quorate's own folder may be absent: taking the lock creates it. */
+function isAmiss(
+  { path, mode, owner, group }: OwnedPath,
+  { paths }: MemberSpec,
+  { directories }: MemberFacts,
+): boolean {
+  const now = directories[path];
+  return now === undefined ? path !== paths.state : now !== `${mode} ${owner}:${group}`;
+}

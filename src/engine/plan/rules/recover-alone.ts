@@ -1,0 +1,115 @@
+/** The first part of a recovery: the new data is made and tried, all members stop, and the survivor serves alone. */
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
+import { factsAbout, withMember, type Facts } from "../../observe/facts.js";
+import { highest } from "../../observe/observation.js";
+import { bootstrapPath } from "../../observe/question.js";
+import { isFenced, removedBy } from "../../observe/recovery-record.js";
+import { stagedPath } from "../../observe/restore-record.js";
+import { logFolder } from "../../../data/salvage/folders.js";
+import type { Step } from "../../steps/kinds.js";
+import { stateOwnerOf } from "../desired.js";
+import { noting, reachable, type RecoveryRule } from "../recovery.js";
+import type { PlanRequest, Rule } from "../request.js";
+import { prepare } from "./prepare.js";
+import { runAs } from "./restore-open.js";
+
+/** Steps for those of the members that run, or that a reboot would start. */
+export function disabling({ spec }: PlanRequest, now: Facts, members: readonly MemberSpec[]): Step[] {
+  const supervised = spec.service.kind === "systemd";
+  return reachable(members, now)
+    .filter(
+      (member) =>
+        factsAbout(now, member).process !== "stopped" || (supervised && factsAbout(now, member).enabled !== "no"),
+    )
+    .map((member) => ({
+      kind: "disable-member",
+      member: member.name,
+      unit: member.unit,
+      bootstrap: bootstrapPath(member),
+      supervised,
+    }));
+}
+
+/** Adopted members get quorate's unit too: their own is disabled, and would not let them join. */
+export const prepareAll: Rule = (request, now) => {
+  const unaccepted = Object.entries(now.members).reduce(
+    (facts, [name, { adopted }]) => withMember(facts, name, { adopted: adopted && { ...adopted, config: "" } }),
+    now,
+  );
+  return prepare(request, unaccepted);
+};
+
+/** A release or a certificate that cannot be had must end the run while the survivor is as it was. */
+export const prepareFiles: RecoveryRule = (request, now) => ({
+  title: "prepare the hosts, while no member is changed",
+  steps: prepareAll(request, now)?.steps.filter(({ kind }) => kind !== "install-unit") ?? [],
+});
+
+export const stageSurvivor: RecoveryRule = ({ spec, diagnosis, version }, now, record, survivor) => {
+  const { choice, folders = [] } = diagnosis ?? {};
+  if (choice === undefined || factsAbout(now, survivor).staged === record.copy) return undefined;
+  const { memberId, database, snapshot, replaysV2 } = choice.source;
+  const { clusterId, revision, bumpTo, term = "1" } = record;
+  const keep = String(choice.loss.keep);
+  const removed = removedBy({ ...record, phase: "alone" });
+  const step: Step = {
+    kind: "copy-data",
+    member: survivor.name,
+    copies: folders.map(({ path, staged }) => ({ path, to: staged })),
+    order: { version, clusterId, memberId, database, snapshot, keep, replaysV2, revision, bumpTo, term, removed },
+    user: spec.service.user,
+    group: spec.service.group,
+    note: { path: stagedPath(survivor), text: record.copy, mode: "0644", ...stateOwnerOf(spec) },
+  };
+  return { title: `make a cluster of one from a copy of ${survivor.name}`, steps: [step] };
+};
+
+export const stopAll: RecoveryRule = (request, now) =>
+  request.diagnosis?.choice && { title: "stop all members", steps: disabling(request, now, everyone(request.spec)) };
+
+export const exchangeSurvivor: RecoveryRule = ({ spec, diagnosis }, now, record, survivor) => {
+  if (factsAbout(now, survivor).staged !== record.copy) return undefined;
+  const { choice, folders = [] } = diagnosis ?? {};
+  const { user, group } = spec.service;
+  const step: Step = {
+    kind: "remove-others",
+    member: survivor.name,
+    folder: logFolder(survivor),
+    ids: record.removes,
+    keep: String(choice?.loss.keep ?? ""),
+    last: choice?.source.hasSoundLog === true ? `${choice.lastTerm}/${choice.lastIndex}` : "",
+    exchanges: folders.map((folder) => ({ ...folder, owner: user, group })),
+    stagedNote: stagedPath(survivor),
+    note: noting(spec, survivor, { ...record, phase: "alone" }),
+  };
+  return { title: `make ${survivor.name} a cluster of one`, steps: [step] };
+};
+
+/** The units of the others stay disabled while they have their old data. */
+export const prepareSurvivor: RecoveryRule = (request, now, _record, { name }) => ({
+  title: `write the unit of ${name}`,
+  steps: prepareAll(request, now)?.steps.filter(({ member }) => member === name) ?? [],
+});
+
+/** The survivor may be a member that an earlier recovery had removed. */
+export const startAlone: RecoveryRule = (request, now, record, survivor) =>
+  runAs(
+    request.spec,
+    request,
+    withMember(now, survivor.name, { data: "ours" }),
+    [survivor],
+    `start ${survivor.name} ${isFenced(record) ? "behind the fence" : "for clients"}`,
+  );
+
+export const checkAlone: RecoveryRule = (_request, now, record, { name: member, peer }) => {
+  const { hash, bumpTo } = record;
+  const others = Object.keys(now.members).filter((name) => name !== member);
+  const revision = isFenced(record) ? record.revision : String(highest([BigInt(record.revision), BigInt(bumpTo)]));
+  if (now.found?.survivorChecked !== true)
+    return {
+      title: "check the cluster of one",
+      steps: [{ kind: "check-survivor", member, peerUrl: peer.url, others, revision, hash }],
+    };
+  if (!isFenced(record) || bumpTo === "0" || now.found.bumped === true) return undefined;
+  return { title: "skip revisions that clients may have seen", steps: [{ kind: "bump-revision", member, to: bumpTo }] };
+};

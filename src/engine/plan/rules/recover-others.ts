@@ -1,0 +1,58 @@
+/** The second part of a recovery, and the cases in which members only have to be started or stopped. */
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
+import { isFenced } from "../../observe/recovery-record.js";
+import type { Step } from "../../steps/kinds.js";
+import { reachable, type RecoveryRule } from "../recovery.js";
+import type { PlanRequest, Rule } from "../request.js";
+import { keptOnDisk } from "./move-foreign-data.js";
+import { disabling } from "./recover-alone.js";
+import { runAs } from "./restore-open.js";
+
+/** Only after the cluster of one is checked, so that another survivor can be chosen until then. */
+export const setOthersAside: Rule = (request, now) => {
+  const others = reachable(request.spec.members, now).filter((member) => {
+    const { listed, data } = factsAbout(now, member);
+    return listed === "absent" && data !== "absent";
+  });
+  const stops = disabling(request, now, others);
+  if (stops.length > 0) return { title: "stop the other members", steps: stops };
+  const steps = others.map((member): Step => ({
+    kind: "move-aside",
+    member: member.name,
+    moves: keptOnDisk(member, now, `aside-${request.suffix}`),
+  }));
+  return { title: "keep the data of the other members under another name", steps };
+};
+
+const joined = ({ spec }: PlanRequest, now: Facts): MemberSpec[] =>
+  reachable(spec.members, now).filter((member) => factsAbout(now, member).listed !== "absent");
+
+export const compareJoined: Rule = (request, now) => {
+  const members = joined(request, now).map(({ name }) => name);
+  if (now.found?.sameData === true) return undefined;
+  return { title: "compare the members' data", steps: [{ kind: "compare-data", member: members[0] ?? "", members }] };
+};
+
+export const unfence: RecoveryRule = (request, now, record) =>
+  isFenced(record) ? runAs(request.spec, request, now, joined(request, now), "open the members to clients") : undefined;
+
+const named = ({ spec, diagnosis }: PlanRequest, which: "stopped" | "old-members"): MemberSpec[] =>
+  everyone(spec).filter(({ name }) => diagnosis?.case === which && diagnosis.members.includes(name));
+
+export const stopOldMembers: Rule = (request, now) => ({
+  title: "stop the members from before the recovery",
+  steps: disabling(request, now, named(request, "old-members")),
+});
+
+/** With the units that they have, so that a fenced member stays fenced. */
+export const startStopped: Rule = (request, now) => ({
+  title: "start a stopped member",
+  steps: named(request, "stopped")
+    .filter((member) => factsAbout(now, member).peer !== "yes")
+    .slice(0, 1)
+    .map(({ name, unit }) => {
+      const { config = "", version = request.version } = request.diagnosis?.units?.[name] ?? {};
+      return { kind: "start-member", member: name, unit, config, version, bootstrap: undefined };
+    }),
+});

@@ -1,0 +1,98 @@
+/** The second part of a restore: the old members stop, and the new data takes the place of theirs. */
+import { join } from "node:path";
+import { everyone, memberNamed } from "../../../cluster-file/spec.js";
+import { factsAbout, withMember } from "../../observe/facts.js";
+import { bootstrapPath, keptUnitPath } from "../../observe/question.js";
+import type { Step } from "../../steps/kinds.js";
+import { desiredOf } from "../desired.js";
+import type { Rule } from "../request.js";
+import { behindFence, forStartTogether, membersAt, recordFile, restorationOf } from "../restoration.js";
+import { retire } from "./remove-members.js";
+import { preparations } from "./restore-stage.js";
+
+export const beginRestore: Rule = (request, now) => ({
+  title: "begin: from here on, the restore has to be finished or undone",
+  steps: membersAt(request, now, undefined).map((member) => {
+    const { process, serving, restore } = factsAbout(now, member);
+    const folders = restorationOf(request).folders[member.name] ?? [];
+    return {
+      kind: "note-restore",
+      member: member.name,
+      ...recordFile(request, member, "begun"),
+      remove: [],
+      disable: request.spec.service.kind === "systemd" ? member.unit : undefined,
+      keep: { folders, ran: process === "up", served: serving === "yes", isAnew: restore !== undefined },
+    };
+  }),
+});
+
+/**
+ * Seconds from SIGTERM to SIGKILL. etcd would wait seven seconds for its watchers, and a leader as long for another
+ * member to take over. What a member has acknowledged is in its log, and within 100 ms in its database too.
+ */
+export const shortGraceSeconds = 0.3;
+
+/** Members with the new data stop too: a reboot starts them, and the exchange expects a cluster in which none serves. */
+export const stopOld: Rule = (request, now) => {
+  if (membersAt(request, now, "begun").length === 0) return undefined;
+  const running = everyone(request.spec).filter((member) => factsAbout(now, member).process !== "stopped");
+  return {
+    title: "stop the old members",
+    steps: running.map(({ name, unit }) => ({
+      kind: "stop-member",
+      member: name,
+      unit,
+      graceSeconds: shortGraceSeconds,
+    })),
+  };
+};
+
+/** The member list of the new cluster has none of the former members. */
+export const retireOld: Rule = (request, now) => {
+  const unlisted = request.spec.former.reduce((facts, { name }) => withMember(facts, name, { listed: "absent" }), now);
+  const steps = (retire(request, unlisted)?.steps ?? []).map((step) => {
+    if (step.kind !== "retire-member") return step;
+    const moves = step.moves.map((move, index) => {
+      const { path = "", aside = "" } = restorationOf(request).folders[step.member]?.[index] ?? {};
+      // A mount point cannot be renamed, and a failure here would keep the new cluster from starting.
+      return aside.includes("/member.aside-") ? { path: index === 0 ? join(path, "member") : path, to: aside } : move;
+    });
+    return { ...step, moves };
+  });
+  return { title: "clean up the hosts of former members", steps };
+};
+
+/** After the stop: certificates of a new CA would cut running members off. */
+export const installCertificates: Rule = (request, now) => ({
+  title: "install certificates",
+  steps: preparations(request, now).filter(({ kind }) => kind !== "install-unit"),
+});
+
+/** A certificate may be why the new members do not serve; etcd reads a corrected one at the next handshake. */
+export const correctCertificates: Rule = (request, now) => {
+  const started = membersAt(request, now, "checked").map(({ name }) => name);
+  const steps = preparations(request, now).filter(({ kind }) => kind === "install-trust" || kind === "renew-trust");
+  return { title: "correct the certificates", steps: steps.filter(({ member }) => started.includes(member)) };
+};
+
+export const exchangeEverywhere: Rule = (request, now) => {
+  const { spec, version } = request;
+  const { folders, fence } = restorationOf(request);
+  const hidden = behindFence(spec);
+  const { user, group } = spec.service;
+  const steps = membersAt(request, now, "begun").map((member): Step => {
+    const { name, paths } = member;
+    const { arch, mount, data, adopted } = factsAbout(now, member);
+    const { unit, owner } = fence
+      ? desiredOf(hidden, memberNamed(hidden, name), version, arch)
+      : forStartTogether(spec, member, version, arch);
+    return {
+      ...{ kind: "exchange-data", member: name, ...recordFile(request, member, "replaced") },
+      folders: (folders[name] ?? []).map((folder) => ({ ...folder, owner: user, group })),
+      ...{ unit: member.unit, file: { ...unit, ...owner, dropIns: adopted?.dropIns } },
+      ...{ state: paths.state, mount, hasData: data !== "absent" },
+      remove: [bootstrapPath(member), keptUnitPath(member), join(paths.state, "recovery.json")],
+    };
+  });
+  return { title: `exchange the data${fence ? ", and fence the members" : ""}`, steps };
+};

@@ -1,0 +1,68 @@
+/** The first part of a restore: every host gets the new data, while the old cluster is left alone. */
+import { join } from "node:path";
+import { memberNamed } from "../../../cluster-file/spec.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
+import { dataFolders, releasePath } from "../../observe/question.js";
+import { stagedPath } from "../../observe/restore-record.js";
+import { lineOf } from "../../../base/versions/versions.js";
+import type { Step } from "../../steps/kinds.js";
+import type { PrepareHost } from "../../steps/prepare-host.js";
+import { stateOwnerOf } from "../desired.js";
+import type { PlanRequest, Rule } from "../request.js";
+import { membersAt, restorationOf } from "../restoration.js";
+import { bumpFlags } from "../revision-bump.js";
+import { prepare } from "./prepare.js";
+
+/** What `up` would install for new members: there is no upgrade path from the version that the old ones run. */
+export function preparations(request: PlanRequest, now: Facts): readonly Step[] {
+  const asNew = Object.entries(now.members).map(
+    ([name, facts]) => [name, { ...facts, version: "", adopted: undefined }] as const,
+  );
+  return prepare(request, { ...now, members: Object.fromEntries(asNew) })?.steps ?? [];
+}
+
+export const installTools: Rule = (request, now) => ({
+  title: "prepare the hosts",
+  steps: preparations(request, now).flatMap((step) => {
+    if (step.kind === "prepare-host") return sparingOldData(step, request, now);
+    return step.kind === "install-release" ? [step] : [];
+  }),
+});
+
+/** The data folders of a running member get another owner only after it has stopped. */
+function sparingOldData(step: PrepareHost, { spec }: PlanRequest, now: Facts): Step[] {
+  const member = memberNamed(spec, step.member);
+  const { process, directories: present } = factsAbout(now, member);
+  if (process !== "up") return [step];
+  const directories = step.directories.filter(({ path }) => !dataFolders(member).includes(path));
+  const isAmiss = directories.some(({ path, mode, owner, group }) => present[path] !== `${mode} ${owner}:${group}`);
+  return step.newUser || isAmiss ? [{ ...step, directories }] : [];
+}
+
+export const stageEverywhere: Rule = (request, now) => {
+  const { spec, version } = request;
+  const { record, snapshot, folders } = restorationOf(request);
+  if (snapshot === undefined) return undefined;
+  const { file, length, bump, raftSnapshot } = snapshot;
+  const steps = membersAt(request, now, undefined)
+    .filter(({ name }) => now.members[name]?.staged !== record.token)
+    .map((member): Step => {
+      const [data = "", wal] = folders[member.name]?.map(({ staged }) => staged) ?? [];
+      const flags = [
+        `--name=${member.name}`,
+        `--initial-advertise-peer-urls=${member.peer.url}`,
+        `--initial-cluster=${spec.members.map(({ name, peer }) => `${name}=${peer.url}`).join(",")}`,
+        `--initial-cluster-token=${record.token}`,
+        ...bumpFlags(bump),
+      ];
+      const tool = join(releasePath(member, version), lineOf(version) === "3.4" ? "etcdctl" : "etcdutl");
+      const { user: owner, group } = spec.service;
+      return {
+        ...{ kind: "stage-data", member: member.name },
+        unpack: { tool, flags, snapshot: { file, length }, data, wal, owner, group },
+        ...(raftSnapshot && { raftSnapshot }),
+        note: { path: stagedPath(member), mode: "0644", text: record.token, ...stateOwnerOf(spec) },
+      };
+    });
+  return { title: "restore the snapshot on every host, beside the old data", steps };
+};

@@ -1,0 +1,76 @@
+/** Before a restore stops a member, every host shows that it can run the new one. */
+import { join } from "node:path";
+import type { Endpoint, MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
+import { peersOf } from "../../observe/peer-routes.js";
+import { liveSet, trustPaths, trustRoot } from "../../observe/question.js";
+import type { Step } from "../../steps/kinds.js";
+import type { TrustStep, TryHost } from "../../steps/try-host.js";
+import { desiredOf } from "../desired.js";
+import type { PlanRequest, Rule } from "../request.js";
+import { membersAt, restorationOf } from "../restoration.js";
+import { preparations } from "./restore-stage.js";
+
+export const tryHosts: Rule = (request, now) => {
+  const { snapshot, skipHostChecks } = restorationOf(request);
+  if (snapshot === undefined || skipHostChecks === true) return undefined;
+  const untried = membersAt(request, now, undefined).filter(({ name }) => now.found?.tried?.includes(name) !== true);
+  return { title: "try the hosts", steps: untried.map((member) => trialOf(request, now, member)) };
+};
+
+const isTrustStep = (step: Step): step is TrustStep =>
+  step.kind === "install-trust" || step.kind === "renew-trust" || step.kind === "trust-cas";
+
+function trialOf(request: PlanRequest, now: Facts, member: MemberSpec): TryHost {
+  const { spec, version } = request;
+  const trust = preparations(request, now)
+    .filter((step) => step.member === member.name)
+    .filter(isTrustStep);
+  const staged = restorationOf(request).folders[member.name]?.[0]?.staged ?? "";
+  const double = doubleOf(member, staged.replace(/staged$/, "trial"), trust.length > 0);
+  const alone = { ...withTrialLog(spec), members: [double] };
+  const { unit, bootstrap, owner } = desiredOf(alone, double, version, factsAbout(now, member).arch);
+  const { state, data } = double.paths;
+  const root = trustRoot(spec, double);
+  const keepsKeys = trust.length > 0 && trust.every(({ kind }) => kind !== "install-trust");
+  return {
+    kind: "try-host",
+    member: member.name,
+    unit: { unit: `quorate-trial-${spec.name}`, text: unit.text, path: state },
+    folders: [
+      ...[state, ...(trust.length > 0 ? [root] : [])].map((path) => ({ path, mode: "0755", ...owner })),
+      { path: data, mode: "0700", owner: spec.service.user, group: spec.service.group },
+    ],
+    bootstrap: { ...bootstrap, mode: "0644", ...owner },
+    temporary: [state, data],
+    copy: keepsKeys ? { path: trustPaths(spec, member).live, to: liveSet(root) } : undefined,
+    trust: trust.map((step) => ({ ...step, path: root })),
+    certificate: spec.tls === undefined ? undefined : trustPaths(spec, double).texts.peer,
+    peers: peersOf(spec, member),
+  };
+}
+
+/** The member with folders of its own, on ports of the loopback address that the kernel chooses. */
+function doubleOf(member: MemberSpec, data: string, hasOwnCertificates: boolean): MemberSpec {
+  const state = join(member.paths.state, "trial");
+  const certificates = hasOwnCertificates ? join(state, "certificates") : member.paths.certificates;
+  return {
+    ...member,
+    client: onLoopback(member.client),
+    peer: onLoopback(member.peer),
+    metrics: undefined,
+    paths: { ...member.paths, data, wal: undefined, walDir: undefined, state, certificates },
+  };
+}
+
+function onLoopback(endpoint: Endpoint): Endpoint {
+  const url = `${new URL(endpoint.url).protocol}//127.0.0.1:0`;
+  return { address: "127.0.0.1", port: 0, url, listen: [url] };
+}
+
+/** A local member has no supervisor, so its log must show that it is ready. */
+function withTrialLog(spec: Spec): Spec {
+  if (spec.service.kind !== "process") return spec;
+  const settings = Object.entries(spec.etcd.settings).filter(([name]) => !/^log-|log-rotation/.test(name));
+  return { ...spec, etcd: { ...spec.etcd, settings: Object.fromEntries(settings) } };
+}

@@ -1,0 +1,46 @@
+/** Undoing a restore: no restored member runs any more when the first old one starts. */
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
+import type { PlanRequest, Rule } from "../request.js";
+import { recordFile, restorationOf, type Undoing } from "../restoration.js";
+import { shortGraceSeconds } from "./restore-exchange.js";
+
+/** The members on whose hosts the restore is not undone yet. */
+const pending = (request: PlanRequest, now: Facts): (Undoing & { readonly member: MemberSpec })[] =>
+  request.spec.members.flatMap((member) => {
+    const undoing = restorationOf(request).undoing?.[member.name];
+    return undoing === undefined || factsAbout(now, member).restore === undefined ? [] : [{ ...undoing, member }];
+  });
+
+export const noteUndoing: Rule = (request, now) => ({
+  title: "begin: from here on, the restore cannot be continued",
+  steps: pending(request, now).flatMap(({ member }) => {
+    const { phase = "begun", undone } = factsAbout(now, member).restore ?? {};
+    if (undone === true) return [];
+    const disable = request.spec.service.kind === "systemd" ? member.unit : undefined;
+    return [{ kind: "note-restore", member: member.name, ...recordFile(request, member, phase), remove: [], disable }];
+  }),
+});
+
+export const stopRestored: Rule = (request, now) => ({
+  title: "stop the restored members",
+  steps: pending(request, now)
+    .filter(({ member, keepsRunning }) => !keepsRunning && factsAbout(now, member).process !== "stopped")
+    .map(({ member }) => ({
+      kind: "stop-member",
+      member: member.name,
+      unit: member.unit,
+      graceSeconds: shortGraceSeconds,
+    })),
+});
+
+export const returnEverywhere: Rule = (request, now) => ({
+  title: "return to the old data and units",
+  steps: pending(request, now).map(({ member, from, starts }) => ({
+    kind: "return-data",
+    member: member.name,
+    ...recordFile(request, member, "done"),
+    from,
+    starts,
+  })),
+});

@@ -1,0 +1,46 @@
+/** The CRL on every host. */
+import type { MemberFacts } from "../../observe/facts.js";
+import { trustPaths, trustRoot } from "../../observe/question.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import type { Step } from "../../steps/kinds.js";
+import type { Rule, PlanRequest } from "../request.js";
+
+/**
+ * The first CRL is installed before any unit names it: with a flag whose file is absent, etcd rejects every client. No
+ * process reads the file yet, so it does no harm.
+ */
+export const listFirst: Rule = (request, now) =>
+  stage(request, (member) => {
+    const facts = now.members[member.name];
+    const isPrepared = facts?.directories[trustRoot(request.spec, member)] !== undefined;
+    return facts?.list === undefined && isPrepared ? facts : undefined;
+  });
+
+/** Update the CRL after the certificates: it may revoke a member's own certificate, which has to be replaced first. */
+export const listNext: Rule = (request, now) => stage(request, (member) => now.members[member.name]);
+
+/** @param factsOf the facts of a member that may get a CRL now; undefined for others */
+function stage(request: PlanRequest, factsOf: (member: MemberSpec) => MemberFacts | undefined): ReturnType<Rule> {
+  const { spec, only } = request;
+  if (spec.tls?.revokes !== true) return undefined;
+  const steps = spec.members.flatMap((member): Step[] => {
+    const facts = factsOf(member);
+    if (facts?.reachable !== "yes" || only?.includes(member.name) === false) return [];
+    const why = whyNew(spec, facts);
+    return why === undefined ? [] : [stepOf(spec, member, why)];
+  });
+  return { title: "update the CRL", steps };
+}
+
+const stepOf = (spec: Spec, member: MemberSpec, why: string): Step => ({
+  ...{ kind: "put-list", member: member.name, path: trustPaths(spec, member).list },
+  ...{ owner: spec.service.user, group: spec.service.group, why },
+  signer: spec.tls?.phase?.issuer ?? "desired",
+});
+
+function whyNew(spec: Spec, { list }: MemberFacts): string | undefined {
+  if (list === undefined) return "no CRL installed yet";
+  if (list === "stale") return "the installed one is out of date";
+  const signer = spec.tls?.phase?.issuer ?? "desired";
+  return list === "former" && signer === "desired" ? "signed by the new CA" : undefined;
+}

@@ -1,0 +1,41 @@
+/** The steps for one member's certificates: install them, renew them in place, or change the trusted CAs. */
+import type { MemberFacts } from "../../observe/facts.js";
+import { joinCas, casIn } from "../../observe/trusted-cas.js";
+import { trustRoot } from "../../observe/question.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import type { Step } from "../../steps/kinds.js";
+
+const reasons: Partial<Record<MemberFacts["trust"], string>> = {
+  "renewal-due": "renewal is due",
+  "renewal-forced": "forced, not due yet",
+  outdated: "their content is out of date",
+};
+
+/** Whether other supplied certificates can be installed now: those of another CA wait until every member trusts it. */
+const isSuperseded = ({ tls }: Spec, { superseded }: MemberFacts): boolean =>
+  superseded === "same-ca" || (superseded === "other-ca" && tls?.phase?.changing !== true);
+
+export function trustSteps(spec: Spec, member: MemberSpec, facts: MemberFacts): Step[] {
+  const { tls, service } = spec;
+  if (tls === undefined) return [];
+  const where = { member: member.name, path: trustRoot(spec, member), owner: service.user, group: service.group };
+  const { phase } = tls;
+  const isSupplied = tls.supplied?.[member.name] !== undefined;
+  const install = (why: string): Step[] => [
+    {
+      ...{ kind: "install-trust", ...where, keysOn: tls.keysOn, algorithm: tls.algorithm, why },
+      ...(phase !== undefined && { cas: phase.cas, issuer: isSupplied ? "desired" : phase.issuer }),
+    },
+  ];
+  if (facts.trust === "none") return install("none installed yet");
+  if (facts.trust === "wrong") return install("its certificates cannot be used");
+  const others = phase?.renew === true && facts.issuer === "former";
+  if (others && isSupplied) return install("the present ones are of another CA");
+  if (isSuperseded(spec, facts)) return install("the supplied ones have changed");
+  const why = others ? "of the new CA" : isSupplied ? undefined : reasons[facts.trust];
+  const stray = phase !== undefined && facts.trustedCas !== joinCas(phase.cas);
+  return [
+    ...(stray ? [{ kind: "trust-cas" as const, ...where, cas: phase.cas, from: casIn(facts.trustedCas) }] : []),
+    ...(why === undefined ? [] : [{ kind: "renew-trust" as const, ...where, issuer: phase?.issuer, why }]),
+  ];
+}

@@ -1,0 +1,32 @@
+/**
+ * The digest by which a process shows its settings. Every release must recognize the digests of the earlier ones:
+ * otherwise a newer quorate alone would restart all members.
+ */
+import { digestOf } from "../../base/files/digest.js";
+
+/** What the cluster file asks of a process. The text of its unit or run script is no part of it. */
+export interface ProcessSettings {
+  readonly argv: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+  readonly user: { readonly owner: string; readonly group: string };
+  readonly files: number;
+  readonly memory: number | undefined;
+}
+
+/**
+ * What each release has digested for today's settings, newest first. When a change of quorate alters the digest, for
+ * example a new default flag, add a line that undoes the change. test/releases compares them with the releases.
+ */
+const digested: readonly ((settings: ProcessSettings) => object)[] = [
+  ({ argv, environment, user, files, memory }) => ({ argv, environment, clean: true, user, files, memory }),
+  ({ argv, environment, user, files, memory }) => ({ argv, environment, user, files, memory }),
+];
+
+/**
+ * @param present the configuration digest that the member has now
+ * @returns the member's present digest if it stands for these settings, so that it keeps running; else the newest
+ */
+export function settingsDigest(settings: ProcessSettings, present: string | undefined): string {
+  const digests = digested.map((partOf) => digestOf(JSON.stringify(partOf(settings))));
+  return digests.find((digest) => present?.startsWith(digest)) ?? digests[0]!;
+}

@@ -1,0 +1,85 @@
+/** What follows from the choice of a survivor: the loss, and the record with which the recovery begins. */
+import { snapshotName } from "../../adapters/etcd/wal/raft-snapshot.js";
+import { highest } from "../observe/observation.js";
+import { removedBy, type RecoveryRecord } from "../observe/recovery-record.js";
+import { compareVersions } from "../../base/versions/versions.js";
+import type { Choice, Diagnosis } from "./diagnosis.js";
+import { highestRevision, lossOf } from "./loss.js";
+import { membersOf } from "./rank.js";
+import { setAsideOf } from "./set-aside.js";
+import { versionOf, type Situation } from "./situation.js";
+import type { Salvageable, Survivor } from "./survivor.js";
+import type { Voter } from "./voters.js";
+
+/** The lost members may have had later terms, and clients refuse an earlier one. This is an election a second for three years. */
+const skippedTerms = 100_000_000n;
+
+export function choose(
+  situation: Situation,
+  chosen: Salvageable,
+  why: string,
+  survivors: readonly Survivor[],
+  voters: readonly Voter[],
+): Pick<Diagnosis, "choice" | "record" | "setAside"> {
+  const { facts, observation, options, saved = 0n } = situation;
+  const { name: survivor, log } = chosen;
+  const others = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => id !== chosen.id).sort();
+  const names = voters.map(({ name }) => name);
+  const loss = lossOf(chosen, survivors, names, options.keepUncommitted ?? false);
+  const removes = others(membersOf(chosen, loss.keep).map(({ id }) => id));
+  const { lastTerm, lastIndex } = log;
+  const choice = { survivor, why, loss, saved, removes, lastTerm, lastIndex, source: sourceOf(situation, chosen) };
+  const before = facts.recovery;
+  const stamp = new Date(observation.at).toISOString().replace(/[:.]/g, "-");
+  const terms = survivors.flatMap((one) => [one.log?.term ?? 0n, one.snapshot?.term ?? 0n, one.store?.term ?? 0n]);
+  const record: RecoveryRecord = {
+    clusterId: facts.formed,
+    serial: (before?.serial ?? 0) + 1,
+    phase: "begun",
+    survivor,
+    copy: `aside-${stamp}-at-${lastIndex}`,
+    removes: others([
+      ...removes,
+      ...[...voters, ...survivors].flatMap(({ id }) => id ?? []),
+      ...(before?.phase === "begun" ? before.removes : []),
+    ]),
+    removedBefore: others(before === undefined ? [] : removedBy(before)),
+    revision: String(loss.revision),
+    hash: "",
+    bumpTo: String(bumpOf(situation, chosen, survivors)),
+    term: String(highest([...terms, BigInt(before?.term ?? 0)]) + skippedTerms),
+    fence: false,
+  };
+  const kept = { index: loss.keep, revision: loss.revision };
+  const setAside = survivors.filter((one) => one !== chosen).flatMap((one) => setAsideOf(one, kept, before));
+  return { choice, record, setAside };
+}
+
+function bumpOf(
+  { facts, options, saved, usualBump }: Situation,
+  chosen: Salvageable,
+  all: readonly Survivor[],
+): bigint {
+  const bump = options.bumpRevision ?? usualBump;
+  if (bump === 0n) return 0n;
+  const before = facts.recovery?.phase === "begun" ? undefined : facts.recovery;
+  return (
+    bump + highest([highestRevision(chosen, all), typeof saved === "bigint" ? saved : 0n, BigInt(before?.bumpTo ?? 0)])
+  );
+}
+
+function sourceOf(situation: Situation, { name, id, database, snapshot, log, store }: Salvageable): Choice["source"] {
+  const start = snapshot?.index ?? 0n;
+  const hasV2 = compareVersions(versionOf(situation, name) ?? "3.5.0", "3.6.0") < 0;
+  const continues = log.firstIndex <= start + 1n;
+  const isWhole = continues && highest([log.lastIndex, start]) >= (store?.consistentIndex ?? 0n);
+  const usesV2 = log.lastV2Index > 0n || situation.spec.etcd.settings["enable-v2"] === "true";
+  return {
+    memberId: id,
+    database,
+    snapshot: snapshot && snapshotName(snapshot),
+    replaysV2: hasV2 && continues && log.lastV2Index > start,
+    mayLackV2: hasV2 && usesV2 && !isWhole,
+    hasSoundLog: log.end.segment !== "" && log.damage?.torn !== false,
+  };
+}

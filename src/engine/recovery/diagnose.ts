@@ -1,0 +1,100 @@
+/** Finds out which case a cluster is in. Changes nothing. */
+import { adviceWord } from "../../base/errors/advice.js";
+import { healthDeadline } from "../observe/health.js";
+import { servingIn } from "../observe/observation.js";
+import { isLive, isVoter, quorumOf } from "../observe/quorum.js";
+import { isFenced } from "../observe/recovery-record.js";
+import type { World } from "../../world/world.js";
+import { unclear, type Diagnosed, type Diagnosis, type Objection } from "./diagnosis.js";
+import { obstacles } from "./obstacles.js";
+import { completeAmong, membersOf, ranked } from "./rank.js";
+import { savedRevision } from "./saved-revision.js";
+import type { Situation } from "./situation.js";
+import { surveySurvivors } from "./survey-survivors.js";
+import type { Survivor } from "./survivor.js";
+import { nameOfEntry } from "./voters.js";
+import { withQuorum } from "./with-quorum.js";
+import { withoutQuorum } from "./without-quorum.js";
+
+/** @throws QuorateError E_HOST_* when a host fails while its files are read, E_SNAPSHOT */
+export async function diagnose(situation: Situation, world: World): Promise<Diagnosed> {
+  const blocked = obstacles(situation);
+  const plain =
+    blocked.length > 0
+      ? unclear("The members were not surveyed.", ...blocked)
+      : (behindFence(situation, world) ?? oldMembers(situation) ?? unfinished(situation));
+  if (plain !== undefined) return { diagnosis: plain, survivors: [] };
+  const [{ survivors, split }, saved] = await Promise.all([
+    surveySurvivors(situation, world),
+    situation.hasQuorum ? 0n : savedRevision(world, situation.facts.formed),
+  ]);
+  const unknown = survivors.flatMap(unknownFormat);
+  if (unknown.length > 0) return { survivors, diagnosis: unclear("Not all data could be judged.", ...unknown) };
+  if (situation.hasQuorum) return { survivors, diagnosis: withQuorum(situation, survivors, split) };
+  const first = completeAmong(survivors) ?? ranked(survivors)[0];
+  const voters = (first === undefined ? [] : membersOf(first))
+    .filter(({ isLearner }) => !isLearner)
+    .map(async (entry) => ({
+      ...entry,
+      name: nameOfEntry(situation, survivors, entry),
+      answers: await world.cluster.peerServes(entry.peerUrls[0] ?? "", healthDeadline),
+    }));
+  return { survivors, diagnosis: withoutQuorum({ ...situation, saved }, survivors, await Promise.all(voters), split) };
+}
+
+/** Data that this release cannot read may be sound, and the newest there is. */
+function unknownFormat({ name, damage }: Survivor): Objection[] {
+  if (damage?.kind !== "unknown-format") return [];
+  const next = `use a newer quorate, or run \`quorate restore\`; to give this data up, add --replace-data ${adviceWord(name)}`;
+  return [{ code: "E_DATA_FORMAT", member: name, message: `the data of ${name} has an unknown format`, next }];
+}
+
+function behindFence({ facts: { recovery } }: Situation, world: World): Diagnosis | undefined {
+  if (recovery === undefined || recovery.phase === "done" || !isFenced(recovery) || world.checkFence !== undefined)
+    return undefined;
+  const message = "its members may be behind the fence";
+  const objection = { code: "E_FENCE", member: undefined, message, next: "open the world with `behindFence`" } as const;
+  return { ...unclear(`The recovery from ${recovery.survivor} is unfinished.`, objection), needsFence: true };
+}
+
+function oldMembers({ facts, observation }: Situation): Diagnosis | undefined {
+  const back = Object.entries(facts.members).filter(([, member]) => member.old === true && isLive(member));
+  const members = back.map(([name]) => name);
+  if (members.length === 0) return undefined;
+  const led = servingIn(observation.etcd).find(({ name, status }) => members.includes(name) && status.leaderId !== "0");
+  const second =
+    led &&
+    `They form a second cluster, at revision ${led.status.revision}: what clients wrote there is not in the recovered one. `;
+  const summary = `Members from before the recovery run again: ${members.join(", ")}. ${second ?? ""}They are stopped, and their data is kept.`;
+  const objections = back
+    .filter(([, { reachable }]) => reachable !== "yes")
+    .map(([member]) => ({
+      ...{ code: "E_SECOND_CLUSTER" as const, member, message: `${member} serves, and its host cannot be reached` },
+      next: "restore the access to its host, or switch it off",
+    }));
+  return { case: "old-members", summary, members, objections };
+}
+
+function unfinished({ facts, hasQuorum, options }: Situation): Diagnosis | undefined {
+  const { recovery } = facts;
+  if (recovery === undefined || recovery.phase === "done") return undefined;
+  const summary = `The recovery from ${recovery.survivor} is unfinished.`;
+  const continued = { case: "unfinished", summary: `${summary} It is continued.`, members: [] } as const;
+  const { staged, data } = facts.members[recovery.survivor] ?? {};
+  const isBeforeStart =
+    recovery.phase === "alone" && !isFenced(recovery) && (staged === recovery.copy || data === "ours");
+  if (!hasQuorum) return isBeforeStart && options.startOver !== true ? { ...continued, record: recovery } : undefined;
+  const voters = Object.values(facts.members).filter(isVoter);
+  const isAlone = isFenced(recovery) && voters.length === 1 && facts.members[recovery.survivor]?.leader === true;
+  const objection = {
+    code: "E_QUORUM_ALIVE",
+    member: undefined,
+    next: "run `quorate stop`, and the same command again",
+  } as const;
+  if ((recovery.phase === "begun" && !isAlone) || options.startOver === true)
+    return unclear(summary, { ...objection, message: "members have a leader, so no survivor can be chosen" });
+  if (voters.filter(({ serving }) => serving === "yes").length < quorumOf(voters.length))
+    return unclear(summary, { ...objection, message: "a member has a leader, but too few answer", passing: true });
+  const skipsBump = isFenced(recovery) && options.bumpRevision === 0n;
+  return { ...continued, record: skipsBump ? { ...recovery, bumpTo: "0" } : recovery };
+}

@@ -1,0 +1,93 @@
+/** Which case of trouble a cluster is in, and what planning needs to know about it. */
+import type { ErrorCode } from "../../base/errors/errors.js";
+import type { RecoveryRecord } from "../observe/recovery-record.js";
+import type { SalvageOrder } from "../../data/salvage/order.js";
+import type { Loss } from "./loss.js";
+import type { SetAside } from "./set-aside.js";
+import { configOf, versionOf, type Situation } from "./situation.js";
+import type { Survivor } from "./survivor.js";
+
+export interface Diagnosed {
+  readonly diagnosis: Diagnosis;
+  /** Empty when the case is clear without them. */
+  readonly survivors: readonly Survivor[];
+}
+
+export interface Diagnosis {
+  /**
+   * unfinished: an earlier recovery is continued. stopped: members with sound data only need a start. old-members:
+   * members from before a recovery are back. damaged-member: one member is rebuilt from the others. member-list: the
+   * members are not those of the cluster file. unclear: nothing may be done.
+   */
+  readonly case:
+    | "healthy"
+    | "quorum-lost"
+    | "unfinished"
+    | "stopped"
+    | "old-members"
+    | "damaged-member"
+    | "member-list"
+    | "unclear";
+  /** The finding and its remedy, in sentences. */
+  readonly summary: string;
+  /** The members to start, stop, rebuild or remove. */
+  readonly members: readonly string[];
+  /** By member to start: what its unit starts. */
+  readonly units?: Readonly<Record<string, Record<"config" | "version", string | undefined>>>;
+  readonly objections?: readonly Objection[];
+  readonly choice?: Choice;
+  /** The record that is begun or continued. */
+  readonly record?: RecoveryRecord;
+  /** The survivor's data folders, and where their new and old content lie during the exchange. */
+  readonly folders?: readonly Readonly<Record<"path" | "staged" | "aside", string>>[];
+  /** What is only in the data of other members, which the repair moves aside. */
+  readonly setAside?: readonly SetAside[];
+  /** An earlier release has begun the recovery behind the fence: plan again in a world opened with `behindFence`. */
+  readonly needsFence?: true;
+}
+
+/** A reason to refuse. */
+export interface Objection {
+  readonly code: ErrorCode;
+  readonly member: string | undefined;
+  readonly message: string;
+  readonly next?: string;
+  /** It may end by itself within seconds. */
+  readonly passing?: true;
+}
+
+export interface Choice {
+  readonly survivor: string;
+  readonly why: string;
+  readonly loss: Loss;
+  readonly saved?: Situation["saved"];
+  /** The last entry of its log, which must be the same when the log is changed. */
+  readonly lastTerm: bigint;
+  readonly lastIndex: bigint;
+  /** IDs of the members that it knows besides itself. */
+  readonly removes: readonly string[];
+  readonly source: Source;
+}
+
+/** The survivor's files from which the new data is made. */
+export interface Source extends Pick<SalvageOrder, "memberId" | "database" | "snapshot" | "replaysV2"> {
+  /** The v2 store is in the snapshot and the log, and a part of these is lost. */
+  readonly mayLackV2: boolean;
+  readonly hasSoundLog: boolean;
+}
+
+export const unclear = (summary: string, ...objections: Objection[]): Diagnosis => ({
+  case: "unclear",
+  summary,
+  members: [],
+  objections,
+});
+
+export const stoppedMembers = (situation: Situation, members: readonly string[]): Diagnosis => ({
+  case: "stopped",
+  summary: `No damage was found in the data of ${members.join(", ")}, where etcd does not run. It is started as it is.`,
+  members,
+  units: Object.fromEntries(
+    members.map((name) => [name, { config: configOf(situation, name), version: versionOf(situation, name) }]),
+  ),
+});

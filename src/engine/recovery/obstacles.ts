@@ -1,0 +1,58 @@
+/** What has to be resolved before any case can be diagnosed. */
+import { everyone } from "../../cluster-file/spec.js";
+import { adviceWord } from "../../base/errors/advice.js";
+import { readMarker } from "../observe/member-marker.js";
+import { reachableHost } from "../observe/observation.js";
+import type { Objection } from "./diagnosis.js";
+import type { Situation } from "./situation.js";
+
+export function obstacles(situation: Situation): Objection[] {
+  const { spec, facts, observation } = situation;
+  const all = { member: undefined };
+  if (Object.values(facts.members).some(({ restore }) => restore !== undefined))
+    return [
+      {
+        ...all,
+        code: "E_UNFINISHED",
+        message: "a restore is unfinished",
+        next: "run `quorate restore`, which continues it",
+      },
+    ];
+  if (facts.formed === "no")
+    return [{ ...all, code: "E_NO_SURVIVOR", message: "neither a host nor this machine has a record of the cluster" }];
+  if (Object.values(observation.etcd).some(({ state }) => state === "not-asked")) {
+    const message = "this machine has no client certificate, so it cannot ask whether the members serve";
+    return [{ ...all, code: "E_MAY_SERVE", message, next: "run `quorate state import` first" }];
+  }
+  return everyone(spec).flatMap(({ name, paths }) => (facts.members[name] ? onHost(situation, name, paths.data) : []));
+}
+
+function onHost({ facts, observation, options }: Situation, member: string, path: string): Objection[] {
+  const host = reachableHost(observation, member);
+  if (host === undefined) return [];
+  const { data } = host;
+  const { occupied, mount = "" } = facts.members[member] ?? {};
+  if (data.kind === "denied") return [{ code: "E_PERMISSION", member, message: `${data.path} cannot be read` }];
+  const isEmpty = data.kind === "absent" || data.kind === "empty";
+  if (options.replaceData?.includes(member) === true && (occupied !== true || isEmpty)) return [];
+  const givingUp = `add --replace-data ${adviceWord(member)}`;
+  const isOther =
+    data.kind === "member"
+      ? data.clusterId !== facts.formed
+      : data.kind === "foreign" && !data.found.includes("member");
+  if (occupied === true || isOther) {
+    const next = `check the host and the paths in the cluster file${occupied ? "" : `; to move it aside, ${givingUp}`}`;
+    return [
+      {
+        code: "E_DATA_FOREIGN",
+        member,
+        message: `what is in ${path} on ${member} does not belong to this cluster`,
+        next,
+      },
+    ];
+  }
+  const before = readMarker(host.marker)?.mount ?? mount;
+  if (data.kind === "member" || before.length <= mount.length) return [];
+  const message = `the data of ${member} was on a disk at ${before}, which is not mounted`;
+  return [{ code: "E_DATA_LOST", member, message, next: `mount it; if it is gone for good, ${givingUp}` }];
+}

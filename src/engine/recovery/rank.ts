@@ -1,0 +1,96 @@
+/** How far each survivor's data reaches, and which one is the most advanced. */
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { afterChanges } from "../../adapters/etcd/wal/member-changes.js";
+import { highest } from "../observe/observation.js";
+import { quorumOf } from "../observe/quorum.js";
+import { isSalvageable, isUsable, type Salvageable, type Survivor } from "./survivor.js";
+
+const lower = (one: bigint, other: bigint): bigint => (one < other ? one : other);
+
+export const appliedOf = ({ store }: Survivor): bigint => store?.consistentIndex ?? 0n;
+
+/** The highest index that the member knows to be committed. */
+export const commitOf = ({ log, store }: Survivor): bigint => highest([log?.commit ?? 0n, store?.commit ?? 0n]);
+
+/** The last entry that the member has, in its log or applied to its database. */
+export const endOf = (one: Survivor): bigint => highest([one.log?.lastIndex ?? 0n, appliedOf(one)]);
+
+/** The last entry to which its log can bring its database. */
+export const reachOf = (one: Salvageable): bigint =>
+  one.log.firstIndex <= appliedOf(one) + 1n ? endOf(one) : appliedOf(one);
+
+/** The last entry of its log that is known to be committed, or that a restart of the readable members would commit. */
+export function committedFor(one: Salvageable, all: readonly Survivor[]): bigint {
+  const logged = all.filter((other) => other.damage?.kind !== "removed" || other === one);
+  // What a member of a later term has committed may be other entries than those that this one has at these indexes.
+  const witnessed = logged.flatMap((other) =>
+    other.log !== undefined && other.log.lastTerm <= one.log.lastTerm
+      ? lower(commitOf(other), other.log.lastIndex)
+      : [],
+  );
+  const voters = membersOf(one).filter(({ isLearner }) => !isLearner);
+  const shared = logged
+    .filter(({ id, log }) => log?.lastTerm === one.log.lastTerm && voters.some((voter) => voter.id === id))
+    .map(({ log }) => log?.lastIndex ?? 0n)
+    .sort((a, b) => Number(b - a));
+  return highest([commitOf(one), ...witnessed, shared[quorumOf(voters.length) - 1] ?? 0n]);
+}
+
+/** The last entry that a cluster which continues from this member keeps. */
+export const keepOf = (one: Salvageable, all: readonly Survivor[]): bigint =>
+  lower(reachOf(one), committedFor(one, all));
+
+interface Criterion {
+  readonly of: (one: Salvageable, all: readonly Survivor[]) => bigint;
+  readonly why: (first: bigint, second: bigint) => string;
+}
+
+const saying =
+  (words: string): Criterion["why"] =>
+  (first, second) =>
+    `${words} (${first} against ${second})`;
+
+/** The third and fourth are Raft's order of logs (section 5.4.1 of its paper). */
+const criteria: readonly Criterion[] = [
+  { of: keepOf, why: saying("its data reaches a later committed entry") },
+  { of: (one) => BigInt(isUsable(one)), why: () => "both have the same committed entries, and its files are sound" },
+  { of: ({ log }) => log.lastTerm, why: saying("its last entry has a later term") },
+  { of: endOf, why: saying("the last terms are equal, and its last index is higher") },
+  { of: commitOf, why: saying("the logs end with the same entry, and its commit index is higher") },
+];
+
+const deciding = (a: Salvageable, b: Salvageable, all: readonly Survivor[]): Criterion | undefined =>
+  criteria.find(({ of }) => of(a, all) !== of(b, all));
+
+/** Those from whose data a cluster can continue, the most advanced first; equal ones keep their order. */
+export const ranked = (all: readonly Survivor[]): Salvageable[] =>
+  all.filter(isSalvageable).sort((a, b) => {
+    const of = deciding(a, b, all)?.of;
+    return of === undefined ? 0 : Number(of(b, all) - of(a, all));
+  });
+
+/** Why the first of the ranked survivors is the first. */
+export function explainOrder(first: Salvageable, second: Salvageable | undefined, all: readonly Survivor[]): string {
+  if (second === undefined) return `${first.name} is the only member with data to continue from`;
+  const criterion = deciding(first, second, all);
+  if (criterion === undefined)
+    return `${first.name} has the same log as ${second.name}, and comes first in the cluster file`;
+  return `${first.name} is ahead of ${second.name}: ${criterion.why(criterion.of(first, all), criterion.of(second, all))}`;
+}
+
+/**
+ * The first member on whose files etcd starts, and which lacks no committed entry that another member can give.
+ * Only if there is one can a start of the sound members lose nothing.
+ */
+export function completeAmong(all: readonly Survivor[]): Salvageable | undefined {
+  const candidates = ranked(all);
+  const committed = highest(candidates.map((one) => lower(commitOf(one), reachOf(one))));
+  return candidates.find((one) => isUsable(one) && endOf(one) >= committed);
+}
+
+/** The member list once the survivor has applied its log up to this index. */
+export const membersOf = (one: Salvageable, upTo = commitOf(one)): ListedMember[] =>
+  afterChanges(
+    one.store?.members ?? [],
+    one.log.changes.filter(({ index }) => index > appliedOf(one) && index <= upTo),
+  );

@@ -1,0 +1,110 @@
+/** Reads a member's files as etcd does at its start, and finds what keeps it from starting on them. */
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import {
+  pendingDatabaseName,
+  snapshotName,
+  snapshotsAmong,
+  type RaftSnapshot,
+} from "../../adapters/etcd/wal/raft-snapshot.js";
+import { compareVersions } from "../../base/versions/versions.js";
+import type { MemberFiles } from "../../data/salvage/member-files.js";
+import { raftMembers } from "./raft-members.js";
+import { storeIn, type StoreOnDisk } from "./read-store.js";
+import { beginsWithRestore, type Damage, type OpenStore, type OpenSurvivor } from "./survivor.js";
+
+export interface Reading {
+  readonly files: MemberFiles;
+  /** The version that is to start on them. */
+  readonly version: string | undefined;
+  /** The database as the running member reports it; undefined when its file has to be read. */
+  readonly served: Promise<OpenStore> | undefined;
+  /** Where on this machine the database may be put. */
+  readonly copy: string;
+  readonly isStopped: boolean;
+}
+
+/** @throws QuorateError E_HOST_*, E_SNAPSHOT */
+export async function readFiles(reading: Reading): Promise<Omit<OpenSurvivor, "name" | "id">> {
+  const { files, version, served } = reading;
+  const [log, sizes] = await Promise.all([files.readLog(), files.list()]);
+  const snapshot = await newestSnapshot(files, sizes, log);
+  // From 3.7 on, the record in the log is enough.
+  const needsNoFile = version !== undefined && compareVersions(version, "3.7.0") >= 0;
+  const start = needsNoFile ? log.snapshotIndex : (snapshot?.index ?? 0n);
+  const found = { log, snapshot: snapshot && { index: snapshot.index, term: snapshot.term } };
+  if (served !== undefined) {
+    const store = await served;
+    return { ...found, store, database: "db", damage: damageOf(log, start, { store }) };
+  }
+  const { database, ...onDisk } = await newestDatabase(reading, sizes, start);
+  const { store } = onDisk;
+  const members = raftMembers(snapshot, log, store?.members ?? [], store?.consistentIndex ?? 0n);
+  return { ...found, database, store: store && { ...store, members }, damage: damageOf(log, start, onDisk) };
+}
+
+/** A snapshot that a sound log does not record was left by a crash, and etcd ignores it. */
+async function newestSnapshot(
+  files: MemberFiles,
+  sizes: ReadonlyMap<string, number>,
+  log: RaftLog,
+): Promise<RaftSnapshot | undefined> {
+  const recorded = new Set(log.snapshots.map(snapshotName));
+  const isComplete = log.damage?.torn !== false && log.end.segment !== "";
+  for (const name of snapshotsAmong(sizes.keys())) {
+    const snapshot = !isComplete || recorded.has(name) ? await files.readSnapshot(name) : undefined;
+    if (snapshot !== undefined) return snapshot;
+  }
+  return undefined;
+}
+
+/** A member that ended while it took a snapshot from the leader has that snapshot's database beside its old one. */
+async function newestDatabase(
+  reading: Reading,
+  sizes: ReadonlyMap<string, number>,
+  start: bigint,
+): Promise<StoreOnDisk & Pick<OpenSurvivor, "database">> {
+  const own = await readDatabase(reading, sizes, "db");
+  const pending = pendingDatabaseName(start);
+  if (sizes.has(pending) && (own.store?.consistentIndex ?? 0n) < start) {
+    const received = await readDatabase(reading, sizes, pending);
+    // etcd opens the old database first.
+    if (received.store !== undefined) return { ...received, database: pending, damage: own.damage ?? received.damage };
+  }
+  return { ...own, database: own.store && "db" };
+}
+
+async function readDatabase(
+  { files, copy, isStopped }: Reading,
+  sizes: ReadonlyMap<string, number>,
+  name: string,
+): Promise<StoreOnDisk> {
+  if ((sizes.get(name) ?? 0) === 0)
+    return { damage: { kind: "truncated-database", detail: "the file is missing or empty" } };
+  const inPlace = isStopped ? files.localPath(name) : undefined;
+  if (inPlace === undefined) await files.copy(name, `${copy}-${name}`);
+  return storeIn(inPlace ?? `${copy}-${name}`);
+}
+
+/** @param start index of the snapshot after which etcd replays the log */
+function damageOf(log: RaftLog, start: bigint, { store, damage: ofDatabase }: StoreOnDisk): Damage | undefined {
+  const { damage, end, firstIndex, lastIndex } = log;
+  if (damage?.unknown === true) return { kind: "unknown-format", detail: `its log has ${damage.what}` };
+  if (ofDatabase !== undefined || store === undefined) return ofDatabase;
+  if (damage?.torn === false || end.segment === "")
+    return { kind: "damaged-wal", detail: damage?.what ?? "it has no segment" };
+  if (firstIndex > start + 1n) {
+    const detail = `its log begins at entry ${firstIndex}, and no sound .snap file has the entries before`;
+    return { kind: "lost-snapshot", detail };
+  }
+  if (start === 0n && beginsWithRestore(log))
+    return {
+      kind: "lost-snapshot",
+      detail: "as a leader, it would give new members its log without the restored keys",
+    };
+  const applied = `the database has applied entry ${store.consistentIndex}`;
+  if (store.consistentIndex < start)
+    return { kind: "damaged-database", detail: `the log continues after entry ${start}, and ${applied}` };
+  if (store.consistentIndex > lastIndex)
+    return { kind: "torn-wal", detail: `it ends at entry ${lastIndex}, and ${applied}` };
+  return damage && { kind: "torn-wal", detail: damage.what };
+}

@@ -1,0 +1,79 @@
+/** Reads the state of a member's database: from its API, or from its file. */
+import { statSync } from "node:fs";
+import { ifEtcdFails, type KvHash, type Member } from "../../adapters/etcd/cluster.js";
+import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
+import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
+import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
+import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
+import { hashDeadline } from "../observe/hashes.js";
+import type { ServingEndpoint } from "../observe/observation.js";
+import type { Damage, OpenStore, StoredWrite } from "./survivor.js";
+
+/** Bytes. A larger file is hashed only for a comparison, since clients are waiting. */
+const hashedAtOnce = 64 << 20;
+const mostRecent = 100;
+
+export async function storeByApi(member: Member, { status, listing }: ServingEndpoint): Promise<OpenStore> {
+  const { raftAppliedIndex: consistentIndex, raftIndex: commit, revision } = status;
+  const hashAt: OpenStore["hashAt"] = (at) => member.hashKv(at, hashDeadline).catch(ifEtcdFails(undefined));
+  const members = listing?.members ?? [];
+  return { source: "api", consistentIndex, commit, revision, members, hash: await hashAt(revision), hashAt };
+}
+
+export interface StoreOnDisk {
+  readonly store?: OpenStore | undefined;
+  /** Together with a store: the file is cut, but only pages that are not in use are missing. */
+  readonly damage?: Damage | undefined;
+}
+
+/** @param path on this machine; `hashAt` reads it too */
+export function storeIn(path: string): StoreOnDisk {
+  try {
+    const store = reading(path, (file) => storeOf(file, path));
+    const missing = reading(path, ({ missingBytes }) => missingBytes);
+    const detail = `${missing} bytes are missing at its end, in which nothing was stored`;
+    return { store, damage: missing > 0 ? { kind: "truncated-database", detail } : undefined };
+  } catch (error) {
+    return { damage: damageOf(error) };
+  }
+}
+
+function damageOf(error: unknown): Damage {
+  if (error instanceof SyntaxError) return { kind: "damaged-database", detail: "its member list cannot be parsed" };
+  if (!(error instanceof RangeError)) throw error;
+  const damage = error instanceof DamagedDatabase ? error.damage : "corrupt";
+  if (damage === "unknown-format") return { kind: damage, detail: error.message };
+  return { kind: damage === "truncated" ? "truncated-database" : "damaged-database", detail: error.message };
+}
+
+const reading = <T>(path: string, read: (file: BoltFile) => T): T => withBoltFile(path, read, { mayBeCut: true });
+
+function storeOf(file: BoltFile, path: string): OpenStore {
+  file.check();
+  const { revision, compactRevision, consistentIndex, term } = storeState(file);
+  const members = Array.from(file.entries("members"), ({ key, value }) => storedMember(key.toString(), value));
+  if (!members.every(({ id }) => /^[\da-f]{1,16}$/.test(id))) throw new RangeError("a member ID is invalid");
+  const hashAt = (at: bigint): KvHash => ({ hash: reading(path, (again) => hashKvOf(again, at)), compactRevision });
+  return {
+    source: "disk",
+    consistentIndex,
+    commit: consistentIndex,
+    term,
+    revision,
+    members,
+    recent: recentWrites(file),
+    hash: statSync(path).size <= hashedAtOnce ? hashAt(revision) : undefined,
+    hashAt: async (at) => (at <= compactRevision && at < revision ? undefined : hashAt(at)),
+  };
+}
+
+function recentWrites(file: BoltFile): StoredWrite[] {
+  const writes: StoredWrite[] = [];
+  for (const { revision, deleted, kv } of changesIn(file, true)) {
+    // A revision bump is a change without a key.
+    if (kv.key.length > 0) writes.unshift({ revision, deleted, key: Buffer.from(kv.key).toString() });
+    if (writes.length === mostRecent) break;
+  }
+  return writes;
+}

@@ -1,0 +1,56 @@
+/** Surveys one member, and finds damage in its data. Changes nothing. */
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import { reachableHost, servingUrl } from "../observe/observation.js";
+import { removedBy } from "../observe/recovery-record.js";
+import { logFolder } from "../../data/salvage/folders.js";
+import { MemberFiles } from "../../data/salvage/member-files.js";
+import type { World } from "../../world/world.js";
+import { logEndOn } from "./host-log.js";
+import { readFiles } from "./read-files.js";
+import { storeByApi } from "./read-store.js";
+import { isRunning, versionOf, type Situation } from "./situation.js";
+import type { Damage, OpenSurvivor } from "./survivor.js";
+
+/** @param copy where on this machine its database may be put @throws QuorateError E_HOST_*, E_SNAPSHOT */
+export async function readSurvivor(
+  situation: Situation,
+  world: World,
+  member: MemberSpec,
+  copy: string,
+): Promise<OpenSurvivor> {
+  const found = await readMember(situation, world, member, copy);
+  const { facts, options } = situation;
+  const { name, peer } = member;
+  // Without a log, only the database says whose data this is.
+  const id = found.id ?? found.store?.members.findLast(({ peerUrls }) => peerUrls.includes(peer.url))?.id;
+  const removed = facts.recovery === undefined ? [] : removedBy(facts.recovery);
+  const isOld = facts.members[name]?.old === true || removed.includes(id ?? "");
+  if (!isOld || options.from === name) return { ...found, id };
+  return { ...found, id, damage: { kind: "removed", detail: "its data is from before a recovery" } };
+}
+
+async function readMember(situation: Situation, world: World, member: MemberSpec, copy: string): Promise<OpenSurvivor> {
+  const { observation, facts, hasQuorum, options } = situation;
+  const { name, paths } = member;
+  const data = reachableHost(observation, name)?.data;
+  const endpoint = observation.etcd[name];
+  const serving = endpoint?.state === "serving" ? endpoint : undefined;
+  const known = { name, id: data?.kind === "member" ? data.memberId : serving?.status.memberId };
+  const damaged = (kind: Damage["kind"], detail: string): OpenSurvivor => ({ ...known, damage: { kind, detail } });
+  if (data?.kind === "absent" || data?.kind === "empty") return damaged("lost-disk", `nothing is in ${paths.data}`);
+  if (options.replaceData?.includes(name) === true && serving === undefined)
+    return damaged("lost-disk", "it is given up with --replace-data");
+  const api = world.cluster.member(servingUrl(observation, member));
+  const served = serving?.listing === undefined ? undefined : storeByApi(api, serving);
+  // With a quorum, the files of a running member change while they are read.
+  if (data === undefined || (hasQuorum && isRunning(situation, name))) return { ...known, store: await served };
+  const host = world.host(name);
+  const isStopped = facts.members[name]?.process !== "up";
+  const lastIndex = async (): Promise<bigint> =>
+    isStopped || served !== undefined ? 0n : (await logEndOn(host, logFolder(member))).lastIndex;
+  const before = await lastIndex();
+  const files = new MemberFiles(host, member);
+  const found = await readFiles({ files, version: versionOf(situation, name), served, copy, isStopped });
+  // Files that change while they are read look damaged, and a working cluster would look lost.
+  return (await lastIndex()) === before ? { ...known, ...found } : { ...known, writing: true };
+}

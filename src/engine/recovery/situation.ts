@@ -1,0 +1,51 @@
+/** The input of a diagnosis. */
+import { everyone, type Spec } from "../../cluster-file/spec.js";
+import type { Facts } from "../observe/facts.js";
+import { reachableHost, type Observation } from "../observe/observation.js";
+import { configIn, versionIn } from "../observe/unit-flags.js";
+
+export interface RecoveryOptions {
+  /** Unreachable members that the operator knows to be switched off or destroyed. */
+  readonly gone?: readonly string[] | undefined;
+  /** The survivor to continue with; the most advanced one by default. */
+  readonly from?: string | undefined;
+  /** Members that do not serve, and whose data is given up whatever it looks like. */
+  readonly replaceData?: readonly string[] | undefined;
+  /** Commit the survivor's whole log, as a new leader would. */
+  readonly keepUncommitted?: boolean | undefined;
+  /** Revisions to skip, by default as many as a restore does; 0n skips none, and keeps the history. */
+  readonly bumpRevision?: bigint | undefined;
+  /** Choose a survivor again, although an unfinished recovery could be continued. */
+  readonly startOver?: boolean | undefined;
+}
+
+export interface Situation {
+  readonly spec: Spec;
+  readonly observation: Observation;
+  readonly facts: Facts;
+  readonly options: RecoveryOptions;
+  /** The last revision in the vaults. */
+  readonly saved?: bigint | "unknown";
+  /** Revisions to skip unless the options say otherwise. */
+  readonly usualBump: bigint;
+  /** A member knows a leader. */
+  readonly hasQuorum: boolean;
+}
+
+/** The member serves, or has a process that its supervisor does not keep restarting. */
+export function isRunning({ facts, observation }: Situation, name: string): boolean {
+  const { serving, process } = facts.members[name] ?? {};
+  const { pid, restarts } = reachableHost(observation, name)?.service ?? {};
+  return serving === "yes" || (process === "up" && pid !== undefined && restarts === 0);
+}
+
+const unitOf = ({ spec, observation }: Situation, name: string): string =>
+  reachableHost(observation, name)?.texts[everyone(spec).find((one) => one.name === name)?.paths.unit ?? ""] ?? "";
+
+/** The version that a member runs, or that its unit starts. */
+export const versionOf = (situation: Situation, name: string): string | undefined =>
+  situation.facts.members[name]?.version || versionIn(unitOf(situation, name));
+
+/** Digest of the configuration that its unit starts. */
+export const configOf = (situation: Situation, name: string): string | undefined =>
+  configIn(unitOf(situation, name)) ?? situation.facts.members[name]?.adopted?.config;

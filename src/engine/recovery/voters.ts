@@ -1,0 +1,58 @@
+/** Whether the quorum is really lost: what is known of each voter, and the reasons for doubt. */
+import { everyone } from "../../cluster-file/spec.js";
+import { adviceWord } from "../../base/errors/advice.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { servingIn } from "../observe/observation.js";
+import type { Objection } from "./diagnosis.js";
+import { isRunning, type Situation } from "./situation.js";
+import { isUsable, type Survivor } from "./survivor.js";
+
+export interface Voter extends ListedMember {
+  /** Its peer port answers this machine. */
+  readonly answers: boolean;
+}
+
+/** quorate's name for an entry of the member list; its ID when its host is unknown. */
+export const nameOfEntry = (
+  { spec }: Situation,
+  survivors: readonly Survivor[],
+  { id, peerUrls }: ListedMember,
+): string =>
+  (survivors.find((one) => one.id === id) ?? everyone(spec).find(({ peer }) => peerUrls.includes(peer.url)))?.name ??
+  id;
+
+/** Voters that may be part of a working cluster, or that could not be stopped. */
+export function doubtsAbout(
+  situation: Situation,
+  survivors: readonly Survivor[],
+  voters: readonly Voter[],
+): Objection[] {
+  const { spec, facts, observation, options } = situation;
+  // A stale survivor does not know the members that have joined since.
+  const later = spec.members
+    .filter(({ name }) => facts.members[name]?.reachable !== "yes" && !voters.some((one) => one.name === name))
+    .map(({ name }) => ({ id: "", name, answers: false }));
+  return [...voters, ...later].flatMap(({ id, name, answers }): Objection[] => {
+    const { reachable, serving } = facts.members[name] ?? {};
+    const doubt = { code: "E_MAY_SERVE", member: name } as const;
+    if (reachable === "yes") {
+      const isSound = survivors.some((one) => one.name === name && isUsable(one));
+      if (!isSound || !isRunning(situation, name) || serving === "yes" || answers) return [];
+      const message = `etcd runs on ${name} and does not answer this machine, so it may have a quorum`;
+      const next = "make its ports reachable from here; if it hangs, run `quorate stop` first";
+      return [{ ...doubt, message, next, passing: true }];
+    }
+    const witness = servingIn(observation.etcd).find(({ links }) =>
+      links?.some(({ to, active }) => to === id && active),
+    );
+    if (answers || serving === "yes" || witness !== undefined) {
+      const sign = witness === undefined ? "it answers" : `${witness.name} is connected to it`;
+      const message = `the host of ${name} cannot be reached, but its etcd still runs: ${sign}`;
+      return [{ ...doubt, message, next: "restore the access to its host, or switch it off", passing: true }];
+    }
+    // A member that the file has moved to another host is called NAME@HOST.
+    if (options.gone?.some((word) => word === name || name.startsWith(`${word}@`)) === true) return [];
+    const next = `bring its host back; or make sure that it is switched off or destroyed, and add --gone ${adviceWord(name)}`;
+    return [{ ...doubt, message: `${name} cannot be observed, and may still serve clients elsewhere`, next }];
+  });
+}

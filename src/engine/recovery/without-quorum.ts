@@ -1,0 +1,94 @@
+/** The diagnosis of a cluster in which no member reports a leader. */
+import { adviceWord } from "../../base/errors/advice.js";
+import { quorumOf } from "../observe/quorum.js";
+import { choose } from "./choose.js";
+import { stoppedMembers, unclear, type Diagnosis, type Objection } from "./diagnosis.js";
+import { completeAmong, explainOrder, ranked } from "./rank.js";
+import { isRunning, type Situation } from "./situation.js";
+import { isUsable, type Survivor } from "./survivor.js";
+import { doubtsAbout, type Voter } from "./voters.js";
+
+const objection = (code: Objection["code"], message: string, next?: string): Objection => ({
+  code,
+  member: undefined,
+  message,
+  next,
+});
+
+/** @param voters by the member list of the most advanced survivor, with quorate's names */
+export function withoutQuorum(
+  situation: Situation,
+  survivors: readonly Survivor[],
+  voters: readonly Voter[],
+  split: boolean,
+): Diagnosis {
+  const { spec, facts, options } = situation;
+  const candidates = ranked(survivors);
+  const [first, second] = candidates;
+  const writing = survivors.filter((one) => one.writing).map(({ name }) => name);
+  if (writing.length > 0) {
+    const message = `the log of ${writing.join(", ")} grows, so there is a leader, although no member reports one to this machine`;
+    return unclear("The cluster has a leader.", { ...objection("E_QUORUM_ALIVE", message), passing: true });
+  }
+  if (first === undefined)
+    return unclear(
+      "No member reports a leader.",
+      objection("E_NO_SURVIVOR", "no member that can be reached has a sound database, or a log with every write"),
+    );
+  const sound = candidates.filter((one) => isUsable(one) && voters.some(({ id }) => id === one.id));
+  const needed = quorumOf(voters.length);
+  const counted = `Voters with usable data: ${sound.length} of ${voters.length}, ${needed} needed.`;
+  const phase = facts.recovery?.phase ?? "done";
+  const isDecided = phase === "begun" || (phase !== "done" && options.startOver === true);
+  const areEnough = sound.length >= needed;
+  const isComplete = sound.some((one) => one === completeAmong(survivors));
+  if (areEnough && isComplete && !isDecided) {
+    const names = sound.map(({ name }) => name);
+    return withEnoughVoters(situation, names, voters, counted);
+  }
+  const chosen = candidates.find(({ name }) => name === (options.from ?? first.name));
+  if (chosen === undefined) {
+    const next = `choose one of ${candidates.map(({ name }) => name).join(", ")}`;
+    return unclear(
+      counted,
+      objection("E_NO_SURVIVOR", `--from ${options.from}: it has no data to continue from`, next),
+    );
+  }
+  const objections = doubtsAbout(situation, survivors, voters);
+  const lost = objections.length > 0 ? "The quorum may be lost." : "The quorum is lost.";
+  const behind = areEnough && !isComplete ? ` They lack committed entries that ${first.name} has.` : "";
+  const summary = `${isDecided ? "A recovery is unfinished." : lost} ${counted}${behind}`;
+  if (!spec.members.some(({ name }) => name === chosen.name)) {
+    const message = `the cluster file does not have the survivor ${chosen.name}`;
+    objections.push(objection("E_NO_SURVIVOR", message, "put it back as it was, and change it after the recovery"));
+  }
+  if (split && options.from === undefined) {
+    const next = `choose one, for example the most advanced with --from ${adviceWord(first.name)}, or run \`quorate restore\``;
+    objections.push(objection("E_HASH_SPLIT", "the survivors' data differs at the same revision", next));
+  }
+  const why =
+    chosen === first
+      ? explainOrder(first, second, survivors)
+      : `${chosen.name} is chosen with --from, although ${explainOrder(first, chosen, survivors)}`;
+  return {
+    case: "quorum-lost",
+    summary,
+    members: [],
+    objections,
+    ...choose(situation, chosen, why, survivors, voters),
+  };
+}
+
+function withEnoughVoters(
+  situation: Situation,
+  sound: readonly string[],
+  voters: readonly Voter[],
+  counted: string,
+): Diagnosis {
+  const stopped = sound.filter(
+    (name) => !isRunning(situation, name) && !voters.some((one) => one.name === name && one.answers),
+  );
+  if (stopped.length > 0) return stoppedMembers(situation, stopped);
+  const message = `${sound.join(", ")} run with usable data and are enough for a quorum: they cannot reach each other, or cannot be reached from here`;
+  return unclear(counted, { ...objection("E_QUORUM_ALIVE", message), passing: true });
+}

@@ -1,0 +1,120 @@
+/** Requests that change a running cluster. They go to the leader: followers only forward them, and may stop soon. */
+import type { World } from "../../world/world.js";
+import {
+  asEtcdError,
+  EtcdError,
+  type ListedMember,
+  type Member,
+  type MemberListing,
+} from "../../adapters/etcd/cluster.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { everyone } from "../../cluster-file/spec.js";
+import { otherClientUrls } from "../observe/question.js";
+import type { StepContext } from "./step.js";
+
+/** Timeout of one call in milliseconds. etcd answers these calls within a few milliseconds, or not at all. */
+export const callDeadline = 3_000;
+/**
+ * Milliseconds for which a refused change is retried. etcd requires that its peers have been connected for 5 s, and the
+ * leader updates the cluster version and the end of a downgrade only every few seconds.
+ */
+const refusalTimeoutMs = 60_000;
+const pause = 200;
+/** Milliseconds to wait until the followers have a new entry. A slower follower is far behind, and is skipped. */
+const replicationTimeoutMs = 10_000;
+
+/** For `catch`: reports an EtcdError as this error. Any other error is thrown again. */
+export const failsAs =
+  (code: ErrorCode, what: string, where: string) =>
+  (error: unknown): never => {
+    throw new QuorateError(code, `${what}: ${asEtcdError(error).message}`, { where });
+  };
+
+/** The leader's API, member ID and URL. @throws QuorateError E_NO_LEADER when no member reports that it leads */
+export async function leaderOf(context: StepContext): Promise<{ member: Member; id: string; url: string }> {
+  const { spec, world } = context;
+  const urls = await knownUrls(context);
+  const answers = await Promise.all(
+    urls.map(async (url) => {
+      const member = world.cluster.member(url);
+      return { url, member, status: await member.status(callDeadline).catch(() => undefined) };
+    }),
+  );
+  for (const { url, member, status } of answers)
+    if (status !== undefined && status.leaderId === status.memberId) return { member, id: status.memberId, url };
+  throw new QuorateError("E_NO_LEADER", "no member reports that it is the leader", { where: spec.name });
+}
+
+/** Client URLs from the cluster file, records, units and member lists, since an unexpected member may lead. */
+async function knownUrls({ spec, world, hostOf }: StepContext): Promise<string[]> {
+  const own = everyone(spec).flatMap((member) => [member.client.url, ...otherClientUrls(member, hostOf(member.name))]);
+  const lists = await listsAt(world, own);
+  const published = lists.flatMap((list) => list?.members.flatMap(({ clientUrls }) => clientUrls.slice(0, 1)) ?? []);
+  return [...new Set([...own, ...published])];
+}
+
+/** The member list of each URL; undefined where no member answers. */
+const listsAt = ({ cluster }: World, urls: readonly string[]): Promise<(MemberListing | undefined)[]> =>
+  Promise.all(
+    urls.map((url) =>
+      cluster
+        .member(url)
+        .memberList(callDeadline)
+        .catch(() => undefined),
+    ),
+  );
+
+/** The entry with this peer URL in the leader's current member list. */
+export async function entryAt(context: StepContext, peerUrl: string): Promise<ListedMember | undefined> {
+  const { member } = await leaderOf(context);
+  const { members } = await member.memberList(callDeadline, true);
+  return members.find(({ peerUrls }) => peerUrls.includes(peerUrl));
+}
+
+/**
+ * Wait until every member that answers lists this peer URL. A joining process asks the first member that answers, and
+ * exits when that member is a few milliseconds behind (server/etcdserver GetClusterFromRemotePeers).
+ */
+export async function waitUntilListed(context: StepContext, peerUrl: string): Promise<void> {
+  const { world } = context;
+  const begun = world.clock.elapsed();
+  for (;;) {
+    const lists = await listsAt(world, await knownUrls(context));
+    const behind = lists.some((list) => list?.members.every(({ peerUrls }) => !peerUrls.includes(peerUrl)) === true);
+    if (!behind || world.clock.elapsed() - begun > replicationTimeoutMs) return;
+    await world.clock.sleep(pause);
+  }
+}
+
+/**
+ * Request a change until it is done or the time is over. etcd refuses changes while its peers have not been connected
+ * for 5 s (server/etcdserver HealthInterval). An election can lose an answer, so each attempt first checks `isDone`.
+ * @throws QuorateError E_CHANGE_REFUSED with the last error
+ */
+export async function changeCluster(
+  context: StepContext,
+  isDone: () => Promise<boolean>,
+  change: (leader: Member) => Promise<void>,
+): Promise<void> {
+  const { clock } = context.world;
+  const begun = clock.elapsed();
+  for (;;) {
+    try {
+      if (await isDone()) return;
+      await change((await leaderOf(context)).member);
+      return;
+    } catch (error) {
+      if (!(error instanceof EtcdError) && !(error instanceof QuorateError)) throw error;
+      if (clock.elapsed() - begun > refusalTimeoutMs)
+        throw new QuorateError(
+          "E_CHANGE_REFUSED",
+          `etcd still refused the change after ${refusalTimeoutMs / 1_000} s: ${error.message}`,
+          {
+            where: context.spec.name,
+            found: error.message,
+          },
+        );
+      await clock.sleep(pause);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { runningQuorum } from "../observe/quorum.js";
+import { callDeadline } from "./ask-cluster.js";
+import type { StepBase, StepContext, StepKind } from "./step.js";
+
+/** Compact history up to a revision, on every member. Earlier revisions can no longer be read or watched. */
+export interface Compact extends StepBase<"compact"> {
+  /** The first of `members`; errors name this member. */
+  readonly member: string;
+  /** Decimal. This revision itself can still be read afterwards. */
+  readonly revision: string;
+  /** All members that serve. Each has compacted its own database when the step ends. */
+  readonly members: readonly string[];
+}
+
+/** Milliseconds: removing 60,000 superseded revisions took 4 s, and a database may have a thousand times as many. */
+const deadline = 1_800_000;
+
+export const compact: StepKind<Compact> = {
+  kind: "compact",
+  risk: "data",
+  actsOn: "cluster",
+  guardedBy: ["cluster"],
+  timeoutMs: 30_000,
+  title: (step) => `compact history up to revision ${step.revision}`,
+  final: (step) => `what was superseded before revision ${step.revision}`,
+  guard(_step, now) {
+    if (runningQuorum(now).spare >= 0) return undefined;
+    return { code: "E_NO_QUORUM", message: "the cluster has no quorum, so it cannot compact" };
+  },
+  effect(step, now) {
+    const known = BigInt(now.compactedTo ?? "0");
+    return known >= BigInt(step.revision) ? now : { ...now, compactedTo: step.revision };
+  },
+  /**
+   * A member answers a compaction when its own database has finished it and all earlier ones. It returns an error for a
+   * revision that is compacted already. So each member is asked for one revision more than the member before, and the
+   * last member for the requested revision.
+   */
+  async run({ revision, members }, context) {
+    const last = BigInt(revision);
+    for (const [index, name] of members.entries()) {
+      const to = last - BigInt(members.length - 1 - index);
+      if (to > 0n) await compactAt(context, context.urlOf(name), to, name);
+    }
+  },
+};
+
+async function compactAt({ world }: StepContext, url: string, to: bigint, where: string): Promise<void> {
+  const member: Member = world.cluster.member(url);
+  try {
+    await member.compact(to, deadline);
+  } catch (error) {
+    if (!(error instanceof EtcdError)) throw error;
+    const done = await member.isCompacted(to, callDeadline).catch(ifEtcdFails(false));
+    if (!done) throw new QuorateError("E_COMPACT", `revision ${to}: ${error.message}`, { where, found: url });
+  }
+}

@@ -1,0 +1,63 @@
+import { EtcdError, type ListedMember, type Member, type StoredMembers } from "../../adapters/etcd/cluster.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { withFindings } from "../observe/facts.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/** Check that every v3 store has the members of the member list, since the next line uses the v3 store. */
+export interface CompareMembers extends StepBase<"compare-members"> {
+  /** The first member of the cluster file, since the step concerns the whole cluster. Its host is not changed. */
+  readonly member: string;
+  /** The next line, MAJOR.MINOR. */
+  readonly line: string;
+  /** The comparison right before the first member starts that line: the members may have changed since. */
+  readonly again?: true;
+  readonly members: readonly string[];
+}
+
+/** Milliseconds. */
+const deadline = 5_000;
+
+export const compareMembers: StepKind<CompareMembers> = {
+  kind: "compare-members",
+  risk: "none",
+  actsOn: "cluster",
+  timeoutMs: 60_000,
+  title: ({ members }) => `compare the members in each of ${members.length} v3 stores with the member list`,
+  effect: ({ line, again }, now) => withFindings(now, { [again === true ? "comparedAgainFor" : "comparedFor"]: line }),
+  async run({ line, members }, { world, urlOf }) {
+    for (const name of members) {
+      const complaints = await complaintsOf(name, world.cluster.member(urlOf(name)));
+      if (complaints.length === 0) continue;
+      const message = `the v3 store of ${name} does not match the member list, and etcd ${line} reads its members from there`;
+      throw new QuorateError("E_ZOMBIE_MEMBERS", message, { where: name, found: complaints.join("\n") });
+    }
+  },
+};
+
+async function complaintsOf(name: string, member: Member): Promise<string[]> {
+  try {
+    const listing = await member.memberList(deadline, true);
+    return differences(listing.members, await member.storedMembers());
+  } catch (error) {
+    if (!(error instanceof EtcdError) && !(error instanceof RangeError)) throw error;
+    throw new QuorateError("E_SNAPSHOT", `the v3 store could not be read: ${error.message}`, { where: name });
+  }
+}
+
+/** The differences in words; empty when there are none. */
+export function differences(listed: readonly ListedMember[], { members, removed }: StoredMembers): string[] {
+  const stored = new Map(members.map(({ id, isLearner }) => [id, isLearner]));
+  const says = ({ id, name }: ListedMember): string => `${id} (${name === "" ? "not started yet" : name})`;
+  return [
+    ...members
+      .filter(({ id }) => !listed.some((entry) => entry.id === id))
+      .map(({ id }) => `${id}: removed long ago, but still in the v3 store`),
+    ...listed.flatMap((entry) => {
+      if (removed.includes(entry.id)) return [`${says(entry)}: a member, but recorded as removed in the v3 store`];
+      if (!stored.has(entry.id)) return [`${says(entry)}: a member, but not in the v3 store`];
+      return !entry.isLearner && stored.get(entry.id) === true
+        ? [`${says(entry)}: a voter, but a learner in the v3 store`]
+        : [];
+    }),
+  ];
+}

@@ -1,0 +1,78 @@
+import { memberNamed } from "../../cluster-file/spec.js";
+import { adviceWord } from "../../base/errors/advice.js";
+import { invariant, QuorateError } from "../../base/errors/errors.js";
+import type { HostAction } from "../../adapters/host/host.js";
+import { quotaOf } from "../observe/database.js";
+import { withMember } from "../observe/facts.js";
+import type { Salvaged, SalvagedFile, SalvageOrder } from "../../data/salvage/order.js";
+import { putText, type TextFile } from "./put-text.js";
+import type { StepBase, StepContext, StepKind } from "./step.js";
+
+/** Put a changed copy of a member's data beside it, as a cluster of one, and try it. The member is not touched. */
+export interface CopyData extends StepBase<"copy-data"> {
+  /** The data folder, then that of the log if it is a separate one. */
+  readonly copies: readonly { readonly path: string; readonly to: string }[];
+  readonly order: SalvageOrder;
+  /** etcd's user and group. */
+  readonly user: string;
+  readonly group: string;
+  /** The file that exists only while the copy is complete and tried. */
+  readonly note: TextFile;
+}
+
+export const copyData: StepKind<CopyData> = {
+  kind: "copy-data",
+  risk: "none",
+  actsOn: "operator",
+  timeoutMs: 30_000,
+  title: ({ copies }) => `make the new data in ${copies.map(({ to }) => to).join(" and ")}, and try it`,
+  effect: ({ member, note }, now) => withMember(now, member, { staged: note.text }),
+  async run(step, context) {
+    const { world, spec } = context;
+    invariant(world.salvage !== undefined, "this world cannot salvage data");
+    const host = world.host(step.member);
+    const clear = [step.note.path, ...step.copies.map(({ to }) => to)].map((path) => ({ do: "remove" as const, path }));
+    await host.act(clear);
+    try {
+      const salvaged = await world.salvage(memberNamed(spec, step.member), step.order);
+      await sendAndTry(step, context, salvaged).finally(() => salvaged.remove());
+    } catch (error) {
+      // The member may still run, so a failure must not leave its disk full.
+      await host.act(clear).catch(() => undefined);
+      throw withAlternative(step.member, error);
+    }
+    await host.act([putText(step.note)]);
+  },
+};
+
+async function sendAndTry(step: CopyData, context: StepContext, salvaged: Salvaged): Promise<void> {
+  const { files } = salvaged;
+  const total = files.reduce((sum, { length }) => sum + length, 0);
+  if (total >= (quotaOf(context.spec, { dbSizeQuota: 0n }) ?? Infinity))
+    context.warn("the database fills its quota, so etcd will reject writes: run `quorate recover-space` afterwards");
+  const actions = files.map((file) => receiving(step, file));
+  const sent = context.world
+    .host(step.member)
+    .act(actions, (done) => context.progress(Math.min(done, total), total, "data"));
+  for (const outcome of await Promise.allSettled([salvaged.tryOut(), sent]))
+    if (outcome.status === "rejected") throw outcome.reason;
+}
+
+function receiving(
+  { copies, user, group }: CopyData,
+  { folder, name, file, length, sha256 }: SalvagedFile,
+): HostAction {
+  const [data, log] = copies;
+  invariant(data !== undefined, "a member has a data folder");
+  const place =
+    folder === "wal" && log !== undefined
+      ? { staged: log.to, name }
+      : { staged: data.to, name: `member/${folder}/${name}` };
+  return { do: "receive-file", ...place, source: { file, length }, sha256, owner: user, group };
+}
+
+function withAlternative(member: string, error: unknown): unknown {
+  if (!(error instanceof QuorateError) || error.code !== "E_SCRATCH_ETCD") return error;
+  const next = `no member was stopped or changed. If TMPDIR has room for twice the database, choose another member than ${adviceWord(member)} with --from, or run \`quorate restore\``;
+  return new QuorateError(error.code, error.message, { where: member, next });
+}

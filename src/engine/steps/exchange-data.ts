@@ -1,0 +1,59 @@
+import { markerPath, type HostAction } from "../../adapters/host/host.js";
+import { withMember } from "../observe/facts.js";
+import { markerText, readMarker } from "../observe/member-marker.js";
+import { installing, withUnit, type UnitFile } from "./install-unit.js";
+import { putRecord, withPhase, type RecordFile } from "./note-restore.js";
+import { putText } from "./put-text.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/** Move a stopped member's data aside, put the staged data in its place, and install the unit that is to start it. */
+export interface ExchangeData extends StepBase<"exchange-data">, RecordFile {
+  readonly folders: readonly Omit<Extract<HostAction, { do: "exchange-data" }>, "do">[];
+  readonly unit: string;
+  readonly file: UnitFile;
+  readonly state: string;
+  readonly mount: string | undefined;
+  readonly hasData: boolean;
+  /** quorate's own files that belong to the old data. */
+  readonly remove: readonly string[];
+}
+
+export const exchangeData: StepKind<ExchangeData> = {
+  kind: "exchange-data",
+  risk: "data",
+  actsOn: "host",
+  guardedBy: ["host"],
+  timeoutMs: 30_000,
+  writes: ({ file }) => [file],
+  title: ({ folders, hasData }) =>
+    `move the new data in${hasData ? `, and the old to ${folders.map(({ aside }) => aside).join(" and ")}` : ""}`,
+  guard({ member, record }, now) {
+    const { process, staged } = now.members[member] ?? {};
+    if (process === "stopped" && staged === record.token) return undefined;
+    return { code: "E_REFUSED", message: `${member} is not stopped, or its new data is not ready` };
+  },
+  effect: ({ member, record, file }, now) =>
+    withMember(withUnit(member, file, withPhase(now, member, record)), member, {
+      ...{ data: "ours", marker: "yes", occupied: undefined, corrupt: undefined },
+      ...{ listed: "unknown", listedPeerUrl: "", learner: false, added: undefined },
+    }),
+  async run(step, { world, hostOf }) {
+    const { member, mount, record } = step;
+    const { clusterId, version } = record;
+    const host = hostOf(member);
+    // `destroy` needs to know the drop-ins of an adopted unit.
+    const adopted = host?.reach === "reachable" ? readMarker(host.marker)?.adopted : undefined;
+    const marker = markerText({ member, clusterId, mount, adopted });
+    await world
+      .host(member)
+      .act([
+        ...step.remove.map((path) => ({ do: "remove" as const, path })),
+        ...step.folders.map((folder) => ({ do: "exchange-data" as const, ...folder })),
+        ...installing(step.unit, step.file),
+        putText({ ...step, path: markerPath(step.state), mode: "0644", text: marker }),
+        putRecord(step),
+      ]);
+    const at = new Date(record.at).toISOString();
+    await world.ledger.recordFormed({ clusterId, version, at, bumpedTo: record.bumpedTo, unreported: true });
+  },
+};

@@ -1,0 +1,93 @@
+import { join } from "node:path";
+import { withMember } from "../observe/facts.js";
+import { liveSet } from "../observe/question.js";
+import { joinCas } from "../observe/trusted-cas.js";
+import type { HostAction, Owner } from "../../adapters/host/host.js";
+import type { MemberTrust } from "../../adapters/pki/authority.js";
+import { putText } from "./put-text.js";
+import type { StepBase, StepContext, StepKind } from "./step.js";
+
+/** Install a member's certificates and keys in a new folder beside the old one, then switch the link `live` to it. */
+export interface InstallTrust extends StepBase<"install-trust">, Owner {
+  /** Folder that holds the sets of certificates and the link. */
+  readonly path: string;
+  readonly keysOn: "operator" | "host";
+  readonly algorithm: string;
+  /** Fingerprints of the CAs that the member is to trust; all that quorate trusts by default. */
+  readonly cas?: readonly string[];
+  readonly issuer?: "desired" | "former";
+  readonly why: string;
+}
+
+export const installTrust: StepKind<InstallTrust, MemberTrust | undefined> = {
+  kind: "install-trust",
+  risk: "none",
+  actsOn: "host",
+  timeoutMs: 30_000,
+  title: (step) => `install certificates (${step.why})`,
+  // With a very short lifetime, a new certificate is due for renewal at once. That does not fail the step.
+  effect(step, now) {
+    const due = now.members[step.member]?.trust === "renewal-due";
+    return withMember(now, step.member, {
+      trust: due ? "renewal-due" : "ok",
+      superseded: undefined,
+      ...(step.cas !== undefined && { trustedCas: joinCas(step.cas) }),
+      ...(step.issuer !== undefined && { issuer: step.issuer }),
+    });
+  },
+  prefetch: async (step, { world }) =>
+    step.keysOn === "operator" ? world.authority.issue(step.member, step.cas) : undefined,
+  run: (step, context, issued) =>
+    issued === undefined ? makeKeysThere(step, context) : sendSet(step, context, issued),
+};
+
+async function sendSet(step: InstallTrust, { world }: StepContext, trust: MemberTrust): Promise<void> {
+  const own = { owner: step.owner, group: step.group };
+  const folder = join(step.path, trust.generation);
+  await world.host(step.member).act([
+    { do: "make-directory", path: folder, mode: "0700", ...own },
+    ...trust.files.map((file): HostAction => ({
+      do: "put-file",
+      path: join(folder, file.name),
+      mode: file.mode,
+      ...own,
+      sha256: file.sha256,
+      bytes: file.bytes,
+    })),
+    { do: "link", path: liveSet(step.path), target: folder },
+  ]);
+}
+
+/** Make the keys on the host: only signing requests leave it, and only certificates come back. */
+async function makeKeysThere(step: InstallTrust, { world }: StepContext): Promise<void> {
+  const host = world.host(step.member);
+  const own = { owner: step.owner, group: step.group };
+  const staging = join(step.path, "next");
+  const requests = { server: "", peer: "" };
+  const makeKey = (use: "server" | "peer"): HostAction => ({
+    do: "make-key",
+    path: join(staging, `${use}-key.pem`),
+    algorithm: step.algorithm,
+    ...own,
+    csr: (pem) => {
+      requests[use] = pem;
+    },
+  });
+  await host.act([
+    { do: "remove", path: staging },
+    { do: "make-directory", path: staging, mode: "0700", ...own },
+    makeKey("server"),
+    makeKey("peer"),
+  ]);
+  const signed = await world.authority.sign(step.member, requests, step.cas);
+  const put = (name: string, text: string): HostAction =>
+    putText({ path: join(staging, name), mode: "0644", ...own, text });
+  const folder = join(step.path, signed.generation);
+  await host.act([
+    put("ca.pem", signed.ca),
+    put("server.pem", signed.server),
+    put("peer.pem", signed.peer),
+    { do: "move-aside", path: staging, to: folder },
+    { do: "link", path: liveSet(step.path), target: folder },
+  ]);
+}

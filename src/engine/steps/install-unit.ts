@@ -1,0 +1,44 @@
+import { digestOf } from "../../base/files/digest.js";
+import { withMember, type Facts } from "../observe/facts.js";
+import type { HostAction } from "../../adapters/host/host.js";
+import { setAside } from "./drop-ins.js";
+import { putText, type TextFile } from "./put-text.js";
+import type { StepBase, StepKind } from "./step.js";
+
+export interface UnitFile extends TextFile {
+  /** Drop-ins of the unit that this file replaces; they are set aside. */
+  readonly dropIns?: readonly string[] | undefined;
+}
+
+/** Write the systemd unit (or run script) of a member that does not run, or that runs with the same configuration. */
+export interface InstallUnit extends UnitFile, StepBase<"install-unit"> {
+  readonly unit: string;
+}
+
+export const installUnit: StepKind<InstallUnit> = {
+  kind: "install-unit",
+  risk: "none",
+  actsOn: "host",
+  writes: ({ path, text }) => [{ path, text }],
+  removes: ({ dropIns = [] }) => dropIns,
+  timeoutMs: 20_000,
+  title: ({ path, dropIns = [] }) => `write ${path} and enable it${dropIns.length > 0 ? " (drop-ins set aside)" : ""}`,
+  effect: (step, now) => withUnit(step.member, step, now),
+  run: (step, { world }) => world.host(step.member).act(installing(step.unit, step)),
+};
+
+/** The facts with this unit on the member's host. Every observation calls this, so the digest of a unit is cached. */
+export function withUnit(member: string, file: UnitFile, now: Facts): Facts {
+  const unit = digests.get(file) ?? digestOf(file.text);
+  digests.set(file, unit);
+  return withMember(now, member, { unit, enabled: "yes" });
+}
+const digests = new WeakMap<UnitFile, string>();
+
+/** Actions that write the unit and make the supervisor read it. */
+export const installing = (unit: string, file: UnitFile): HostAction[] => [
+  ...setAside(file.path, file.dropIns ?? []),
+  putText(file),
+  { do: "reload-units" },
+  { do: "enable", unit },
+];

@@ -1,0 +1,46 @@
+import { markerPath, type Owner } from "../../adapters/host/host.js";
+import { withDrift } from "../observe/drift.js";
+import { withMember } from "../observe/facts.js";
+import { acceptedOf, markerText, type MemberMarker } from "../observe/member-marker.js";
+import { putText } from "./put-text.js";
+import type { World } from "../../world/world.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/**
+ * Write the member marker: a file outside the data folder that records that this member has had data. If the disk is
+ * empty one day, the member is not mistaken for one that never started.
+ */
+export interface MarkMember extends StepBase<"mark-member">, Owner, Omit<MemberMarker, "member"> {
+  readonly state: string;
+}
+
+export const markMember: StepKind<MarkMember> = {
+  kind: "mark-member",
+  risk: "none",
+  actsOn: "host",
+  guardedBy: ["client"],
+  timeoutMs: 60_000,
+  title: ({ adopted }) =>
+    adopted === undefined ? "write the member marker" : "write the member marker: adopted as it is",
+  guard(step, now) {
+    if (now.members[step.member]?.serving === "yes") return undefined;
+    return { code: "E_NOT_SERVING", message: `${step.member} does not serve yet` };
+  },
+  effect({ member, clusterId, adopted }, now) {
+    const accepted =
+      adopted && withDrift({ config: adopted.config, adopted: acceptedOf(adopted) }, now.members[member]?.drift);
+    return { ...withMember(now, member, { marker: "yes", ...accepted }), formed: clusterId };
+  },
+  async run(step, { world }) {
+    const { member, clusterId, mount, adopted } = step;
+    const text = markerText({ member, clusterId, mount, adopted });
+    const noted = world.host(step.member).act([putText({ ...step, path: markerPath(step.state), mode: "0644", text })]);
+    await Promise.all([noted, record(world, clusterId)]);
+  },
+};
+
+/** Record the cluster ID on this machine too. Either this record or a marker is enough to recognize the cluster. */
+async function record({ ledger, clock }: World, clusterId: string): Promise<void> {
+  if ((await ledger.formed())?.clusterId !== clusterId)
+    await ledger.recordFormed({ clusterId, at: new Date(clock.now()).toISOString() });
+}

@@ -1,0 +1,43 @@
+import { recordText } from "../../base/files/record-format.js";
+import type { Owner } from "../../adapters/host/host.js";
+import { withMember } from "../observe/facts.js";
+import { progressOf, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
+import { putText } from "./put-text.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/** Record on a host how far the recovery has come. Other changes are refused until it is done. */
+export interface NoteRecovery extends StepBase<"note-recovery">, Owner {
+  readonly path: string;
+  readonly record: RecoveryRecord;
+}
+
+const reached: Readonly<Record<Phase, string>> = {
+  begun: "a recovery has begun",
+  alone: "the other members are removed",
+  checked: "the cluster of one is checked",
+  compared: "the members have the same data",
+  done: "the recovery is complete",
+};
+
+export const noteRecovery: StepKind<NoteRecovery> = {
+  kind: "note-recovery",
+  risk: "none",
+  actsOn: "host",
+  timeoutMs: 20_000,
+  title: ({ record }) => `note that ${reached[record.phase]}`,
+  effect({ member, record }, now) {
+    const isNews = now.recovery === undefined || progressOf(record) > progressOf(now.recovery);
+    return withMember(isNews ? { ...now, recovery: record } : now, member, { recoveryNoted: progressOf(record) });
+  },
+  async run(step, { world }) {
+    const { member, record } = step;
+    const text = recordText("recovery.json", record);
+    await world.host(member).act([putText({ ...step, mode: "0644", text })]);
+    if (member !== record.survivor) return;
+    // Old members are recognized by this copy when theirs are the only hosts that answer.
+    const formed = (await world.ledger.formed()) ?? { at: new Date(world.clock.now()).toISOString() };
+    // A later restore must continue above this bump too.
+    const bump = record.phase !== "begun" && record.bumpTo !== "0" && { bumpedTo: record.bumpTo };
+    await world.ledger.recordFormed({ ...formed, ...bump, clusterId: record.clusterId, recovery: text });
+  },
+};

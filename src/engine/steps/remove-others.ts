@@ -1,0 +1,56 @@
+import { QuorateError } from "../../base/errors/errors.js";
+import type { HostAction } from "../../adapters/host/host.js";
+import { withMember } from "../observe/facts.js";
+import { logEndOn } from "../recovery/host-log.js";
+import { noteRecovery, type NoteRecovery } from "./note-recovery.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/**
+ * Make a stopped member a cluster of one, by moving its data aside and the tried copy in. etcd is never started with
+ * `--force-new-cluster`, so no reboot can repeat this.
+ */
+export interface RemoveOthers extends StepBase<"remove-others"> {
+  /** The folder of its log. */
+  readonly folder: string;
+  readonly ids: readonly string[];
+  /** Index (decimal) of the last entry to keep; "" when an interrupted exchange is continued. */
+  readonly keep: string;
+  /** "TERM/INDEX" of the last entry, as surveyed; "" when etcd cannot have written to this log since. */
+  readonly last: string;
+  readonly exchanges: readonly Omit<Extract<HostAction, { do: "exchange-data" }>, "do">[];
+  /** Path of the file which says that the copy is ready. */
+  readonly stagedNote: string;
+  /** Written first, so that a later run does not take a half-moved folder for a lost disk. */
+  readonly note: NoteRecovery;
+}
+
+export const removeOthers: StepKind<RemoveOthers> = {
+  kind: "remove-others",
+  risk: "data",
+  actsOn: "host",
+  guardedBy: ["host"],
+  timeoutMs: 30_000,
+  title: ({ exchanges }) => `move the new data in, and the old to ${exchanges.map(({ aside }) => aside).join(" and ")}`,
+  final: () => "the IDs of the other members, and the alarms",
+  guard({ member, note }, now) {
+    const { process, staged } = now.members[member] ?? {};
+    if (process === "stopped" && staged === note.record.copy) return undefined;
+    return { code: "E_REFUSED", message: `${member} is not stopped, or its new data is not ready` };
+  },
+  effect: ({ member, note }, now) =>
+    withMember(noteRecovery.effect(note, now), member, { data: "ours", staged: undefined, old: undefined }),
+  async run({ member, folder, last, exchanges, stagedNote, note }, context) {
+    const host = context.world.host(member);
+    if (last !== "") {
+      const { lastTerm, lastIndex } = await logEndOn(host, folder);
+      const found = `${lastTerm}/${lastIndex}`;
+      const message = `the log of ${member} has changed since it was surveyed`;
+      if (found !== last) throw new QuorateError("E_CHANGED", message, { where: member, expected: last, found });
+    }
+    await noteRecovery.run(note, context, undefined);
+    await host.act([
+      ...exchanges.map((exchange) => ({ do: "exchange-data" as const, ...exchange })),
+      ...[stagedNote, ...exchanges.map(({ staged }) => staged)].map((path) => ({ do: "remove" as const, path })),
+    ]);
+  },
+};

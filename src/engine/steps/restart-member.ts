@@ -1,0 +1,120 @@
+import type { HostAction, HostObservation } from "../../adapters/host/host.js";
+import { silent, withFindings, withMember, type Facts } from "../observe/facts.js";
+import { canSpare, isHealthy, isVoter } from "../observe/quorum.js";
+import { digestOf } from "../../base/files/digest.js";
+import { configIn } from "../observe/unit-flags.js";
+import { installing, withUnit, type UnitFile } from "./install-unit.js";
+import { putText } from "./put-text.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/** How the member ran before the restart. */
+export interface Before {
+  readonly config: string;
+  readonly version: string;
+  /** Digest of the member's unit, when quorate did not start the process; "absent" for a unit of a package. */
+  readonly adoptedUnit?: string | undefined;
+  /** The member's peer URL in the member list. */
+  readonly listedPeerUrl: string;
+  /** Path on the host where the earlier unit is kept. */
+  readonly kept: string;
+}
+
+/**
+ * Install a running member's new unit, then stop and start the member. No member gets its new unit earlier: if its host
+ * rebooted meanwhile, the member would start with settings that etcd may refuse.
+ */
+export interface RestartMember extends StepBase<"restart-member"> {
+  readonly unit: string;
+  /** The new unit; absent when the member keeps the one that it has. */
+  readonly file?: UnitFile | undefined;
+  readonly config: string;
+  readonly version: string;
+  /** What changes, for the text of the plan. */
+  readonly why: string;
+  /** How to restore the member if it fails; absent when it cannot be restored. */
+  readonly before?: Before | undefined;
+  /** The operator accepts that the cluster is unavailable meanwhile. */
+  readonly downtime: boolean;
+}
+
+export type RestartWithUnit = RestartMember & { readonly file: UnitFile };
+
+export const restartMember: StepKind<RestartMember> = {
+  kind: "restart-member",
+  risk: "restart",
+  actsOn: "host",
+  guardedBy: ["cluster"],
+  process: "restarts",
+  // etcd reads its database at the start; gigabytes take minutes.
+  timeoutMs: 600_000,
+  restart: (step) => (step.file === undefined ? undefined : { ...step, file: step.file }),
+  writes: ({ file }) => (file === undefined ? [] : [file]),
+  removes: ({ file }) => file?.dropIns ?? [],
+  title: ({ why, file }) => `restart it: ${why}${(file?.dropIns ?? []).length > 0 ? " (drop-ins set aside)" : ""}`,
+  guard(step, now) {
+    if (step.downtime) return undefined;
+    const unhealthy = Object.entries(now.members).find(
+      ([name, member]) => name !== step.member && isVoter(member) && !isHealthy(member),
+    );
+    if (unhealthy !== undefined) {
+      const what =
+        unhealthy[1].caughtUp === "yes"
+          ? "is not known to be connected with the others"
+          : "does not serve or lags behind";
+      const message = `${unhealthy[0]} ${what}, so ${step.member} must stay up`;
+      return { code: "E_NO_SPARE", message };
+    }
+    if (canSpare(now, step.member) || now.members[step.member]?.process !== "up") return undefined;
+    return { code: "E_NO_SPARE", message: `no voter can be spared while ${step.member} restarts` };
+  },
+  effect: (step, now) =>
+    withMember(renewed(step, now), step.member, {
+      ...silent,
+      process: "up",
+      config: step.config,
+      peer: "yes",
+      serving: "yes",
+      caughtUp: "yes",
+      connected: "yes",
+      // The version of a member that did not serve is unknown until it does.
+      version: step.version === "" ? (now.members[step.member]?.version ?? "") : step.version,
+      storage: now.members[step.member]?.storage ?? "",
+      fragmented: now.members[step.member]?.fragmented,
+      belowQuota: now.members[step.member]?.belowQuota,
+      // The members elect the next leader. Who leads is known only in a cluster of one.
+      leader: now.members[step.member]?.leader ?? false,
+    }),
+  run: (step, { world, hostOf }) =>
+    world
+      .host(step.member)
+      .act([
+        ...keepUnit(step, hostOf(step.member)),
+        ...(step.file === undefined ? [] : installing(step.unit, step.file)),
+        ...stopAndStart(step.unit),
+      ]),
+};
+
+/** The member has half a minute for transferring leadership and closing its files. */
+export const stopAndStart = (unit: string): HostAction[] => [
+  { do: "stop", unit, graceSeconds: 30 },
+  { do: "start", unit },
+];
+
+/** The facts with the new unit. Without one, nothing but this run shows that the member was restarted. */
+const renewed = ({ member, file }: RestartMember, now: Facts): Facts =>
+  file === undefined
+    ? withFindings(now, { restarted: [...new Set([...(now.found?.restarted ?? []), member])].sort() })
+    : withUnit(member, file, now);
+
+/** Keep the unit that the member runs with, so that the member can be restored if it fails with the new one. */
+function keepUnit({ before, file }: RestartMember, host: HostObservation | undefined): HostAction[] {
+  if (before === undefined || file === undefined || host?.reach !== "reachable") return [];
+  const text = host.texts[file.path];
+  // After a killed run, the unit on disk may be newer than the process. The unit of the process has been kept already.
+  if (text === undefined || !isUnitOf(text, before)) return [];
+  return [putText({ ...file, path: before.kept, mode: "0600", text })];
+}
+
+/** Whether a process was started with this unit. Only units that quorate wrote name their configuration's digest. */
+export const isUnitOf = (text: string, { config, adoptedUnit }: Before): boolean =>
+  adoptedUnit === undefined ? configIn(text) === config : digestOf(text) === adoptedUnit;

@@ -1,0 +1,81 @@
+/** Keeps on a host what undoing a restore needs besides the old data. */
+import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import { recordText } from "../../base/files/record-format.js";
+import { markerPath, type HostAction, type Owner, type Reachable } from "../../adapters/host/host.js";
+import { readMarker } from "../observe/member-marker.js";
+import { dataFolders, questionFor, trustPaths } from "../observe/question.js";
+import { recoveryPath } from "../observe/recovery-record.js";
+import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.js";
+import { keptPath, type RestoreRecord } from "../observe/restore-record.js";
+import { configIn } from "../observe/unit-flags.js";
+import { putText } from "./put-text.js";
+import type { StepContext } from "./step.js";
+
+export interface Keeping extends Pick<Kept, "folders" | "ran" | "served"> {
+  /** The host records an unfinished restore, which is given up for this one. */
+  readonly isAnew: boolean;
+}
+
+interface Beginning extends Owner {
+  readonly member: string;
+  readonly record: RestoreRecord;
+}
+
+/** @returns the action that writes the record; a unit may contain secrets, so only its owner can read it */
+export async function keepOld(step: Beginning, keeping: Keeping, context: StepContext): Promise<HostAction[]> {
+  const member = memberNamed(context.spec, step.member);
+  const question = questionFor(context.spec, member, []);
+  const stats = [...question.stats, member.paths.unit];
+  const host = await context.world.host(step.member).observe({ ...question, stats });
+  if (host.reach === "unreachable") throw host.error;
+  const earlier = await readKept(context.world.host(step.member), member);
+  const kept = keeping.isAnew
+    ? earlier && carriedOver(earlier, keeping, host)
+    : {
+        ...presentState(context.spec, member, host, step),
+        folders: keeping.folders,
+        ran: keeping.ran,
+        served: keeping.served,
+        replaces: step.record.replaces,
+        formed: await context.world.ledger.formed(),
+        // A killed run may have disabled the unit already.
+        enabled: host.service.enabled || earlier?.enabled === true,
+      };
+  if (kept === undefined) return [];
+  return [putText({ ...step, path: keptPath(member), mode: "0600", text: recordText("restore.before.json", kept) })];
+}
+
+export const dataOn = ({ data }: Reachable): string => (data.kind === "member" ? data.clusterId : data.kind);
+
+/** The way back leads to the state before the first of the unfinished restores. */
+const carriedOver = (earlier: Kept, { folders }: Keeping, host: Reachable): Kept =>
+  dataOn(host) === earlier.data ? { ...earlier, folders, isReplaced: false } : { ...earlier, isReplaced: true };
+
+function presentState(
+  spec: Spec,
+  member: MemberSpec,
+  host: Reachable,
+  { owner, group }: Owner,
+): Pick<Kept, "data" | "owners" | "files" | "live" | "dropIns"> {
+  const { unit, state } = member.paths;
+  const fileAt = (path: string, text = host.texts[path]): KeptFile => {
+    const stat = host.stats[path];
+    return stat?.kind === "file"
+      ? { path, text, mode: stat.mode, owner: stat.owner, group: stat.group }
+      : { path, text, mode: "0644", owner, group };
+  };
+  const { live, texts } = trustPaths(spec, member);
+  const target = host.stats[live]?.target;
+  const certificates = target === undefined ? [] : Object.values(texts).map((path) => fileAt(path));
+  const isAsAdopted = configIn(host.texts[unit] ?? "") === undefined;
+  return {
+    data: dataOn(host),
+    owners: dataFolders(member).flatMap((path) => {
+      const stat = host.stats[path];
+      return stat?.kind === "dir" ? [{ path, mode: stat.mode, owner: stat.owner, group: stat.group }] : [];
+    }),
+    files: [fileAt(unit), fileAt(markerPath(state), host.marker), fileAt(recoveryPath(member)), ...certificates],
+    live: target === undefined ? undefined : { path: live, target },
+    dropIns: isAsAdopted ? (readMarker(host.marker)?.adopted?.dropIns ?? []) : [],
+  };
+}

@@ -1,0 +1,31 @@
+import type { Spec } from "../../cluster-file/spec.js";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import type { Hidden } from "../../adapters/pki/passwords.js";
+import type { World } from "../../world/world.js";
+
+const deadlineMs = 30_000;
+/** Each login costs the member one round of bcrypt, about 60 ms of one core. */
+const loginsAtOnce = 8;
+
+interface Login {
+  readonly user: string;
+  readonly password: Hidden;
+  readonly works: boolean;
+}
+
+/** A restore brings back the passwords of the backup, so the records of which ones were applied are set right. */
+export async function comparePasswords(spec: Spec, { passwords }: World, { auth }: Member): Promise<void> {
+  if (spec.auth === undefined || !(await auth.isEnabled(deadlineMs))) return;
+  const users = Object.entries(spec.auth.users).filter(([, { password }]) => password?.kind !== "prompt");
+  const tryLogin = async (user: string): Promise<Login | undefined> => {
+    const password = (await passwords.problem(user)) === undefined ? await passwords.of(user) : undefined;
+    if (password === undefined) return undefined;
+    const login = auth.change({ what: "authenticate", user, password: password.reveal() }, deadlineMs);
+    return { user, password, works: (await login.catch(asEtcdError)) === undefined };
+  };
+  for (let from = 0; from < users.length; from += loginsAtOnce) {
+    const logins = await Promise.all(users.slice(from, from + loginsAtOnce).map(([user]) => tryLogin(user)));
+    for (const { user, password, works } of logins.filter((login) => login !== undefined))
+      await (works ? passwords.record(user, password) : passwords.forget(user));
+  }
+}

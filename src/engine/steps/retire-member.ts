@@ -1,0 +1,67 @@
+import { silent, withMember } from "../observe/facts.js";
+import { markerPath, type HostAction } from "../../adapters/host/host.js";
+import { bringBack } from "./drop-ins.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/**
+ * Clean up the host of a removed member: stop and disable its unit, delete its keys, and keep its data under another
+ * name.
+ */
+export interface RetireMember extends StepBase<"retire-member"> {
+  readonly unit: string;
+  readonly unitPath: string;
+  readonly moves: readonly { readonly path: string; readonly to: string }[];
+  /** Folder of the certificates and keys. */
+  readonly trust: string;
+  readonly state: string;
+  /** Drop-ins that quorate set aside when it replaced the unit; they are restored. */
+  readonly dropIns?: readonly string[] | undefined;
+}
+
+export const retireMember: StepKind<RetireMember> = {
+  kind: "retire-member",
+  risk: "data",
+  actsOn: "host",
+  guardedBy: ["cluster"],
+  timeoutMs: 60_000,
+  title: (step) => `clear the host: stop and disable the unit, move the data to ${step.moves[0]?.to ?? "nowhere"}`,
+  final: () => "its keys; its data is kept under the new name",
+  guard(step, now) {
+    if (now.members[step.member]?.listed !== "started") return undefined;
+    return { code: "E_MEMBERSHIP", message: `${step.member} is still a member of the cluster` };
+  },
+  effect(step, now) {
+    const member = now.members[step.member];
+    const moved = new Set([...step.moves.map(({ path }) => path), step.trust]);
+    const directories = Object.fromEntries(
+      Object.entries(member?.directories ?? {}).filter(([path]) => !moved.has(path)),
+    );
+    return withMember(now, step.member, {
+      ...silent,
+      directories,
+      process: "stopped",
+      config: "",
+      peer: "unknown",
+      unit: "absent",
+      enabled: "no",
+      data: "absent",
+      trust: "none",
+      list: undefined,
+      marker: "no",
+      setAside: undefined,
+    });
+  },
+  run: ({ member, unit, unitPath, moves, trust, state, dropIns = [] }, { world }) =>
+    world
+      .host(member)
+      .act([
+        { do: "stop", unit, graceSeconds: 15 },
+        { do: "disable", unit },
+        { do: "remove", path: unitPath },
+        ...bringBack(unitPath, dropIns),
+        { do: "reload-units" },
+        ...moves.map(({ path, to }): HostAction => ({ do: "move-aside", path, to })),
+        { do: "remove", path: trust },
+        { do: "remove", path: markerPath(state) },
+      ]),
+};

@@ -1,0 +1,72 @@
+import { memberNamed } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { HostAction } from "../../adapters/host/host.js";
+import { withMember } from "../observe/facts.js";
+import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.js";
+import { keptPath, stagedPath } from "../observe/restore-record.js";
+import { bringBack } from "./drop-ins.js";
+import { putRecord, withPhase, type RecordFile } from "./note-restore.js";
+import { putText } from "./put-text.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/** Undo a restore on one host: its old data, unit, marker and certificates return. The new data is kept beside them. */
+export interface ReturnData extends StepBase<"return-data">, RecordFile {
+  /** Where the old data is kept; empty when it is in place, or there was none. */
+  readonly from: readonly string[];
+  /** The member ran before the restore. */
+  readonly starts: boolean;
+}
+
+export const returnData: StepKind<ReturnData> = {
+  kind: "return-data",
+  risk: "data",
+  actsOn: "host",
+  process: "starts",
+  timeoutMs: 60_000,
+  title({ from, starts }) {
+    const data = from.length > 0 ? `, and the old data from ${from.join(" and ")}` : "";
+    return `put back the old unit${data}${starts ? "; start etcd" : ""}`;
+  },
+  effect: ({ member, record, starts }, now) =>
+    withMember(withPhase(now, member, record), member, {
+      staged: undefined,
+      ...(starts && { process: "up" }),
+    }),
+  async run(step, { spec, world }) {
+    const member = memberNamed(spec, step.member);
+    const host = world.host(step.member);
+    const kept = await readKept(host, member);
+    if (kept === undefined)
+      throw new QuorateError("E_RESTORE_UNDO", `${keptPath(member)} is gone`, { where: step.member });
+    const { unit, paths } = member;
+    const hasUnit = kept.files.some(({ path, text }) => path === paths.unit && text !== undefined);
+    if (kept.replaces !== "no")
+      await world.ledger.recordFormed(
+        kept.formed ?? { clusterId: kept.replaces, at: new Date(world.clock.now()).toISOString() },
+      );
+    await host.act([
+      { do: "remove", path: stagedPath(member) },
+      ...dataActions(kept),
+      ...(kept.live === undefined ? [] : [{ do: "link" as const, ...kept.live }]),
+      ...kept.files.map(putOrRemove),
+      ...bringBack(paths.unit, kept.dropIns),
+      { do: "reload-units" },
+      // An adopted member may have its unit in another folder of systemd.
+      ...(kept.enabled && (hasUnit || kept.ran) ? [{ do: "enable" as const, unit }] : []),
+      ...(step.starts ? [{ do: "start" as const, unit }] : []),
+      putRecord(step),
+      { do: "remove", path: keptPath(member) },
+    ]);
+  },
+};
+
+const dataActions = ({ folders, owners, isReplaced }: Kept): HostAction[] => [
+  ...folders.flatMap(({ path, aside, staged }): HostAction[] => [
+    { do: "return-data", path, aside, undone: `${aside}-undone`, staged: isReplaced === true ? undefined : staged },
+    { do: "remove", path: staged },
+  ]),
+  ...owners.map((folder): HostAction => ({ do: "make-directory", ...folder })),
+];
+
+const putOrRemove = ({ text, ...file }: KeptFile): HostAction =>
+  text === undefined ? { do: "remove", path: file.path } : putText({ ...file, text });

@@ -1,0 +1,117 @@
+/**
+ * The step contract. A kind of step defines when it may run, the facts afterwards, and how it is done. The dry run, the
+ * checks "already done?" and "has it worked?", and the proof that a plan converges all follow from `effect`.
+ */
+import type { HostObservation } from "../../adapters/host/host.js";
+import type { Facts } from "../observe/facts.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+import type { ErrorCode } from "../../base/errors/errors.js";
+import type { RestartWithUnit } from "./restart-member.js";
+
+export type Risk =
+  /** Invisible to a running member. */
+  | "none"
+  /** A member stops or starts. */
+  | "restart"
+  /** A member is unavailable for a while. */
+  | "pause"
+  | "membership"
+  /** Data is moved or removed. */
+  | "data"
+  /** Users, roles, authentication, trusted CAs or the CRL: clients may be refused, or may do more. */
+  | "access"
+  /** Another member leads; writes wait for a moment. */
+  | "leadership";
+
+/** Whether a running member or its process is affected. */
+export const affectsMember = (risk: Risk): boolean => risk !== "none" && risk !== "access";
+
+/**
+ * Where a fact is observed: on the host, at the peer listener, at the member's client API, in the answers of all
+ * members, in the connections between members that they report, or in the users and roles.
+ */
+export type FactSource = "host" | "peer" | "client" | "cluster" | "connections" | "auth";
+
+export interface StepBase<K extends string = string> {
+  readonly kind: K;
+  /** The one member (and host) that the step touches. */
+  readonly member: string;
+}
+
+export interface Refusal {
+  readonly code: ErrorCode;
+  readonly message: string;
+}
+
+/** What a running step may use. */
+export interface StepContext {
+  readonly spec: Spec;
+  readonly world: World;
+  /** The last observation of a member's host. */
+  readonly hostOf: (member: string) => HostObservation | undefined;
+  /** The URL at which a member serves clients now. It may differ from the one in the cluster file. */
+  readonly urlOf: (member: string) => string;
+  /** Report the bytes transferred so far. */
+  progress(done: number, total: number | undefined, what: string): void;
+  /** Warn the operator. The step continues. */
+  warn(message: string): void;
+}
+
+/** @typeParam G what `prefetch` returns for `run` */
+export interface StepKind<S extends StepBase, G = undefined> {
+  readonly kind: S["kind"];
+  readonly risk: Risk;
+  /** "+" adds, "~" changes, "-" removes, "!" is risky. By default "!" for data, "+" without risk, else "~". */
+  sign?(step: S): "+" | "~" | "-" | "!";
+  /**
+   * What `run` changes. A host runs commands in the order in which they are sent, so steps on a host may overlap. Any
+   * other step starts after all earlier steps of its member have ended, and ends before the next one starts.
+   */
+  readonly actsOn: "host" | "cluster" | "operator";
+  /**
+   * Sources of the facts that the guard checks. They are observed again while the guard refuses; "cluster" and "auth",
+   * which other members and operators can change, also right before the step runs.
+   */
+  readonly guardedBy?: readonly FactSource[];
+  /**
+   * What happens to the member's process. After a start or restart, earlier answers of the member no longer count, and
+   * waiting for the effect ends when the supervisor has given up.
+   */
+  readonly process?: "starts" | "restarts" | "stops";
+  /** Timeout in milliseconds for the guard to allow the step, and then again for the effect to be observed. */
+  readonly timeoutMs: number;
+  /** Milliseconds before the first observation: the effect takes at least that long, and observing slows it down. */
+  initialDelayMs?(step: S): number;
+  /** Timeout in milliseconds for the guard alone; `timeoutMs` by default. A restart waits for connections instead. */
+  readonly guardTimeoutMs?: number;
+  /** The next stage may start before the host has confirmed the effect, once the network has confirmed it. */
+  readonly confirmLater?: boolean;
+  /** Beginning with a verb, without the host's name: "start etcd 3.5.30". */
+  title(step: S): string;
+  /** Why the step must not run now; undefined when it may. */
+  guard?(step: S, now: Facts): Refusal | undefined;
+  /** The facts after the step. Idempotent. Of the members, it changes only the step's own and `others`. */
+  effect(step: S, now: Facts): Facts;
+  /**
+   * Make or fetch, on the operator's machine, what `run` will send, so that all steps of a member go to its host in one
+   * burst. Contacts no host.
+   */
+  prefetch?(step: S, context: StepContext): Promise<G>;
+  /** Other members whose facts the step changes, such as the next leader. */
+  others?(step: S): readonly string[];
+  /** Files on the member's host that the step writes, and whose text the plan shows. */
+  writes?(step: S): readonly { readonly path: string; readonly text: string }[];
+  /** Paths on the member's host that the step removes; the plan lists them. */
+  removes?(step: S): readonly string[];
+  /** The step leaves nothing of quorate on the host, so the journal is not copied there. */
+  readonly clearsHost?: true;
+  /** The peer URL that the member has left, with all its data, after the step. */
+  vacates?(step: S): string | undefined;
+  /** The restart to revert if the member fails after this step. When absent, a failed member is left as it is. */
+  restart?(step: S): RestartWithUnit | undefined;
+  /** Act only; do not wait for the effect. Commands to the host are sent at once, and observing follows directly. */
+  run(step: S, context: StepContext, prefetched: G): Promise<void>;
+  /** What no later step can restore, in words; absent when everything can be restored. */
+  final?(step: S): string;
+}

@@ -1,0 +1,35 @@
+import { join } from "node:path";
+import type { Owner } from "../../adapters/host/host.js";
+import { withMember } from "../observe/facts.js";
+import { liveSet } from "../observe/question.js";
+import { includesAll, joinCas } from "../observe/trusted-cas.js";
+import { putText } from "./put-text.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/** Replace the member's file of trusted CAs. A process reads the file when it starts, so nothing changes until then. */
+export interface TrustCas extends StepBase<"trust-cas">, Owner {
+  /** Folder that holds the sets of certificates and the link. */
+  readonly path: string;
+  /** CAs by fingerprint, sorted. */
+  readonly cas: readonly string[];
+  readonly from: readonly string[];
+}
+
+export const trustCas: StepKind<TrustCas> = {
+  kind: "trust-cas",
+  risk: "access",
+  sign: ({ cas, from }) => (includesAll(cas, from) ? "+" : includesAll(from, cas) ? "-" : "~"),
+  actsOn: "host",
+  timeoutMs: 30_000,
+  title: (step) => `trust ${formatCas(step.cas)} (now ${formatCas(step.from)})`,
+  effect: (step, now) => withMember(now, step.member, { trustedCas: joinCas(step.cas) }),
+  async run(step, { world }) {
+    const text = await world.authority.bundle(step.cas);
+    await world
+      .host(step.member)
+      .act([putText({ ...step, path: join(liveSet(step.path), "ca.pem"), mode: "0644", text })]);
+  },
+};
+
+const formatCas = (cas: readonly string[]): string =>
+  `${cas.length === 1 ? "the CA" : "the CAs"} ${cas.length === 0 ? "that are unknown" : cas.join(" and ")}`;

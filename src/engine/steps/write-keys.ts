@@ -1,0 +1,37 @@
+import { invariant } from "../../base/errors/errors.js";
+import { runningQuorum } from "../observe/quorum.js";
+import type { StepBase, StepKind } from "./step.js";
+
+/** What a plan and the journal contain of keys that are written. */
+export interface KeySummary {
+  readonly source: string;
+  readonly prefix: string;
+  readonly created: number;
+  readonly overwritten: number;
+  readonly deleted: number;
+  /** Identifies the differences that were shown. */
+  readonly digest: string;
+}
+
+/** Create, overwrite and delete keys through one member. */
+export interface WriteKeys extends StepBase<"write-keys">, KeySummary {}
+
+export const writeKeys: StepKind<WriteKeys> = {
+  kind: "write-keys",
+  risk: "data",
+  actsOn: "cluster",
+  guardedBy: ["cluster"],
+  timeoutMs: 30_000,
+  title: ({ created, overwritten, deleted }) =>
+    `create ${created}, overwrite ${overwritten} and delete ${deleted} keys`,
+  final: () => "values that are overwritten or deleted",
+  guard: (_step, now) =>
+    runningQuorum(now).spare >= 0
+      ? undefined
+      : { code: "E_NO_QUORUM", message: "the cluster has no quorum, so it cannot write" },
+  effect: ({ digest }, now) => ({ ...now, keysWritten: digest }),
+  async run({ member }, { world, urlOf, progress }) {
+    invariant(world.keyWriter !== undefined, "a plan that writes keys is applied by applyKeys");
+    await world.keyWriter.write(world.cluster.member(urlOf(member)), (done, total) => progress(done, total, "keys"));
+  },
+};

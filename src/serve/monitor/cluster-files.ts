@@ -1,0 +1,66 @@
+/** Finds the cluster files that the settings name, and reads them. */
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
+import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
+import { readNamed, readSpec } from "../../cluster-file/load.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { decodeText } from "../../cluster-file/text/document.js";
+import { textNow } from "../../base/files/if-there.js";
+import type { MonitorOptions } from "./monitor.js";
+
+export interface ClusterFile {
+  readonly spec: Spec;
+  readonly text: string;
+  /** What was found at the paths that it names. */
+  readonly named: Readonly<Record<string, FileState>>;
+}
+
+/**
+ * The path itself; or for a folder, its YAML files that have `members`, and the `cluster.yaml` of its subfolders.
+ * @param known files that were found before; they count whatever their content is now
+ * @param wasValid the same for files that an earlier process has observed
+ */
+export function clusterFilesAt(
+  path: string,
+  known: ReadonlySet<string>,
+  wasValid: (file: string) => boolean = () => false,
+): string[] {
+  let names: string[];
+  try {
+    names = readdirSync(path).filter((name) => !name.startsWith("."));
+  } catch {
+    // The clusters of a folder that cannot be read stay, and report why their files cannot be read.
+    const inside = [...known].filter((file) => file.startsWith(`${path}/`));
+    return inside.length > 0 ? inside : [path];
+  }
+  return names
+    .sort()
+    .map((name) => (/\.ya?ml$/.test(name) ? join(path, name) : join(path, name, "cluster.yaml")))
+    .filter((file) => existsSync(file) && (known.has(file) || mayBeClusterFile(file) || wasValid(file)));
+}
+
+function mayBeClusterFile(file: string): boolean {
+  try {
+    return basename(file) === "cluster.yaml" || /(^|[{,]\s*)["']?members["']?\s*:/m.test(textNow(file) ?? "");
+  } catch {
+    return true;
+  }
+}
+
+/** Changes whenever the file does. */
+export function stampOf(file: string): string {
+  try {
+    const { ino, size, ctimeMs } = statSync(file);
+    return `${ino} ${size} ${ctimeMs}`;
+  } catch {
+    return "unreadable";
+  }
+}
+
+/** @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file */
+export function readClusterFile(file: string, { cwd, env }: Pick<MonitorOptions, "cwd" | "env">): ClusterFile {
+  const text = decodeText(readNamed(cwd, file), file);
+  const named: Record<string, FileState> = {};
+  const inspect = (path: string): FileState => (named[path] = inspectFile(path));
+  return { text, named, spec: readSpec(text, { file, cwd, env, inspect }).spec };
+}

@@ -1,0 +1,37 @@
+/** Metrics about the safety of the data: hashes, backups, the archive and drills. */
+import { drillVerdicts } from "../../../adapters/records/drill-report.js";
+import { age, labelled, ofCluster, oneOf, seconds, whileFresh } from "./metric.js";
+
+export const dataMetrics = [
+  ...whileFresh("hashes", [
+    ofCluster("hashes_agree", "Whether all members have the same data.", ({ hashes }) =>
+      hashes === undefined || hashes.verdict === "open" ? undefined : hashes.verdict === "equal",
+    ),
+  ]),
+  ofCluster("backup_age_seconds", "Age of the newest backup.", ({ backups }, now) => age(backups?.latest?.at, now)),
+  ofCluster("backup_size_bytes", "Size of the newest backup.", ({ backups }) => backups?.latest?.bytes),
+  ofCluster("backup_proven", "Whether the newest backup was restored in a proof.", ({ backups }) =>
+    backups?.latest === undefined ? undefined : backups.latest.proof === "proven",
+  ),
+  ofCluster("restore_proof_timestamp_seconds", "When the newest proven backup was last restored.", ({ backups }) =>
+    seconds(backups?.latestProven?.provenAt),
+  ),
+  ofCluster("restore_rto_seconds", "How long that restore took.", ({ backups }) =>
+    seconds(backups?.latestProven?.rtoMs),
+  ),
+  ...whileFresh("backups", [
+    ofCluster("backup_overdue", "Whether a backup is missing by the schedule.", ({ backups }) => backups?.overdue),
+    ofCluster(
+      "unreadable_vaults",
+      "Vaults that could not be read.",
+      ({ backups }) => backups?.vaults.filter(({ error }) => error !== undefined).length,
+    ),
+  ]),
+  ofCluster("archive_running", "Whether this process writes the archive.", ({ archive }) => archive?.running),
+  ofCluster("archive_lag_revisions", "Revisions that are not archived yet.", ({ archive }) => archive?.lagRevisions),
+  ofCluster("archive_lag_seconds", "Time by which the archive is behind.", ({ archive }) => seconds(archive?.lagMs)),
+  labelled("drill_verdict", "1 for the verdict of the last drill.", ({ drills: [last] }) =>
+    oneOf("verdict", drillVerdicts, last?.verdict),
+  ),
+  ofCluster("drill_timestamp_seconds", "When the last drill began.", ({ drills: [last] }) => seconds(last?.at)),
+];

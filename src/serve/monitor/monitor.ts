@@ -1,0 +1,48 @@
+/** The resident part of `quorate serve`, as an interface. `open-monitor.ts` implements it. */
+import type { Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+import type { MonitorSettings } from "./settings.js";
+import type { Action, Change, ClusterState, History, Prepared, RunRow, RunView } from "./state.js";
+
+export interface Monitor {
+  /** Sorted by ID. From memory, like `get` and `history`. */
+  list(): readonly ClusterState[];
+  get(id: string): ClusterState | undefined;
+  history(id: string): History | undefined;
+  /** @returns a function that ends the subscription */
+  subscribe(listener: (change: Change) => void): () => void;
+  /** Up to 50 runs, newest first. @param before only runs that are older than this one */
+  runs(id: string, before?: string): Promise<readonly RunRow[]>;
+  /** undefined when there is no such cluster or run. */
+  run(id: string, run: string): Promise<RunView | undefined>;
+  /** Observe and plan; changes nothing. @throws QuorateError E_USAGE for an unknown ID, and the errors of planning */
+  prepare(id: string, action: Action): Promise<Prepared>;
+  /**
+   * Plan again and start the run. Resolves as soon as the run is in the journal; `run` shows how it goes on.
+   * @param who for the lock and the journal, such as "operator from 127.0.0.1"
+   * @throws QuorateError E_CHANGED when the plan has another digest, E_REFUSED, E_LOCKED; nothing was changed then
+   */
+  perform(id: string, action: Action, digest: string, who: string): Promise<{ readonly run: string }>;
+  /** Runs end after their current stage. */
+  close(): Promise<void>;
+}
+
+export interface MonitorOptions {
+  readonly settings: MonitorSettings;
+  /** Relative paths of the settings start here. */
+  readonly cwd: string;
+  /** For variables in cluster files, and for notification commands. */
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** Folder for what must survive a restart. */
+  readonly stateDir: string;
+  /** Opens one world for observing, which stays open, and one for each run. Pass the options on to `openWorld`. */
+  readonly open: (spec: Spec, options: { readonly observing: boolean }) => Promise<World>;
+  readonly log: Log;
+}
+
+/** The message may contain text of hosts. */
+export type Log = (line: {
+  readonly level: "info" | "warn" | "error";
+  readonly cluster?: string;
+  readonly message: string;
+}) => void;

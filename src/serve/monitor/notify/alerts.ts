@@ -1,0 +1,44 @@
+/** Turns conditions into alerts, and changes of alerts into notifications. */
+import { hostname } from "node:os";
+import { digestOf } from "../../../base/files/digest.js";
+import { printable } from "../../../render/printable.js";
+import type { Notification } from "../memory.js";
+import type { Alert, ClusterState } from "../state.js";
+import { conditions } from "./conditions.js";
+
+/**
+ * An alert starts or ends only when its condition has said so for `afterMs` without a break.
+ * @param turning since when a condition has contradicted `state.alerts`; kept by the caller, and changed here
+ */
+export function nextAlerts(state: ClusterState, turning: Map<string, number>, now: number, afterMs: number): Alert[] {
+  const before = new Map(turning);
+  turning.clear();
+  return Object.entries(conditions).flatMap(([kind, { severity, next, find }]) => {
+    const active = state.alerts.filter((alert) => alert.kind === kind);
+    const found = find(state, now);
+    if (found === undefined) return active;
+    const gone = active.map(({ subject }) => [subject, false] as const);
+    const findings = new Map([...gone, ...(typeof found === "object" ? found : [["", found] as const])]);
+    return [...findings].flatMap(([subject, message]) => {
+      const alert = active.find((one) => one.subject === subject);
+      if (message === undefined || (message === false && alert === undefined)) return alert ?? [];
+      if (message !== false && alert !== undefined) return { ...alert, message };
+      const since = Math.min(now, before.get(`${kind} ${subject}`) ?? now);
+      if (now - since >= afterMs) return message === false ? [] : { kind, subject, severity, message, next, since };
+      turning.set(`${kind} ${subject}`, since);
+      return alert ?? [];
+    });
+  });
+}
+
+export const without = (alerts: readonly Alert[], others: readonly Alert[]): Alert[] =>
+  alerts.filter(({ kind, subject }) => !others.some((other) => other.kind === kind && other.subject === subject));
+
+export const notificationOf = (cluster: string, alert: Alert, status: Notification["status"]): Notification => ({
+  id: digestOf(JSON.stringify([cluster, alert.kind, alert.subject, alert.since])),
+  ...{ status, cluster, ...alert, since: new Date(alert.since).toISOString() },
+  ...{ at: new Date().toISOString(), from: hostname() },
+  text: printable(
+    `[${status === "firing" ? alert.severity : status}] ${cluster}: ${alert.message}`.replace(/\s+/g, " "),
+  ).slice(0, 500),
+});

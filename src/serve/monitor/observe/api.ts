@@ -1,0 +1,62 @@
+/** The frequent observation: status, member list and one linearizable read of each member. It needs no host. */
+import type { Spec } from "../../../cluster-file/spec.js";
+import { freshest, readListing } from "../../../engine/observe/member-list.js";
+import { servingUrl, type Observation } from "../../../engine/observe/observation.js";
+import { observeEndpoints, withPublished } from "../../../engine/observe/observe.js";
+import { raisedAlarms } from "../../../engine/observe/verdict/alarms.js";
+import { judgeCluster } from "../../../engine/observe/verdict/judge-cluster.js";
+import { observeAnswers } from "../../../engine/observe/verdict/observe-answers.js";
+import type { Answers } from "../../../engine/observe/verdict/verdict.js";
+import type { World } from "../../../world/world.js";
+import type { ClusterState, MemberState } from "../state.js";
+import { memberState } from "./member.js";
+
+export type ApiState = Pick<
+  ClusterState,
+  "health" | "verdict" | "clusterId" | "leader" | "quorum" | "members" | "alarms"
+>;
+
+/** What the hosts showed lately while the cluster was not healthy, and the members' connections at that time. */
+export type Clues = Pick<Observation, "at" | "hosts" | "etcd">;
+
+export async function observeApi(spec: Spec, world: World, clues?: Clues): Promise<ApiState> {
+  const etcd = await observeEndpoints(spec, world);
+  const observation = await withPublished(spec, world, { at: world.clock.now(), hosts: {}, trust: {}, etcd });
+  const answers = await observeAnswers(spec, world, observation);
+  return apiStateOf(clues === undefined ? answers : { ...answers, observation: withClues(observation, clues) });
+}
+
+function withClues(observation: Observation, { at, hosts, etcd: earlier }: Clues): Observation {
+  const etcd = Object.entries(observation.etcd).map(([name, endpoint]) => {
+    const before = earlier[name];
+    const isLinked = endpoint.state === "serving" && before?.state === "serving";
+    return [name, isLinked ? { ...endpoint, links: before.links } : endpoint] as const;
+  });
+  // Log lines are recent or not by the time at which they were read.
+  return { ...observation, at, hosts, etcd: Object.fromEntries(etcd) };
+}
+
+function apiStateOf(answers: Answers): ApiState {
+  const { spec, observation } = answers;
+  const { state, summary, causes, next, quorum, members: verdicts } = judgeCluster(answers);
+  const { entries, unexpectedMembers } = readListing(spec, observation);
+  const members = verdicts.map((verdict): MemberState => {
+    const desired = spec.members.find(({ name }) => name === verdict.name);
+    const entry = entries.get(verdict.name) ?? unexpectedMembers.get(verdict.name);
+    return {
+      url: desired === undefined ? (entry?.clientUrls[0] ?? "") : servingUrl(observation, desired),
+      desired: desired !== undefined,
+      memberId: entry?.id,
+      ...memberState(answers, verdict),
+    };
+  });
+  return {
+    health: state,
+    verdict: { summary, causes, next },
+    clusterId: freshest(observation)?.clusterId,
+    leader: members.find(({ healthy, readOnly, role }) => role !== "learner" && (readOnly ?? healthy))?.follows,
+    quorum,
+    members,
+    alarms: raisedAlarms(spec, observation),
+  };
+}

@@ -1,0 +1,58 @@
+/** The rare observation, by the use cases of `quorate plan`, `certs` and `advise`. */
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import type { HostObservation } from "../../../adapters/host/host.js";
+import { adviceOf } from "../../../use-cases/inspect/advise.js";
+import { collectCertificates } from "../../../use-cases/certificates/certificates.js";
+import { observeHosts } from "../../../use-cases/change/observe-hosts.js";
+import { planOf, survey } from "../../../use-cases/change/survey.js";
+import { isTransient } from "../../../engine/plan/plan.js";
+import type { World } from "../../../world/world.js";
+import { messageOf } from "../problems.js";
+import { planView } from "../runs/plan-view.js";
+import type { CertificateState, ClusterState, HostState, PlanView } from "../state.js";
+
+export interface HostsState extends Pick<ClusterState, "certificates" | "advice"> {
+  readonly hosts: Readonly<Record<string, HostState | undefined>>;
+  readonly plan: PlanView | undefined;
+  /** The problems of the plan may end within seconds. */
+  readonly transient: boolean;
+  /** Why a part is unknown. */
+  readonly error: string | undefined;
+}
+
+export async function observeHostsState(spec: Spec, world: World): Promise<HostsState> {
+  let error: string | undefined;
+  const unknown = (cause: unknown): undefined => void (error ??= messageOf(cause));
+  const [surveyed, certificates, advice] = await Promise.all([
+    survey(spec, world).catch(unknown),
+    certificatesOf(spec, world).catch(unknown),
+    // Advice about backups comes from the reading of the vaults, so that the two never disagree.
+    adviceOf({ ...spec, backup: undefined }, world).catch(unknown),
+  ]);
+  const hosts = surveyed?.observation.hosts ?? (await observeHosts(spec, world));
+  const plan = surveyed && planOf(surveyed);
+  return {
+    ...{ certificates, advice, error },
+    hosts: Object.fromEntries(spec.members.map((member) => [member.name, hostState(member, hosts[member.name])])),
+    plan: plan && planView(plan, hosts),
+    transient: plan !== undefined && isTransient(plan),
+  };
+}
+
+async function certificatesOf(spec: Spec, world: World): Promise<CertificateState[]> {
+  if (spec.tls === undefined) return [];
+  const { rows } = await collectCertificates(spec, world);
+  return rows.map(({ use, serial, subject, places, notBefore, notAfter, revoked }) => ({
+    ...{ use, serial, subject, places, revoked: revoked !== undefined },
+    ...{ notBefore: Date.parse(notBefore), notAfter: Date.parse(notAfter) },
+  }));
+}
+
+function hostState({ paths }: MemberSpec, host: HostObservation | undefined): HostState | undefined {
+  if (host?.reach !== "reachable") return host && { reachable: false, error: messageOf(host.error) };
+  const { state: unit, enabled, restarts } = host.service;
+  return {
+    ...{ reachable: true, arch: host.arch, systemd: host.systemd, unit, enabled, restarts },
+    ...{ memoryBytes: host.memoryTotal, diskFreeBytes: host.disks[paths.data]?.freeBytes, clockSkewMs: host.clockSkew },
+  };
+}

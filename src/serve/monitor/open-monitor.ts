@@ -1,0 +1,66 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import { Fleet } from "./fleet.js";
+import { historyOf } from "./history.js";
+import { limitOf, repeat } from "./loop.js";
+import type { Monitor, MonitorOptions } from "./monitor.js";
+import { channelsOf } from "./notify/channels.js";
+import { startPing } from "./notify/ping.js";
+import { messageOf } from "./problems.js";
+import { perform, prepare } from "./runs/actions.js";
+import { pacesOf } from "./settings.js";
+import { stateOf } from "./state-of.js";
+import type { Change } from "./state.js";
+import type { Shared, Watched } from "./watched.js";
+
+/**
+ * Start observing. Resolves when the cluster files have been read; until its first observation, a cluster is unknown.
+ * @throws QuorateError E_NO_FILE when none of the files and folders exists
+ */
+export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
+  const { settings, cwd, log } = options;
+  const paths = (settings.clusters ?? ["cluster.yaml"]).map((path) => resolve(cwd, path));
+  if (!paths.some((path) => existsSync(path)))
+    throw new QuorateError("E_NO_FILE", `there is no file ${paths.join(", ") || "to observe"}`);
+  const listeners = new Set<(change: Change) => void>();
+  const logged = async (work: () => void): Promise<void> => {
+    try {
+      work();
+    } catch (error) {
+      log({ level: "error", message: messageOf(error) });
+    }
+  };
+  const shared: Shared = {
+    ...{ ...options, paces: pacesOf(settings), channels: channelsOf(options) },
+    limits: { surveys: limitOf(32), jobs: limitOf(4) },
+    emit: (change) => listeners.forEach((listener) => void logged(() => listener(change))),
+  };
+  const fleet = new Fleet(paths, shared);
+  fleet.scan();
+  const all = (): Watched[] => [...fleet.byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+  const scan = (): Promise<void> => logged(() => fleet.scan());
+  const loops = [repeat(scan, () => shared.paces.api, shared.paces.api)];
+  if (settings.notify?.ping !== undefined) loops.push(startPing(settings.notify.ping, shared, all));
+  const named = (id: string): Watched => {
+    const watched = fleet.byId.get(id);
+    if (watched === undefined) throw new QuorateError("E_USAGE", `no cluster has the ID ${id}`);
+    return watched;
+  };
+  const loaded = (id: string): Watched | undefined => fleet.byId.get(id)?.loaded && named(id);
+  let closed: Promise<unknown> | undefined;
+  return {
+    list: () => all().map(stateOf),
+    get: (id) => (fleet.byId.has(id) ? stateOf(named(id)) : undefined),
+    history: (id) => (fleet.byId.has(id) ? historyOf(named(id).memory.points) : undefined),
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    runs: async (id, before) => loaded(id)?.observing((spec, world) => named(id).runs.page(spec, world, before)) ?? [],
+    run: async (id, run) => loaded(id)?.observing((spec, world) => named(id).runs.view(spec, world, run)),
+    prepare: async (id, action) => prepare(named(id), action),
+    perform: async (id, action, digest, who) => perform(named(id), action, digest, who),
+    close: async () => void (await (closed ??= Promise.all([...loops.map((loop) => loop.stop()), fleet.close()]))),
+  };
+}

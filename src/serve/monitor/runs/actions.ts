@@ -1,0 +1,47 @@
+/** What an operator starts from the page. */
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { messageOf } from "../problems.js";
+import type { Action, Prepared } from "../state.js";
+import type { Watched } from "../watched.js";
+import { backup } from "./backup-tasks.js";
+import { apply, defragment, drill } from "./goal-tasks.js";
+import { inOwnWorld, runTask, type PlannedTask, type Task } from "./task.js";
+
+const actions: Readonly<Record<Action, { readonly command: string; readonly task: Task }>> = {
+  apply: { command: "quorate up", task: apply },
+  defragment: { command: "quorate defrag", task: defragment },
+  backup: { command: "quorate backup", task: backup },
+  drill: { command: "quorate drill", task: drill },
+};
+
+export async function prepare(watched: Watched, action: Action): Promise<Prepared> {
+  const { spec } = watched.demandFile();
+  const { plan, digest } = await inOwnWorld(watched, spec, (world) => actions[action].task(spec, world));
+  return { action, plan, digest };
+}
+
+export async function perform(watched: Watched, action: Action, digest: string, who: string): Promise<{ run: string }> {
+  const { command, task } = actions[action];
+  function consent(planned: PlannedTask): void {
+    if (planned.digest === digest) return;
+    const next = "review the new plan";
+    throw new QuorateError("E_CHANGED", "this is no longer the plan that was shown; nothing was changed", { next });
+  }
+  const run = await new Promise<string>((started, reject) => {
+    runTask(watched, task, `${command} (serve: ${who})`, { consent, started }).then(
+      // A rejection has no effect once the run has started.
+      ({ message }) => reject(new QuorateError("E_REFUSED", message)),
+      (error: unknown) => {
+        watched.log("warn", `${command}: ${messageOf(error)}`);
+        reject(error);
+      },
+    );
+  });
+  // The first event is announced before it is on the disk.
+  const isWritten = async (): Promise<boolean> =>
+    watched.observing(async (_, { ledger }) => (await ledger.read(run)).includes("\n")).catch(() => false);
+  for (let tries = 0; tries < 250 && !(await isWritten()); tries += 1) await pause(20);
+  watched.wake("runs");
+  return { run };
+}

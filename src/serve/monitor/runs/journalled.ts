@@ -1,0 +1,47 @@
+/** A journal for work that has no steps on hosts, and so needs neither the executor nor the lock. */
+import { runName } from "../../../engine/apply/apply.js";
+import type { Emit, Failure } from "../../../engine/apply/events.js";
+import { Journal } from "../../../engine/apply/journal.js";
+import { holderOf } from "../../../engine/apply/lock.js";
+import { failureOf } from "../../../engine/apply/step-events.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { QuorateError, QuorateErrors } from "../../../base/errors/errors.js";
+import { stateOwnerOf } from "../../../engine/plan/desired.js";
+import type { World } from "../../../world/world.js";
+import { endOf, type Ended, type RunContext } from "./task.js";
+
+/**
+ * @param work writes lines into the journal with `note`; returns what went wrong if it succeeded only in part
+ * @throws QuorateError E_JOURNAL
+ */
+export async function journalled(
+  spec: Spec,
+  { ledger, clock }: World,
+  { command, listen, signal }: Omit<RunContext, "file">,
+  work: (note: (message: string) => void) => Promise<QuorateError | void>,
+): Promise<Ended> {
+  const [run, begun] = [runName(clock.now()), clock.elapsed()];
+  const journal = new Journal(ledger, run, stateOwnerOf(spec));
+  const emit: Emit = (body) => {
+    const event = { at: new Date(clock.now()).toISOString(), run, ...body };
+    journal.record(event);
+    listen(event);
+  };
+  const { operator, machine, pid } = holderOf(command, run, clock.now());
+  // Not waited for: a full disk here must not prevent a backup to another machine.
+  emit({ type: "job-started", command, operator, machine, pid });
+  const end = await work((message) => emit({ type: "job-note", message })).then(
+    (problem) =>
+      ({ outcome: problem ? "degraded" : "done", failure: problem ? failureOf(problem) : undefined }) as const,
+    (error: unknown) => ({ outcome: signal.aborted ? "interrupted" : "failed", failure: failureIn(error) }) as const,
+  );
+  emit({ type: "run-finished", milliseconds: clock.elapsed() - begun, ...end });
+  await journal.synced();
+  return endOf({ run, ...end });
+}
+
+function failureIn(error: unknown): Failure {
+  const first = error instanceof QuorateErrors ? error.problems[0] : error;
+  if (first instanceof QuorateError) return failureOf(first);
+  throw error;
+}

@@ -1,0 +1,43 @@
+/** A plan as the page shows it, with the words of `quorate plan`. */
+import { catalogue } from "../../../base/errors/catalogue.js";
+import { formatQuorum, observedQuorum } from "../../../engine/observe/quorum.js";
+import { isEmpty, refused, type Plan } from "../../../engine/plan/plan.js";
+import { unifiedDiff } from "../../../render/diff.js";
+import { nothingToDo, signOf, summary } from "../../../render/plan-text.js";
+import { kindOf, type Step } from "../../../engine/steps/kinds.js";
+import { textOn, type Hosts } from "../../../use-cases/change/observe-hosts.js";
+import { withoutLogins } from "../problems.js";
+import type { PlanView, StepView } from "../state.js";
+
+/** @param hosts have the present texts of files; without them, there are no diffs */
+export const planView = (plan: Plan, hosts?: Hosts): PlanView => ({
+  summary: refused(plan) ? "The problems must be solved first." : isEmpty(plan) ? nothingToDo(plan) : summary(plan),
+  refused: refused(plan),
+  quorum: formatQuorum(observedQuorum(plan.before)),
+  stages: plan.stages.map(({ title, quorum, steps }) => ({
+    ...{ title, quorum, steps: steps.map((step) => stepView(step, hosts)) },
+  })),
+  problems: plan.problems.map(({ code, severity, member, message, next = catalogue[code].next }) => ({
+    ...{ code, severity, member, message: withoutLogins(message), next },
+  })),
+});
+
+function stepView(step: Step, hosts: Hosts | undefined): StepView {
+  const { title, risk, final, removes, writes } = kindOf(step);
+  const diffs = ((hosts && writes?.(step)) ?? []).map(({ path, text }) => ({
+    path,
+    lines: unifiedDiff(textOn(hosts?.[step.member], path), text).map((line) => line[0] + redacted(line.slice(1))),
+  }));
+  return {
+    ...{ member: step.member, title: title(step), sign: signOf(step), risk, final: final?.(step) },
+    removes: removes?.(step) ?? [],
+    diffs: diffs.filter(({ lines }) => lines.length > 0),
+  };
+}
+
+/** Whoever may read the page need not have access to the hosts, and variables of a unit often hold credentials. */
+const redacted = (line: string): string =>
+  withoutLogins(line).replace(
+    /(?<=Environment=|[\s'"])(?!QUORATE_CONFIG=|GO[A-Z]+=|IFS=|PATH=)(\w+)=.*/,
+    "$1=[redacted]",
+  );

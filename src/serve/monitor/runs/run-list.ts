@@ -1,0 +1,106 @@
+/** The runs of a cluster, whoever started them: from the operator's records, and from the hosts. */
+import type { RunEvent } from "../../../engine/apply/events.js";
+import { parseJournal } from "../../../engine/apply/journal.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { textNow } from "../../../base/files/if-there.js";
+import { runsIndex } from "../../../engine/observe/question.js";
+import { lockHolders } from "../../../use-cases/change/locking.js";
+import { readJournals } from "../../../use-cases/inspect/log.js";
+import type { World } from "../../../world/world.js";
+import type { RunRow, RunView } from "../state.js";
+import { ifReadable, runRow, runView } from "./run-view.js";
+
+const newest = 20;
+const perPage = 50;
+/** After this time without an event, the lock shows whether a run is still going on. */
+const quietMs = 10_000;
+
+export class RunList {
+  /** Runs that this process carries out now. */
+  readonly own = new Set<string>();
+  #onHosts: readonly string[] = [];
+  /** Now and then: a run may have seemed unfinished only because no host answered. */
+  #readsUnfinished = false;
+  #known = new Map<string, { row: RunRow; events: number; aliveAt: number }>();
+
+  get rows(): RunRow[] {
+    return [...this.#known.values()].map(({ row }) => row);
+  }
+
+  /** Learns of the runs of other operators. */
+  async readHosts(spec: Spec, world: World): Promise<void> {
+    const names = new Set<string>();
+    const answer = (text: string): void => text.match(/^[\w-]{1,80}$/gm)?.forEach((name) => names.add(name));
+    await Promise.allSettled(
+      spec.members.map((one) => world.host(one.name).act([{ do: "read-file", path: runsIndex(one), answer }])),
+    );
+    if (names.size > 0) this.#onHosts = [...names];
+    this.#readsUnfinished = true;
+  }
+
+  /** Reads the journals that are new or may have grown. @returns the runs that have changed, with their events */
+  async refresh(spec: Spec, world: World): Promise<{ row: RunRow; events: RunEvent[] }[]> {
+    const local = await world.ledger.runs();
+    const names = this.#names(local).slice(0, newest);
+    const open = names.filter((name) => {
+      const outcome = this.#known.get(name)?.row.outcome ?? "running";
+      return outcome === "running" || (outcome === "unfinished" && this.#readsUnfinished);
+    });
+    this.#readsUnfinished = false;
+    const known = new Map(this.#known);
+    const changed = [];
+    let locks: ReturnType<typeof lockHolders> | undefined;
+    for (const [run, events] of await journals(spec, world, open, local)) {
+      const before = known.get(run);
+      if (before?.row.outcome === "unfinished" && before.events === events.length) continue;
+      let row = ifReadable(() => runRow(run, events, true)) ?? runRow(run, [], false);
+      let aliveAt = before === undefined ? 0 : before.events === events.length ? before.aliveAt : Date.now();
+      if (row.outcome === "running" && !this.own.has(run) && Date.now() - aliveAt > quietMs) {
+        const held = await (locks ??= lockHolders(spec, world).catch(() => []));
+        if (isJobOfOther(events[0]) || held.some(({ holder }) => holder.run === run)) aliveAt = Date.now();
+        // It may have ended since its journal was read.
+        else row = runRow(run, (await journals(spec, world, [run], local)).get(run) ?? events, false);
+      }
+      known.set(run, { row, events: events.length, aliveAt });
+      if (before?.events !== events.length || before.row.outcome !== row.outcome) changed.push({ row, events });
+    }
+    this.#known = new Map([...known].filter(([name]) => names.includes(name)).sort(([a], [b]) => (a < b ? 1 : -1)));
+    return changed;
+  }
+
+  async page(spec: Spec, world: World, before: string | undefined): Promise<RunRow[]> {
+    const local = await world.ledger.runs();
+    const names = this.#names(local).filter((name) => before === undefined || name < before);
+    const found = await journals(spec, world, names.slice(0, perPage), local);
+    return [...found].flatMap(([run, events]) => ifReadable(() => runRow(run, events, this.isRunning(run))) ?? []);
+  }
+
+  async view(spec: Spec, world: World, run: string): Promise<RunView | undefined> {
+    const local = await world.ledger.runs();
+    // The name comes from a request, and becomes part of a path.
+    if (!this.#names(local).includes(run)) return undefined;
+    const events = (await journals(spec, world, [run], local)).get(run) ?? [];
+    return ifReadable(() => runView(run, events, this.isRunning(run)));
+  }
+
+  readonly #names = (local: readonly string[]): string[] => [...new Set([...local, ...this.#onHosts])].sort().reverse();
+  readonly isRunning = (run: string): boolean => this.own.has(run) || this.#known.get(run)?.row.outcome === "running";
+}
+
+/** A job holds no lock. Its journal stays on its machine, where its process can be looked for. */
+const isJobOfOther = (first: RunEvent | undefined): boolean =>
+  first?.type === "job-started" &&
+  first.pid !== process.pid &&
+  ifReadable(() => textNow(`/proc/${Math.trunc(first.pid)}/cmdline`))?.includes("\0serve\0") === true;
+
+async function journals(spec: Spec, world: World, runs: readonly string[], local: readonly string[]) {
+  const elsewhere = runs.filter((run) => !local.includes(run));
+  const onHosts = await readJournals(spec, world, () => elsewhere);
+  const found = new Map<string, RunEvent[]>();
+  for (const run of runs)
+    found.set(
+      run,
+      parseJournal(elsewhere.includes(run) ? (onHosts.get(run) ?? "") : await world.ledger.read(run).catch(() => "")),
+    );
+  return found;
+}

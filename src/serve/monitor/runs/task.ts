@@ -1,0 +1,84 @@
+/** What the page and the schedules can start. */
+import type { Report } from "../../../engine/apply/apply.js";
+import type { Listener } from "../../../engine/apply/events.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import type { World } from "../../../world/world.js";
+import type { JobResult, PlanView } from "../state.js";
+import type { Watched } from "../watched.js";
+
+/** Plans, and changes nothing. */
+export type Task = (spec: Spec, world: World) => Promise<PlannedTask>;
+
+export interface PlannedTask {
+  readonly plan: PlanView;
+  readonly digest: string;
+  start(context: RunContext): Promise<Ended>;
+}
+
+export interface RunContext {
+  readonly command: string;
+  /** Text of the cluster file. */
+  readonly file: string;
+  readonly listen: Listener;
+  readonly signal: AbortSignal;
+}
+
+export type Ended = Omit<JobResult, "at">;
+
+export const endOf = ({ run, outcome, failure }: Pick<Report, "run" | "outcome" | "failure">): Ended => ({
+  ...{ run, ok: outcome === "done" },
+  message: failure === undefined ? outcome : `${failure.code}: ${failure.message}`,
+});
+
+/** A run has connections of its own: its lock ends with them, and observing goes on beside it. */
+export async function inOwnWorld<T>({ shared }: Watched, spec: Spec, work: (world: World) => Promise<T>): Promise<T> {
+  const world = await shared.open(spec, { observing: false });
+  try {
+    return await work(world);
+  } finally {
+    await world.close();
+  }
+}
+
+/**
+ * Plans and runs a task, one at a time for each cluster.
+ * @param hooks consent: throws unless this plan may be run. started: gets the name of the run
+ * @throws QuorateError E_LOCKED, E_SPEC, E_REFUSED and others, before the run starts
+ */
+export async function runTask(
+  watched: Watched,
+  task: Task,
+  command: string,
+  hooks: { consent?(planned: PlannedTask): void; started?(run: string): void },
+): Promise<Ended> {
+  const { signal, runs, busy } = watched;
+  if (busy !== undefined)
+    throw new QuorateError("E_LOCKED", `another run has not ended: ${busy.command}`, { next: "wait for its end" });
+  const { spec, text: file } = watched.demandFile();
+  const listen: Listener = ({ run, type }) => {
+    if (type !== "step-progress") watched.wake("runs");
+    if (runs.own.has(run)) return;
+    runs.own.add(run);
+    watched.log("info", `run ${run} started: ${command}`);
+    hooks.started?.(run);
+  };
+  const ended = inOwnWorld(watched, spec, async (world): Promise<Ended> => {
+    const planned = await task(spec, world);
+    signal.throwIfAborted();
+    hooks.consent?.(planned);
+    const { problems, stages, summary } = planned.plan;
+    const [refusal, rest] = ["refuse", "degraded"].map((kind) => problems.find(({ severity }) => severity === kind));
+    if (refusal !== undefined) throw new QuorateError("E_REFUSED", refusal.message, { next: refusal.next });
+    if (stages.length === 0) return { ok: rest === undefined, message: rest?.message ?? summary };
+    const end = await planned.start({ command, file, listen, signal });
+    watched.log(end.ok ? "info" : "error", `run ${end.run} ended: ${end.message}`);
+    return end;
+  }).finally(() => {
+    watched.busy = undefined;
+    runs.own.clear();
+    watched.wake("runs");
+  });
+  watched.busy = { command, ended: Promise.allSettled([ended]) };
+  return ended;
+}

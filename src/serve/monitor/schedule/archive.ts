@@ -1,0 +1,74 @@
+/** Keeps the archive's writer running while the cluster file asks for it and no other `quorate serve` is active. */
+import type { ArchiveEvent } from "../../../data/archive/events.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { runArchive } from "../../../use-cases/archive/archive.js";
+import { messageOf } from "../problems.js";
+import { journalled } from "../runs/journalled.js";
+import type { ArchiveState } from "../state.js";
+import type { Watched } from "../watched.js";
+
+export class Archiver {
+  #writer: { readonly spec: Spec; readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
+  #lag: (Extract<ArchiveEvent, { type: "archive-lag" }> & { readonly at: number }) | undefined;
+  #error: string | undefined;
+
+  constructor(private readonly watched: Watched) {}
+
+  get state(): ArchiveState | undefined {
+    if (this.watched.loaded?.spec.backup?.archive !== true) return undefined;
+    const [lag, error] = [this.#lag, this.#error];
+    return {
+      ...{ running: this.#writer !== undefined, error, revision: lag?.revision },
+      lagRevisions: error === undefined ? lag?.lagRevisions : undefined,
+      // It grows while the writer reports nothing.
+      lagMs: lag && lag.lagMs + Math.max(0, Date.now() - lag.at),
+    };
+  }
+
+  async turn(): Promise<void> {
+    const { loaded, duty, backups, signal } = this.watched;
+    const spec = loaded?.spec.backup?.archive === true && duty && duty.role !== "standby" ? loaded.spec : undefined;
+    if (this.#writer?.spec !== spec) await this.stop();
+    if (spec === undefined) this.#lag = this.#error = undefined;
+    if (spec === undefined || this.#writer !== undefined || signal.aborted) return;
+    // The writer would take a first backup at the same time as the schedule.
+    if (spec.backup?.everyMs !== undefined && backups.value?.state?.latest === undefined) return;
+    const stop = new AbortController();
+    const written = this.#write(spec, stop.signal).catch((error: unknown) => this.#fail(error));
+    this.#writer = { spec, stop, ended: written.finally(() => (this.#writer = undefined)) };
+  }
+
+  /** Resolves when the changes that were received are stored. */
+  async stop(): Promise<void> {
+    this.#writer?.stop.abort();
+    await this.#writer?.ended;
+  }
+
+  async #write(spec: Spec, signal: AbortSignal): Promise<void> {
+    const world = await this.watched.shared.open(spec, { observing: true });
+    const context = { command: "quorate archive (serve: schedule)", signal, listen: () => undefined };
+    let [recorded, following] = [Promise.resolve<unknown>(undefined), ""];
+    // A writer has no end, so each of its decisions is a short run in the journal.
+    const record = (message: string): void => {
+      this.watched.log("info", message);
+      recorded = recorded
+        .then(() => journalled(spec, world, context, async (note) => note(message)))
+        .catch((error: unknown) => this.watched.log("error", messageOf(error)));
+    };
+    const listen = (event: ArchiveEvent): void => {
+      if (event.type === "archive-lag") [this.#lag, this.#error] = [{ ...event, at: Date.now() }, undefined];
+      if (event.type === "archive-problem") this.#fail(new QuorateError(event.code, event.message));
+      if (event.type === "archive-snapshot") record(`the archive needs a new backup: ${event.why}`);
+      if (event.type !== "archive-following" || event.backup === following) return;
+      following = event.backup;
+      record(`the archive continues backup ${event.backup} after revision ${event.revision}`);
+    };
+    await runArchive(spec, world, { signal, listen }).finally(() => recorded.then(() => world.close()));
+  }
+
+  #fail(error: unknown): void {
+    if (messageOf(error) !== this.#error) this.watched.log("warn", `archive: ${messageOf(error)}`);
+    this.#error = messageOf(error);
+  }
+}

@@ -1,0 +1,55 @@
+/** Puts the state of a cluster together. Stale observations are left out, so that they are unknown and not wrong. */
+import { mostSevereFirst } from "../../diagnosis/advise/advise.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { driftOf } from "./drift.js";
+import { withoutLogins } from "./problems.js";
+import { schedulesOf } from "./schedule/due.js";
+import type { ClusterState, MemberState } from "./state.js";
+import type { Watched } from "./watched.js";
+
+export function stateOf(watched: Watched): ClusterState {
+  const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, archiver } = watched;
+  const spec = watched.loaded?.spec;
+  const { hosts: hostStates, certificates, advice, plan } = hosts.fresh ?? {};
+  const members: readonly MemberState[] | undefined =
+    api.fresh?.members ??
+    spec?.members.map(({ name, client: { url } }) => ({ name, url, role: "unknown", desired: true }));
+  return {
+    ...{ id, name, file, fileProblems, health: "unknown", ...api.fresh },
+    observed: { api: api.freshness, hosts: hosts.freshness, hashes: hashes.freshness, backups: backups.freshness },
+    members: (members ?? []).map((one) => ({
+      ...{ ...one, learnerSince: memory.learners[one.name], host: hostStates?.[one.name] },
+    })),
+    certificates,
+    advice: advice && mostSevereFirst([...advice, ...(backups.fresh?.advice ?? [])]),
+    archive: archiver.state,
+    hashes: hashes.fresh,
+    backups: backups.fresh?.state,
+    ...{ leaderChanges: memory.leaderChanges, alerts: memory.alerts },
+    // The plan is that of the last valid file, which `quorate up` would not apply.
+    drift: plan === undefined || fileProblems.length > 0 ? undefined : driftOf(plan, watched),
+    runs: watched.runs.rows,
+    // A drill is recorded as unfinished from its start.
+    drills: (watched.drills ?? []).filter(
+      ({ run, unfinished }) => unfinished !== true || !watched.runs.isRunning(run ?? ""),
+    ),
+    schedules: schedulesOf(watched),
+    settings: spec === undefined ? [] : settingsOf(spec),
+    duty: watched.duty ?? { role: "undecided" },
+  };
+}
+
+/** Only chosen fields, since others may hold secrets. */
+const settingsOf = ({ etcd, tls, service, maintenance, stateDir }: Spec): ClusterState["settings"] =>
+  Object.entries({
+    "etcd.version": etcd.version,
+    ...Object.fromEntries(Object.entries(etcd.settings).map(([name, value]) => [`etcd.settings.${name}`, value])),
+    hosts: service.kind === "process" ? "local" : "ssh",
+    tls: tls === undefined ? "off" : "on",
+    "tls.algorithm": tls?.algorithm,
+    "service.user": service.user,
+    "maintenance.window": maintenance?.window,
+    "maintenance.zone": maintenance?.zone,
+    "maintenance.renew": maintenance?.renew,
+    state: stateDir,
+  }).flatMap(([name, value]) => (value === undefined ? [] : [{ name, value: withoutLogins(String(value)) }]));

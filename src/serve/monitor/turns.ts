@@ -1,0 +1,164 @@
+/** One turn of each loop that observes a cluster. */
+import { digestOf } from "../../base/files/digest.js";
+import { gatherEvidence } from "../../engine/observe/causes/gather.js";
+import type { Goal } from "../../engine/plan/plan.js";
+import { hashCheck } from "../../use-cases/inspect/health.js";
+import { claimDuty, dutyLine } from "./duty.js";
+import { addPoint } from "./history.js";
+import { without } from "./notify/alerts.js";
+import { messageOf } from "./problems.js";
+import { observeApi, type ApiState, type Clues } from "./observe/api.js";
+import { observeVaults } from "./observe/backups.js";
+import { observeHostsState } from "./observe/hosts.js";
+import { drillsOf } from "./observe/drills.js";
+import { driftLine, hasDrifted } from "./drift.js";
+import type { Duty } from "./state.js";
+import type { Watched } from "./watched.js";
+
+const healthLine = ({ health, verdict, leader = "none" }: ApiState): string =>
+  `${health}: ${verdict?.summary}; leader ${leader}`;
+
+/** Changes when a member's state does, which makes what its host showed outdated. */
+const memberStates = ({ members }: ApiState): string => members.map(({ role, healthy }) => `${role} ${healthy}`).join();
+
+export async function apiTurn(watched: Watched): Promise<void> {
+  const before = watched.api.value;
+  const observe = (clues?: Clues): Promise<ApiState> =>
+    watched.observing((spec, world) => observeApi(spec, world, clues));
+  const now = await watched.api.take(async () => {
+    const clues = watched.clues.fresh;
+    const first = await observe(clues);
+    const isNews = before === undefined || memberStates(first) !== memberStates(before);
+    if (isNews) watched.clues.forget();
+    // Bad news is confirmed first: requests also time out when this process was stalled.
+    const isConfirmed = first.health === before?.health && !(isNews && clues !== undefined);
+    return first.health === "healthy" || isConfirmed ? first : observe();
+  });
+  // Closed connections say nothing about the cluster.
+  if (watched.signal.aborted) return;
+  if (now.health !== "healthy" && watched.clues.value === undefined) watched.wake("clues");
+  if (now.clusterId !== undefined && now.clusterId !== (watched.clusterId ?? now.clusterId)) forgetHashes(watched);
+  watched.clusterId = now.clusterId ?? watched.clusterId;
+  const [{ memory }, at] = [watched, Date.now()];
+  const { members, leader = memory.leader } = now;
+  if (memory.leader !== undefined && leader !== memory.leader) memory.leaderChanges += 1;
+  memory.leader = leader;
+  const learners = members.filter(
+    ({ name, role, voter, memberId }) =>
+      role === "learner" || (voter === undefined ? name in memory.learners : !voter && memberId !== undefined),
+  );
+  memory.learners = Object.fromEntries(learners.map(({ name }) => [name, memory.learners[name] ?? at]));
+  addPoint(memory.points, { at, leaderChanges: memory.leaderChanges, members }, watched.api.staleAfterMs);
+  if (before !== undefined && healthLine(before) === healthLine(now)) return;
+  watched.log(now.health === "healthy" ? "info" : "warn", healthLine(now));
+  if (before === undefined) return;
+  watched.wake("save", "hosts");
+  if (now.health === "healthy" && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");
+}
+
+/** Reads the hosts with the members' logs, in which the next verdict finds its causes. */
+export async function cluesTurn(watched: Watched): Promise<void> {
+  if ((watched.api.fresh?.health ?? "healthy") === "healthy") return;
+  await watched.clues.take(async () => {
+    const { observation } = await watched.shared.limits.surveys(() => watched.observing(gatherEvidence));
+    return observation;
+  });
+}
+
+/** After a restore or a recovery, the compared data no longer exists. */
+function forgetHashes(watched: Watched): void {
+  watched.hashes.forget();
+  watched.wake("hashes");
+}
+
+export async function hostsTurn(watched: Watched): Promise<void> {
+  const { plan } = await watched.hosts.take(() =>
+    watched.shared.limits.surveys(() => watched.observing(observeHostsState)),
+  );
+  const { memory } = watched;
+  if (plan === undefined || watched.signal.aborted || hasDrifted(plan) === (memory.pendingSince !== undefined)) return;
+  memory.pendingSince = hasDrifted(plan) ? Date.now() : undefined;
+  watched.log("info", hasDrifted(plan) ? `differs from its file: ${driftLine(plan)}` : "is as its file says");
+  watched.wake("save");
+}
+
+export async function hashesTurn(watched: Watched): Promise<void> {
+  await watched.hashes.take(async () => {
+    const { verdict, revision, odd } = await watched.shared.limits.surveys(() => watched.observing(hashCheck));
+    return { verdict, revision: revision?.toString(), odd };
+  });
+}
+
+export async function backupsTurn(watched: Watched): Promise<void> {
+  await watched.backups.take(() =>
+    watched.observing((spec, world) => observeVaults(spec, world, watched.backups.value)),
+  );
+}
+
+export const journalsTurn = (watched: Watched) =>
+  watched.observing((spec, world) => watched.runs.readHosts(spec, world));
+
+const replacesData: readonly Goal[] = ["restored", "recovered", "rebuilt"];
+
+export async function runsTurn(watched: Watched): Promise<void> {
+  const isFirst = watched.drills === undefined;
+  if (isFirst) await journalsTurn(watched);
+  const changed = await watched.observing((spec, world) => watched.runs.refresh(spec, world));
+  const drills = changed.filter(
+    ({ events: [first] }) => first?.type === "run-started" && first.plan?.goal === "drilled",
+  );
+  watched.memory.drilledAt = drills[0]?.row.at ?? watched.memory.drilledAt;
+  if (isFirst) watched.drills = await watched.observing(drillsOf);
+  if (isFirst || changed.length === 0) return;
+  for (const { row } of changed) watched.shared.emit({ type: "run", id: watched.id, run: row.run });
+  watched.changed();
+  const ended = changed.filter(({ row }) => row.outcome !== "running");
+  if (ended.length > 0) watched.wake("backups");
+  if (ended.some(({ events }) => events[0]?.type === "run-started")) watched.wake("records", "hosts", "duty");
+  if (ended.some(({ events: [first] }) => first?.type === "run-started" && replacesData.includes(first.plan?.goal)))
+    forgetHashes(watched);
+  if (ended.length > 0 && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");
+}
+
+/** Follows what runs change in the operator's records: members, CAs, the client certificate, and drills. */
+export function recordsTurn(): (watched: Watched) => Promise<void> {
+  let before: string | undefined;
+  return (watched) =>
+    watched.observing(async (spec, world) => {
+      watched.drills &&= await drillsOf(spec, world);
+      const [members, client] = [await world.ledger.knownMembers(), await world.authority.storedClient()];
+      const now = digestOf(JSON.stringify([members, client?.ca, client?.cert]));
+      if (now !== (before ?? now)) {
+        watched.kept.renew();
+        watched.wake("duty", "api", "hosts");
+      }
+      before = now;
+    });
+}
+
+export async function dutyTurn(watched: Watched): Promise<void> {
+  const duty = await watched
+    .observing((spec, world) => claimDuty(spec, world, watched.self, watched.shared.paces.standby))
+    .catch((error: unknown): Duty => ({ role: "undecided", why: messageOf(error) }));
+  if (watched.signal.aborted) return;
+  const before = watched.duty;
+  watched.duty = duty;
+  if (duty.role !== "standby" && !watched.ownsMemory) {
+    // The process that was active may have used the same folder.
+    const { reported, outbox, jobs, alerts } = (before && watched.stored()) ?? watched.memory;
+    Object.assign(watched.memory, {
+      reported,
+      outbox,
+      jobs,
+      alerts: [...alerts, ...without(watched.memory.alerts, alerts)],
+    });
+    watched.ownsMemory = true;
+  }
+  if (duty.role === "standby" && watched.memory.reported.length + watched.memory.outbox.length === 0)
+    watched.ownsMemory = false;
+  if (before === undefined || dutyLine(before) !== dutyLine(duty)) {
+    watched.log(duty.role === "undecided" ? "warn" : "info", [dutyLine(duty), duty.why ?? []].flat().join("; "));
+    watched.wake("schedules", "archive");
+  }
+  await watched.kept.closeReplaced();
+}

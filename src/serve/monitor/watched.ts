@@ -1,0 +1,190 @@
+/** Everything that the monitor holds for one cluster file. `watch.ts` keeps it up to date. */
+import { randomUUID } from "node:crypto";
+import { basename, dirname, join } from "node:path";
+import { holderOf } from "../../engine/apply/lock.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { digestOf } from "../../base/files/digest.js";
+import type { World } from "../../world/world.js";
+import { isTooNew } from "../../base/files/record-format.js";
+import { readClusterFile, stampOf, type ClusterFile } from "./cluster-files.js";
+import { KeptWorld } from "./kept-world.js";
+import { readLastValid, removeLastValid, writeLastValid } from "./last-valid-file.js";
+import { limitOf, type Limit, type Loop } from "./loop.js";
+import { emptyMemory, readMemory, writeMemory, type Memory } from "./memory.js";
+import type { Log, MonitorOptions } from "./monitor.js";
+import type { Channel } from "./notify/channels.js";
+import type { ApiState, Clues } from "./observe/api.js";
+import type { VaultsState } from "./observe/backups.js";
+import type { HostsState } from "./observe/hosts.js";
+import { Reading } from "./observe/reading.js";
+import { fileProblemsOf, messageOf } from "./problems.js";
+import { RunList } from "./runs/run-list.js";
+import { Archiver } from "./schedule/archive.js";
+import type { Paces } from "./settings.js";
+import type { Change, DrillState, Duty, HashState, Job, ProblemView } from "./state.js";
+
+/** What all clusters of one monitor share. */
+export interface Shared extends MonitorOptions {
+  readonly paces: Paces;
+  readonly channels: readonly Channel[];
+  readonly limits: Readonly<Record<"surveys" | "jobs", Limit>>;
+  emit(change: Change): void;
+}
+
+export class Watched {
+  id = "";
+  /** The last version of the file that was valid. */
+  loaded: ClusterFile | undefined;
+  fileProblems: readonly ProblemView[] = [];
+  readonly api: Reading<ApiState>;
+  readonly hosts: Reading<HostsState>;
+  /** Read only while the cluster is not healthy. */
+  readonly clues: Reading<Clues>;
+  /** The last ID that a member reported. */
+  clusterId: string | undefined;
+  readonly hashes: Reading<HashState>;
+  readonly backups: Reading<VaultsState>;
+  readonly archiver: Archiver = new Archiver(this);
+  drills: readonly DrillState[] | undefined;
+  readonly runs = new RunList();
+  /** The run that this process is carrying out. */
+  busy: { readonly command: string; readonly ended: Promise<unknown> } | undefined;
+  job: Job | undefined;
+  readonly self = holderOf("quorate serve", randomUUID(), Date.now());
+  /** undefined until the hosts were asked. */
+  duty: Duty | undefined;
+  memory: Memory = emptyMemory();
+  /** false on standby, once nothing is left to report: the active one may use the same folder. */
+  ownsMemory = false;
+  /** See `nextAlerts`. */
+  readonly turning = new Map<string, number>();
+  readonly loops = new Map<string, Loop>();
+  readonly kept: KeptWorld;
+  readonly #closing = new AbortController();
+  readonly signal: AbortSignal = this.#closing.signal;
+  readonly #saving = limitOf(1);
+  #stamp = "";
+
+  constructor(
+    readonly file: string,
+    readonly shared: Shared,
+  ) {
+    const { paces } = shared;
+    this.api = new Reading(paces.api);
+    this.hosts = new Reading(paces.hosts);
+    this.clues = new Reading(paces.clues);
+    this.hashes = new Reading(paces.hashes);
+    this.backups = new Reading(paces.backups);
+    this.kept = new KeptWorld((spec) => shared.open(spec, { observing: true }));
+    this.reload();
+    this.loaded ??= this.#lastValid();
+    this.memory = this.stored() ?? this.memory;
+  }
+
+  /** Until the file is valid, its path gives the name. */
+  get name(): string {
+    const stem = basename(this.file).replace(/\.ya?ml$/, "");
+    return this.loaded?.spec.name ?? (stem === "cluster" ? basename(dirname(this.file)) : stem);
+  }
+
+  /** Reads the file if it has changed. An invalid one is always read, since the cause may be a file that it names. */
+  reload(): void {
+    const stamp = stampOf(this.file);
+    if (stamp === this.#stamp && this.fileProblems.length === 0) return;
+    this.#stamp = stamp;
+    try {
+      const read = readClusterFile(this.file, this.shared);
+      this.fileProblems = [];
+      if (read.text === this.loaded?.text) return;
+      if (this.loaded !== undefined) this.log("info", `${this.file} has changed`);
+      this.loaded = read;
+      void this.#store("the last valid file", () => writeLastValid(this.shared.stateDir, this.file, read));
+      this.wake(...this.loops.keys());
+    } catch (error) {
+      const problems = fileProblemsOf(error);
+      if (this.fileProblems.length === 0) this.log("warn", `${this.file}: ${problems[0]?.message}`);
+      this.fileProblems = problems;
+    }
+  }
+
+  #lastValid(): ClusterFile | undefined {
+    try {
+      const kept = readLastValid(this.file, this.shared);
+      if (kept !== undefined) this.log("warn", `${this.file} is invalid: its last valid version is observed`);
+      return kept;
+    } catch (error) {
+      this.log("error", `the last valid version of ${this.file} cannot be used: ${messageOf(error)}`);
+      return undefined;
+    }
+  }
+
+  /** The file as it is on disk now. @throws QuorateError E_SPEC when it is not valid */
+  demandFile(): ClusterFile {
+    this.reload();
+    if (this.loaded !== undefined && this.fileProblems.length === 0) return this.loaded;
+    throw new QuorateError("E_SPEC", `${this.file} cannot be used: ${this.fileProblems[0]?.message}`);
+  }
+
+  /** Calls `work` with the world that is kept open. @throws QuorateError E_SPEC when the file was never valid */
+  async observing<T>(work: (spec: Spec, world: World) => Promise<T>): Promise<T> {
+    const { spec } = this.loaded ?? this.demandFile();
+    return this.kept.use(spec, (world) => work(spec, world));
+  }
+
+  wake(...loops: readonly string[]): void {
+    for (const name of loops) this.loops.get(name)?.wake();
+  }
+
+  log(level: Parameters<Log>[0]["level"], message: string): void {
+    this.shared.log({ level, cluster: this.id || this.name, message });
+  }
+
+  changed(): void {
+    if (!this.signal.aborted) this.shared.emit({ type: "state", id: this.id });
+  }
+
+  stored(): Memory | undefined {
+    try {
+      return readMemory(this.#memoryPath);
+    } catch (error) {
+      if (isTooNew(error)) throw error;
+      this.log("warn", `the history and the list of sent notifications are lost: ${messageOf(error)}`);
+      return undefined;
+    }
+  }
+
+  /** Never rejects. */
+  async save(): Promise<void> {
+    if (this.ownsMemory) await this.#store("the state", () => writeMemory(this.#memoryPath, this.memory));
+  }
+
+  /** Never rejects: a full disk must not prevent a notification. */
+  async #store(what: string, write: () => Promise<void>): Promise<void> {
+    await this.#saving(write).catch((error: unknown) =>
+      this.log("error", `${what} cannot be saved: ${messageOf(error)}`),
+    );
+  }
+
+  get #memoryPath(): string {
+    return join(this.shared.stateDir, "clusters", `${digestOf(this.file)}.json`);
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort();
+    // The lease is renewed until the run has ended.
+    await Promise.all([this.busy?.ended, this.archiver.stop()]);
+    await Promise.all([...[...this.loops.values()].map((loop) => loop.stop()), this.kept.close()]);
+    await this.save();
+    // Waits for a file that is still being written.
+    await this.#saving(async () => undefined);
+  }
+
+  /** For a cluster whose file is gone. */
+  async remove(): Promise<void> {
+    await Promise.all([
+      this.#store("the removal", () => removeLastValid(this.shared.stateDir, this.file)),
+      this.close(),
+    ]);
+  }
+}

@@ -1,0 +1,19 @@
+/** Reads `serve.yaml` with the reader of cluster files, so that its problems are reported in the same way. */
+import * as z from "zod/mini";
+import { located, readNamed, sorted } from "../../cluster-file/load.js";
+import { checkAgainst } from "../../cluster-file/shape/check.js";
+import { decodeText, plainValue, readDocument, type Environment } from "../../cluster-file/text/document.js";
+import { QuorateErrors } from "../../base/errors/errors.js";
+import { configSchema, type ConfigFile } from "./config-schema.js";
+
+/** @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file */
+export function readConfigFile(cwd: string, file: string, env: Environment): ConfigFile {
+  const document = readDocument(decodeText(readNamed(cwd, file), file), file);
+  if (Array.isArray(document)) throw new QuorateErrors(document);
+  const { value = {}, problems } = plainValue(document.document, env);
+  const checked = checkAgainst(configSchema, () => z.toJSONSchema(configSchema, { io: "input" }), value);
+  if ("file" in checked && problems.length === 0) return checked.file;
+  const all = [...problems, ...("problems" in checked ? checked.problems : [])];
+  const next = "correct it; docs/guides/serve.md lists every field";
+  throw new QuorateErrors(sorted(all.map((problem) => located({ next, ...problem }, document, file))));
+}

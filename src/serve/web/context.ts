@@ -1,0 +1,48 @@
+/** What the routes of the server share. */
+import type { HttpBindings } from "@hono/node-server";
+import type { Context } from "hono";
+import type * as z from "zod/mini";
+import { QuorateError } from "../../base/errors/errors.js";
+import { jsonIn } from "../../base/files/json.js";
+import type { Log, Monitor } from "../monitor/monitor.js";
+import type { Audit } from "./audit.js";
+import type { ServeConfig } from "./config.js";
+import type { AuditEntry, User } from "./protocol.js";
+import type { Sessions } from "./sessions.js";
+
+export interface Site {
+  readonly config: ServeConfig;
+  readonly monitor: Monitor;
+  readonly sessions: Sessions;
+  readonly audit: Audit;
+  readonly log: Log;
+}
+
+export interface Env {
+  Bindings: HttpBindings;
+  /** For the audit trail. */
+  Variables: { from: string; user: User | undefined; plan: string | undefined; result: string | undefined };
+}
+
+export type Call = Context<Env>;
+
+/** The bearer token of a request; "" when it has none. */
+export const secretOf = (call: Call): string =>
+  /^Bearer (\S+)$/i.exec(call.req.header("authorization") ?? "")?.[1] ?? "";
+
+/** The query is left out, because a careless client may have put a secret there. */
+export const entryOf = (call: Call, result: string): Omit<AuditEntry, "at"> => ({
+  user: call.get("user")?.name,
+  from: call.get("from"),
+  call: `${call.req.method} ${call.req.path}`.slice(0, 300),
+  plan: call.get("plan"),
+  result,
+});
+
+/** @throws QuorateError E_USAGE when the body has another shape */
+export async function bodyOf<T extends z.ZodMiniObject>(call: Call, shape: T): Promise<z.output<T>> {
+  const body = shape.safeParse(jsonIn(await call.req.text()));
+  if (body.success) return body.data;
+  const next = `send a JSON object with ${Object.keys(shape.shape).join(" and ")}`;
+  throw new QuorateError("E_USAGE", "the body of the request is invalid", { next });
+}

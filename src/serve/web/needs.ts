@@ -1,0 +1,40 @@
+/** What a sandbox must allow `quorate serve` to do. */
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { backupOf } from "../../cluster-file/backup-spec.js";
+import type { Environment } from "../../cluster-file/text/document.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { packageFile } from "../../base/files/package-file.js";
+import { clusterFilesAt, readClusterFile } from "../monitor/cluster-files.js";
+import { isTemporary, type Needs } from "../../adapters/schedule/sandbox.js";
+import type { ServeConfig } from "./config.js";
+
+/**
+ * @returns with `records`: a path that belongs to the operator of the clusters
+ * @throws QuorateError E_NO_FILE, E_SCHEDULE; QuorateErrors with every problem of a cluster file
+ */
+export function needsOf({ cwd, monitor, stateDir, port }: ServeConfig, env: Environment): Needs & { records: string } {
+  const paths = (monitor.clusters ?? ["cluster.yaml"]).map((path) => resolve(cwd, path));
+  const files = paths.flatMap((path) => clusterFilesAt(path, new Set()));
+  const specs = files.map((file) => readClusterFile(file, { cwd, env }).spec);
+  const local = specs.flatMap(({ members }) => members.filter(({ host }) => host.kind === "local"));
+  // systemd removes a unit's private /tmp when the unit stops, also for the members that outlive it.
+  const temporary = local.map(({ paths: own }) => own.data).find(isTemporary);
+  if (temporary !== undefined)
+    throw new QuorateError("E_SCHEDULE", "local members would lose their folders when the service stops", {
+      ...{ expected: "local members outside of /tmp and /var/tmp", found: temporary },
+      next: "run `quorate serve` in the foreground, or create the cluster in another folder",
+    });
+  const records = specs.map((spec) => spec.stateDir);
+  const folders = [
+    ...[stateDir, ...records],
+    // Clusters that are added to a folder later have their records there.
+    ...paths.filter((path) => !files.includes(path)),
+    ...specs.flatMap((spec) => backupOf(spec).to.flatMap((vault) => (vault.kind === "folder" ? [vault.path] : []))),
+  ];
+  return {
+    ...{ port, hasLocalMembers: local.length > 0, records: [...records, ...files].find(existsSync) ?? cwd },
+    writable: [...new Set(folders)].filter((folder) => !folders.some((above) => folder.startsWith(`${above}/`))),
+    readable: [packageFile(), cwd, ...[process.execPath, ...files].map(dirname)],
+  };
+}

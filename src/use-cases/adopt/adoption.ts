@@ -1,0 +1,163 @@
+/** Running members → their cluster file, the audit, and the problems that prevent adoption. */
+import type { Adoption } from "./report-types.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import type { Problem } from "../../engine/plan/plan.js";
+import { readSpec } from "../../cluster-file/load.js";
+import type { ReadOptions } from "../../cluster-file/file-context.js";
+import { writeSpec } from "../../cluster-file/write.js";
+import { describe, type Describing } from "./describe.js";
+import { differencesOf } from "./differences.js";
+import { nameOf, type InspectedMember, dataFolderOf } from "./discovered-member.js";
+import { advise, mostSevereFirst, type Advice } from "../../diagnosis/advise/advise.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { handover } from "./audit/handover.js";
+import { isIP } from "node:net";
+import type { AdvisedCluster, AdvisedMember, AdvisedTrust } from "../../diagnosis/advise/input.js";
+import { advisedFiles, advisedListing } from "../../diagnosis/advise/of-observation.js";
+import { isLoopback } from "../../cluster-file/address.js";
+import { purposeFaults } from "../../adapters/pki/judge.js";
+import { validityOf } from "../../adapters/pki/pem.js";
+import { daysLeft, shareLeft } from "../../adapters/pki/validity.js";
+import { keyPathOf, leafOf, roles } from "./member-certificates.js";
+import { entryOf } from "./member-list.js";
+import { urlsIn } from "./urls.js";
+
+/**
+ * Reads files and the environment only to validate the text of the cluster file.
+ * @throws QuorateError or QuorateErrors E_ADOPT_* when a cluster file cannot describe the members
+ */
+export function adoptionOf(
+  members: readonly InspectedMember[],
+  describing: Describing,
+  reading: ReadOptions,
+  now: number,
+): Adoption {
+  const { draft, problems } = describe(members, describing);
+  const text = writeSpec(draft);
+  const { spec, warnings } = readBack(text, reading);
+  return {
+    members,
+    spec,
+    text,
+    advice: audit(members, spec, now),
+    differences: differencesOf(spec, members),
+    problems: [
+      ...members.flatMap(supervisorProblem),
+      ...members.flatMap(folderProblem),
+      ...problems,
+      // The audit reports risky versions.
+      ...warnings.filter(({ code }) => code !== "E_VERSION_RISKY").map(warned),
+    ],
+  };
+}
+
+const warned = ({ code, message, next }: QuorateError): Problem => ({
+  ...{ code, member: undefined, message, severity: "warn", next },
+});
+
+/** Validates the cluster file. An error becomes E_ADOPT_LAYOUT, since the operator did not write the file. */
+function readBack(text: string, reading: ReadOptions): ReturnType<typeof readSpec> {
+  try {
+    return readSpec(text, reading);
+  } catch (error) {
+    if (!(error instanceof QuorateErrors)) throw error;
+    throw new QuorateErrors(
+      error.problems.map(
+        ({ code, message, details: { path: where, expected, found } }) =>
+          new QuorateError("E_ADOPT_LAYOUT", `${message} (${code})`, { where, expected, found }),
+      ),
+    );
+  }
+}
+
+function supervisorProblem(member: InspectedMember): Problem[] {
+  const { supervisor } = member;
+  if (supervisor.kind === "unit") return [];
+  const unit = member.process?.unit;
+  const holder = unit === undefined ? "a container runtime" : `unit ${unit}`;
+  const held = {
+    "static-pod": "kubelet starts it from a static pod, and would start it again whenever quorate stopped it",
+    container: `it runs in a container, or in a root directory of its own, under ${holder}: its paths are not the host's`,
+    none: "no systemd unit runs it",
+  }[supervisor.kind];
+  return [{ code: "E_ADOPT_KEEPER", member: nameOf(member), message: held, severity: "refuse" }];
+}
+
+/** quorate closes the folders of data and log to other users, and `destroy` removes them with all that they contain. */
+function folderProblem(member: InspectedMember): Problem[] {
+  const { data } = member;
+  if (data.kind !== "member" || data.beside === undefined) return [];
+  const message = `the folder of its data or its log also contains ${data.beside.join(", ")}`;
+  const next = "move that elsewhere, or etcd's files to a folder of their own, one member at a time";
+  return [{ code: "E_ADOPT_LAYOUT", member: nameOf(member), message, severity: "refuse", next }];
+}
+
+/** IDs of general advice that handover.ts replaces with its own. */
+const retold = (spec: Spec): readonly string[] => (spec.tls === undefined ? [] : ["plaintext-clients"]);
+
+/**
+ * General advice about the cluster as found, and advice that applies only to its adoption.
+ * @param now milliseconds since the epoch
+ */
+function audit(members: readonly InspectedMember[], spec: Spec, now: number): Advice[] {
+  const usual = advise(advisedOf(members, now)).filter(
+    ({ id, severity }) => severity === "critical" || !retold(spec).includes(id),
+  );
+  return mostSevereFirst([...handover(members, spec), ...usual]);
+}
+
+/** A certificate is due for renewal when less than this share of its lifetime is left, as with quorate's default. */
+const dueBelow = 0.33;
+
+export /** Members of a cluster that quorate did not create → the input for general advice. */
+function advisedOf(members: readonly InspectedMember[], now: number): AdvisedCluster {
+  const [first] = members;
+  return {
+    now,
+    members: members.map((member) => advisedMember(member, now)),
+    listed: advisedListing(first?.listing),
+  };
+}
+
+function advisedMember(member: InspectedMember, now: number): AdvisedMember {
+  const { flags, supervisor, arch, machineId, status, alarms, clockSkew } = member;
+  const keys = roles.flatMap((role) => keyPathOf(member, role) ?? []);
+  return {
+    ...{ name: nameOf(member), api: "serving", status, clockSkew, arch, machineId },
+    alarms: alarms.filter(({ memberId }) => memberId === status.memberId).map(({ kind }) => kind),
+    settings: Object.fromEntries(Object.entries(flags).map(([name, { value }]) => [name, value])),
+    trust: trustOf(member, now),
+    unit:
+      supervisor.kind === "unit"
+        ? {
+            ...{ kind: "systemd", restarts: 0, needsReload: false, enabled: supervisor.fact.enabled },
+            ...{ restart: supervisor.fact.restart, type: supervisor.fact.type, user: supervisor.fact.user },
+            openFiles: supervisor.fact.openFiles,
+          }
+        : undefined,
+    files: advisedFiles(dataFolderOf(flags), [...new Set(keys)], member.stats),
+  };
+}
+
+/** undefined: the member has no TLS, or its certificate files could not be read. */
+function trustOf(member: InspectedMember, now: number): AdvisedTrust | undefined {
+  const judged = roles.flatMap((role) => {
+    const leaf = leafOf(member, role);
+    if (leaf === undefined) return [];
+    const { clientUrls, peerUrls } = entryOf(member);
+    const dialled = urlsIn((role === "client" ? clientUrls : peerUrls).join(",")).map(({ host }) => host);
+    const names = dialled.filter((host) => isIP(host) !== 0 || !isLoopback(host));
+    const validity = validityOf(leaf);
+    const days = daysLeft(validity.notAfter, now);
+    const faults = purposeFaults(leaf, { names, usages: ["serverAuth", "clientAuth"] }, now);
+    const reasons = faults.map(({ reason }) => `${role}: ${reason}`);
+    return [{ reasons, days, due: shareLeft(validity, now) < dueBelow }];
+  });
+  if (judged.length === 0) return undefined;
+  const reasons = judged.flatMap((one) => one.reasons);
+  return {
+    state: reasons.length > 0 ? "wrong" : judged.some(({ due }) => due) ? "renewal-due" : "ok",
+    daysLeft: Math.min(...judged.map(({ days }) => days)),
+    reasons,
+  };
+}

@@ -1,0 +1,243 @@
+/** Reads a host that is in no cluster file yet. Each round trip reads the files that the previous ones refer to. */
+import { posix } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Host, HostQuestion, PathStat, Reachable, ProcessFact } from "../../adapters/host/host.js";
+import {
+  dataFolderOf,
+  walFolderOf,
+  valueOf,
+  type DiscoveredMember,
+  type Reading,
+  type Chosen,
+  type Supervisor,
+} from "./discovered-member.js";
+import { type Flags, configurationFileOf, flagsInForce } from "../../engine/observe/flags.js";
+import type { Target } from "./target.js";
+import { configurationFlags } from "../../engine/observe/configuration-file.js";
+import { staticPodOf, type StaticPod } from "../../engine/observe/static-pod.js";
+import { environmentFilesOf, serviceSection, startedBy } from "../../adapters/host/unit-file.js";
+
+/** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */
+const mostRounds = 6;
+
+const manifestPath = "/etc/kubernetes/manifests/etcd.yaml";
+/** Read in the first round trip, since most clusters have one of them. */
+const wellKnown = [manifestPath, "/etc/etcd.env", "/etc/default/etcd", "/etc/etcd/etcd.env", "/etc/etcd/etcd.conf"];
+
+const certificateFlags = ["cert-file", "trusted-ca-file", "peer-cert-file", "peer-trusted-ca-file"];
+const keyFlags = ["key-file", "peer-key-file"];
+
+/**
+ * Never reads a key: only certificates are read from certificate files, and only owner and mode of key files.
+ * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`
+ * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL, E_NOT_ROOT, or the error of a host that cannot be reached
+ */
+export async function readHost(host: Host, target: Target, unit: string | undefined): Promise<DiscoveredMember> {
+  const texts: Record<string, string> = {};
+  const stats: Record<string, PathStat> = {};
+  const certificates: Record<string, string> = {};
+  const asked = new Set<string>();
+  let ask: Partial<HostQuestion> = { texts: wellKnown };
+  for (let round = 0; ; round += 1) {
+    const observed = await observe(host, unit, ask);
+    Object.assign(texts, observed.texts);
+    Object.assign(stats, observed.stats);
+    Object.assign(certificates, observed.certificates);
+    const { supervisor, process } = choose(target.host, observed, unit);
+    const reading = readingOf({ supervisor, process }, texts);
+    const next = questionsFor(reading);
+    const all = [...(next.texts ?? []), ...(next.stats ?? []), ...(next.certificates ?? []), next.data ?? ""];
+    if (all.every((path) => asked.has(path)) || round === mostRounds) {
+      const { arch, machineId, clockSkew, data, dataOwners = [] } = observed;
+      const folders = Object.fromEntries(Object.entries(observed.disks).map(([path, { real }]) => [path, real]));
+      const found = { target, supervisor, process, ...reading, stats, certificates, data, folders, clockSkew };
+      return { ...found, layout: layoutOf(found), arch, machineId, dataOwners };
+    }
+    for (const path of all) asked.add(path);
+    ask = next;
+  }
+}
+
+function questionsFor({ flags, sources }: Reading): Partial<HostQuestion> {
+  const paths = (names: readonly string[]): string[] => [...new Set(names.flatMap((name) => absolute(flags, name)))];
+  const [data, wal] = [dataFolderOf(flags), walFolderOf(flags)];
+  const folders = [data, wal].filter((path) => path !== undefined);
+  return {
+    texts: sources.filter(plain),
+    certificates: paths(certificateFlags),
+    stats: [...paths([...certificateFlags, ...keyFlags]), ...folders.filter(plain)],
+    ...(data !== undefined && plain(data) && { data }),
+    ...(wal !== undefined && plain(wal) && { wal }),
+  };
+}
+
+const absolute = (flags: Flags, name: string): string[] => {
+  const path = flags[name]?.value;
+  return path !== undefined && plain(path) ? [path] : [];
+};
+
+/** Whether the path can be sent to a host. describe.ts reports a data directory that cannot. */
+const plain = (path: string): boolean =>
+  path.startsWith("/") && !path.endsWith("/") && posix.normalize(path) === path && /^\P{Cc}+$/u.test(path);
+
+async function observe(host: Host, unit: string | undefined, ask: Partial<HostQuestion>): Promise<Reachable> {
+  const name = unit ?? "etcd";
+  const observed = await host.observe({
+    service: { kind: "systemd", unit: name, unitPath: `/etc/systemd/system/${name}.service` },
+    user: "etcd",
+    texts: [],
+    stats: [],
+    digests: [],
+    releases: [],
+    data: "/var/lib/etcd",
+    wal: undefined,
+    state: "/var/lib/quorate",
+    ports: [],
+    program: "etcd",
+    ...ask,
+  });
+  if (observed.reach === "unreachable") throw observed.error;
+  if (!observed.root)
+    throw new QuorateError(
+      "E_NOT_ROOT",
+      `commands on ${host.name} do not run as root, and only root can read how etcd was started`,
+      { where: host.name },
+    );
+  return observed;
+}
+
+/** Names the tool or guide that built the cluster, recognized by its paths. For display only. */
+function layoutOf({ supervisor, flags, sources }: Pick<DiscoveredMember, "supervisor" | "flags" | "sources">): string {
+  const uses = (start: string): boolean =>
+    sources.some((path) => path.startsWith(start)) || Object.values(flags).some(({ value }) => value.startsWith(start));
+  if (supervisor.kind === "static-pod") return "kubeadm: a static pod under kubelet";
+  if (supervisor.kind === "container") return "a container";
+  if (supervisor.kind === "none") return "a process without a systemd unit";
+  if (uses("/etc/etcd.env") || uses("/etc/ssl/etcd/ssl")) return "kubespray";
+  if (uses("/etc/etcd/etcd.env")) return "etcdadm";
+  if (uses("/etc/kubernetes/pki/etcd")) return "kubeadm: a unit beside kubelet";
+  if (uses("/etc/default/etcd")) return "Debian's package";
+  const certificate = valueOf(flags, "cert-file") ?? "";
+  const peer = valueOf(flags, "peer-cert-file") ?? "";
+  if (certificate !== "" && certificate === peer)
+    return "the tutorial: a unit with flags, one certificate for everything";
+  return "a unit of its own kind";
+}
+
+/** Contents of the host's text files, by path. */
+type Texts = Readonly<Record<string, string>>;
+
+/**
+ * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`
+ * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL
+ */
+function choose(host: string, observed: Reachable, unit: string | undefined): Chosen {
+  const { processes = [], units = {} } = observed;
+  const ofUnit = unit === undefined ? processes : processes.filter((process) => process.unit === unit);
+  const [process, another] = ofUnit;
+  if (process !== undefined && another !== undefined)
+    throw new QuorateError("E_ADOPT_SEVERAL", `${ofUnit.length} etcd run on ${host}`, {
+      where: host,
+      found: ofUnit.map((each) => `pid ${each.pid} in ${each.unit ?? each.controlGroup}`).join(", "),
+      expected: "one, or its unit named with --unit",
+    });
+  if (process !== undefined) return { supervisor: stateOwnerOf(process, units), process };
+  const name = unit ?? "etcd";
+  const fact = units[name];
+  if (fact !== undefined) return { supervisor: { kind: "unit", name, fact }, process: undefined };
+  throw new QuorateError("E_ADOPT_NONE", `no etcd runs on ${host}, and there is no unit ${name}`, {
+    where: host,
+    ...(processes.length > 0 && {
+      found: `etcd in ${processes.map((each) => each.unit ?? each.controlGroup).join(", ")}`,
+    }),
+  });
+}
+
+function stateOwnerOf(process: ProcessFact, units: Reachable["units"]): Supervisor {
+  const { unit, controlGroup, contained = false } = process;
+  const fact = unit === undefined ? undefined : units?.[unit];
+  if (unit !== undefined && fact !== undefined && !contained) return { kind: "unit", name: unit, fact };
+  if (/kubepods/.test(controlGroup)) return { kind: "static-pod", path: manifestPath };
+  return { kind: contained || /docker|containerd|libpod|crio|podman/.test(controlGroup) ? "container" : "none" };
+}
+
+/** Interprets the files that were read so far. Call it again when more of `sources` have been read. */
+function readingOf({ supervisor, process }: Chosen, texts: Texts): Reading {
+  const written = supervisor.kind === "unit" ? unitReading(supervisor, texts) : podReading(supervisor, texts);
+  const running =
+    process === undefined ? undefined : inForce(process.arguments, process.environment, texts, written?.pod);
+  const configuration = [
+    ...(process === undefined ? [] : [configurationFileOf(process.arguments, process.environment)]),
+    written?.configuration,
+  ].filter((path) => path !== undefined);
+  const inside = (path: string): string => written?.pod?.hostPath(path) ?? path;
+  const folder = written?.pod === undefined ? process?.folder : undefined;
+  return {
+    flags: withDataDir(running ?? written?.flags ?? {}, folder),
+    written: written?.flags && withDataDir(written.flags, folder),
+    unset: written?.unset ?? [],
+    variables: written?.variables ?? {},
+    sources: [...new Set([...(written?.sources ?? []), ...configuration.map(inside)])],
+  };
+}
+
+/** Makes --data-dir absolute. etcd's default is NAME.etcd in its working directory (embed.NewConfig). */
+function withDataDir(flags: Flags, folder: string | undefined): Flags {
+  const { value, source = "command line" } = flags["data-dir"] ?? {};
+  const path = value ?? `${flags["name"]?.value ?? "default"}.etcd`;
+  return folder === undefined || path.startsWith("/")
+    ? flags
+    : { ...flags, "data-dir": { value: posix.join(folder, path), source } };
+}
+
+interface Written {
+  readonly flags: Flags | undefined;
+  readonly unset: readonly string[];
+  readonly sources: readonly string[];
+  readonly configuration: string | undefined;
+  readonly variables?: Texts;
+  readonly pod?: StaticPod;
+}
+
+function unitReading({ name, fact }: Extract<Supervisor, { kind: "unit" }>, texts: Texts): Written {
+  const files = [fact.path, ...fact.dropIns].filter((path) => path !== "");
+  const present = files.flatMap((path) => texts[path] ?? []);
+  const [prefix = name, instance = ""] = name.split("@");
+  const section = serviceSection(present, { p: prefix, i: instance, N: name, n: `${name}.service` });
+  const started = startedBy(section, (path) => texts[path]);
+  const readable = files.every((path) => texts[path] !== undefined) && started.arguments[0]?.endsWith("etcd") === true;
+  return {
+    flags: readable ? inForce(started.arguments, started.environment, texts) : undefined,
+    unset: started.unset,
+    variables: Object.fromEntries(Object.entries(started.environment).filter(([name]) => !started.used.includes(name))),
+    sources: [...files, ...environmentFilesOf(section)],
+    configuration: configurationFileOf(started.arguments, started.environment),
+  };
+}
+
+function podReading(supervisor: Supervisor, texts: Texts): Written | undefined {
+  if (supervisor.kind !== "static-pod") return undefined;
+  const text = texts[supervisor.path];
+  const pod = text === undefined ? undefined : staticPodOf(text);
+  return {
+    flags: pod === undefined ? undefined : inForce(pod.arguments, pod.environment, texts, pod),
+    unset: [],
+    sources: [supervisor.path],
+    configuration: pod === undefined ? undefined : configurationFileOf(pod.arguments, pod.environment),
+    ...(pod !== undefined && { pod }),
+  };
+}
+
+const pathFlag = /(^data-dir|^wal-dir|-file|^config-file)$/;
+
+function inForce(words: readonly string[], variables: Texts, texts: Texts, pod?: StaticPod): Flags {
+  const onHost = (path: string): string => pod?.hostPath(path) ?? path;
+  const flags = flagsInForce(words, variables, (path) => configurationFlags(texts[onHost(path)] ?? ""));
+  if (pod === undefined) return flags;
+  return Object.fromEntries(
+    Object.entries(flags).map(([name, flag]) => [
+      name,
+      pathFlag.test(name) ? { ...flag, value: onHost(flag.value) } : flag,
+    ]),
+  );
+}

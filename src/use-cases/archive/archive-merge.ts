@@ -1,0 +1,38 @@
+/** Merges every chain. A writer merges only the one that it continues. */
+import type { MergeRow } from "../../data/archive/events.js";
+import { mergeChain } from "../../data/archive/merge.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
+import type { Transfer } from "../../data/backup/fetch.js";
+import type { BackupWorld } from "../../world/world.js";
+
+export interface MergedArchive {
+  /** The chains in which something was done or is left to remove, the newest first. */
+  readonly chains: readonly MergeRow[];
+  readonly problems: readonly VaultProblem[];
+}
+
+/**
+ * Needs the signing key of the segments, but neither an identity nor the cluster.
+ * @throws QuorateError E_BACKUP_KEY, E_INTERRUPTED
+ */
+export async function mergeArchive(
+  world: Pick<BackupWorld, "backups">,
+  { signal, progress }: Transfer = {},
+): Promise<MergedArchive> {
+  const store = await world.backups();
+  const { backups, unreachable } = await readCatalogue(store);
+  const chains: MergeRow[] = [];
+  const problems = [...unreachable];
+  for (const backup of backups.filter(({ signed }) => signed))
+    for (const { vault } of backup.copies) {
+      const warn = (error: unknown): undefined => void problems.push(problemIn(vault, error));
+      const show = (read: number): void => progress?.(0, undefined, `merging ${backup.name}: ${read} segments`);
+      show(0);
+      const row = await mergeChain(store, vault, backup, { isComplete: true, signal, warn, progress: show }).catch(
+        warn,
+      );
+      if (row !== undefined && (row.written + row.removed > 0 || row.keptFor !== undefined)) chains.push(row);
+    }
+  return { chains, problems };
+}

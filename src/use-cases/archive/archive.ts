@@ -1,0 +1,174 @@
+/** Archives every change between backups. It only reads from the cluster, so it needs neither a plan nor the lock. */
+import { firstChain, readChain } from "../../data/archive/chain.js";
+import type { ArchiveEvent } from "../../data/archive/events.js";
+import { follow, type Writer } from "../../data/archive/follow.js";
+import { Lag } from "../../data/archive/lag.js";
+import { segmentsPerStep } from "../../data/archive/merge-groups.js";
+import { Merger } from "../../data/archive/merger.js";
+import {
+  canBeContinued,
+  demandSameHistory,
+  HistoryLost,
+  positionIn,
+  type Position,
+} from "../../data/archive/position.js";
+import { levelVaults } from "../../data/archive/write-segment.js";
+import type { Backup } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { errorOf } from "../../data/backup/failure.js";
+import { newestFirst } from "../../data/backup/names.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { EtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import { currentMember } from "../keys/cluster-keys.js";
+import { demandClient } from "../inspect/health.js";
+import { takeBackup } from "../backup/take-backup.js";
+
+export interface ArchiveOptions {
+  /** Aborting stores what was received, and returns. */
+  readonly signal?: AbortSignal | undefined;
+  readonly listen?: ((event: ArchiveEvent) => void) | undefined;
+  /** Return when the archive has caught up, and throw instead of trying again. */
+  readonly once?: boolean | undefined;
+  /** Longest time for which a change waits for its segment; 5 s by default. */
+  readonly intervalMs?: number | undefined;
+}
+
+type Needs = Parameters<typeof takeBackup>[1];
+
+/** Intervals between two checks for a newer backup, and for vaults that are back. */
+const intervalsPerReview = 12;
+/** Milliseconds before another attempt. They are doubled each time, and a snapshot is repeated much less often. */
+const [firstPauseMs, longestPauseMs, snapshotPauseMs] = [250, 15_000, 300_000];
+/** New backups in a row after which a writer stops racing against compaction for a while. */
+const mostSnapshots = 3;
+const reviewsPerMerge = segmentsPerStep / intervalsPerReview;
+/** With `once`, a long chain is merged over several runs, since the next run waits for this one. */
+const mostSegmentsOnce = 1_000;
+
+/**
+ * Runs until the signal aborts. Failures of members and vaults are reported as events.
+ * @throws QuorateError E_BACKUP_KEY at the start; with `once` also E_NO_QUORUM, E_ARCHIVE_WATCH, E_VAULT, and
+ * like `takeBackup`
+ */
+export async function runArchive(spec: Spec, world: Needs, options: ArchiveOptions = {}): Promise<void> {
+  const { signal, once = false, intervalMs = 5_000, listen: emit = () => undefined } = options;
+  await demandClient(spec, world);
+  const [store, { clock }] = [await world.backups(), world];
+  await store.keys.signer();
+  const warn: Writer["warn"] = ({ code, message, details }) =>
+    emit({ type: "archive-problem", code, message, where: details.where });
+  const writer = {
+    store,
+    clock,
+    intervalMs,
+    signal,
+    emit,
+    warn,
+    lag: new Lag(),
+    member: () => currentMember(spec, world),
+  };
+  const merger = new Merger(writer);
+  try {
+    await keepFollowing(spec, world, { ...writer, merger, once });
+    if (once) await merger.finish();
+  } finally {
+    await merger.stop();
+  }
+}
+
+interface RunningWriter extends Writer {
+  readonly merger: Merger;
+  readonly once: boolean;
+}
+
+async function keepFollowing(spec: Spec, world: Needs, writer: RunningWriter): Promise<void> {
+  const { store, clock, signal, emit, warn, intervalMs, merger, once } = writer;
+  const mostSegments = once ? mostSegmentsOnce : undefined;
+  const lost = new Map<string, string>();
+  let reviews = 0;
+  let [pauseMs, snapshots] = [firstPauseMs, 0];
+  let position: Position | undefined;
+  const isStopped = (): boolean => signal?.aborted === true;
+  async function newBackup(): Promise<Position> {
+    const why = [...lost.values()].at(-1) ?? "there is no backup to continue";
+    if ((snapshots += 1) > mostSnapshots) {
+      [pauseMs, snapshots] = [snapshotPauseMs, mostSnapshots - 1];
+      throw new QuorateError("E_ARCHIVE_WATCH", `${mostSnapshots} new backups did not help: ${why}`);
+    }
+    emit({ type: "archive-snapshot", why });
+    const { backup, failed, verified } = await takeBackup(spec, world, { signal });
+    for (const problem of [...failed, ...(verified?.problems ?? [])]) warn(errorOf(problem));
+    return positionIn(store, await readChain(backup));
+  }
+  while (!isStopped())
+    try {
+      const member = await writer.member();
+      position = await storedPosition(writer, lost);
+      if (position === undefined) position = await newBackup();
+      else await demandSameHistory(member, position);
+      const { revision: newest } = await member.status(10_000);
+      writer.lag.measure(position, newest, clock.now());
+      for (let announced = ""; !isStopped();) {
+        const { backup, revision, epoch } = position;
+        if (backup.name !== announced)
+          emit({ type: "archive-following", backup: backup.name, revision: `${revision}`, epoch });
+        announced = backup.name;
+        await follow(writer, member, position, once ? newest : clock.elapsed() + intervalsPerReview * intervalMs);
+        if (isStopped()) return;
+        position = await reviewed(writer, member, position);
+        if (position.backup.name !== backup.name) merger.start(backup, { isComplete: true, mostSegments });
+        else if (once || (reviews % reviewsPerMerge === 0 && !merger.isBusy))
+          merger.start(position.backup, { isComplete: false, mostSegments });
+        reviews += 1;
+        [pauseMs, snapshots] = [firstPauseMs, 0];
+        if (once && position.backup.name === announced) return;
+      }
+    } catch (error) {
+      if (error instanceof HistoryLost) {
+        lost.set(position?.backup.name ?? "", error.message);
+        continue;
+      }
+      const failure = error instanceof EtcdError ? new QuorateError("E_ARCHIVE_WATCH", error.message) : error;
+      if (failure instanceof QuorateError && failure.code === "E_INTERRUPTED") return;
+      if (once || !(failure instanceof QuorateError || failure instanceof QuorateErrors)) throw failure;
+      for (const one of failure instanceof QuorateErrors ? failure.problems : [failure]) warn(one);
+      await clock.sleep(pauseMs, signal);
+      pauseMs = Math.min(2 * pauseMs, longestPauseMs);
+    }
+}
+
+/** @throws QuorateError E_VAULT when no vault answers */
+async function backupsOf({ store, warn }: Writer, recent = false): Promise<Backup[]> {
+  const { backups, unreachable } = await readCatalogue(store, { recent });
+  if (unreachable[0] !== undefined && unreachable.length === store.vaults.length) throw errorOf(unreachable[0]);
+  for (const problem of unreachable) warn(errorOf(problem));
+  return backups.filter(canBeContinued);
+}
+
+/** The newest chain comes before a newer backup, so that the revisions between the two are archived too. */
+async function storedPosition(writer: Writer, lost: ReadonlyMap<string, string>): Promise<Position | undefined> {
+  const backups = (await backupsOf(writer)).filter(({ name }) =>
+    [...lost.keys()].every((one) => newestFirst(name, one) < 0),
+  );
+  const chain = (await firstChain(backups)) ?? (backups[0] && (await readChain(backups[0])));
+  return chain && positionIn(writer.store, chain);
+}
+
+/** Moves to a newer backup once that is proven, so that replays stay short and retention can remove the older one. */
+async function reviewed(writer: RunningWriter, member: Member, position: Position): Promise<Position> {
+  const { store } = writer;
+  const isOwn = ({ name }: Backup): boolean => name === position.backup.name;
+  const recent = await backupsOf(writer, true);
+  const own = recent.find(isOwn) ?? (await backupsOf(writer)).find(isOwn);
+  if (own === undefined) throw new HistoryLost(`backup ${position.backup.name} is damaged or unavailable`);
+  // A merge may remove a segment while it is copied.
+  if (!writer.merger.isBusy) for (const error of (await levelVaults(store, own)).values()) writer.warn(error);
+  const newer = recent.find(
+    ({ name, proof }) => newestFirst(name, own.name) < 0 && (proof !== undefined || !store.settings.verify),
+  );
+  const revision = BigInt(newer?.manifest.revision ?? 0);
+  const fits = newer?.manifest.clusterId === own.manifest.clusterId && revision <= position.revision;
+  if (fits && !(await member.isCompacted(revision + 1n, 10_000))) return positionIn(store, await readChain(newer));
+  return { ...position, backup: own };
+}

@@ -1,0 +1,58 @@
+/** What `quorate backup` does, by hand or from a timer: backup, proof and retention. */
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { chooseBackup } from "../../data/backup/choose.js";
+import type { VaultProblem } from "../../data/backup/failure.js";
+import { stateOf } from "../../data/backup/state.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Pruned } from "./prune-backups.js";
+import { takeBackup, type Taken, type TakeOptions } from "./take-backup.js";
+import { verifyBackup, type Verified } from "./verify-backup.js";
+
+export interface Round {
+  readonly taken?: Taken;
+  readonly verified?: Verified | undefined;
+  readonly pruned?: Pruned | undefined;
+  /** Everything that went wrong in single vaults. */
+  readonly problems: readonly VaultProblem[];
+}
+
+/**
+ * Retention runs only after a backup was stored.
+ * @param options ifDue: do only what the schedule asks for now, which may be nothing, or a proof alone
+ * @throws like `takeBackup`; QuorateError E_USAGE for `ifDue` without a schedule
+ */
+export async function backupRound(
+  spec: Spec,
+  world: Parameters<typeof takeBackup>[1],
+  options: TakeOptions & { readonly ifDue?: boolean | undefined } = {},
+): Promise<Round> {
+  const store = await world.backups();
+  if (options.ifDue === true) {
+    demandSchedule(spec);
+    const catalogue = await readCatalogue(store, { recent: true });
+    const { due, latest, problems } = stateOf(catalogue, store.settings, world.clock.now());
+    if (due === undefined || (due === "proof" && options.verify === false)) return { problems };
+    if (due === "proof") {
+      const verified = await verifyBackup(world, chooseBackup(catalogue, latest?.name), options);
+      // Without an identity, this machine can prove only a backup that it has just taken.
+      if (!verified.problems.some(({ code }) => code === "E_BACKUP_KEY"))
+        return { verified, problems: [...catalogue.unreachable, ...verified.problems] };
+    }
+  }
+  const taken = await takeBackup(spec, world, options);
+  const { verified, failed } = taken;
+  const prunes = store.settings.keep !== undefined;
+  const pruned = prunes ? await (await import("./prune-backups.js")).pruneBackups(world) : undefined;
+  const later = pruned?.problems.filter(({ vault }) => !failed.some((one) => one.vault === vault)) ?? [];
+  return { taken, verified, pruned, problems: [...failed, ...(verified?.problems ?? []), ...later] };
+}
+
+/** @returns milliseconds between backups @throws QuorateError E_USAGE when the cluster file has no schedule */
+export function demandSchedule({ backup, file }: Spec): number {
+  if (backup?.everyMs !== undefined) return backup.everyMs;
+  throw new QuorateError("E_USAGE", "the cluster file does not say how often a backup is due", {
+    where: file,
+    next: "add `backup: { every: 1h }` to it",
+  });
+}

@@ -1,0 +1,118 @@
+/** Applies the retention rules to each vault by itself, so that no vault relies on what another one holds. */
+import { measureChains, objectsToAsk, removeChain, type ChainSize } from "../../data/archive/remove-chain.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import type { Backup } from "../../data/backup/backup.js";
+import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
+import { archiveFolder, backupsFolder, byBackup, manifestOf } from "../../data/backup/names.js";
+import { reasonsToKeep } from "../../data/backup/retention.js";
+import type { Store } from "../../data/backup/store.js";
+import { concurrencyOf, removeInBatches } from "../../adapters/vault/in-bulk.js";
+import { inParallel } from "../../adapters/vault/in-parallel.js";
+import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
+import type { World } from "../../world/world.js";
+
+export interface Decision {
+  readonly vault: string;
+  readonly name: string;
+  /** backup: together with the archive that starts at it. unfinished: objects that never got their manifest. */
+  readonly kind: "backup" | "unfinished";
+  readonly bytes: number;
+  /** Empty: it is removed. */
+  readonly keptFor: readonly string[];
+}
+
+export interface Pruned {
+  readonly decisions: readonly Decision[];
+  readonly problems: readonly VaultProblem[];
+}
+
+/** No backup takes this long, so nobody still writes one whose objects are older. */
+const unfinishedAfterMs = 86_400_000;
+
+/**
+ * Remove the backups that no rule keeps. Backups of other clusters and without a trusted signature are never touched.
+ * @param dryRun only decide
+ */
+export async function pruneBackups(world: Pick<World, "backups">, { dryRun = false } = {}): Promise<Pruned> {
+  const store = await world.backups();
+  const { backups, unreachable } = await readCatalogue(store);
+  const own = backups.filter(({ signed, manifest }) => signed && manifest.cluster === store.cluster);
+  const [decisions, problems]: [Decision[], VaultProblem[]] = [[], [...unreachable]];
+  for (const vault of store.vaults.filter(({ url }) => !unreachable.some((one) => one.vault === url))) {
+    try {
+      for await (const decision of pruneVault(store, vault, own, dryRun)) decisions.push(decision);
+    } catch (error) {
+      problems.push(problemIn(vault, error));
+    }
+  }
+  return { decisions, problems };
+}
+
+async function* pruneVault(
+  store: Store,
+  vault: Vault,
+  backups: readonly Backup[],
+  dryRun: boolean,
+): AsyncGenerator<Decision> {
+  async function settle(subject: Subject, keptFor: string[] = []): Promise<Decision> {
+    const { kind, name, objects, chain } = subject;
+    if (keptFor.length === 0 && (await hasLock(vault, subject))) keptFor.push("locked");
+    if (keptFor.length === 0 && !dryRun) await remove(vault, subject);
+    const bytes = objects.reduce((sum, { size }) => sum + size, chain?.bytes ?? 0);
+    return { vault: vault.url, kind, name, bytes, keptFor };
+  }
+  const points = backups.flatMap(({ name, manifest: { takenAt, stale }, copies }) =>
+    copies
+      .filter((copy) => copy.vault === vault)
+      .map(
+        ({ damage, proof, objects }) =>
+          ({
+            name,
+            takenAt,
+            objects,
+            isStale: stale !== undefined,
+            state: damage ? "damaged" : proof ? "proven" : "unproven",
+          }) as const,
+      ),
+  );
+  const reasons = reasonsToKeep(points, store.settings.keep);
+  const chains = await measureChains(vault);
+  reasons.get(points.find(({ name }) => chains.has(name))?.name ?? "")?.push("start of the archive");
+  for (const { name, objects } of points)
+    yield await settle({ kind: "backup", name, objects, chain: chains.get(name) }, reasons.get(name));
+  const listed = await vault.list(backupsFolder);
+  // Ages are measured against the vault's newest object, since this machine's clock may differ.
+  const before = listed.reduce((newest, { modifiedAt }) => Math.max(newest, modifiedAt), 0) - unfinishedAfterMs;
+  for (const [name, objects] of byBackup(listed))
+    if (objects.every((object) => object.name !== manifestOf(name) && object.modifiedAt < before))
+      yield await settle({ kind: "unfinished", name, objects });
+  if (!dryRun) for (const folder of [backupsFolder, archiveFolder]) await vault.sweep(folder, unfinishedAfterMs);
+}
+
+/** What one decision is about. */
+interface Subject extends Pick<Decision, "kind" | "name"> {
+  readonly objects: readonly VaultObject[];
+  readonly chain?: ChainSize | undefined;
+}
+
+async function hasLock(vault: Vault, { name, objects, chain }: Subject): Promise<boolean> {
+  let isLocked = false;
+  const look = async (object: VaultObject): Promise<void> => {
+    if (!isLocked && (await vault.isLocked(object.name))) isLocked = true;
+  };
+  await inParallel(objects, concurrencyOf(vault), look);
+  if (!isLocked && chain !== undefined)
+    await inParallel(await objectsToAsk(vault, name, chain), concurrencyOf(vault), look);
+  return isLocked;
+}
+
+/** Nothing goes before what depends on it: first the chain, then the manifest, then its parts. */
+async function remove(vault: Vault, { name, objects, chain }: Subject): Promise<void> {
+  if (chain !== undefined) await removeChain(vault, name);
+  const names = objects.map((object) => object.name);
+  if (names.includes(manifestOf(name))) await vault.remove(manifestOf(name));
+  await removeInBatches(
+    vault,
+    names.filter((one) => one !== manifestOf(name)),
+  );
+}

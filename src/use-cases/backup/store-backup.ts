@@ -1,0 +1,148 @@
+/** Chooses the source of a backup, and starts again from another member when it fails or turns out to be unfit. */
+import type { Backup } from "../../data/backup/backup.js";
+import { collectContext } from "../../data/backup/context.js";
+import { storeAttempt, type Destination } from "../../data/backup/destination.js";
+import { stopIfAborted } from "../../data/backup/failure.js";
+import type { Transfer } from "../../data/backup/fetch.js";
+import { currentHash, fingerprintAt } from "../../data/backup/fingerprint.js";
+import { majorityAmong, type Majority } from "../../data/backup/majority.js";
+import { askMembers, lastResorts, NoSoundSource, type PassedOver, type Source } from "../../data/backup/source.js";
+import { readV2Part } from "../../data/backup/v2-part.js";
+import { writeBackup, type NewBackup } from "../../data/backup/write-backup.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { EtcdError } from "../../adapters/etcd/cluster.js";
+import { awaitedLater } from "../../base/files/write-stream.js";
+import type { World } from "../../world/world.js";
+import { compareSources, hasMajorityReached } from "./compare-sources.js";
+
+export interface BackupJob {
+  readonly spec: Spec;
+  readonly world: Pick<World, "cluster" | "authority" | "clock">;
+  readonly destination: Destination;
+  readonly caKeys: object | undefined;
+  readonly transfer: Transfer;
+}
+
+export interface Stored {
+  readonly backup: Backup;
+  readonly passedOver: readonly PassedOver[];
+}
+
+/** What the attempts for one backup have found out. */
+interface Findings {
+  /** The source of the present attempt. */
+  source?: string | undefined;
+  /** The sources of the attempts that have failed. */
+  readonly failed: Set<string | undefined>;
+  /** By name: members that are not shown to have the majority's data. */
+  readonly unfit: Map<string, PassedOver>;
+}
+
+const attempts = 3;
+
+/** @throws like `takeBackup` */
+export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<Stored> {
+  const candidates = job.spec.members.map(({ name, client }) => ({
+    name,
+    member: job.world.cluster.member(client.url),
+  }));
+  const findings: Findings = { failed: new Set(), unfit: new Map() };
+  for (let attempt = 1; ; attempt += 1) {
+    const answers = await askMembers(candidates);
+    try {
+      return await majorityAmong(answers)
+        .then((majority) => copyFromMajority(job, majority, findings))
+        .catch((error: unknown) => {
+          if (!allowStale || !(error instanceof NoSoundSource)) throw error;
+          return copyStale(job, lastResorts(answers), error, findings);
+        });
+    } catch (cause) {
+      stopIfAborted(job.transfer.signal);
+      if (!(cause instanceof EtcdError || cause instanceof RangeError)) throw cause;
+      findings.failed.add(findings.source);
+      if (attempt < attempts) continue;
+      const where = findings.source;
+      throw new QuorateError("E_SNAPSHOT", `the snapshot failed: ${cause.message}`, { where, cause });
+    }
+  }
+}
+
+/** The members hash their data during the transfer. The manifest is written only once the source agrees with them. */
+async function copyFromMajority(job: BackupJob, majority: Majority, findings: Findings): Promise<Stored> {
+  const { unfit } = findings;
+  const passedOver = (): PassedOver[] => [
+    ...majority.passedOver.filter(({ member }) => !unfit.has(member)),
+    ...unfit.values(),
+  ];
+  const source = takeNext(
+    majority.sources.filter(({ name }) => !unfit.has(name)),
+    findings,
+  );
+  if (source === undefined)
+    throw new NoSoundSource(
+      "E_CORRUPT",
+      "every member has a CORRUPT alarm or other data than the majority",
+      passedOver(),
+    );
+  const hash = awaitedLater(currentHash(source.member, majority.revision));
+  const comparing = awaitedLater(compareSources(majority, { source, hash }, job.world.clock));
+  const confirm = async (revision: bigint): Promise<void> => {
+    const agreement = await comparing;
+    for (const one of agreement.passedOver) unfit.set(one.member, one);
+    for (const { name } of agreement.agreeing) if (unfit.get(name)?.reason === "not-compared") unfit.delete(name);
+    if (!unfit.has(source.name) && !(await hasMajorityReached(majority, agreement, revision))) {
+      const message = `has revision ${revision}, which the majority does not have`;
+      unfit.set(source.name, { member: source.name, reason: "differs", message });
+    }
+    const fault = unfit.get(source.name);
+    if (fault !== undefined) throw new RangeError(`${fault.member} ${fault.message}`);
+  };
+  const early = awaitedLater(fingerprintAt(source.member, majority.revision, hash));
+  const backup = await copy(job, { source, early, confirm }, majority.serving);
+  return { backup, passedOver: passedOver() };
+}
+
+/** @throws the refusal when no member answers at all */
+async function copyStale(
+  job: BackupJob,
+  sources: readonly Source[],
+  refusal: NoSoundSource,
+  findings: Findings,
+): Promise<Stored> {
+  const source = takeNext(sources, findings);
+  if (source === undefined) throw refusal;
+  const early = awaitedLater(fingerprintAt(source.member, source.status.revision));
+  const backup = await copy(job, { source, early, stale: refusal.message }, sources);
+  return { backup, passedOver: refusal.passedOver.filter(({ member }) => member !== source.name) };
+}
+
+/** The first source that has not failed yet, or else the first. */
+function takeNext(sources: readonly Source[], findings: Findings): Source | undefined {
+  const source = sources.find(({ name }) => !findings.failed.has(name)) ?? sources[0];
+  findings.source = source?.name;
+  return source;
+}
+
+function copy(
+  { spec, world, destination, caKeys, transfer }: BackupJob,
+  from: Pick<NewBackup, "source" | "early" | "confirm" | "stale">,
+  answering: readonly Source[],
+): Promise<Backup> {
+  const now = world.clock.now();
+  const isStale = from.stale !== undefined;
+  return storeAttempt(destination, now, (name) => {
+    const backup: NewBackup = {
+      ...transfer,
+      ...from,
+      cluster: spec.name,
+      name,
+      takenAt: new Date(now).toISOString(),
+      caKeys,
+      v2: awaitedLater(readV2Part(spec, from.source)),
+      context: (pages) =>
+        collectContext({ spec, authority: world.authority, source: from.source, answering, pages, isStale }),
+    };
+    return writeBackup(destination.store, backup, destination.failures);
+  });
+}

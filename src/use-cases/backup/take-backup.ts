@@ -1,0 +1,65 @@
+/** Takes a backup. It changes nothing in the cluster, so it needs neither a plan nor the lock. */
+import type { Backup } from "../../data/backup/backup.js";
+import { caKeysOf } from "../../data/backup/context.js";
+import { prepareDestination } from "../../data/backup/destination.js";
+import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
+import type { Transfer } from "../../data/backup/fetch.js";
+import type { PassedOver } from "../../data/backup/source.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+import { explainSilence } from "../inspect/explain-silence.js";
+import { demandClient } from "../inspect/health.js";
+import { storeBackup } from "./store-backup.js";
+import { verifyBackup, type Verified } from "./verify-backup.js";
+
+export interface TakeOptions extends Transfer {
+  /** Whether to prove the backup. Default: as the cluster file says. */
+  readonly verify?: boolean | undefined;
+  /** When no member is known to have the cluster's data, copy one anyway. The manifest then has `stale`. */
+  readonly allowStale?: boolean | undefined;
+}
+
+export interface Taken {
+  /** With the copies that were stored, of which there is at least one. */
+  readonly backup: Backup;
+  /** Without the proof. */
+  readonly tookMs: number;
+  /** Vaults that did not get the backup. */
+  readonly failed: readonly VaultProblem[];
+  /** Vaults that did not show their last backup. The new backup hides this from later commands. */
+  readonly setBack: readonly VaultProblem[];
+  /** Members that were unfit as the source, such as one whose data differs. */
+  readonly passedOver?: readonly PassedOver[];
+  readonly verified: Verified | undefined;
+}
+
+type Needs = Pick<World, "cluster" | "authority" | "clock" | "backups" | "scratchEtcd">;
+
+/**
+ * Stream a snapshot from a member of the majority into every vault, and prove it. Retention is not applied.
+ * @throws QuorateErrors when no vault has the backup; QuorateError E_NO_QUORUM, E_CORRUPT, E_HASH_SPLIT, E_SNAPSHOT,
+ * E_BACKUP_KEY, E_INTERRUPTED
+ */
+export async function takeBackup(spec: Spec, world: Needs, options: TakeOptions = {}): Promise<Taken> {
+  const begun = world.clock.elapsed();
+  await demandClient(spec, world);
+  const store = await world.backups();
+  const caKeys = store.settings.caKey ? await caKeysOf(spec) : undefined;
+  const destination = await prepareDestination(store);
+  const job = { spec, world, destination, caKeys, transfer: options };
+  const { backup, passedOver } = await storeBackup(job, options.allowStale === true).catch(async (error: unknown) => {
+    throw await explainSilence(error, spec, world);
+  });
+  const failed = [...destination.failures].map(([vault, error]) => problemIn(vault, error));
+  const tookMs = Math.round(world.clock.elapsed() - begun);
+  const verified = (options.verify ?? store.settings.verify) ? await verifyBackup(world, backup, options) : undefined;
+  return { backup: withProofs(backup, verified), tookMs, failed, setBack: destination.setBack, passedOver, verified };
+}
+
+function withProofs(backup: Backup, verified: Verified | undefined): Backup {
+  const copies = backup.copies.map((copy) => ({
+    ...copy,
+    proof: verified?.proven.find(({ vault }) => vault === copy.vault.url),
+  }));
+  return { ...backup, copies, proof: verified?.proven[0] };
+}

@@ -1,0 +1,83 @@
+/** Proves a backup: reads every copy back from its vault, and restores it into a throw-away etcd. */
+import { join } from "node:path";
+import type { Backup, Copy } from "../../data/backup/backup.js";
+import { problemIn, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
+import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
+import type { Proof } from "../../data/backup/manifest.js";
+import { folderOf, partsOf, proofNumbers, proofOf } from "../../data/backup/names.js";
+import { checkPart } from "../../data/backup/parts.js";
+import { compareWithManifest } from "../../data/backup/proof.js";
+import { writeSigned } from "../../data/backup/signed.js";
+import { compareV2Keys, fetchV2Keys } from "../../data/backup/v2-part.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { V2Key } from "../../adapters/etcd/cluster.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { BackupWorld } from "../../world/world.js";
+
+export interface Verified {
+  readonly name: string;
+  /** The copies that restore, each with its measured times. */
+  readonly proven: readonly (Proof & { readonly vault: string })[];
+  /** Copies that are damaged or could not be checked, and results that could not be added to the catalogue. */
+  readonly problems: readonly VaultProblem[];
+}
+
+/**
+ * Copies with the same digests are restored only once. A verdict is added to the catalogue; a proof that could not be
+ * made, as without the key or without space, changes nothing there.
+ * @throws QuorateError E_INTERRUPTED
+ */
+export async function verifyBackup(world: BackupWorld, backup: Backup, transfer: Transfer = {}): Promise<Verified> {
+  const [store, { clock }, { name, manifest }] = [await world.backups(), world, backup];
+  const [proven, problems]: [Verified["proven"][number][], VaultProblem[]] = [[], []];
+  let restoring: Promise<number> | undefined;
+  async function restore(file: string, v2Keys: readonly V2Key[] | undefined): Promise<number> {
+    transfer.progress?.(0, undefined, `restoring into a throw-away etcd ${manifest.version}`);
+    const begun = clock.elapsed();
+    const scratch = await world.scratchEtcd(file, manifest.version, [], [], v2Keys);
+    const tookMs = clock.elapsed() - begun;
+    try {
+      await compareWithManifest(scratch.member, manifest, file);
+      if (v2Keys !== undefined) await compareV2Keys(scratch.member, v2Keys, () => clock.elapsed() - begun);
+    } finally {
+      await scratch.stop();
+    }
+    return tookMs;
+  }
+  async function measure(copy: Copy, file: string): Promise<Omit<Proof, "at">> {
+    const [objects, only] = [await copy.vault.list(folderOf(name)), { ...backup, copies: [copy] }];
+    const lost = partsOf(manifest).find((part) => !objects.some((object) => object.name === part.name));
+    if (lost !== undefined) throw new QuorateError("E_BACKUP_DAMAGED", `${lost.name} is missing`);
+    if (manifest.parts.caKeys !== undefined) await checkPart(copy.vault, manifest.parts.caKeys);
+    const begun = clock.elapsed();
+    await readContext(store, only);
+    const v2Keys = await fetchV2Keys(store, only);
+    await fetchSnapshot(store, only, file, transfer);
+    const fetchMs = Math.round(clock.elapsed() - begun);
+    return { fetchMs, rtoMs: fetchMs + Math.round(await (restoring ??= restore(file, v2Keys))) };
+  }
+  async function record({ vault }: Copy, proof: Proof): Promise<void> {
+    const [last = 0] = proofNumbers(await vault.list(folderOf(name)));
+    await writeSigned(store, vault, proofOf(name, last + 1), proof);
+  }
+  for (const copy of backup.copies) {
+    stopIfAborted(transfer.signal);
+    const result = await inWorkFolder((folder) => measure(copy, join(folder, "snapshot.db"))).catch((error: Error) => {
+      const ofDisk =
+        "syscall" in error && new QuorateError("E_SCRATCH_ETCD", `the work folder failed: ${error.message}`);
+      const problem = problemIn(copy.vault, ofDisk || error);
+      problems.push(problem);
+      const isVerdict = problem.code === "E_BACKUP_DAMAGED" || problem.code === "E_BACKUP_PROOF";
+      return isVerdict ? { failure: problem.message, fetchMs: 0, rtoMs: 0 } : undefined;
+    });
+    if (result === undefined) continue;
+    const proof = { at: new Date(clock.now()).toISOString(), ...result };
+    if (proof.failure === undefined) proven.push({ vault: copy.vault.url, ...proof });
+    if (!backup.signed) continue;
+    await record(copy, proof).catch((error: unknown) => {
+      const problem = problemIn(copy.vault, error);
+      problems.push({ ...problem, message: `the result of the proof was not recorded: ${problem.message}` });
+    });
+  }
+  return { name, proven, problems };
+}

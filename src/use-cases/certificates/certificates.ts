@@ -1,0 +1,143 @@
+/** Every certificate of a cluster, wherever it is: in the operator's store, on the hosts, and on the wire. */
+import type { X509Certificate } from "node:crypto";
+import { trustPaths } from "../../engine/observe/question.js";
+import { judgeAll } from "../../engine/observe/observe.js";
+import type { HostObservation } from "../../adapters/host/host.js";
+import { chainTo } from "../../adapters/pki/chain.js";
+import { factsOf } from "../../adapters/pki/inspect.js";
+import { pkiFolder } from "../../adapters/pki/files.js";
+import { issuedClients } from "../../adapters/pki/issued-clients.js";
+import { certificatesIn, commonNameOf } from "../../adapters/pki/pem.js";
+import { readRevocations, type RevokedCertificate } from "../../adapters/pki/revocation-record.js";
+import { servedCertificate } from "../../adapters/pki/served.js";
+import type { CertificateRow, Certificates } from "./certificate-rows.js";
+import { observeHosts, textOn } from "../change/observe-hosts.js";
+import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+
+/** One PEM text and where it was seen. */
+interface FoundCertificate {
+  readonly use: string;
+  readonly place: string;
+  readonly pem: string;
+}
+
+/** Milliseconds for one listener to show its certificate. */
+const dialDeadline = 3_000;
+
+const here = "this machine";
+
+/** Every certificate that can be seen now, one row each. Hosts and listeners that do not answer are in the remarks. */
+export async function collectCertificates(spec: Spec, world: World): Promise<Certificates> {
+  const [stored, hosts, wire] = await Promise.all([inStore(spec, world), onHosts(spec, world), onTheWire(spec, world)]);
+  const trusted = await world.authority.trusted();
+  const trustedCertificates = trusted === undefined ? [] : certificatesIn(trusted, "ca");
+  const rows = merge([...stored, ...hosts.certificates, ...wire.certificates], trustedCertificates, world.clock.now());
+  const { revoked, list } = readRevocations(pkiFolder(spec));
+  const crlRemarks =
+    list === undefined
+      ? []
+      : [
+          `CRL: number ${list.number}, ${list.serials.length} serial${list.serials.length === 1 ? "" : "s"}, until ${list.to.slice(0, 10)}`,
+        ];
+  return {
+    rows: rows.map((row) => withRevocation(row, revoked)),
+    remarks: [...hosts.remarks, ...wire.remarks, ...crlRemarks],
+  };
+}
+
+function withRevocation(row: CertificateRow, revoked: readonly RevokedCertificate[]): CertificateRow {
+  const entry = revoked.find(({ serial }) => serial === row.serial);
+  return entry === undefined ? row : { ...row, revoked: { at: entry.at, reason: entry.reason } };
+}
+
+async function inStore(spec: Spec, { authority }: World): Promise<FoundCertificate[]> {
+  const certificates: FoundCertificate[] = [];
+  const note = (use: string, pem: string | undefined): void => {
+    if (pem !== undefined) certificates.push({ use, place: here, pem });
+  };
+  note("ca", await authority.trusted());
+  for (const { name } of spec.members) {
+    const files = (await authority.stored(name))?.files ?? [];
+    for (const use of ["server", "peer"] as const) {
+      const file = files.find((candidate) => candidate.name === `${use}.pem`);
+      if (file !== undefined) note(`${name} ${use}`, Buffer.from(await file.bytes()).toString("utf8"));
+    }
+  }
+  const client = await authority.storedClient();
+  note("client root", client?.cert);
+  note("peer probe", client?.probe?.cert);
+  for (const { name, cert, isCurrent } of await issuedClients(spec)) if (isCurrent) note(`client ${name}`, cert);
+  return certificates;
+}
+
+async function onHosts(spec: Spec, world: World): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+  const hosts = await observeHosts(spec, world);
+  const unreachable = Object.entries(hosts).flatMap(([name, host]) =>
+    host.reach === "unreachable" ? [`${name}: ${host.error.message}`] : [],
+  );
+  const wrong = Object.entries(judgeAll(spec, world, hosts, world.clock.now())).flatMap(([name, { reasons }]) =>
+    reasons.map((reason) => `${name}: ${reason}`),
+  );
+  return {
+    certificates: spec.members.flatMap((member) => ofHost(spec, member, hosts[member.name])),
+    remarks: [...unreachable, ...wrong],
+  };
+}
+
+function ofHost(spec: Spec, member: MemberSpec, host: HostObservation | undefined): FoundCertificate[] {
+  const { texts } = trustPaths(spec, member);
+  const uses = { ca: "ca", server: `${member.name} server`, peer: `${member.name} peer` } as const;
+  return (["ca", "server", "peer"] as const).flatMap((part) => {
+    const pem = textOn(host, texts[part]);
+    return pem === undefined ? [] : [{ use: uses[part], place: `on ${member.name}`, pem }];
+  });
+}
+
+async function onTheWire(spec: Spec, world: World): Promise<{ certificates: FoundCertificate[]; remarks: string[] }> {
+  const client = await world.authority.storedClient();
+  const probe = client === undefined ? undefined : { ca: client.ca, ...(client.probe ?? client) };
+  const listeners = spec.members.flatMap((member): [string, Endpoint, typeof probe][] => [
+    [`${member.name} server`, member.client, client],
+    [`${member.name} peer`, member.peer, probe],
+  ]);
+  const looks = await Promise.all(
+    listeners.map(async ([use, { address, port, url }, identity]) => ({
+      use,
+      url,
+      served: await servedCertificate(address, port, identity, dialDeadline, await pathTo(world, address, port)),
+    })),
+  );
+  return {
+    certificates: looks.flatMap(({ use, url, served }) =>
+      served.chain.length === 0 ? [] : [{ use, place: url, pem: served.chain.join("\n") }],
+    ),
+    remarks: looks.flatMap(({ url, served }) => (served.reason === undefined ? [] : [`${url}: ${served.reason}`])),
+  };
+}
+
+/** A local socket that leads to the listener. undefined: connect directly, which fails if there is no route. */
+const pathTo = async ({ through }: World, host: string, port: number): Promise<string | undefined> =>
+  through?.({ host, port }).catch(() => undefined);
+
+/** One row per certificate, by its fingerprint. In a PEM text with a leaf, the others only complete the chain. */
+function merge(
+  certificates: readonly FoundCertificate[],
+  trustedCertificates: readonly X509Certificate[],
+  now: number,
+): CertificateRow[] {
+  const rows = new Map<string, CertificateRow>();
+  for (const { use, place, pem } of certificates) {
+    const all = certificatesIn(pem, place);
+    const [leaf, ...between] = all;
+    for (const certificate of use === "ca" ? all : leaf === undefined ? [] : [leaf]) {
+      const facts = factsOf(certificate, now);
+      const known = rows.get(facts.fingerprint);
+      const anchor = trustedCertificates.some(({ fingerprint256 }) => fingerprint256 === certificate.fingerprint256);
+      const chain = (anchor ? [certificate] : chainTo(trustedCertificates, certificate, between))?.map(commonNameOf);
+      const places = [...new Set([...(known?.places ?? []), place])];
+      rows.set(facts.fingerprint, { use, chain, ...known, ...facts, places });
+    }
+  }
+  return [...rows.values()];
+}

@@ -1,0 +1,43 @@
+/** Survey and plan, and repeat that while the problems may end within seconds. */
+import { parseJournal } from "../../engine/apply/journal.js";
+import type { Ledger } from "../../adapters/records/ledger.js";
+import { isTransient, type Plan } from "../../engine/plan/plan.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+import { planOf, survey, type PlanOptions, type Survey } from "./survey.js";
+
+/** Milliseconds between two surveys while members start or catch up. */
+const pauseMs = 3_000;
+const mostSurveys = 5;
+
+/** @param closer adds to each survey what only this plan needs */
+export async function settledPlan(
+  spec: Spec,
+  world: World,
+  options: PlanOptions = {},
+  closer: (surveyed: Survey) => Promise<Survey> = async (surveyed) => surveyed,
+): Promise<{ readonly surveyed: Survey; readonly plan: Plan }> {
+  for (let surveys = 1; ; surveys += 1) {
+    const found = await closer(await survey(spec, world, options.goal));
+    const surveyed = { ...found, past: await pastMembers(options.remove ?? [], world.ledger) };
+    const plan = planOf(surveyed, options);
+    if (surveys >= mostSurveys || !isTransient(plan)) return { surveyed, plan };
+    await world.clock.sleep(pauseMs);
+  }
+}
+
+/**
+ * The words that name earlier members, by the journals of this operator's runs.
+ * @param words names or IDs of members; an ID is known from the command that removed the member
+ */
+async function pastMembers(words: readonly string[], ledger: Ledger): Promise<string[]> {
+  const found = new Set<string>();
+  for (const run of words.length === 0 ? [] : await ledger.runs()) {
+    const [begun] = parseJournal(await ledger.read(run), run);
+    if (begun?.type !== "run-started") continue;
+    const removes = begun.plan.stages.some(({ steps }) => steps.some(({ kind }) => kind === "remove-member"));
+    const known = [...Object.keys(begun.plan.before.members), ...(removes ? begun.command.split(/[\s=]/) : [])];
+    for (const word of words) if (known.includes(word)) found.add(word);
+  }
+  return [...found];
+}

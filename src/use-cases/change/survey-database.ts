@@ -1,0 +1,107 @@
+/** Add to a survey what maintaining the database needs. Only the members' API is asked. */
+import { QuorateError } from "../../base/errors/errors.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
+import { isTight } from "../../engine/observe/database.js";
+import { endpointsIn, servingUrl } from "../../engine/observe/observation.js";
+import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
+import { noUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
+import type { Survey } from "./survey.js";
+import type { World } from "../../world/world.js";
+
+export interface DatabaseSurveyOptions {
+  readonly force?: boolean;
+  /** Number of the newest revisions to keep. */
+  readonly keep?: bigint;
+  /** Revision up to which to compact. */
+  readonly revision?: bigint;
+  /** Name of the member to rebuild. */
+  readonly rebuild?: string;
+}
+
+/** Timeout of one request in milliseconds. */
+const deadline = 5_000;
+
+/**
+ * Changes nothing. The result is reused when the plan is made again under the lock.
+ * @throws QuorateError E_USAGE for a revision that has not been written yet, or a member that the file does not name
+ */
+export async function surveyDatabase(surveyed: Survey, world: World, options: DatabaseSurveyOptions): Promise<Survey> {
+  const { force = false, rebuild = "" } = options;
+  const [history, suspicion] = await Promise.all([
+    historyOf(surveyed, world, options),
+    rebuild === "" ? undefined : suspicionOf(surveyed, world, rebuild, force),
+  ]);
+  return { ...surveyed, upkeep: { ...noUpkeep, force, rebuild, ...history, ...suspicion } };
+}
+
+async function historyOf(
+  { observation, spec }: Survey,
+  world: World,
+  { keep, revision }: DatabaseSurveyOptions,
+): Promise<Pick<Upkeep, "compactTo" | "compacted" | "tight"> | undefined> {
+  if (keep === undefined && revision === undefined) return undefined;
+  const serving = spec.members.flatMap((member) => {
+    const { name } = member;
+    const endpoint = observation.etcd[name];
+    const url = servingUrl(observation, member);
+    return endpoint?.state === "serving" ? [{ name, url, status: endpoint.status }] : [];
+  });
+  const newest = serving.reduce((most, { status }) => (status.revision > most ? status.revision : most), 0n);
+  if (revision !== undefined && revision > newest)
+    throw new QuorateError("E_USAGE", `revision ${revision} has not been written yet; the newest is ${newest}`, {
+      expected: `at most ${newest}`,
+      found: String(revision),
+    });
+  const to = revision ?? newest - (keep ?? 0n);
+  if (to <= 1n) return { compactTo: "", compacted: false, tight: [] };
+  const statuses = await Promise.all(
+    serving.map(({ url }) => world.cluster.member(url).isCompacted(to, deadline).catch(ifEtcdFails(false))),
+  );
+  const compacted = statuses.length > 0 && statuses.every(Boolean);
+  const tight = compacted ? serving.filter(({ status }) => isTight(status)).map(({ name }) => name) : [];
+  return { compactTo: String(to), compacted, tight };
+}
+
+async function suspicionOf(
+  { spec, observation }: Survey,
+  world: World,
+  rebuild: string,
+  force: boolean,
+): Promise<Pick<Upkeep, "condemned" | "cleared" | "doubt">> {
+  if (!spec.members.some(({ name }) => name === rebuild))
+    throw new QuorateError("E_USAGE", `the file has no member ${rebuild}`, {
+      expected: spec.members.map(({ name }) => name).join(", "),
+      found: rebuild,
+    });
+  const { members } = endpointsIn(spec, observation);
+  const others = members.filter(({ name }) => name !== rebuild && observation.etcd[name]?.state === "serving");
+  const [all, rest] = await Promise.all([
+    compareHashes({ members }, world.cluster, world.clock),
+    compareHashes({ members: others }, world.cluster, world.clock),
+  ]);
+  // An alarm may name no member, or the wrong one: the leader reports every member that differs from itself.
+  const cleared = all.agreeing;
+  const leader = spec.members.find(
+    ({ name }) => name !== rebuild && all.odd.includes(name) && leads(observation.etcd[name]),
+  );
+  const decided = all.majority && !cleared.includes(rebuild);
+  const doubt =
+    decided && leader !== undefined
+      ? `the leader ${leader.name}, whose data it would copy, differs from the majority too: rebuild ${leader.name} first`
+      : decided || rest.verdict === "equal"
+        ? ""
+        : describeDoubt(rest);
+  return { condemned: [...all.odd, ...(force ? [rebuild] : [])], cleared, doubt };
+}
+
+const leads = (endpoint: Survey["observation"]["etcd"][string] | undefined): boolean =>
+  endpoint?.state === "serving" && endpoint.status.leaderId === endpoint.status.memberId;
+
+function describeDoubt({ verdict, members }: HashComparison): string {
+  if (members.length === 0) return "no other member serves, so there is no source for the data";
+  if (verdict === "open") {
+    const reasons = members.flatMap(({ name, why }) => (why === undefined ? [] : [`${name}: ${why}`]));
+    return ["the other members could not be compared with each other", ...reasons].join("; ");
+  }
+  return "the other members do not have the same data either, so it is unknown which is right";
+}

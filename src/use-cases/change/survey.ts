@@ -1,0 +1,269 @@
+/** The survey: an observation, the version to use, and what else planning needs. */
+import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
+import type { Formed } from "../../adapters/records/ledger.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { laterRun, laterRunProblem, type LaterRun } from "./later-run.js";
+import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
+import { awaitedMembers, nameOf, readListing } from "../../engine/observe/member-list.js";
+import type { Facts } from "../../engine/observe/facts.js";
+import { reachableHost, type Observation, servingIn } from "../../engine/observe/observation.js";
+import { observe } from "../../engine/observe/observe.js";
+import { presentConfigs } from "../../engine/observe/present-configs.js";
+import { versionIn } from "../../engine/observe/unit-flags.js";
+import type { Expectation } from "../../engine/conformance/expectation.js";
+import { deviationsFrom } from "../../engine/conformance/judge.js";
+import { problemsOf } from "../../engine/conformance/problems.js";
+import { unexpectedMembersIn } from "../../engine/conformance/unexpected-members.js";
+import { converge } from "../../engine/plan/converge.js";
+import { goals } from "../../engine/plan/goals/goals.js";
+import { disconnectedMembers } from "../../engine/plan/disconnected.js";
+import { hazards } from "../../engine/plan/hazards.js";
+import { closedPortHazards } from "../../engine/plan/hazards/closed-ports.js";
+import { loggedInputHazards } from "../../engine/plan/hazards/logged-input.js";
+import { installHazards } from "../../engine/plan/hazards/machine.js";
+import { isEmpty, refused, type Goal, type Plan, type Problem } from "../../engine/plan/plan.js";
+import { withUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
+import { oldestFirst } from "../../base/versions/versions.js";
+import type { PlanRequest } from "../../engine/plan/request.js";
+import { resultOf, type Restoration } from "../../engine/plan/restoration.js";
+import { withFormer, withPlaces } from "../../cluster-file/former-members.js";
+import { rememberTrust } from "./remember-trust.js";
+import { findUpgradePath, type UpgradePath } from "./upgrade.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
+
+export interface Survey {
+  /** The cluster file's spec, with the former members and places of the operator's records. */
+  readonly spec: Spec;
+  readonly observation: Observation;
+  /** @deprecated Use `observation`. */
+  readonly seen: Observation;
+  readonly version: string;
+  /** Where the version comes from, in words. */
+  readonly versionSource: string;
+  /** Versions whose releases were looked for on the hosts. */
+  readonly versions: readonly string[];
+  /** The versions on the upgrade path, the target last. */
+  readonly hops: readonly string[];
+  readonly formed: Formed | undefined;
+  /** The version that the members ran last, by their units or the operator's records. */
+  readonly from: string | undefined;
+  /** Labels of the snapshots saved within the last hour. */
+  readonly saved: readonly string[];
+  readonly warnings: readonly string[];
+  /** Warnings about the upgrade path. */
+  readonly pathWarnings: readonly Problem[];
+  /** @deprecated Use `pathWarnings`. */
+  readonly told: readonly Problem[];
+  /** Why there is no upgrade path to the version; undefined when there is one. */
+  readonly blocked: UpgradePath["blocked"];
+  /** Another operator's run that is later than this operator's last. */
+  readonly later?: LaterRun | undefined;
+  /** What is to be restored, for that goal. */
+  readonly restoration?: Restoration | undefined;
+  /** The case, for a recovery. */
+  readonly diagnosis?: Diagnosis | undefined;
+  /** Result of the database survey, for goals that maintain the database. */
+  readonly upkeep?: Upkeep | undefined;
+  /** The members are about to be adopted. */
+  readonly adopts?: true;
+  /** Members to remove that the operator's journals show as earlier members. */
+  readonly past?: readonly string[];
+}
+
+type Choices =
+  | ("goal" | "moveAside" | "replaceData" | "downtime" | "versionGiven" | "dropOldCa" | "closePlaintext" | "only")
+  | "fault"
+  // Pass the same suffix when planning again.
+  | "suffix";
+
+/** What the operator requests and allows. */
+export interface PlanOptions extends Partial<Pick<PlanRequest, Choices>> {
+  /** Unexpected members that are to be removed: as `quorate status` names them, or their IDs in hex. */
+  readonly remove?: readonly string[];
+}
+
+/** Milliseconds for which a saved snapshot replaces a new one. */
+const freshFor = 3_600_000;
+
+/**
+ * Observe the cluster; for a goal that clears the hosts, also every other place that was ever used. Never changes
+ * anything on a host. @throws QuorateError E_RELEASE_* when no version can be chosen
+ */
+export async function survey(fileSpec: Spec, world: World, goal: Goal = "running"): Promise<Survey> {
+  const { ledger } = world;
+  const clears = goals[goal].clearsHosts === true;
+  const [chosen, formed, knownMembers, places, unexpected, snapshots] = await Promise.all([
+    ledger.chosenVersion(),
+    ledger.formed(),
+    ledger.knownMembers(),
+    clears ? ledger.places() : [],
+    goals[goal].stopsMembers === true ? ledger.unexpectedMembers() : undefined,
+    ledger.snapshots(),
+  ]);
+  const known = clears ? withPlaces(fileSpec, knownMembers, places) : withFormer(fileSpec, knownMembers);
+  const spec = { ...known, unexpected };
+  const saved = snapshots.filter(({ at }) => world.clock.now() - at < freshFor).map(({ label }) => label);
+  const remembered = formed?.version ?? chosen;
+  const first = [fileSpec.etcd.version ?? remembered].filter((one) => one !== undefined);
+  const observation = await observe(spec, world, first);
+  await rememberTrust(spec, world, observation);
+  const statuses = servingIn(observation.etcd).map(({ status }) => status);
+  const running = oldestFirst(statuses.map((status) => status.version));
+  const inUnits = running.length > 0 ? undefined : versionInUnits(fileSpec, observation, formed);
+  const from = inUnits ?? formed?.version;
+  const { version, source, warnings } =
+    versionNamed(fileSpec.etcd.version, "the cluster file") ??
+    versionNamed(running.at(-1), "what the cluster runs") ??
+    versionNamed(inUnits, "what the members' units start") ??
+    versionNamed(remembered, "chosen before") ??
+    (await world.release.newest(firstArch(observation)));
+  const before = running.length > 0 ? running : [from ?? version];
+  const upgradePath = before.every((one) => one === version)
+    ? { hops: [version], blocked: undefined, pathWarnings: [] }
+    : await findUpgradePath(spec, before, statuses[0]?.revision, version, firstArch(observation), world.release);
+  const versions = [...new Set([version, ...upgradePath.hops, ...before])];
+  const more = versions.some((one) => !first.includes(one)) && mayHoldReleases(spec, observation);
+  const latest = more ? await observe(spec, world, versions) : observation;
+  const present = { ...spec, presentConfigs: presentConfigs(spec, latest) };
+  return {
+    spec: withUnexpected(clears ? withVacated(present, factsOf(spec, latest, versions, formed)) : present, latest),
+    observation: latest,
+    seen: latest,
+    version,
+    versionSource: source,
+    versions,
+    ...upgradePath,
+    told: upgradePath.pathWarnings,
+    ...{ formed, from },
+    saved: [...new Set(saved)].sort(),
+    warnings,
+    later: await laterRun(spec, world, observation),
+  };
+}
+
+/** Members that are listed now are still known after those that list them have stopped. */
+const withUnexpected = (spec: Spec, observation: Observation): Spec =>
+  spec.unexpected === undefined
+    ? spec
+    : { ...spec, unexpected: [...readListing(spec, observation).unexpectedMembers.values()] };
+
+/**
+ * The newest version that the units of members with data start. The records may be older: they get the version only at
+ * the end of a run in which everything succeeded.
+ */
+function versionInUnits(spec: Spec, observation: Observation, formed: Formed | undefined): string | undefined {
+  const facts = factsOf(spec, observation, [], formed);
+  if (facts.formed === "no") return undefined;
+  const started = spec.members.filter(({ name }) => facts.members[name]?.data === "ours");
+  const texts = started.map(({ name, paths }) => reachableHost(observation, name)?.texts[paths.unit] ?? "");
+  return oldestFirst(texts.flatMap((text) => versionIn(text) ?? [])).at(-1);
+}
+
+/** A host may still hold files of a former member that has no facts, so such a member becomes a place. */
+function withVacated(spec: Spec, { members }: Facts): Spec {
+  const isMember = ({ name }: MemberSpec): boolean => members[name] !== undefined;
+  const left = spec.former.filter((member) => !isMember(member));
+  return { ...spec, former: spec.former.filter(isMember), places: [...(spec.places ?? []), ...left] };
+}
+
+/** Whether a host has a folder for binaries. Without one, no host is observed again for its releases. */
+const mayHoldReleases = (spec: Spec, observation: Observation): boolean =>
+  spec.members.some(({ name, paths }) => reachableHost(observation, name)?.stats[paths.binaries] !== undefined);
+
+interface VersionChoice {
+  readonly version: string;
+  /** Where the version comes from, in words. */
+  readonly source: string;
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Without a version in the cluster file, a running cluster keeps its version, whatever was chosen for it earlier.
+ * Members that run different versions are the result of an interrupted run. They go to the newest of these versions,
+ * since a downgrade has to be enabled in etcd and is done only on request.
+ */
+const versionNamed = (version: string | undefined, source: string): VersionChoice | undefined =>
+  version === undefined ? undefined : { version, source, warnings: [] };
+
+function firstArch(observation: Observation): string {
+  for (const host of Object.values(observation.hosts)) if (host.reach === "reachable") return host.arch;
+  const failure = Object.values(observation.hosts).find((host) => host.reach === "unreachable");
+  if (failure?.reach === "unreachable") throw failure.error;
+  throw new QuorateError("E_HOST_UNREACHABLE", "no host can be reached");
+}
+
+/** Whether members read a CRL, from the operator's records unless the cluster file sets it. */
+const withRevocation = (spec: Spec, { revokes }: Observation): Spec => ({
+  ...spec,
+  tls: spec.tls && { ...spec.tls, revokes },
+});
+
+/** Pure: the same survey and options give the same plan. */
+export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
+  const { observation, version, versions, hops, formed, from, saved, warnings, blocked, upkeep } = surveyed;
+  const spec = withRevocation(surveyed.spec, observation);
+  const goal = options.goal ?? "running";
+  const moveAside = options.moveAside ?? [];
+  const facts = withUpkeep(factsOf(spec, observation, versions, formed, saved), upkeep);
+  const clusterId =
+    resultOf(surveyed.restoration)?.clusterId ?? (facts.formed === "no" ? plannedClusterId(spec) : facts.formed);
+  const pathWarnings: Problem[] = warnings.map((message) => ({
+    ...{ code: "E_VERSION_RISKY", member: undefined, message, severity: "warn" },
+  }));
+  const { fulfilsFile, unmended } = goals[goal];
+  if (fulfilsFile === true) pathWarnings.push(...surveyed.pathWarnings);
+  if (blocked !== undefined && fulfilsFile === true)
+    pathWarnings.push({ code: "E_HOPS", member: undefined, ...blocked, severity: "refuse" });
+  const listing = readListing(spec, observation);
+  const request: PlanRequest = {
+    ...{ spec, goal, version, clusterId, hops, moveAside, upkeep, from },
+    replaceData: options.replaceData ?? [],
+    remove: (options.remove ?? []).map((word) => nameOf(word, listing)),
+    restoration: surveyed.restoration,
+    diagnosis: surveyed.diagnosis,
+    past: surveyed.past ?? [],
+    awaited: awaitedMembers(spec, listing),
+    downtime: options.downtime ?? false,
+    versionGiven: options.versionGiven ?? false,
+    trustAnchors: observation.trustAnchors,
+    dropOldCa: options.dropOldCa ?? false,
+    closePlaintext: options.closePlaintext ?? false,
+    only: options.only,
+    fault: options.fault,
+    suffix: options.suffix ?? new Date(observation.at).toISOString().replace(/[:.]/g, "-"),
+  };
+  const context = { spec, request, goal, version, clusterId, observation, facts, moveAside };
+  const ownership = { recordedClusterId: formed?.clusterId, adopts: surveyed.adopts };
+  const found = [...pathWarnings, ...hazards({ ...context, ...ownership })];
+  const free = converge(request, facts, found);
+  const unfit = [...installHazards(context, free), ...loggedInputHazards(context, free)];
+  const planned = unfit.length === 0 ? free : converge(request, facts, [...found, ...unfit]);
+  const later = surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(surveyed.later);
+  const closed = closedPortHazards(context, planned);
+  const stuck = [...(unmended?.(spec, observation, planned) ?? []), ...disconnectedMembers(observation, planned)];
+  const plan = { ...planned, problems: [...planned.problems, ...closed, ...stuck, ...later] };
+  if (refused(plan) || !isEmpty(plan)) return plan;
+  const evidence = {
+    observation,
+    unexpectedMembers: unexpectedMembersIn(spec, observation),
+    differing: upkeep?.condemned,
+  };
+  const deviations = deviationsFrom(expectationOf(surveyed, options), evidence);
+  return { ...plan, problems: [...plan.problems, ...problemsOf(deviations, plan.problems)] };
+}
+
+/** What the cluster is compared with when no step is planned, and at the end of a run. */
+export const expectationOf = (surveyed: Survey, { goal = "running", only, remove }: PlanOptions): Expectation => ({
+  ...{
+    spec: surveyed.spec,
+    goal,
+    version: surveyed.version,
+    only,
+    givenUp: remove?.map((word) => nameOf(word, readListing(surveyed.spec, surveyed.observation))),
+  },
+  restored: resultOf(surveyed.restoration),
+  recovered: surveyed.diagnosis,
+  clusterId: surveyed.formed?.clusterId,
+  ...{ rebuild: surveyed.upkeep?.rebuild, compactTo: surveyed.upkeep?.compactTo },
+});

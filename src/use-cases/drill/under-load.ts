@@ -1,0 +1,67 @@
+/** Performs the stages of a drill while clients use the cluster. */
+import type { Ending, Report, StagesResult } from "../../engine/apply/apply.js";
+import { failureOf } from "../../engine/apply/step-events.js";
+import type { Deviation } from "../../engine/conformance/deviation.js";
+import type { DrillEvidence } from "../../diagnosis/drill/report.js";
+import type { Workload } from "../../diagnosis/drill/clients/workload.js";
+import { changeName, defaultLimits, type Verdict } from "../../diagnosis/drill/verdict.js";
+import { adviceWord } from "../../base/errors/advice.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import type { DrillReport } from "../../adapters/records/drill-report.js";
+import type { Clock } from "../../base/time/clock.js";
+
+/** Milliseconds for which the clients run before the fault, and after the member is back. */
+const calmMs = 3_000;
+/** Milliseconds after the control interval, so that no stall of the fault begins in it. */
+const gapMs = 500;
+
+/** No stage is performed unless the cluster serves the clients first. That is a failed run, with E_DRILL. */
+export async function underLoad(
+  start: () => Promise<Workload>,
+  stages: () => Promise<StagesResult>,
+  clock: Clock,
+): Promise<StagesResult & { readonly clients: Verdict | undefined }> {
+  let load: Workload | undefined;
+  let result: StagesResult;
+  let clients: Verdict | undefined;
+  try {
+    load = await start();
+    await load.control(calmMs);
+    await clock.sleep(gapMs);
+    if (load.acknowledged < defaultLimits.perInterval)
+      throw new QuorateError("E_DRILL", `only ${load.acknowledged} writes were acknowledged before the fault`);
+    result = await load.during(changeName, () => stages().finally(() => clock.sleep(calmMs)));
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error;
+    result = { outcome: "failed", failure: failureOf(error), stagesDone: 0 };
+  } finally {
+    clients = await load?.stop();
+  }
+  return { ...result, clients };
+}
+
+/** Failures of the cluster. Others, such as a broken SSH connection, show nothing about it. */
+const ofCluster: readonly ErrorCode[] = ["E_MEMBER_FAILED", "E_NO_EFFECT", "E_NOT_CONNECTED", "E_NO_QUORUM"];
+
+const inWords = ({ member = "the cluster", expected, found }: Deviation): string =>
+  `${member}: expected ${expected}, found ${found}`;
+
+/** What the end of the run adds to the evidence of its drill. */
+export function endOfRun({
+  failure,
+  deviations,
+}: Pick<Report, "failure" | "deviations">): Pick<DrillEvidence, "troubles" | "doubts"> {
+  const troubles = deviations.filter(({ unknown }) => unknown !== true).map(inWords);
+  const doubts = deviations.filter(({ unknown }) => unknown === true).map(inWords);
+  if (failure !== undefined) (ofCluster.includes(failure.code) ? troubles : doubts).push(failure.message);
+  return { troubles, doubts };
+}
+
+/** How the run of a drill ends in its journal: as "done" only when the drill has held. */
+export function endOfDrill({ outcome, failure }: Ending, { run, verdict, findings }: DrillReport): Ending {
+  if (verdict === "held" || failure !== undefined) return { outcome, failure };
+  if (verdict === "inconclusive") return { outcome: outcome === "done" ? "degraded" : outcome, failure };
+  const message = `the drill was violated: ${findings.map(({ kind }) => kind).join(", ")}`;
+  const next = `read the findings with \`quorate drills ${adviceWord(run)}\`, and run \`quorate status\``;
+  return { outcome: "failed", failure: failureOf(new QuorateError("E_DRILL_VIOLATED", message, { next })) };
+}

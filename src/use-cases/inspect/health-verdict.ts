@@ -1,0 +1,28 @@
+/** The verdict on a health check that has failed. It uses only the members' API, so that it waits for no host. */
+import type { Spec } from "../../cluster-file/spec.js";
+import { endpointAfter } from "../../engine/observe/failed-request.js";
+import type { Health } from "../../engine/observe/health.js";
+import type { EndpointObservation } from "../../engine/observe/observation.js";
+import { observeEndpoint, withPublished } from "../../engine/observe/observe.js";
+import { judgeCluster } from "../../engine/observe/verdict/judge-cluster.js";
+import { observeAnswers } from "../../engine/observe/verdict/observe-answers.js";
+import type { ClusterVerdict } from "../../engine/observe/verdict/verdict.js";
+import type { World } from "../../world/world.js";
+
+/** @param deadline milliseconds per request */
+export async function verdictOnHealth(
+  spec: Spec,
+  api: Pick<World, "cluster" | "authority" | "clock">,
+  { members }: Health,
+  deadline?: number,
+): Promise<ClusterVerdict> {
+  const endpoints = await Promise.all(
+    members.map(async ({ name, url, unreached }): Promise<[string, EndpointObservation]> => {
+      if (unreached !== undefined) return [name, endpointAfter(unreached)];
+      const endpoint = await observeEndpoint(api.cluster.member(url), deadline);
+      return [name, endpoint.state === "serving" ? { ...endpoint, url } : endpoint];
+    }),
+  );
+  const answered = { at: api.clock.now(), hosts: {}, trust: {}, etcd: Object.fromEntries(endpoints) };
+  return judgeCluster(await observeAnswers(spec, api, await withPublished(spec, api, answered), deadline));
+}

@@ -1,0 +1,93 @@
+/** Diagnose a cluster, and plan the change that its case needs. */
+import type { Spec } from "../../cluster-file/spec.js";
+import { factsOf } from "../../engine/observe/facts-of.js";
+import { reachableHost, servingIn } from "../../engine/observe/observation.js";
+import { isFenced } from "../../engine/observe/recovery-record.js";
+import { isTransient, refused, type Plan } from "../../engine/plan/plan.js";
+import { restoreFolders } from "../../engine/plan/restoration.js";
+import { revisionAfter } from "../../engine/plan/revision-bump.js";
+import { diagnose } from "../../engine/recovery/diagnose.js";
+import type { Diagnosed, Diagnosis } from "../../engine/recovery/diagnosis.js";
+import { versionOf, type RecoveryOptions, type Situation } from "../../engine/recovery/situation.js";
+import type { World } from "../../world/world.js";
+import { explainRefusal } from "../change/explain-refusal.js";
+import { surveyDatabase } from "../change/survey-database.js";
+import { planOf, survey, type PlanOptions, type Survey } from "../change/survey.js";
+
+export interface PlannedRecovery extends Diagnosed {
+  readonly surveyed: Survey;
+  readonly plan: Plan;
+  /** To be passed to `applyPlan` with the plan. */
+  readonly planning: PlanOptions;
+}
+
+/** Members notice a lost leader or a lost peer within seconds; quorate waits up to this many milliseconds. */
+const timeoutMs = 12_000;
+const pauseMs = 1_000;
+
+/**
+ * Changes nothing. A plan solves one case: apply it, and call this again until the case is "healthy".
+ * @param world needs `behindFence` only when the diagnosis says `needsFence`
+ * @throws QuorateError E_FENCE, E_SNAPSHOT, and E_HOST_* when a host fails while its files are read
+ */
+export async function planRecovery(spec: Spec, world: World, options: RecoveryOptions = {}): Promise<PlannedRecovery> {
+  const until = world.clock.elapsed() + timeoutMs;
+  for (let isLast = false; ; isLast = world.clock.elapsed() >= until) {
+    const planned = await planOnce(await survey(spec, world, "recovered"), world, options);
+    if (isLast || !isTransient(planned.plan)) return planned;
+    await world.clock.sleep(pauseMs);
+  }
+}
+
+async function planOnce(found: Survey, world: World, options: RecoveryOptions): Promise<PlannedRecovery> {
+  const { spec, observation, versions, formed } = found;
+  const hasQuorum = servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");
+  const facts = factsOf(spec, observation, versions, formed);
+  // The survivor may have been left behind at any time since the cluster was formed.
+  const since = Date.parse(formed?.at ?? "") || observation.at;
+  const usualBump = revisionAfter([{ revision: 0n, at: since }], observation.at);
+  const situation: Situation = { spec, observation, facts, options, hasQuorum, usualBump };
+  const { diagnosis: plain, survivors } = await explainRefusal(await diagnose(situation, world), spec, world);
+  const diagnosis = withFolders(plain, found);
+  const { members, record } = diagnosis;
+  const by = (surveyed: Survey, planning: PlanOptions): PlannedRecovery => ({
+    diagnosis,
+    survivors,
+    surveyed,
+    planning,
+    plan: planOf(surveyed, planning),
+  });
+  if (diagnosis.case === "member-list") return by(found, { goal: "running", remove: members });
+  if (diagnosis.case === "damaged-member") {
+    const [rebuild = ""] = members;
+    const { listed, learner, caughtUp } = facts.members[rebuild] ?? {};
+    // A learner that has caught up is only promoted, and one that has never run is started.
+    const force = listed === "started" && !(learner === true && caughtUp === "yes");
+    return by(await surveyDatabase(found, world, { rebuild, force }), { goal: "rebuilt", replaceData: members });
+  }
+  // A recovery never changes the version, whatever the cluster file says.
+  const version = versionOf(situation, record?.survivor ?? members[0] ?? "") ?? found.from ?? found.version;
+  const pinned = {
+    version,
+    from: version,
+    hops: [version],
+    versionSource: "as before",
+    blocked: undefined,
+    pathWarnings: [],
+  };
+  const planned = by({ ...found, ...pinned, diagnosis }, { goal: "recovered", replaceData: options.replaceData ?? [] });
+  const fenced = record === undefined || !isFenced(record) || refused(planned.plan) ? [] : spec.members;
+  await Promise.all(
+    fenced.map(async ({ name }) => facts.members[name]?.reachable === "yes" && world.checkFence?.(name)),
+  );
+  return planned;
+}
+
+/** The survivor's data is exchanged in the way of a restore. */
+function withFolders(diagnosis: Diagnosis, { spec, observation }: Survey): Diagnosis {
+  const { record } = diagnosis;
+  const survivor = spec.members.find(({ name }) => name === record?.survivor);
+  if (record === undefined || survivor === undefined || isFenced(record)) return diagnosis;
+  const token = record.copy.replace(/^aside-/, "");
+  return { ...diagnosis, folders: restoreFolders(survivor, reachableHost(observation, survivor.name), token) };
+}

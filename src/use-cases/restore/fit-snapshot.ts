@@ -1,0 +1,108 @@
+/** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
+import type { Spec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { snapshotContent, writeCleanSnapshot, type SnapshotContent } from "../../data/backup/restore-edits.js";
+import { servesV2 } from "../../data/backup/v2-part.js";
+import { commonNameIn } from "../../engine/observe/auth.js";
+import { quotaOf } from "../../engine/observe/database.js";
+import type { Restoration } from "../../engine/plan/restoration.js";
+import { bumpFlags } from "../../engine/plan/revision-bump.js";
+import { compareVersions, lineOf } from "../../base/versions/versions.js";
+import { failsAs } from "../../engine/steps/ask-cluster.js";
+import { countKeys } from "../../engine/steps/check-restored.js";
+import type { World } from "../../world/world.js";
+import type { FetchedSnapshot } from "./restore-source.js";
+
+interface Fitting {
+  readonly spec: Spec;
+  readonly world: World;
+  readonly fetched: FetchedSnapshot;
+  readonly content: SnapshotContent;
+  readonly version: string;
+  readonly bumpedTo: bigint;
+  readonly folder: string;
+}
+
+const statusDeadlineMs = 60_000;
+
+const unfit = ({ title }: FetchedSnapshot, why: string, next?: string): QuorateError =>
+  new QuorateError("E_RESTORE_SOURCE", `${title} cannot be restored: ${why}`, { next });
+
+const asUnfit =
+  (fetched: FetchedSnapshot) =>
+  (error: unknown): never => {
+    throw error instanceof RangeError ? unfit(fetched, error.message) : error;
+  };
+
+/** @throws QuorateError E_RESTORE_SOURCE */
+export const contentOf = (fetched: FetchedSnapshot): Promise<SnapshotContent> =>
+  Promise.resolve(fetched.file).then(snapshotContent).catch(asUnfit(fetched));
+
+/** @returns the file to send, which may be a changed copy @throws QuorateError E_RESTORE_SOURCE, E_SCRATCH_ETCD */
+export async function fitSnapshot(
+  fitting: Fitting,
+): Promise<Pick<Restoration, "snapshot"> & { keys: number; measuredMs: number }> {
+  const { spec, fetched, content, version, bumpedTo, folder } = fitting;
+  await demandUsable(fitting);
+  const quota = quotaOf(spec, { dbSizeQuota: 0n }) ?? Infinity;
+  const isOtherLine = lineOf(content.clusterVersion ?? version) !== lineOf(version);
+  const isCopied =
+    compareVersions(version, "3.5.10") < 0 ||
+    isOtherLine ||
+    content.hasOldState ||
+    (await stat(fetched.file)).size >= quota;
+  const [file, revision] = isCopied ? [join(folder, "clean.db"), bumpedTo] : [fetched.file, content.revision];
+  if (isCopied)
+    await writeCleanSnapshot(fetched.file, file, bumpedTo === content.revision ? undefined : bumpedTo).catch(
+      asUnfit(fetched),
+    );
+  const bump = bumpedTo === revision ? 0n : bumpedTo - content.storedRevision;
+  const snapshot = { file, length: (await stat(file)).size, bump: String(bump) };
+  if (snapshot.length >= quota)
+    throw unfit(
+      fetched,
+      `its ${snapshot.length} bytes fill the quota of ${quota}`,
+      "raise `quota-backend-bytes` in the cluster file",
+    );
+  const isAsProven = !isCopied && bump === 0n && fetched.version === version;
+  if (isAsProven && fetched.provenMs !== undefined && fetched.keys !== undefined)
+    return { snapshot, keys: fetched.keys, measuredMs: fetched.provenMs };
+  return { snapshot, ...(await trySnapshot(fitting, file, snapshot.bump)) };
+}
+
+/** Does on this machine what every host will do, with the same bytes, tool and bump. */
+async function trySnapshot(
+  { spec, world, fetched, version, bumpedTo }: Fitting,
+  file: string,
+  bump: string,
+): Promise<{ keys: number; measuredMs: number }> {
+  const begun = world.clock.elapsed();
+  const v2Keys = servesV2(spec, version) ? fetched.v2Keys : undefined;
+  const scratch = await world.scratchEtcd(file, version, [], bumpFlags(bump), v2Keys);
+  const measuredMs = world.clock.elapsed() - begun;
+  const failed = failsAs("E_SCRATCH_ETCD", "the restored data could not be read", fetched.title);
+  try {
+    const { revision } = await scratch.member.status(statusDeadlineMs).catch(failed);
+    if (revision < bumpedTo) throw unfit(fetched, `etcd ${version} starts at revision ${revision}, not at ${bumpedTo}`);
+    const keys = await countKeys(scratch.member, bumpedTo).catch(failed);
+    if (keys !== (fetched.keys ?? keys))
+      throw unfit(fetched, `etcd ${version} finds ${keys} of its ${fetched.keys} keys`);
+    return { keys, measuredMs };
+  } finally {
+    await scratch.stop();
+  }
+}
+
+async function demandUsable({ spec, world, fetched, content, version }: Fitting): Promise<void> {
+  const { clusterVersion = version, roots } = content;
+  if (compareVersions(clusterVersion, version) > 0) {
+    const why = `it is of etcd ${lineOf(clusterVersion)}, and the cluster is to run ${version}`;
+    throw unfit(fetched, why, `write a \`version\` of ${lineOf(clusterVersion)} or later into the cluster file`);
+  }
+  const self = commonNameIn((await world.authority.storedClient())?.cert);
+  if (roots === undefined || (spec.tls !== undefined && spec.tls.anyClient !== true && roots.includes(self))) return;
+  const next = `use TLS with a client certificate of one of these users: ${roots.join(", ")}`;
+  throw unfit(fetched, "it has authentication enabled, and quorate would not have the role root", next);
+}

@@ -1,0 +1,106 @@
+/** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
+import { randomBytes } from "node:crypto";
+import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
+import { servingIn } from "../../engine/observe/observation.js";
+import { latestRestore, type RestoreRecord } from "../../engine/observe/restore-record.js";
+import type { PreparedRestore } from "../../engine/plan/restoration.js";
+import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
+import { compareVersions } from "../../base/versions/versions.js";
+import type { World } from "../../world/world.js";
+import { contentOf, fitSnapshot } from "./fit-snapshot.js";
+import { prepareV2Keys } from "./prepare-v2-keys.js";
+import type { RestoreSource } from "./restore-source.js";
+import type { Survey } from "../change/survey.js";
+
+export interface RestoreChoices {
+  readonly source: RestoreSource;
+  /** A private folder on this machine, with room for the snapshot twice, which exists until the restore ends. */
+  readonly folder: string;
+  /** Give up an unfinished restore. */
+  readonly anew?: boolean | undefined;
+  /**
+   * Keep clients out until the started members are checked, which needs a second start and a world that was opened with
+   * `behindFence`. By default only a restore that was begun with the fence has it.
+   */
+  readonly fence?: boolean | undefined;
+  /** Leave out the backup's keys of the v2 API. Without this, a cluster that would not serve them is refused. */
+  readonly dropV2?: boolean | undefined;
+  /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
+  readonly skipHostChecks?: boolean | undefined;
+  /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
+  readonly bumpRevision?: bigint | undefined;
+}
+
+/** Changes nothing on a host. @throws QuorateError E_RESTORE_SOURCE, and the errors of the source */
+export async function prepareRestore(
+  surveyed: Survey,
+  world: World,
+  choices: RestoreChoices,
+): Promise<PreparedRestore> {
+  const { spec, observation, formed } = surveyed;
+  const fetched = await choices.source.fetch(choices.folder);
+  const content = await contentOf(fetched);
+  const earlier = latestRestore(spec, observation)?.record;
+  const { formed: old, recovery } = factsOf(spec, observation, [], formed);
+  const { version: taken = surveyed.version } = fetched;
+  const version =
+    spec.etcd.version ?? (old === "no" || compareVersions(taken, surveyed.version) > 0 ? taken : surveyed.version);
+  const at = world.clock.now();
+  const live = servingIn(observation.etcd).map(({ status }) => ({ revision: status.revision, at: observation.at }));
+  const known = [
+    { revision: content.revision, at: fetched.at },
+    ...fetched.others,
+    ...live,
+    ...bumps(surveyed, earlier),
+    // Another operator may have recovered the cluster since the backup.
+    ...(recovery === undefined ? [] : [{ revision: BigInt(recovery.bumpTo), at: observation.at }]),
+  ];
+  const bumpedTo =
+    choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
+  const { snapshot, keys, measuredMs } = await fitSnapshot({
+    spec,
+    world,
+    fetched,
+    content,
+    version,
+    bumpedTo,
+    folder: choices.folder,
+  });
+  const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
+  const record: RestoreRecord = {
+    token,
+    number: (earlier?.number ?? 0) + 1,
+    clusterId: plannedClusterId({ ...spec, token }),
+    replaces: old,
+    asked: choices.source.asked,
+    source: fetched.title,
+    version,
+    at,
+    keys,
+    revision: String(content.revision),
+    bumpedTo: String(bumpedTo),
+    tried: true,
+    ...(choices.fence === true && { fenced: true }),
+  };
+  const v2 = await prepareV2Keys(spec, fetched, record, choices);
+  const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
+  // A host may have the record of another cluster with the same name.
+  const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
+  const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])];
+  return {
+    record,
+    snapshot: snapshot && { ...snapshot, raftSnapshot: v2.raftSnapshot },
+    v2Outcome: v2.outcome,
+    own: own.filter((id) => id !== undefined),
+    measuredMs,
+    fence: choices.fence === true,
+    hasLater: fetched.hasLater,
+    oldRevision: live[0]?.revision,
+  };
+}
+
+/** The revisions at which earlier restores continued, by the hosts' records and the operator's. */
+const bumps = ({ formed }: Survey, earlier: RestoreRecord | undefined): KnownRevision[] => [
+  ...(earlier === undefined ? [] : [{ revision: BigInt(earlier.bumpedTo), at: earlier.at }]),
+  ...(formed?.bumpedTo === undefined ? [] : [{ revision: BigInt(formed.bumpedTo), at: Date.parse(formed.at) }]),
+];

@@ -1,0 +1,43 @@
+/** What a restore will need of a member's host. Never changes anything. */
+import type { RestoreNeeds } from "../../diagnosis/advise/input.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { reachableHost, type Observation } from "../../engine/observe/observation.js";
+import { howToName, namesIn, observePeerRoutes, peersOf } from "../../engine/observe/peer-routes.js";
+import { peerProfile } from "../../adapters/pki/profile.js";
+import type { World } from "../../world/world.js";
+
+/** @returns undefined when the host cannot be reached */
+export async function restoreNeeds(
+  spec: Spec,
+  world: World,
+  observation: Observation,
+  member: MemberSpec,
+): Promise<RestoreNeeds | undefined> {
+  const host = reachableHost(observation, member.name);
+  if (host === undefined) return undefined;
+  const address = await unnamedSourceOf(spec, world, member).catch((error: unknown) => {
+    if (error instanceof QuorateError) return undefined;
+    throw error;
+  });
+  return {
+    freeBytes: host.disks[member.paths.data]?.freeBytes,
+    localMembers: member.host.kind === "local" ? spec.members.length : undefined,
+    unnamedSource: address === undefined ? undefined : { address, next: howToName(spec, member.name, address) },
+  };
+}
+
+async function unnamedSourceOf(spec: Spec, world: World, member: MemberSpec): Promise<string | undefined> {
+  const peers = peersOf(spec, member);
+  if (spec.tls === undefined || peers.length === 0) return undefined;
+  const names = await nextNames(spec, world, member);
+  const routes = await observePeerRoutes({ spec, world }, member.name, peers, { names, connects: false });
+  return routes.find(({ isNamed }) => isNamed === false)?.source;
+}
+
+async function nextNames(spec: Spec, { authority }: World, member: MemberSpec): Promise<readonly string[]> {
+  if (spec.tls?.supplied?.[member.name] === undefined)
+    return authority.peerNames?.(member.name) ?? peerProfile(spec, member).names;
+  const supplied = (await authority.stored(member.name))?.files.find(({ name }) => name === "peer.pem");
+  return namesIn(new TextDecoder().decode(await supplied?.bytes()));
+}

@@ -1,0 +1,123 @@
+/** Where the snapshot of a restore comes from: a file, a backup, or a backup with its archive. */
+import { join } from "node:path";
+import { readChain } from "../../data/archive/chain.js";
+import type { Reached } from "../../data/archive/events.js";
+import type { Moment } from "../../data/archive/moment.js";
+import { snapshotAt } from "../../data/archive/snapshot-at.js";
+import type { Manifest } from "../../data/backup/manifest.js";
+import { isStale, type Backup, type Catalogue } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
+import { chooseBackup } from "../../data/backup/choose.js";
+import { fetchSnapshot, type Transfer } from "../../data/backup/fetch.js";
+import { compareWithManifest } from "../../data/backup/proof.js";
+import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unpack-snapshot.js";
+import { fetchV2Keys } from "../../data/backup/v2-part.js";
+import type { V2Key } from "../../adapters/etcd/cluster.js";
+import type { KnownRevision } from "../../engine/plan/revision-bump.js";
+import type { BackupWorld } from "../../world/world.js";
+
+export interface RestoreSource {
+  /** Identifies the request; "" continues any unfinished restore. */
+  readonly asked: string;
+  /** Not called when a restore continues. @param folder for the file */
+  readonly fetch: (folder: string, transfer?: Transfer) => Promise<FetchedSnapshot>;
+}
+
+export interface FetchedSnapshot {
+  readonly file: string;
+  readonly title: string;
+  /** When the cluster had this data, in milliseconds since the epoch. */
+  readonly at: number;
+  /** Revisions that the cluster had at other times. */
+  readonly others: readonly KnownRevision[];
+  /** The vaults have later data: another backup, or an archive. */
+  readonly hasLater?: boolean;
+  readonly clusterId?: string;
+  /** Exact version of the etcd that wrote it. */
+  readonly version?: string;
+  /** The number of keys that a restore must give. */
+  readonly keys?: number | undefined;
+  /** The keys of the v2 API, which only a backup can have. */
+  readonly v2Keys?: readonly V2Key[] | undefined;
+  /** Milliseconds in which exactly these bytes were restored with that version; absent when they never were. */
+  readonly provenMs?: number;
+}
+
+/**
+ * A snapshot, a copied database, a data folder, or a gz, zip or tar of these.
+ * @param file absolute path
+ * @param listen called with what the operator has to know, such as writes that only the folder's log has
+ */
+export const snapshotSource = (
+  file: string,
+  options: Pick<UnpackOptions, "skipHashCheck"> = {},
+  listen?: (notes: readonly string[]) => void,
+): RestoreSource => ({
+  asked: file,
+  async fetch(folder) {
+    const { notes, ...snapshot } = await unpackSnapshot(file, folder, { skipHashCheck: options.skipHashCheck });
+    listen?.(notes);
+    return { ...snapshot, others: [] };
+  },
+});
+
+/** A backup without a proof is proven first. @param name as for `chooseBackup`; the latest proven backup by default */
+export const backupSource = (world: BackupWorld, name?: string): RestoreSource => ({
+  asked: name ?? "",
+  async fetch(folder, transfer) {
+    const [store, file] = [await world.backups(), join(folder, "snapshot.db")];
+    const catalogue = await readCatalogue(store);
+    const backup = chooseBackup(catalogue, name);
+    const { manifest, proof } = backup;
+    await fetchSnapshot(store, backup, file, transfer);
+    const keys = manifest.source.revision === manifest.revision ? manifest.source.keys : undefined;
+    const newer = catalogue.backups.slice(0, catalogue.backups.indexOf(backup));
+    const hasLater = newer.some((one) => !isStale(one)) || (await readChain(backup)).segments.length > 0;
+    const fetched = { ...described(backup, catalogue), file, keys, hasLater, v2Keys: await fetchV2Keys(store, backup) };
+    if (proof !== undefined) return { ...fetched, provenMs: proof.rtoMs - proof.fetchMs };
+    return { ...fetched, provenMs: await proveFile(world, file, manifest) };
+  },
+});
+
+/** The state at a revision or a time: a backup, and its archive up to there. */
+export const momentSource = (
+  world: BackupWorld,
+  moment: Moment,
+  listen?: (reached: Reached) => void,
+): RestoreSource => ({
+  asked: `${moment.name ?? ""}@${moment.revision ?? new Date(moment.time ?? 0).toISOString()}`,
+  async fetch(folder, transfer) {
+    const [store, file] = [await world.backups(), join(folder, "snapshot.db")];
+    const { manifest, ...reached } = await snapshotAt(store, { ...moment, ...transfer }, file);
+    listen?.(reached);
+    const base = described(reached.backup, await readCatalogue(store));
+    const title = `${base.title} at revision ${manifest.revision}`;
+    const v2Keys = await fetchV2Keys(store, reached.backup);
+    return {
+      ...base,
+      title,
+      file,
+      v2Keys,
+      keys: manifest.source.keys,
+      provenMs: await proveFile(world, file, manifest),
+    };
+  },
+});
+
+/** @returns the milliseconds until a throw-away etcd served the file */
+async function proveFile(world: BackupWorld, file: string, manifest: Manifest): Promise<number> {
+  const begun = world.clock.elapsed();
+  const scratch = await world.scratchEtcd(file, manifest.version);
+  const tookMs = world.clock.elapsed() - begun;
+  await compareWithManifest(scratch.member, manifest, file).finally(() => scratch.stop());
+  return tookMs;
+}
+
+const described = ({ name, manifest }: Backup, { backups }: Catalogue): Omit<FetchedSnapshot, "file"> => ({
+  ...{
+    title: `${manifest.stale === undefined ? "backup" : "the stale copy"} ${name} of ${manifest.cluster}`,
+    at: Date.parse(manifest.takenAt),
+  },
+  ...{ clusterId: manifest.clusterId, version: manifest.version },
+  others: backups.map(({ manifest: other }) => ({ revision: BigInt(other.revision), at: Date.parse(other.takenAt) })),
+});

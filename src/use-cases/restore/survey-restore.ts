@@ -1,0 +1,121 @@
+/** Adds to a survey what a restore needs: continues the one that the hosts record, or prepares a new one. */
+import { everyone } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { factsOf } from "../../engine/observe/facts-of.js";
+import { reachableHost, servingIn } from "../../engine/observe/observation.js";
+import { observe } from "../../engine/observe/observe.js";
+import { latestRestore, restoreOn, type RestoreRecord } from "../../engine/observe/restore-record.js";
+import { restoreFolders, type PreparedRestore } from "../../engine/plan/restoration.js";
+import type { World } from "../../world/world.js";
+import { prepareRestore, type RestoreChoices } from "./prepare-restore.js";
+import type { Survey } from "../change/survey.js";
+
+export interface RestoreSurveyor {
+  /** For `settledPlan`. The restore is chosen at the first call, so planning again never begins a second one. */
+  readonly closer: (surveyed: Survey) => Promise<Survey>;
+  /** Record that the operator knows the result: from then on, the same command is a new restore. */
+  conclude(): Promise<void>;
+}
+
+/** @param chosen called once, with the restore that is to be planned */
+export function restoreSurveyor(
+  world: World,
+  choices: RestoreChoices,
+  chosen: (prepared: PreparedRestore) => void = () => undefined,
+): RestoreSurveyor {
+  let prepared: PreparedRestore | undefined;
+  return {
+    async closer(surveyed) {
+      if (prepared === undefined) {
+        const record = choices.anew === true ? undefined : toContinue(surveyed, choices.source.asked);
+        const fence = choices.fence ?? (record !== undefined && wasFenced(record));
+        if (fence && (record === undefined || !isCheckedOnAHost(surveyed, record))) await checkFences(surveyed, world);
+        prepared = record === undefined ? await prepareRestore(surveyed, world, choices) : { record, own: [], fence };
+        chosen(prepared);
+      }
+      return withRestoration(surveyed, world, prepared, choices);
+    },
+    async conclude() {
+      if (prepared === undefined) return;
+      const { clusterId, version, bumpedTo, at } = prepared.record;
+      await world.ledger.recordFormed({ clusterId, version, bumpedTo, at: new Date(at).toISOString() });
+    },
+  };
+}
+
+/** Data that was not tried beforehand is checked behind the fence. */
+const wasFenced = ({ tried, fenced }: RestoreRecord): boolean => fenced === true || tried !== true;
+
+/** @throws QuorateError E_FENCE */
+async function checkFences({ spec, observation }: Survey, world: World): Promise<void> {
+  const reached = spec.members.filter(({ name }) => reachableHost(observation, name));
+  await Promise.all(reached.map(async ({ name }) => world.checkFence?.(name)));
+}
+
+const isCheckedOnAHost = ({ spec, observation }: Survey, { token }: RestoreRecord): boolean =>
+  spec.members
+    .map((member) => restoreOn(observation, member))
+    .some((found) => found?.token === token && (found.phase === "checked" || found.phase === "done"));
+
+/** Milliseconds for which a run that was killed after its last step is taken for the one that the operator means. */
+const unreportedMs = 3_600_000;
+
+/** @throws QuorateError E_UNFINISHED when the operator asks for something else than the unfinished restore */
+function toContinue({ spec, observation, formed }: Survey, asked: string): RestoreRecord | undefined {
+  const { record, phases = [] } = latestRestore(spec, observation) ?? {};
+  if (record === undefined) return undefined;
+  if (phases.every((phase) => phase === "done")) {
+    const serves = servingIn(observation.etcd).some(({ status }) => status.clusterId === record.clusterId);
+    const isOwn = formed?.unreported === true && formed.clusterId === record.clusterId;
+    const isMeant = (asked === "" || asked === record.asked) && observation.at - record.at < unreportedMs;
+    return isOwn && serves && isMeant ? record : undefined;
+  }
+  if (record.undone === true)
+    throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is partly undone`, {
+      next: "`quorate restore --undo` continues that",
+    });
+  if (asked === "" || asked === record.asked) return record;
+  throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
+    next: "`quorate restore` continues it; to give it up for this one, add --anew",
+  });
+}
+
+async function withRestoration(
+  surveyed: Survey,
+  world: World,
+  prepared: PreparedRestore,
+  { skipHostChecks }: RestoreChoices,
+): Promise<Survey> {
+  const { record, snapshot, own, fence = false } = prepared;
+  const { version, token } = record;
+  const { members } = factsOf(surveyed.spec, surveyed.observation, [], surveyed.formed);
+  const present = surveyed.spec.former.filter(({ name }) => members[name] !== undefined && !members[name].occupied);
+  // Lost hosts are left out, or every later observation would wait for them.
+  const lost = present.filter(({ name }) => members[name]?.reachable !== "yes" && members[name]?.serving !== "yes");
+  const spec = { ...surveyed.spec, former: present.filter((member) => !lost.includes(member)) };
+  const observation = surveyed.versions.includes(version)
+    ? surveyed.observation
+    : await observe(spec, world, [version]);
+  const folders = Object.fromEntries(
+    everyone(spec).map((member) => [
+      member.name,
+      restoreFolders(member, reachableHost(observation, member.name), token),
+    ]),
+  );
+  const isChecked = isCheckedOnAHost({ ...surveyed, observation }, record);
+  return {
+    ...{ ...surveyed, spec, observation, version, versions: [version], hops: [version], from: version },
+    ...{ blocked: undefined, pathWarnings: [], later: undefined },
+    ...(version !== surveyed.version && { versionSource: "that of the backup", warnings: [] }),
+    restoration: {
+      record,
+      snapshot,
+      own,
+      fence,
+      skipHostChecks,
+      isChecked,
+      folders,
+      lost: lost.map(({ name }) => name),
+    },
+  };
+}

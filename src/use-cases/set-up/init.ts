@@ -1,0 +1,69 @@
+/** Make the text of a new cluster file from flags, the tutorial's environment and cfssl's files. */
+import { draftFrom, type InitFlags } from "../../cluster-file/init.js";
+import type { Draft, DraftTls } from "../../cluster-file/draft.js";
+import type { ReadOptions } from "../../cluster-file/file-context.js";
+import { readNamed, readSpec, type Reading } from "../../cluster-file/load.js";
+import { formatDays } from "../../cluster-file/quantities.js";
+import { writeSpec } from "../../cluster-file/write.js";
+import { QuorateErrors } from "../../base/errors/errors.js";
+
+/** Paths are relative to the folder `cwd`. */
+export interface InitRequest extends InitFlags {
+  /** An environment.sh with NODE_IPS, ETCD_NODES and the like. */
+  readonly environment?: string;
+  readonly caCsr?: string;
+  readonly etcdCsr?: string;
+  readonly caConfig?: string;
+  /** Name of a profile in `caConfig`. */
+  readonly profile?: string;
+  readonly allowSingle?: boolean;
+  readonly allowEven?: boolean;
+}
+
+/**
+ * Write no file, and return only a text that can be loaded.
+ * @throws QuorateError E_USAGE when no members are named, E_NO_FILE; QuorateErrors with every problem of the files
+ */
+export async function init(request: InitRequest, options: ReadOptions): Promise<Reading & { readonly text: string }> {
+  const { cwd = process.cwd(), env = process.env } = options;
+  const { environment, allowSingle, allowEven } = request;
+  const first = await draftFrom({
+    flags: request,
+    environment: env,
+    ...(environment !== undefined && {
+      environmentFile: { file: environment, text: readNamed(cwd, environment).toString() },
+    }),
+  });
+  const tls = first.tls === "off" ? undefined : await cfsslOf(cwd, request, first);
+  const text = writeSpec({
+    ...first,
+    ...(tls !== undefined && { tls }),
+    ...(allowSingle === true && { "allow-single": "true" }),
+    ...(allowEven === true && { "allow-even": "true" }),
+  });
+  return { text, ...readSpec(text, options) };
+}
+
+/** The members' own addresses are removed from the extra names in cfssl's files. */
+async function cfsslOf(
+  cwd: string,
+  { caCsr, etcdCsr, caConfig, profile }: InitRequest,
+  { members }: Draft,
+): Promise<DraftTls | undefined> {
+  if (caCsr === undefined && etcdCsr === undefined && caConfig === undefined) return undefined;
+  const { fromCfssl } = await import("../../adapters/pki/cfssl.js");
+  const named = (path: string | undefined): { path: string; text: string } | undefined =>
+    path === undefined ? undefined : { path, text: readNamed(cwd, path).toString() };
+  const files = { caCsr: named(caCsr), etcdCsr: named(etcdCsr), caConfig: named(caConfig), profile };
+  const memberAddresses = Array.isArray(members) ? members.flatMap(({ address }) => address ?? []) : [];
+  const { tls, problems } = fromCfssl({ ...files, memberAddresses });
+  if (problems.length > 0) throw new QuorateErrors(problems);
+  return {
+    algorithm: tls.algorithm,
+    subject: tls.subject,
+    sans: tls.sans && [...tls.sans],
+    validity: { ca: days(tls.caDays), leaf: days(tls.leafDays) },
+  };
+}
+
+const days = (value: number | undefined): string | undefined => (value === undefined ? undefined : formatDays(value));
