@@ -3,7 +3,7 @@
  * cluster.yaml.
  */
 import { invariant } from "../base/errors/errors.js";
-import type { ReleaseSpec } from "../adapters/release/release.js";
+import type { ReleaseSpec } from "./release-spec.js";
 import type { MaintenanceSpec } from "./maintenance.js";
 import type { AuthSpec } from "./auth-spec.js";
 import type { BackupSpec } from "./backup-spec.js";

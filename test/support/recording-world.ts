@@ -125,7 +125,7 @@ export function recordingWorld(given: Answers = {}): {
     },
     host: (name: string) => recorder("host", name),
     salvage: async () => ({
-      files: [{ folder: "snap", name: "db", file: "/work/db", length: 9, sha256: "5ha" }],
+      files: [{ folder: "snap", name: "db", file: "/srv/db", length: 9, sha256: "5ha" }],
       tryOut: () => answer("salvaged", "tryOut", "", []),
       remove: () => answer("salvaged", "remove", "", []),
     }),

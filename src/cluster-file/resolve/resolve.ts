@@ -3,7 +3,7 @@ import { settingValue } from "../flags/kinds.js";
 import { resolveMaintenance } from "../maintenance.js";
 import { parseSize } from "../quantities.js";
 import type { ClusterFile } from "../shape/schema.js";
-import type { ReleaseSpec } from "../../adapters/release/release.js";
+import type { ReleaseSpec } from "../release-spec.js";
 import type { ConsumersSpec, ServiceSpec, Spec } from "../spec.js";
 import { operatorPath, type FileContext } from "../file-context.js";
 import { memberEntries, type MemberEntry } from "./entries.js";

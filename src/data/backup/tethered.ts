@@ -26,7 +26,8 @@ export function tethered(program: string, argv: readonly string[], cwd: string):
     detached: true,
     stdio: ["pipe", "ignore", "pipe"],
   });
-  let [log, runs] = ["", true];
+  let log = "";
+  let runs = true;
   child.stderr.on("data", (chunk: Buffer) => (log = `${log}${chunk.toString()}`.slice(-65_536)));
   const ended = new Promise((resolve) => child.once("close", resolve).once("error", resolve)).finally(
     () => (runs = false),
