@@ -63,6 +63,7 @@ export function build() {
   run(process.execPath, compile, { onFailure });
   bundleCommandLine(fresh, onFailure);
   bundlePage(fresh, onFailure);
+  copyShellScripts(fresh);
   chmodSync(join(fresh, "cli", "main.js"), 0o755);
   // Set to the start of the build, so that sources that changed during the build are newer.
   utimesSync(join(fresh, "cli", "main.js"), began, began);
@@ -87,6 +88,12 @@ function bundlePage(dist, onFailure) {
   rolldown([...files, "--minify"], onFailure);
   cpSync(at("src", "serve", "page", "static"), join(dist, "page"), { recursive: true });
   cpSync(at("node_modules", "preact", "LICENSE"), join(dist, "page", "preact.LICENSE"));
+}
+
+/** The scripts that run on hosts, as they are. src/adapters/host/script-files.ts reads them. */
+function copyShellScripts(dist) {
+  const scripts = readdirSync(at("src", "adapters"), { recursive: true }).filter((path) => path.endsWith(".sh"));
+  for (const path of scripts) cpSync(at("src", "adapters", path), join(dist, "shell", path));
 }
 
 function rolldown(args, onFailure) {

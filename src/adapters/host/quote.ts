@@ -51,6 +51,9 @@ export const protectedFolders: ReadonlySet<string> = new Set([
   "/etc/kubernetes/ssl",
 ]);
 
+/** The argument PROTECTED_FOLDERS of scripts/lib/enter-folder.sh. */
+export const quoteProtectedFolders = (): string => quote([...protectedFolders].join(" "));
+
 /** A quoted path to remove or move. @throws QuorateError E_HOST_VALUE also for a folder of the operating system */
 export function quoteOwnPath(path: string): string {
   const quoted = quotePath(path);
