@@ -19,19 +19,8 @@ it("every disaster has a name and an outcome that the table can show", () => {
 });
 
 it("the table in the docs is that of the tests", async () => {
-  await expect(`# Disasters
-
-Each row is a test on real hosts with systemd and sshd, and the table is generated from these tests.
-\`npm run test:lab -- disasters\` runs all of them, and \`-- disasters-GROUP\` one group.
-
-A client writes known content throughout, and another one watches it. After a restore, every member must have each
-acknowledged write up to the promised revision, with its value and its revision, and no later one. No client may get a
-revision that goes back. After every disaster \`quorate plan\` must be empty, and files beside etcd's must be unchanged.
-
-The hosts share one kernel. So a power loss ends every process at once, but loses nothing that was already written.
-
-| disaster | outcome | group |
-|---|---|---|
-${rows.join("\n")}
-`).toMatchFileSnapshot(join(project, "docs", "concepts", "disasters.md"));
+  const file = join(project, "docs", "concepts", "proof.md");
+  const head = "| disaster | outcome | group |\n|---|---|---|\n";
+  const [before] = readFileSync(file, "utf8").split(head);
+  await expect(`${before}${head}${rows.join("\n")}\n`).toMatchFileSnapshot(file);
 });

@@ -1,4 +1,4 @@
-/** Follows docs/guides/auth.md while a client with few permissions sends requests. */
+/** Follows docs/guides/clients.md while a client with few permissions sends requests. */
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -9,7 +9,7 @@ import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
 
 describe("authentication under client load", () => {
-  const guide = new Guide("auth");
+  const guide = new Guide("clients", "Users and roles");
   const password = "canary-90ce-lab";
   let lab: Lab;
   let operator: Operator;
@@ -47,6 +47,7 @@ describe("authentication under client load", () => {
       "authentication enabled",
       async (context) => {
         await guide.follow(operator, "In a cluster that is in use", context);
+        await guide.follow(operator, "Enable authentication", context);
       },
       await app(),
     );

@@ -1,4 +1,4 @@
-/** Follows docs/guides/replace-a-host.md while clients send requests. */
+/** Follows docs/guides/members.md to replace a host while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { members, nothingToDo, underLoad, voters } from "./change.js";
 import { Guide } from "./guide.js";
@@ -8,7 +8,7 @@ import { Operator, said } from "./operator.js";
 const three = tutorialHosts.map(({ name }) => name);
 
 describe("quorate under client load", () => {
-  const guide = new Guide("replace-a-host");
+  const guide = new Guide("members", "Replace a host");
   let lab: Lab;
   let operator: Operator;
   const ids = async (): Promise<string[]> => {

@@ -1,4 +1,4 @@
-/** Follows docs/guides/add-a-member.md and remove-a-member.md while clients send requests. */
+/** Follows docs/guides/members.md to add and remove members while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { leadBy, members, underLoad, voters } from "./change.js";
 import { Guide } from "./guide.js";
@@ -24,7 +24,7 @@ describe("quorate under client load", () => {
   });
   afterAll(() => lab.destroy());
 
-  const adding = new Guide("add-a-member");
+  const adding = new Guide("members", "Add members");
 
   test("adds two members to a cluster of one", async () => {
     await underLoad(operator, "one to three members", async (context) => {
@@ -47,7 +47,7 @@ describe("quorate under client load", () => {
   });
 
   test("removes two of five members, one of them the leader", async () => {
-    const guide = new Guide("remove-a-member");
+    const guide = new Guide("members", "Remove members");
     await leadBy(operator, "etcd-host3");
     await underLoad(operator, "five to three members", async (context) => {
       await guide.follow(operator, "From five to three", context);

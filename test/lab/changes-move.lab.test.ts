@@ -1,4 +1,4 @@
-/** Follows docs/guides/move.md while clients send requests. */
+/** Follows docs/guides/members.md to move a cluster while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { leadBy, members, underLoad, voters } from "./change.js";
 import { Guide } from "./guide.js";
@@ -25,7 +25,7 @@ describe("quorate under client load", () => {
   afterAll(() => lab.destroy());
 
   test("moves every member to a new host in one run", async () => {
-    const guide = new Guide("move");
+    const guide = new Guide("members", "Move the cluster");
     await leadBy(operator, "etcd-host0");
     await underLoad(operator, "moved to new hosts", async (context) => {
       await guide.follow(operator, "New hosts for every member", context);

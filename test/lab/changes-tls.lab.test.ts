@@ -1,4 +1,4 @@
-/** Follows docs/guides/from-plaintext-to-tls.md while clients send requests. */
+/** Follows docs/guides/certificates.md from plaintext to TLS while clients send requests. */
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { verdictLine } from "../workload/verdict-line.js";
@@ -20,7 +20,7 @@ describe("a cluster without TLS", () => {
   afterAll(() => lab.destroy());
 
   test("serves TLS and plaintext until all clients have switched, and then TLS only", async () => {
-    const guide = new Guide("from-plaintext-to-tls");
+    const guide = new Guide("certificates", "From plaintext to TLS");
     const live = join(operator.folder, ".quorate", "lab", "pki", "client", "live");
     const files = { ca: join(live, "ca.pem"), cert: join(live, "root.pem"), key: join(live, "root-key.pem") };
     const clients = await startLabClients(operator, { files, sync: "never" });
@@ -36,7 +36,7 @@ describe("a cluster without TLS", () => {
           wall += performance.now() - begin;
         }
       };
-      await guide.follow(operator, "In the file", context);
+      await guide.follow(operator, "Turn TLS on", context);
       clients.endpoints(urls("https"));
       await clients.control(2_000);
       await guide.follow(operator, "Plaintext ends", context);

@@ -1,4 +1,4 @@
-/** Follows docs/guides/renew.md, revoke.md and rotate-the-ca.md in one cluster while clients send requests. */
+/** Follows docs/guides/certificates.md to renew, revoke and change the CA in one cluster while clients send requests. */
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { underLoad } from "./change.js";
@@ -32,7 +32,7 @@ describe("quorate under client load", () => {
   afterAll(() => lab.destroy());
 
   test("renews members' certificates without a restart", async () => {
-    const guide = new Guide("renew");
+    const guide = new Guide("certificates", "Renew certificates");
     const before = await pids();
     await underLoad(operator, "certificates renewed", async (context) => {
       await guide.follow(operator, "What is due", context);
@@ -43,7 +43,7 @@ describe("quorate under client load", () => {
   });
 
   test("revokes certificates on every member, without a restart from the second revocation on", async () => {
-    const guide = new Guide("revoke");
+    const guide = new Guide("certificates", "Revoke a certificate");
     await underLoad(operator, "first revocation", async (context) => {
       await guide.follow(operator, "The first time", context);
     });
@@ -61,7 +61,7 @@ describe("quorate under client load", () => {
   });
 
   test("rotates the CA while a CRL is in use", async () => {
-    const guide = new Guide("rotate-the-ca");
+    const guide = new Guide("certificates", "Change the CA");
     const issued = await operator.quorate(["certs", "issue", "backup", "--out", "./backup-tls-1"]);
     expect(issued.code, said(issued)).toBe(0);
     await underLoad(operator, "another CA", async (context) => {

@@ -1,4 +1,4 @@
-/** Follows docs/guides/defragment.md, nospace.md and corruption.md while clients send requests. */
+/** Follows docs/guides/database.md while clients send requests. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -56,7 +56,7 @@ describe("quorate under client load", () => {
   }
 
   test("compacts history and defragments the database", async () => {
-    const guide = new Guide("defragment");
+    const guide = new Guide("database", "Compact and defragment");
     // Defragmentation is planned from 80 per cent of the quota. etcd decides how much of the file a value takes.
     while (Math.min(...(await sizes())) < 52) {
       const filled = await fill("fill", 4);
@@ -71,7 +71,7 @@ describe("quorate under client load", () => {
     expect(Math.max(...(await sizes()))).toBeLessThan(20);
   });
 
-  const nospace = new Guide("nospace");
+  const nospace = new Guide("database", "No space left");
 
   test("makes a cluster writable again whose quota was exceeded", async () => {
     await leadBy(operator, "etcd-host0");
@@ -141,7 +141,7 @@ describe("quorate under client load", () => {
   const right = ["the-right-amount", "the-right-amount", "the-right-amount"];
 
   test("finds and rebuilds a corrupt member that etcd has not detected", async () => {
-    const guide = new Guide("corruption");
+    const guide = new Guide("database", "A member with wrong data");
     await leadBy(operator, "etcd-host0");
     await damage("etcd-host1");
     expect(await ledgers()).toEqual(["the-right-amount", "the-wrong-amount", "the-right-amount"]);
@@ -155,7 +155,7 @@ describe("quorate under client load", () => {
   });
 
   test("finds and rebuilds a corrupt leader while etcd's alarm blocks all writes", async () => {
-    const guide = new Guide("corruption");
+    const guide = new Guide("database", "A member with wrong data");
     await damage("etcd-host1");
     await leadBy(operator, "etcd-host1");
     await underLoad(

@@ -1,7 +1,7 @@
 /**
  * Follows a guide of docs/guides exactly, so that a test fails when the guide is outdated. The fenced blocks of a
- * section are used in order: `diff` edits the cluster file, `sh` has one quorate command per line, and the output so
- * far must contain each line of `text`. Other blocks are ignored. Commands that ask for confirmation get `--yes`.
+ * section are used in order: `diff` edits the cluster file, and `sh` has one quorate command per line. Other blocks are
+ * ignored. The output must contain the section's lines of `guideOutput`. Commands that ask for confirmation get `--yes`.
  * Commands that only read may report findings by their exit code; all others must succeed.
  */
 import { readFileSync } from "node:fs";
@@ -9,11 +9,12 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Ended } from "./execute.js";
 import { project } from "./folders.js";
+import { guideOutput } from "./guide-output.js";
 import { said, type Operator } from "./operator.js";
 
 interface Section {
   readonly heading: string;
-  readonly blocks: readonly { readonly kind: "diff" | "sh" | "text"; readonly text: string }[];
+  readonly blocks: readonly { readonly kind: "diff" | "sh"; readonly text: string }[];
 }
 
 /** A command of the guide, without its comment. */
@@ -33,16 +34,19 @@ const needsConfirmation = ([verb = "", what = ""]: readonly string[]): boolean =
 /** Exit codes with which commands that only read report findings. */
 const findingCodes: Readonly<Record<string, number>> = { plan: 2, "hash-check": 3 };
 
-/** Exit code of a change that succeeds partly. A guide that expects this names the error code. */
+/** Exit code of a change that succeeds partly. A section that expects this has an error code in its output. */
 const partialSuccess = 3;
 
 export class Guide {
   readonly #open: Section[];
 
-  /** @param name of the guide's file, without its extension */
-  constructor(readonly name: string) {
+  /**
+   * @param name of the guide's file, without its extension
+   * @param chapter a heading of the second level: only the sections below it are followed
+   */
+  constructor(readonly name: string, chapter?: string) {
     const page = readFileSync(join(project, "docs", "guides", `${name}.md`), "utf8");
-    this.#open = sectionsOf(page).filter(({ blocks }) => blocks.some(({ kind }) => kind !== "text"));
+    this.#open = sectionsOf(chapter === undefined ? page : chapterOf(page, chapter)).filter(({ blocks }) => blocks.length > 0);
   }
 
   /** Headings of the sections with commands or edits that have not been followed yet. */
@@ -51,8 +55,8 @@ export class Guide {
   }
 
   /**
-   * Follows a section. Commands that change something must succeed, or succeed partly when a `text` block names an
-   * error code.
+   * Follows a section. Commands that change something must succeed, or succeed partly when its expected output has
+   * an error code.
    * @param context is called with each command that changes something
    * @throws Error when there is no such section, an edit does not fit the file, or a command fails
    */
@@ -61,21 +65,21 @@ export class Guide {
     const [section] = index < 0 ? [] : this.#open.splice(index, 1);
     if (section === undefined) throw new Error(`${this.name}.md has no commands or edits (left) under "${heading}"`);
     const typed: Typed[] = [];
-    const mayBePartial = section.blocks.some(({ kind, text }) => kind === "text" && /^E_[A-Z_]+$/m.test(text));
+    const expected = guideOutput[heading] ?? [];
+    const mayBePartial = expected.some((line) => /^E_[A-Z_]+$/.test(line));
     for (const { kind, text } of section.blocks) {
       if (kind === "diff") await writeFile(operator.file, edited(await readFile(operator.file, "utf8"), text));
-      else if (kind === "text") findInOutput(text, typed);
       else for (const line of text.split("\n")) typed.push(await type(operator, line, context, mayBePartial));
     }
+    findInOutput(expected, typed);
     return typed;
   }
 }
 
 /** @throws Error with the first line that is missing in the output */
-function findInOutput(text: string, typed: readonly Typed[]): void {
+function findInOutput(lines: readonly string[], typed: readonly Typed[]): void {
   const output = typed.map(({ ended }) => `${ended.stdout}\n${ended.stderr}`).join("\n");
-  const lines = text.split("\n").map((line) => line.trim());
-  const missing = lines.find((line) => line !== "…" && !output.includes(line));
+  const missing = lines.find((line) => !output.includes(line));
   if (missing !== undefined) throw new Error(`missing in the output: "${missing}"\n${output}`);
 }
 
@@ -107,11 +111,17 @@ export function edited(file: string, diff: string): string {
   return parts.join(`\n${after}`).slice(1);
 }
 
+function chapterOf(page: string, heading: string): string {
+  const chapter = page.split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
+  if (chapter === undefined) throw new Error(`the guide has no chapter "${heading}"`);
+  return chapter;
+}
+
 function sectionsOf(page: string): Section[] {
-  return page.split(/^## /m).map((text) => ({
+  return page.split(/^###? /m).map((text) => ({
     heading: text.split("\n", 1)[0] ?? "",
-    blocks: [...text.matchAll(/^```(diff|sh|text)\n(.*?)\n```$/gms)].map(([, kind, content = ""]) => ({
-      kind: kind === "diff" || kind === "text" ? kind : "sh",
+    blocks: [...text.matchAll(/^```(diff|sh)\n(.*?)\n```$/gms)].map(([, kind, content = ""]) => ({
+      kind: kind === "diff" ? kind : "sh",
       text: content,
     })),
   }));

@@ -8,7 +8,7 @@ export const hostUnreachable: CauseFinder = (evidence) => {
   return silentMembers(evidence).flatMap(({ member: { name } }): Cause[] => {
     const host = evidence.observation.hosts[name];
     if (host?.reach !== "unreachable" || explained.includes(name)) return [];
-    const ifGone = hasLeader(evidence) ? "see docs/guides/replace-a-host.md" : "run `quorate recover`";
+    const ifGone = hasLeader(evidence) ? "see docs/guides/members.md#replace-a-host" : "run `quorate recover`";
     return [
       {
         id: "host-unreachable",
