@@ -69,9 +69,9 @@ it.each<[string, string[], RegExp, RegExp]>([
   expect(found?.next).toMatch(next);
 });
 
-it("suggests restoring a snapshot for damaged data when there is no quorum of other members", () => {
+it("suggests a recovery for damaged data when there is no quorum of other members", () => {
   const found = failureIn([line("fatal", "x", { error: "walpb: crc mismatch" })], sampleSpec({ members: 1 }), "a");
-  expect(found?.next).toBe("restore a snapshot: docs/guides/restore.md");
+  expect(found?.next).toBe("run `quorate recover`, which shows what can be saved before it changes anything");
 });
 
 it("finds no cause in warnings and unknown errors", () => {

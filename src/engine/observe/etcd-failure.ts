@@ -81,4 +81,4 @@ export function denied({ service }: Spec, member: MemberSpec, path: string): Etc
 const replaceData = ({ members }: Spec, { name }: MemberSpec): string =>
   members.length > quorumOf(members.length)
     ? `run \`quorate rebuild ${name}\`, which replaces its data with a copy from the other members`
-    : "restore a snapshot: docs/guides/restore.md";
+    : "run `quorate recover`, which shows what can be saved before it changes anything";

@@ -1,4 +1,5 @@
 /** What is worth a notification. Pure. */
+import { expiryLimits, type ExpiryLimit } from "../../../use-cases/certificates/expiry-limits.js";
 import { driftLine } from "../drift.js";
 import type { Alert, CertificateState, ClusterState, MemberState } from "../state.js";
 
@@ -19,10 +20,10 @@ const ofMembers =
     observed.api.stale ? undefined : members.map((member) => [member.name, find(member, now)]);
 
 const ofCertificates =
-  (share: number, mostDays: number): Condition["find"] =>
+  ({ shareLeft, daysLeft }: ExpiryLimit): Condition["find"] =>
   ({ certificates }, now) => {
     const isNear = ({ notBefore, notAfter }: CertificateState): boolean =>
-      notAfter - now < Math.min((notAfter - notBefore) * share, mostDays * 86_400_000);
+      notAfter - now < Math.min((notAfter - notBefore) * shareLeft, daysLeft * 86_400_000);
     const near = certificates?.filter((one) => !one.revoked && isNear(one));
     if (near === undefined || near.length === 0) return near && false;
     const first = new Date(Math.min(...near.map(({ notAfter }) => notAfter))).toISOString();
@@ -93,8 +94,8 @@ export const conditions: Readonly<Record<string, Condition>> = {
         versionVerdict && versionVerdict === "refused" && `${name} runs etcd ${version}, which has serious faults`,
     ),
   ),
-  "certificate-due": warning("quorate certs", ofCertificates(0.2, 30)),
-  "certificate-expiring": critical("quorate certs", ofCertificates(0.05, 7)),
+  "certificate-due": warning("quorate certs", ofCertificates(expiryLimits.warning)),
+  "certificate-expiring": critical("quorate certs", ofCertificates(expiryLimits.critical)),
   "plan-overdue": warning(
     "quorate plan",
     ({ drift }) => drift?.overdue && `the cluster differs from its file: ${driftLine(drift.plan)}`,

@@ -1,4 +1,5 @@
 /** Hosts, certificates and drift. */
+import { expiryLimits, type ExpiryLimit } from "../../../../certificates/expiry-limits.js";
 import { perCluster, perMember, when, type AlertRule } from "../rule.js";
 
 const start = "quorate_certificate_start_timestamp_seconds";
@@ -6,14 +7,13 @@ const end = "quorate_certificate_expiry_timestamp_seconds";
 const day = 86_400;
 const skew = "quorate_host_clock_skew_seconds";
 
-/** The share keeps a certificate with a short lifetime from alerting as soon as it is issued. */
-const expiring = (days: number, share: number): string =>
+const expiring = ({ daysLeft: days, shareLeft: share }: ExpiryLimit): string =>
   `min by (cluster, use) (${end} - time() < ${days} * ${day} and ${end} - time() < ${share} * (${end} - ${start}))`;
 
 export const hostRules: readonly AlertRule[] = [
   {
     ...{ alert: "QuorateCertificateExpiring", severity: "warning", minutes: 10 },
-    expr: expiring(30, 0.2),
+    expr: expiring(expiryLimits.warning),
     fires: { [start]: -300 * day, [end]: 29 * day },
     quiet: [{ [end]: 31 * day }, { [start]: 0 }],
     summary: 'the certificate "<use>" expires within 30 days',
@@ -23,7 +23,7 @@ export const hostRules: readonly AlertRule[] = [
   },
   {
     ...{ alert: "QuorateCertificateAboutToExpire", severity: "critical", minutes: 1 },
-    expr: expiring(7, 0.1),
+    expr: expiring(expiryLimits.critical),
     fires: { [start]: -300 * day, [end]: 6 * day },
     quiet: [{ [end]: 8 * day }, { [start]: 0 }],
     summary: 'the certificate "<use>" expires within 7 days, or has expired',
