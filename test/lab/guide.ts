@@ -44,9 +44,14 @@ export class Guide {
    * @param name of the guide's file, without its extension
    * @param chapter a heading of the second level: only the sections below it are followed
    */
-  constructor(readonly name: string, chapter?: string) {
+  constructor(
+    readonly name: string,
+    chapter?: string,
+  ) {
     const page = readFileSync(join(project, "docs", "guides", `${name}.md`), "utf8");
-    this.#open = sectionsOf(chapter === undefined ? page : chapterOf(page, chapter)).filter(({ blocks }) => blocks.length > 0);
+    this.#open = sectionsOf(chapter === undefined ? page : chapterOf(page, chapter)).filter(
+      ({ blocks }) => blocks.length > 0,
+    );
   }
 
   /** Headings of the sections with commands or edits that have not been followed yet. */

@@ -1,16 +1,13 @@
 /** Users may paste commands from messages into a shell, so paths and names in them must be quoted. */
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
-import ts from "typescript";
 import { expect, test } from "vitest";
 import { verbs } from "../../src/cli/verbs.js";
+import { root, textsIn, trackedFiles } from "./source-texts.js";
 
-const root = fileURLToPath(new URL("../../", import.meta.url));
 /** Without the scripts for hosts: they are not messages, and `quote.ts` quotes their values. */
-const files = execFileSync("git", ["ls-files", "src/*.ts"], { cwd: root, encoding: "utf8" })
-  .split("\n")
-  .filter((path) => /^src\/(?!etcd\/proto\/|host\/(?!ssh-diagnosis))/.test(path));
+const files = trackedFiles("src/*.ts").filter(
+  (path) => !/^src\/adapters\/(etcd\/proto\/|host\/(?!ssh\/ssh-diagnosis))/.test(path),
+);
 
 /** A command or an option, followed by values (\0) up to the end of the command. */
 const command = new RegExp(
@@ -24,20 +21,12 @@ const command = new RegExp(
 const plain = /^(name|names|rebuild|version|running|user|group)$/;
 
 function valuesInCommands(source: string): string[] {
-  const found: string[] = [];
-  const visit = (node: ts.Node): void => {
-    if (ts.isTemplateExpression(node)) {
-      const values = node.templateSpans.map(({ expression }) => source.slice(expression.pos, expression.end).trim());
-      const text = [node.head, ...node.templateSpans.map(({ literal }) => literal)].map((part) => part.text).join("\0");
-      for (const { index, 0: hit } of text.matchAll(command)) {
-        const before = text.slice(0, index).split("\0").length - 1;
-        found.push(...values.slice(before, before + hit.split("\0").length - 1));
-      }
-    }
-    ts.forEachChild(node, visit);
-  };
-  visit(ts.createSourceFile("source.ts", source, ts.ScriptTarget.Latest));
-  return found;
+  return textsIn(source).flatMap(({ text, values }) =>
+    [...text.matchAll(command)].flatMap(({ index, 0: hit }) => {
+      const before = text.slice(0, index).split("\0").length - 1;
+      return values.slice(before, before + hit.split("\0").length - 1);
+    }),
+  );
 }
 
 const isQuoted = (value: string): boolean => /\b(adviceWord|quote)\b/.test(value) || plain.test(value);
