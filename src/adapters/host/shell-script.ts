@@ -12,6 +12,8 @@ export type Argument = string | number;
 const oneWord = /^(?:(?:'[^']*'|\\')+|\d+(?:\.\d+)?)$/;
 const comment = /^\s*#/;
 const inclusion = /^\. (\.\.?\/\S+\.sh)$/;
+/** After these, sh allows no semicolon. */
+const continued = /(?: (?:do|then|else|in|\{)|;;|\||&&)$/;
 
 /**
  * A script with its arguments, for the shell loop or `sh -c`.
@@ -29,6 +31,20 @@ export function shellScript(file: string, args: readonly Argument[] = []): strin
 /** The text of a script without comment lines. Each file that it includes, directly or not, appears once. */
 export function scriptText(file: string): string {
   return linesOf(file, new Set()).join("\n");
+}
+
+/**
+ * A script as one line, for the command line of ssh. Every login shell (bash, dash, zsh, fish, csh) passes it on
+ * unchanged within single quotes, since the file may contain no single quote, backslash or exclamation mark outside of
+ * comment lines. It may have no other comments, and no string or here-document of several lines.
+ */
+export function scriptLine(file: string): string {
+  const lines = linesOf(file, new Set())
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
+  const joined = lines.reduce((before, line) => `${before}${continued.test(before) ? " " : "; "}${line}`);
+  invariant(!/['\\!]/.test(joined), `${file} has a character that a login shell may change`);
+  return joined;
 }
 
 function linesOf(file: string, included: Set<string>): string[] {

@@ -6,12 +6,15 @@ import type { SshVaultSpec } from "../../cluster-file/vault-url.js";
 import { workFolder, type WorkFolder } from "../../base/files/work-folder.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import { quote } from "../host/quote.js";
+import { scriptLine } from "../host/shell-script.js";
 import { effectiveConfig, sessionOptions, sshLimits } from "../host/ssh/ssh-config.js";
 import { sshDestination } from "../host/ssh/ssh-target.js";
 import type { Chunks } from "./vault.js";
 
 /** Precedes the output of a script, since rc files of the login shell may print something first. */
 const greeting = "quorate-output-follows";
+
+export type VaultScript = "upload" | "publish" | "confirm" | "read" | "scan" | "remove" | "remove-all" | "sweep";
 
 export function sshCommands({ host, user, port }: SshVaultSpec) {
   const target = {
@@ -44,9 +47,9 @@ export function sshCommands({ host, user, port }: SshVaultSpec) {
     return socket;
   }
   return {
-    /** @param script one line without `!`, backslashes and single quotes, which not every login shell passes on */
-    async *run(script: string, words: readonly string[], signal?: AbortSignal, input: Chunks = []) {
-      const child = ssh(await connect(), script, words);
+    /** @param script the name of a file in scripts/ @param words its arguments */
+    async *run(script: VaultScript, words: readonly string[], signal?: AbortSignal, input: Chunks = []) {
+      const child = ssh(await connect(), scriptLine(`vault/scripts/${script}.sh`), words);
       // The connection holds the pipes of its commands, so they do not close when a command is ended.
       const stop = (): void => {
         child.kill();

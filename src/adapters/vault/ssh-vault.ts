@@ -3,30 +3,10 @@ import { createHash } from "node:crypto";
 import { basename, dirname } from "node:path";
 import type { SshVaultSpec } from "../../cluster-file/vault-url.js";
 import { temporaryName } from "../../base/files/durable-file.js";
-import { sshCommands } from "./ssh-commands.js";
+import { sshCommands, type VaultScript } from "./ssh-commands.js";
 import type { Chunks, VaultAdapter, VaultObject } from "./vault.js";
 import { wholeOf } from "./whole.js";
 
-/** Ends the script when the folder $1 is certainly absent: its nearest existing parent can be searched. */
-const enter = [
-  `p=$1; until [ -e "$p" ] || [ -L "$p" ]; do p=$(dirname "$p"); done`,
-  `cd "$p" || exit; [ "$p" = "$1" ] || exit 0`,
-].join("; ");
-const remove = `rm -f "$1" && { rmdir "$(dirname "$1")" 2>/dev/null; true; }`;
-/** A cut connection looks like the end of the input, so a second command checks the upload and gives it its name. */
-const publish = [
-  `[ "$(sha256sum <"$1")" = "$3  -" ] || { echo the upload differs from what was sent >&2; exit 1; }`,
-  `sync "$1" || exit`,
-  `if ln -T "$1" "$2" || [ "$1" -ef "$2" ]; then r=created; elif [ -e "$2" ]; then r=exists; else exit 1; fi`,
-  `rm -f "$1" && sync "$4" "$4/.." "$5" && printf $r`,
-].join("; ");
-/** Takes the words of `publish`, whose answer was lost: succeeds if the object is there with the content that was sent. */
-const confirm = `[ "$(sha256sum <"$2")" = "$3  -" ] && rm -f "$1" && sync "$4" "$4/.." "$5" && printf created`;
-const removeAll = `${enter}; folder=$1; shift; rm -f "$@" && { rmdir "$folder" 2>/dev/null; true; }`;
-/** Reports errors in its output, since neither `find` nor `stat` can pass over a file that was just removed. */
-const scan = [enter, `find . -type f -name "[0-9A-Za-z_]*" -exec stat -c "%s %Y %n" {} + 2>&1`, `[ $? -le 1 ]`].join(
-  "; ",
-);
 const longestLine = 8192;
 /** A whole command is one argument of the login shell, and Linux limits that to 128 KiB. */
 const namesPerCommand = 250;
@@ -34,7 +14,7 @@ const namesPerCommand = 250;
 export function sshVault(spec: SshVaultSpec): VaultAdapter {
   const commands = sshCommands(spec);
   const at = (name: string): string => `${spec.path}/${name}`.replace(/\/$/, "");
-  const ask = async (script: string, words: readonly string[], signal?: AbortSignal, input?: Chunks): Promise<string> =>
+  const ask = async (script: VaultScript, words: readonly string[], signal?: AbortSignal, input?: Chunks): Promise<string> =>
     (await wholeOf(commands.run(script, words, signal, input), 256 << 20)).toString();
   return {
     url: spec.url,
@@ -49,48 +29,46 @@ export function sshVault(spec: SshVaultSpec): VaultAdapter {
         }
       }
       try {
-        await ask(`mkdir -p "$2" && cat >"$1"`, [temporary, folder], signal, hashed());
+        await ask("upload", [temporary, folder], signal, hashed());
         const words = [temporary, at(name), hash.digest("hex"), folder, spec.path];
-        const result = await ask(publish, words, signal).catch((error: unknown) => {
+        const result = await ask("publish", words, signal).catch((error: unknown) => {
           signal?.throwIfAborted();
-          return ask(confirm, words, signal).catch(() => Promise.reject(error));
+          return ask("confirm", words, signal).catch(() => Promise.reject(error));
         });
         return result === "created" ? result : "exists";
       } catch (error) {
-        if (signal?.aborted !== true) await ask(remove, [temporary], signal).catch(() => undefined);
+        if (signal?.aborted !== true) await ask("remove", [temporary], signal).catch(() => undefined);
         throw error;
       }
     },
-    read: (name, signal) => commands.run(`exec cat "$1"`, [at(name)], signal),
+    read: (name, signal) => commands.run("read", [at(name)], signal),
     async *scan(folder, signal) {
       let rest = "";
-      for await (const chunk of commands.run(scan, [at(folder)], signal)) {
+      for await (const chunk of commands.run("scan", [at(folder)], signal)) {
         const lines = (rest + chunk.toString()).split("\n");
         rest = (lines.pop() ?? "").slice(0, longestLine);
         yield lines.flatMap((line) => objectIn(folder, line));
       }
     },
     isLocked: async () => false,
-    remove: async (name, signal) => void (await ask(remove, [at(name)], signal)),
+    remove: async (name, signal) => void (await ask("remove", [at(name)], signal)),
     async removeAll(names, signal, progress) {
       for (const folder of new Set(names.map((name) => dirname(at(name))))) {
         const files = names.filter((name) => dirname(at(name)) === folder).map((name) => basename(name));
         while (files.length > 0) {
-          await ask(removeAll, [folder, ...files.splice(0, namesPerCommand)], signal);
+          await ask("remove-all", [folder, ...files.splice(0, namesPerCommand)], signal);
           progress();
         }
       }
     },
     async sweep(folder, ageMs, signal) {
-      const old = ageMs === 0 ? "" : `-mmin +${Math.ceil(ageMs / 60_000)}`;
-      const find = `find . -type f -name ".*.${"[0-9a-f]".repeat(12)}" ${old} -exec rm -f {} +`;
-      await ask(`${enter}; ${find} && { rmdir "$1" 2>/dev/null; true; }`, [at(folder)], signal);
+      await ask("sweep", [at(folder), String(Math.ceil(ageMs / 60_000))], signal);
     },
     close: commands.close,
   };
 }
 
-/** @param line of the script `scan` @throws Error for a complaint of `find` or `stat`, unless the file is gone */
+/** @param line of scripts/scan.sh @throws Error for a complaint of `find` or `stat`, unless the file is gone */
 function objectIn(folder: string, line: string): VaultObject[] {
   const [, size, seconds, name] = /^(\d+) (\d+) \.\/(.+)$/.exec(line) ?? [];
   if (name !== undefined) return [{ name: folder + name, size: Number(size), modifiedAt: Number(seconds) * 1000 }];
