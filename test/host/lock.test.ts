@@ -71,12 +71,13 @@ it("refuses the lock to a late shell that reuses a lower number", async () => {
   const [first, late] = [open(), open()];
   await take(first, "ann");
   const lateScript = lockScript(trial.state, holder("bob"), false).replace(
-    /if ln --/,
-    () => `mv ${trial.state}/lock/1 ${trial.state}/lock/2; n=0; if ln --`,
+    /if claim_number/,
+    () => `mv ${trial.state}/lock/1 ${trial.state}/lock/2; lock_number=0; if claim_number`,
   );
-  const judgedDead = lateScript.replace('if [ "$a" = alive ]; then', 'if [ "$w" != 1 ] && [ "$a" = alive ]; then');
+  const judgedDead = lateScript.replace("if is_lock_held .; then", 'if [ "$attempt" != 1 ] && is_lock_held .; then');
   const answer = await late.run({ script: judgedDead });
   expect(answer.stdout.toString("utf8")).toMatch(/^held\n.*"ann"/);
+  expect(await readdir(join(trial.state, "lock"))).toEqual(["2"]);
 });
 
 it("takes a lock that was held before the last boot", async () => {

@@ -25,10 +25,20 @@ export function quotePath(path: string): string {
   return quote(path);
 }
 
+/** As `quotePath`, and an empty word when there is no path. */
+export const quoteOptionalPath = (path: string | undefined): string =>
+  path === undefined ? quote("") : quotePath(path);
+
 /** A quoted user or group name as useradd accepts it. @throws QuorateError E_HOST_VALUE */
 export function quoteAccount(name: string): string {
   if (!/^[a-z_][a-z0-9_.-]{0,30}\$?$/i.test(name)) throw refuse("not a user or group name", name);
   return quote(name);
+}
+
+/** A quoted `OWNER:GROUP` for chown. @throws QuorateError E_HOST_VALUE */
+export function quoteOwnership({ owner, group }: { readonly owner: string; readonly group: string }): string {
+  for (const name of [owner, group]) quoteAccount(name);
+  return quote(`${owner}:${group}`);
 }
 
 /** A quoted systemd service unit name, `.service` added. @throws QuorateError E_HOST_VALUE */

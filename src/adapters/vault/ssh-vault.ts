@@ -14,8 +14,12 @@ const namesPerCommand = 250;
 export function sshVault(spec: SshVaultSpec): VaultAdapter {
   const commands = sshCommands(spec);
   const at = (name: string): string => `${spec.path}/${name}`.replace(/\/$/, "");
-  const ask = async (script: VaultScript, words: readonly string[], signal?: AbortSignal, input?: Chunks): Promise<string> =>
-    (await wholeOf(commands.run(script, words, signal, input), 256 << 20)).toString();
+  const ask = async (
+    script: VaultScript,
+    words: readonly string[],
+    signal?: AbortSignal,
+    input?: Chunks,
+  ): Promise<string> => (await wholeOf(commands.run(script, words, signal, input), 256 << 20)).toString();
   return {
     url: spec.url,
     // sshd allows ten commands at once: the connection's own, six for the catalogue, and these of a merge.

@@ -13,5 +13,5 @@ export interface Command {
   readonly answerBytes?: (stdout: Uint8Array) => void;
 }
 
-/** Exit statuses of quorate's scripts, so that failures are recognized without parsing text. */
+/** Exit statuses of scripts/lib/fail.sh, so that failures are recognized without parsing text. */
 export const scriptStatus = { digestMismatch: 81, inTheWay: 82, missingProgram: 83, link: 84, denied: 85 } as const;

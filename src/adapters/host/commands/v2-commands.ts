@@ -1,27 +1,28 @@
-/** The script that adds the keys of the v2 API to a member's restored data. */
+/** Commands for the keys of the v2 API in a member's data. */
 import { posix } from "node:path";
 import type { HostAction } from "../action.js";
-import { scriptStatus, type Command } from "./command.js";
-import { enterFolder } from "./enter-folder.js";
-import { quote, quoteOwnPath } from "../quote.js";
+import type { Command } from "./command.js";
+import { quote, quoteOwnPath, quotePath } from "../quote.js";
+import { shellScript } from "../shell-script.js";
 
-/** The file is overwritten, so it keeps its owner. No member uses it yet, and a failure leaves the data unfinished. */
 export function replaceRaftSnapshot({ data, content }: Extract<HostAction, { do: "replace-raft-snapshot" }>): Command {
   const folder = posix.join(data, "new", "member", "snap");
-  const name = quote(`./${content.name}`);
-  const script = [
-    "set -eu",
-    enterFolder,
-    `e ${quoteOwnPath(folder)}`,
-    `[ -f ${name} ] || { echo ${quote(`etcd's tool has not written ${content.name}`)} >&2; exit 1; }`,
-    `dd of=${name} oflag=nofollow conv=nocreat,fsync bs=64K status=none`,
-    `received=$(sha256sum < ${name})`,
-    `[ "$received" = ${quote(`${content.sha256}  -`)} ] ||`,
-    `  { echo "received $received" >&2; exit ${scriptStatus.digestMismatch}; }`,
-  ];
+  const args = [quoteOwnPath(folder), quote(content.name), quote(content.sha256)];
   return {
     intent: `add the keys of the v2 API in ${folder}`,
-    script: script.join("\n"),
+    script: shellScript("host/scripts/replace-raft-snapshot.sh", args),
     payload: async () => ({ file: content.file, length: content.length }),
+  };
+}
+
+export function checkV2Store(action: Extract<HostAction, { do: "check-v2-store" }>): Command {
+  const { etcdutl, data, state, answer } = action;
+  const snapshots = posix.join(data, "member", "snap");
+  const wal = action.wal ?? posix.join(data, "member", "wal");
+  return {
+    intent: `search for keys of the v2 API in ${data}`,
+    script: shellScript("host/scripts/check-v2-store.sh", [etcdutl, snapshots, wal, state].map(quotePath)),
+    timeoutMs: 300_000,
+    answer: (stdout) => answer(stdout.trim()),
   };
 }

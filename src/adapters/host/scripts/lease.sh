@@ -1,7 +1,7 @@
 #!/bin/sh
-# Takes or renews the lease of `quorate serve`: the file STATE/serve, which is changed under flock(1). Like the lock, the
-# lease ends with its holder's shell. It also expires, since sshd keeps the shell of a machine without power for hours.
-# Only the host's uptime counts, so no clocks have to agree.
+# Takes or renews the lease of `quorate serve`: the file STATE/serve, which is changed under flock(1). Like the lock,
+# the lease ends with its holder's shell. It also expires, since sshd keeps the shell of a machine without power for
+# hours. Only the host's uptime counts, so no clocks have to agree.
 #
 # Arguments: STATE CANDIDATE SECONDS
 #   STATE      quorate's folder on the host

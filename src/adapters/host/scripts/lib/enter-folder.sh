@@ -68,6 +68,12 @@ enter_folder() {
   [ "$PWD" = "${resolved:-/}" ] || fail_untrusted_link "$1"
 }
 
+# enter_parent PATH
+enter_parent() {
+  parent_folder=${1%/*}
+  enter_folder "${parent_folder:-/}"
+}
+
 # create_and_enter_folder FOLDER
 # Creates FOLDER if it is missing, with mode 0700, and the folders above it with mode 0755.
 create_and_enter_folder() {
@@ -100,16 +106,15 @@ create_and_enter_own_folder() {
   [ "$(stat -c %u .)" = "$user_id" ] || fail_untrusted_link "$PWD"
 }
 
-# enter_folder_of FILE
+# follow_to_file FILE
 # Enters the folder of FILE and sets $entered_file to ./NAME. As root, a link to a file follows the same rules.
-enter_folder_of() {
+follow_to_file() {
   entered_file=$1
   if is_root; then
     resolve_trusted_links "$1"
     entered_file=$resolved
   fi
-  folder_of_file=${entered_file%/*}
-  enter_folder "${folder_of_file:-/}"
+  enter_parent "$entered_file"
   entered_file=./${entered_file##*/}
   if is_root && [ -L "$entered_file" ]; then fail_untrusted_link "$entered_file"; fi
 }

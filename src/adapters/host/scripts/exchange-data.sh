@@ -1,0 +1,48 @@
+#!/bin/sh
+# Moves a member's data aside, and restored data into its place.
+#
+# It moves entries and not the folder, which may be a link or a mount point. STAGED/new is renamed to STAGED/moving when
+# the old entries have left, so a repeated script never takes new ones for old.
+#
+# Arguments: DATA STAGED ASIDE OWNER:GROUP
+# Output: none
+# Exit codes: 0 the restored data is in place; 82 it is gone, or other data is in the way;
+#   84 untrusted link; 85 no permission; otherwise that of what failed
+
+set -eu
+. ./lib/enter-folder.sh
+. ./lib/attributes.sh
+. ./lib/data-entries.sh
+
+data=$1
+staged=$2
+aside=$3
+ownership=$4
+
+held_staged=/proc/self/fd/8
+held_aside=/proc/self/fd/9
+
+create_and_enter_own_folder "$staged"
+exec 8<.
+[ -d new ] || [ -d moving ] || fail_in_the_way "the restored data in $staged is gone"
+create_and_enter_folder "$data"
+set_owner "$ownership" .
+
+if [ -d "$held_staged/new" ]; then
+  if has_data_entries; then
+    create_and_enter_own_folder "$aside"
+    exec 9<.
+    enter_folder "$data"
+    move_data_entries_to "$held_aside/"
+    above_aside=${aside%/*}
+    sync -- . "$held_aside/." "${above_aside:-/}"
+  fi
+  if has_data_entries; then fail_in_the_way "$aside holds data already"; fi
+  mv -T -- "$held_staged/new" "$held_staged/moving"
+  sync -- "$held_staged/."
+fi
+
+find "$held_staged/moving" -mindepth 1 -maxdepth 1 -exec mv -nt . -- {} +
+[ -z "$(ls -A "$held_staged/moving")" ] || fail_in_the_way "$data is not empty"
+sync -- . ..
+restore_labels "$data"

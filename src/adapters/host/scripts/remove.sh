@@ -1,0 +1,49 @@
+#!/bin/sh
+# Removes a file or a folder tree. A mount point stays as an empty folder. Other file systems below it are not entered.
+#
+# Arguments: PATH KIND PROTECTED_FOLDERS
+#   KIND               "data" or "other". Where a link leads to data, the linked folder is emptied and the link stays
+#   PROTECTED_FOLDERS  folders that are not emptied through a link, separated by spaces
+# Output: none
+# Exit codes: 0 it is gone or empty; 84 untrusted link; 85 no permission; otherwise that of what failed
+
+. ./lib/enter-folder.sh
+. ./lib/attributes.sh
+
+path=$1
+kind=$2
+protected_folders=$3
+
+folder=${path%/*}
+entry=./${path##*/}
+
+is_empty_folder() {
+  [ -d "$entry" ] && [ ! -L "$entry" ] && content=$(ls -A -- "$entry") && [ -z "$content" ]
+}
+
+# A bind mount from the same disk is not detected. For data, it is enough that the folder is empty.
+may_stay() {
+  [ "$kind" = data ] || [ "$(stat -c %d -- "$entry")" != "$(stat -c %d .)" ]
+}
+
+[ -d "${folder:-/}" ] || exit 0
+enter_parent "$path"
+
+if [ "$kind" = data ]; then
+  linked_folder=$(print_linked_folder "$path" "$protected_folders") || :
+  if [ -n "$linked_folder" ]; then
+    set -e
+    enter_folder "$linked_folder"
+    find . -xdev -mindepth 1 -delete
+    reset_emptied_folder .
+    exit 0
+  fi
+fi
+
+complaint=$(rm -rf --one-file-system -- "$entry" 2>&1) && exit 0
+if is_empty_folder && may_stay; then
+  set -e
+  reset_emptied_folder "$entry"
+  exit 0
+fi
+fail "$complaint"
