@@ -55,7 +55,7 @@ module.exports = {
     between(
       "one-composition-root",
       "modules receive the world as a parameter; only the command line and the library open it",
-      "^src/(?!cli/|index\\.ts$)",
+      "^src/(?!cli/|library/|index\\.ts$)",
       "^src/world/open\\.ts$",
     ),
     {

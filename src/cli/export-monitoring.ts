@@ -19,9 +19,9 @@ function origin(text: string): string {
 
 export const declareMonitoring = (command: Command): Command =>
   command
-    .option("--serve <url>", `with prometheus: where \`quorate serve\` listens; default: ${defaultServeUrl}`, origin)
-    .option("--serve-token-file <path>", "with prometheus: the file with the token for its /metrics")
-    .option("--serve-ca <path>", "with prometheus: the certificate to trust for it");
+    .option("--serve <url>", `where \`quorate serve\` listens; default: ${defaultServeUrl}`, origin)
+    .option("--serve-token-file <path>", "the file with the token for its /metrics")
+    .option("--serve-ca <path>", "the certificate to trust for it");
 
 export async function exportMonitoring(
   session: Session,

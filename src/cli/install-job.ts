@@ -12,17 +12,17 @@ export interface JobOptions {
   readonly user?: boolean;
   readonly show?: boolean;
   readonly remove?: boolean;
-  /** Print the units. The verb declares this option itself. */
+  /** Print the units. */
   readonly dryRun?: boolean;
 }
 
-/** @param when begins each description, such as "with schedule" */
-export const declareJob = (command: Command, when: string): Command =>
+export const declareJob = (command: Command): Command =>
   command
-    .addOption(new Option("--system", `${when}: units of the system; default for root`).conflicts("user"))
-    .option("--user", `${when}: units of this user; default for other users`)
-    .addOption(new Option("--show", `${when}: only show the state of the units`).conflicts(["remove", "dryRun"]))
-    .addOption(new Option("--remove", `${when}: stop and remove the units`).conflicts("dryRun"));
+    .option("--dry-run", "only print the units")
+    .addOption(new Option("--system", "units of the system; default for root").conflicts("user"))
+    .option("--user", "units of this user; default for other users")
+    .addOption(new Option("--show", "only show the state of the units").conflicts(["remove", "dryRun"]))
+    .addOption(new Option("--remove", "stop and remove the units").conflicts("dryRun"));
 
 export interface JobRequest extends Pick<Job, "name" | "description" | "file" | "everyMs" | "sandbox"> {
   /** The arguments of quorate. Paths in them must be absolute. */

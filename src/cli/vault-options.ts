@@ -15,14 +15,21 @@ export interface VaultOptions {
   readonly allowUnsigned?: boolean;
 }
 
-/** @param vault false: the verb has its own option to name a vault */
-export function declareVault(command: Command, { vault = true } = {}): void {
-  if (vault) command.option("--vault <url>", "use this vault, not those of the cluster file; repeatable", collect);
+/** The options that name keys. */
+export const declareBackupKeys = (command: Command): Command =>
   command
     .option("--signing-key <path>", "key that signs backups (QUORATE_SIGNING_KEY_FILE); the public key reads them")
     .option("--identity <path>", "age identity file that decrypts backups; repeatable", collect)
-    .option("--backup-passphrase-file <path>", "file with the passphrase of backups (QUORATE_BACKUP_PASSPHRASE_FILE)")
-    .option("--allow-unsigned", "accept a manifest that is unsigned, altered or signed by an unknown key");
+    .option("--backup-passphrase-file <path>", "file with the passphrase of backups (QUORATE_BACKUP_PASSPHRASE_FILE)");
+
+export const declareVaultUrl = (command: Command): Command =>
+  command.option("--vault <url>", "use this vault, not those of the cluster file; repeatable", collect);
+
+/** The options of a verb that reads backups. @param vault false: the verb has its own option to name a vault */
+export function declareVault(command: Command, { vault = true } = {}): void {
+  if (vault) declareVaultUrl(command);
+  declareBackupKeys(command);
+  command.option("--allow-unsigned", "accept a manifest that is unsigned, altered or signed by an unknown key");
 }
 
 /** The options that name keys, with absolute paths, for a command that runs later. */

@@ -11,11 +11,42 @@ export interface Verb {
   run(session: Session, args: readonly string[], options: Readonly<Record<string, unknown>>): Promise<number>;
 }
 
-/** Print examples of calling the verb below its options. */
-export function examples(command: Command, lines: readonly (readonly [call: string, why: string])[]): void {
-  const width = Math.max(...lines.map(([call]) => call.length));
-  const text = lines.map(([call, why]) => `  $ ${call.padEnd(width)}   ${why}`.trimEnd()).join("\n");
-  command.addHelpText("after", `\nExamples:\n${text}`);
+export interface Subcommand extends Verb {
+  readonly summary: string;
+}
+
+/** A verb with subcommands, each with its own options and help. */
+export interface VerbGroup {
+  /** Examples and notes for the verb's own help. */
+  declare(command: Command): void;
+  readonly subcommands: Readonly<Record<string, Subcommand>>;
+  /** The subcommand that is meant when none is named. */
+  readonly byDefault?: string;
+  /** An option of another subcommand is ignored with a warning, where it would be refused. */
+  readonly ignoresOptionsOfSiblings?: true;
+}
+
+/** The `run` of a module that is loaded when it is called. */
+export const loading =
+  (load: () => Promise<Pick<Verb, "run">>): Verb["run"] =>
+  async (session, args, options) =>
+    (await load()).run(session, args, options);
+
+/** Columns of help, also on a wider terminal. */
+export const helpWidth = 80;
+
+/** Print examples of calling the verb below its options: with the reasons beside them, or above if they do not fit. */
+export function examples(command: Command, calls: readonly (readonly [call: string, why: string])[]): void {
+  const width = Math.max(...calls.map(([call]) => call.length));
+  const beside = calls.map(([call, why]) => `  $ ${call.padEnd(width)}   ${why}`.trimEnd());
+  const above = calls.flatMap(([call, why]) => [...(why === "" ? [] : [`  # ${why}`]), `  $ ${call}`]);
+  const lines = beside.every((line) => line.length <= helpWidth) ? beside : above;
+  command.addHelpText("after", `\nExamples:\n${lines.join("\n")}`);
+}
+
+/** Print paragraphs at the end of the help. */
+export function notes(command: Command, ...paragraphs: readonly string[]): void {
+  command.addHelpText("after", () => `\n${command.createHelp().boxWrap(paragraphs.join("\n"), helpWidth)}`);
 }
 
 /** Options of every verb that changes a cluster. */

@@ -30,7 +30,7 @@ test("without configuration, a backup is stored, proven and listed", async () =>
   );
   expect(statSync(site.at(".quorate/trial/signing/key.pem")).mode & 0o777).toBe(0o600);
   await site.ends(1, "does not say how often", "backup", "--if-due");
-  await site.ends(1, "does not accept --dry-run", "backup", "--dry-run");
+  await site.ends(1, "unknown option '--dry-run'", "backup", "--dry-run");
 });
 
 test("what is overdue is in status, advise and the exit code, and --if-due catches up", async () => {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { overview } from "../../src/cli/program.js";
+import { overview } from "../../src/cli/parser/overview.js";
 import { wantsColour } from "../../src/cli/terminal.js";
-import { verbs } from "../../src/cli/verbs.js";
 import { quorate } from "./memory-terminal.js";
 
 describe("the command line", () => {
@@ -29,7 +28,7 @@ describe("the command line", () => {
 
   it("refers to the help of the verb after a usage error", async () => {
     expect((await quorate(["up", "--yess"])).err).toContain("see `quorate help up`");
-    expect((await quorate(["certs", "issue"])).err).toContain("see `quorate help certs`");
+    expect((await quorate(["certs", "issue"])).err).toContain("see `quorate help certs issue`");
   });
 
   it("accepts `member list` as another name of `status`", async () => {
@@ -58,18 +57,6 @@ describe("the command line", () => {
     const env = { QUORATE_FILE: "from-environment.yaml" };
     expect((await quorate(["plan"], { env })).err).toContain("from-environment.yaml");
     expect((await quorate(["plan", "-f", "from-flag.yaml"], { env })).err).toContain("from-flag.yaml");
-  });
-});
-
-describe("help", () => {
-  it.each(verbs.map(({ name }) => [name]))("of `%s` has examples", async (name) => {
-    const { code, out } = await quorate([name, "--help"]);
-    expect(code).toBe(0);
-    expect(out).toMatch(/\nExamples:\n {2}\$ /);
-  });
-
-  it("is the same for `help VERB` as for `VERB --help`", async () => {
-    expect((await quorate(["help", "up"])).out).toBe((await quorate(["up", "--help"])).out);
   });
 });
 

@@ -44,6 +44,14 @@ describe("completion in bash", () => {
     expect(await offered("quorate", "apply", "--st")).toEqual(["--steal-lock"]));
   it("offers the choices of an argument", async () =>
     expect(await offered("quorate", "export", "e")).toEqual(["etcdctl", "env"]));
+  it("offers the subcommands of a verb, and the options of its default one", async () => {
+    expect(await offered("quorate", "backup", "v")).toEqual(["verify"]);
+    expect(await offered("quorate", "backup", "--if")).toEqual(["--if-due"]);
+  });
+  it("offers only a subcommand's own options", async () => {
+    expect(await offered("quorate", "certs", "renew", "--fo")).toEqual(["--force"]);
+    expect(await offered("quorate", "certs", "issue", "--fo")).toEqual([]);
+  });
   it("offers files after --file", async () => expect(await offered("quorate", "--file", "/et")).toEqual(["/etc"]));
   it("offers a file name with a space as one word", async () =>
     expect(await offered("quorate", "--file", `${folder}/two`)).toEqual([`${folder}/two words.yaml`]));

@@ -1,6 +1,6 @@
 /** Runs the command line in this process, with a terminal in memory. */
 import { PassThrough } from "node:stream";
-import { run } from "../../src/cli/program.js";
+import { parseOnly, run } from "../../src/cli/program.js";
 import type { Terminal } from "../../src/cli/terminal.js";
 import { collect } from "./fake-terminal.js";
 
@@ -16,10 +16,10 @@ export interface Sitting {
   /** Lines that an operator types. Without them, the command has no interactive terminal. */
   readonly typed?: readonly string[];
   readonly colour?: boolean;
+  readonly width?: number;
 }
 
-/** Runs quorate with these arguments. */
-export async function quorate(argv: readonly string[], sitting: Sitting = {}): Promise<Said> {
+function open(sitting: Sitting) {
   const [out, err] = [collect(), collect()];
   const input = new PassThrough();
   for (const line of sitting.typed ?? []) input.write(`${line}\n`);
@@ -29,8 +29,17 @@ export async function quorate(argv: readonly string[], sitting: Sitting = {}): P
     cwd: sitting.cwd ?? "/nowhere",
     interactive: sitting.typed !== undefined,
     colour: sitting.colour ?? false,
-    width: 80,
+    width: sitting.width ?? 80,
   };
+  return { terminal, out, err };
+}
+
+/** Rejects when the parser refuses these arguments. Nothing is run. */
+export const parse = (argv: readonly string[]): Promise<void> => parseOnly(argv, open({}).terminal);
+
+/** Runs quorate with these arguments. */
+export async function quorate(argv: readonly string[], sitting: Sitting = {}): Promise<Said> {
+  const { terminal, out, err } = open(sitting);
   const code = await run(argv, terminal);
   return { code, out: out.text(), err: err.text() };
 }

@@ -1,7 +1,8 @@
 /** docs/reference/cli.md is generated from the help: `npx vitest run --project unit test/cli/reference.test.ts -u`. */
 import { expect, it } from "vitest";
-import { commonOptions } from "../../src/cli/program.js";
+import { commonOptions } from "../../src/cli/parser/overview.js";
 import { verbs } from "../../src/cli/verbs.js";
+import { subcommandsOf } from "./calls.js";
 import { quorate } from "./memory-terminal.js";
 
 const preface = `# The command line
@@ -11,6 +12,9 @@ const preface = `# The command line
 Options of every verb, before or after it:
 
 ${commonOptions.map(([flags, text]) => `* \`${flags}\`: ${text}`).join("\n")}
+
+Options may stand before or after a subcommand. Only those marked "repeatable" take several values; any other is refused
+when it is given twice with different values.
 
 | environment variable | meaning |
 |---|---|
@@ -27,7 +31,7 @@ ${commonOptions.map(([flags, text]) => `* \`${flags}\`: ${text}`).join("\n")}
 |---|---|
 | 0 | done, or nothing to do |
 | 1 | failed; the reason is on standard error, or on standard output with \`--json\` |
-| 2 | \`plan\` only: there are changes |
+| 2 | \`plan\`: there are changes; \`backup diff\`: keys differ |
 | 3 | \`up\`, \`upgrade\`, \`undo\`, \`restart\`, \`stop\`, \`destroy\`, \`compact\`, \`defrag\`, \`recover-space\`, \`rebuild\` and \`certs\`: done in part, for example because a host was unreachable; \`hash-check\`: the members' data differs; \`state rebuild\`: a host could not be read; \`advise\`: there is something to do; \`backup\`: not in every vault; \`status\`, \`backups\`: a backup is overdue or a vault has a problem |
 | 130 | interrupted by Ctrl-C; the next run continues |
 
@@ -41,12 +45,18 @@ strings. Warnings and unhealthy members are on standard error.
 raised when a field is renamed, removed or means something else. New fields may come without that.
 `;
 
+async function helpOf(...call: string[]): Promise<string> {
+  const { out } = await quorate([...call, "--help"]);
+  const own = out.replace(/\nGlobal Options:\n(?: {2}.*\n| {4,}.*\n)*/, "");
+  return `\`\`\`text\n${own.trimEnd()}\n\`\`\`\n`;
+}
+
 it("docs/reference/cli.md is up to date with the help", async () => {
   const sections: string[] = [];
   for (const { name, alias } of verbs) {
-    const { out } = await quorate([name, "--help"]);
-    const own = out.replace(/\nGlobal Options:\n(?: {2}.*\n| {4,}.*\n)*/, "");
-    sections.push(`## ${alias === undefined ? name : `${name}, ${alias}`}\n\n\`\`\`text\n${own.trimEnd()}\n\`\`\`\n`);
+    sections.push(`## ${alias === undefined ? name : `${name}, ${alias}`}\n\n${await helpOf(name)}`);
+    for (const subcommand of await subcommandsOf(name))
+      sections.push(`### ${name} ${subcommand}\n\n${await helpOf(name, subcommand)}`);
   }
   await expect(`${preface}\n${sections.join("\n")}`).toMatchFileSnapshot("../../docs/reference/cli.md");
 });

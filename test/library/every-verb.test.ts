@@ -32,6 +32,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   "drill transfer-leadership": ["planDrill"],
   drills: ["listDrills"],
   certs: ["collectCertificates"],
+  "certs list": ["collectCertificates"],
   "certs issue": ["issueClient"],
   "certs revoke": ["revoke"],
   "certs renew": ["openWorld", "plan", "apply"],
@@ -76,11 +77,16 @@ describe("the library", () => {
   it("has functions for every verb of the command line and each of its actions", async () => {
     const calls = await Promise.all(
       verbs.map(async ({ name, load }) => {
-        const command = new Command(name);
-        (await load()).verb.declare(command);
-        const [first] = command.registeredArguments;
-        const actions = (first?.argChoices ?? []).map((action) => `${name} ${action}`);
-        return first?.required === true && actions.length > 0 ? actions : [name, ...actions];
+        const { verb } = await load();
+        if ("run" in verb) {
+          const command = new Command(name);
+          verb.declare(command);
+          const [first] = command.registeredArguments;
+          const choices = (first?.argChoices ?? []).map((choice) => `${name} ${choice}`);
+          return first?.required === true && choices.length > 0 ? choices : [name, ...choices];
+        }
+        const subcommands = Object.keys(verb.subcommands).map((subcommand) => `${name} ${subcommand}`);
+        return verb.byDefault === undefined ? subcommands : [name, ...subcommands];
       }),
     );
     const all = calls.flat().filter((call) => call.split(" ")[0] !== onlyCommandLine);

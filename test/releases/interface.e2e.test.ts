@@ -5,6 +5,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { exit } from "../../src/cli/session.js";
 import { explain } from "../../src/index.js";
 import { appOf } from "../../src/serve/web/app.js";
+import { subcommandsOf } from "../cli/calls.js";
 import { quorate } from "../cli/memory-terminal.js";
 import { outputSchema } from "../cli/output.js";
 import { schemaPaths } from "./json-keys.js";
@@ -38,10 +39,11 @@ describe.each(releases)("of $name", ({ folder }) => {
     const today: string[] = [];
     for (const section of sections.filter((one) => one.includes("Usage: quorate"))) {
       for (const verb of section.slice(0, section.indexOf("\n")).split(", ")) {
-        const help = await quorate([verb, "--help"]);
+        const pages = [[verb], ...(await subcommandsOf(verb)).map((subcommand) => [verb, subcommand])];
+        const helps = await Promise.all(pages.map((call) => quorate([...call, "--help"])));
         const common = ["-f <", "--file <", "--json", "--no-color"];
         released.push(...[...optionsIn(section), ...common].map((option) => `${verb} ${option}`));
-        today.push(...optionsIn(help.out).map((option) => `${verb} ${option}`));
+        today.push(...helps.flatMap(({ out }) => optionsIn(out)).map((option) => `${verb} ${option}`));
       }
     }
     expect(released).toContain("init --hosts=local");

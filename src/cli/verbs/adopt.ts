@@ -16,7 +16,7 @@ import { viewOf } from "../live-view.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";
 import { declareSecrets, secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 import { demandFitTrust } from "../world.js";
 import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
 
@@ -53,9 +53,9 @@ export const verb: Verb = {
       ["quorate adopt a --look", "changes nothing, writes nothing"],
       ["quorate -f prod.yaml adopt a b c --name prod", "with another file and name"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nNo process is stopped or started, now or by the next `quorate up`, until the file asks for something else.",
+    notes(
+      command,
+      "No process is stopped or started, now or by the next `quorate up`, until the file asks for something else.",
     );
   },
 

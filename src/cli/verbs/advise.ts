@@ -4,7 +4,7 @@ import { adviceLines } from "../../render/advice-text.js";
 import { adviceOf } from "../../use-cases/inspect/advise.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 import { inWorld } from "../world.js";
 
 export const verb: Verb = {
@@ -14,7 +14,7 @@ export const verb: Verb = {
       ["quorate advise", "each problem or risk with its reason, what to do, and a source"],
       ["quorate advise --json", "the same as data"],
     ]);
-    command.addHelpText("after", "\nExit codes: 0 only notes, 3 something to do.");
+    notes(command, "Exit codes: 0 only notes, 3 something to do.");
   },
 
   async run(session, _args, options: SecretOptions) {

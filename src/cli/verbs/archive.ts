@@ -1,43 +1,76 @@
 /** `quorate archive`: store every change between backups. */
-import { runAction, keyOptions, readingOptions, type Action } from "../actions.js";
+import type { Command } from "commander";
 import { declareJob } from "../install-job.js";
 import { declareMoment } from "../moment-options.js";
-import { declareVault } from "../vault-options.js";
-import { examples, seconds, type Verb } from "../verb.js";
+import { declareBackupKeys, declareVault, declareVaultUrl } from "../vault-options.js";
+import { examples, loading, seconds, type Subcommand, type VerbGroup } from "../verb.js";
 
-const scheduling = ["interval", "every", "system", "user", "show", "remove", "dryRun"];
+const declareInterval = (command: Command): Command =>
+  command.option("--interval <seconds>", "longest wait of a change for its segment (default: 5)", seconds);
 
-const actions = {
-  follow: {
-    args: 0,
-    options: [...keyOptions, "vault", "once", "interval"],
-    load: () => import("../archive/follow.js"),
-  },
-  status: { args: 0, options: readingOptions, load: () => import("../archive/status.js") },
-  verify: { args: 0, options: [...readingOptions, "revision", "time"], load: () => import("../archive/verify.js") },
-  merge: { args: 0, options: [...keyOptions, "vault"], load: () => import("../archive/merge.js") },
-  schedule: { args: 0, options: [...keyOptions, ...scheduling], load: () => import("../archive/schedule.js") },
-} satisfies Record<string, Action>;
-
-export const verb: Verb = {
+const follow: Subcommand = {
+  summary: "store every change until Ctrl-C",
   declare(command) {
-    command
-      .addArgument(command.createArgument("[action]", "default: follow").choices(Object.keys(actions)))
-      .option("--once", "catch up with the cluster, and end")
-      .option("--interval <seconds>", "longest wait of a change for its segment (default: 5)", seconds)
-      .option("--every <seconds>", "with schedule: a timer for --once, instead of a service", seconds)
-      .option("--dry-run", "with schedule: print the units");
-    declareVault(declareMoment(declareJob(command, "with schedule")));
+    command.option("--once", "catch up with the cluster, and end");
+    declareBackupKeys(declareVaultUrl(declareInterval(command)));
     examples(command, [
-      ["quorate archive", "follow the cluster until Ctrl-C"],
-      ["quorate archive schedule", "install a systemd service for that"],
-      ["quorate archive schedule --every 60", "or a timer"],
-      ["quorate archive status", "restorable revisions, and the lag"],
-      ["quorate archive verify", "replay, and check in a throw-away etcd"],
-      ["quorate archive merge", "merge the small segments of every chain"],
+      ["quorate archive", "follow is the default"],
+      ["quorate archive --once", "for cron and timers"],
     ]);
   },
+  run: loading(() => import("../archive/follow.js")),
+};
 
-  run: (session, [name = "follow", ...args], options) =>
-    runAction(`archive ${name}`, actions[name as keyof typeof actions], session, args, options),
+const status: Subcommand = {
+  summary: "show the restorable revisions, and the lag",
+  declare(command) {
+    declareVault(command);
+    examples(command, [["quorate archive status", ""]]);
+  },
+  run: loading(() => import("../archive/status.js")),
+};
+
+const verify: Subcommand = {
+  summary: "replay the archive, and check it in a throw-away etcd",
+  declare(command) {
+    declareVault(declareMoment(command));
+    examples(command, [
+      ["quorate archive verify", "up to its end"],
+      ["quorate archive verify --revision 500", "up to one revision"],
+    ]);
+  },
+  run: loading(() => import("../archive/verify.js")),
+};
+
+const merge: Subcommand = {
+  summary: "merge the small segments of every chain",
+  declare(command) {
+    declareBackupKeys(declareVaultUrl(command));
+    examples(command, [["quorate archive merge", ""]]);
+  },
+  run: loading(() => import("../archive/merge.js")),
+};
+
+const schedule: Subcommand = {
+  summary: "let systemd keep the archive",
+  declare(command) {
+    command.option("--every <seconds>", "a timer for `archive --once`, instead of a service", seconds);
+    declareBackupKeys(declareJob(declareInterval(command)));
+    examples(command, [
+      ["quorate archive schedule", "install a systemd service"],
+      ["quorate archive schedule --every 60", "or a timer"],
+    ]);
+  },
+  run: loading(() => import("../archive/schedule.js")),
+};
+
+export const verb: VerbGroup = {
+  declare(command) {
+    examples(command, [
+      ["quorate archive", "follow the cluster until Ctrl-C"],
+      ["quorate archive follow --help", "the options of a subcommand"],
+    ]);
+  },
+  subcommands: { follow, status, verify, merge, schedule },
+  byDefault: "follow",
 };

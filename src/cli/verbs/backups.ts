@@ -3,7 +3,7 @@ import { backupsTable, troubleLines } from "../../render/backup-text.js";
 import { backupState } from "../../use-cases/backup/backup-state.js";
 import { exit } from "../session.js";
 import { declareVault, type VaultOptions } from "../vault-options.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 import { inBackups } from "../world.js";
 
 export const verb: Verb = {
@@ -13,10 +13,10 @@ export const verb: Verb = {
       ["quorate backups", "the newest first"],
       ["quorate backups --vault s3://b --signing-key key.pub", "needs no cluster file"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nRTO: how long the proof took from the vault to one serving member.\n" +
-        "RPO: for how long writes were in no backup, until the next one or until now.\n" +
+    notes(
+      command,
+      "RTO: how long the proof took from the vault to one serving member. " +
+        "RPO: for how long writes were in no backup, until the next one or until now. " +
         "For the newest backup it counts from the last archived change.\n" +
         "\nExit codes: 0 all is well, 3 something is overdue, damaged or unreachable.",
     );

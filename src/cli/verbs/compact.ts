@@ -1,7 +1,7 @@
 /** `quorate compact`: remove superseded revisions. */
 import { QuorateError } from "../../base/errors/errors.js";
 import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, revision, type Verb } from "../verb.js";
+import { examples, notes, revision, type Verb } from "../verb.js";
 
 interface CompactOptions extends UpkeepOptions {
   readonly keep?: bigint;
@@ -22,10 +22,7 @@ export const verb: Verb = {
       ["quorate compact --keep 0", "keep no history at all"],
       ["quorate compact --revision 81234", "up to there"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nDatabase files do not become smaller: etcd reuses the space, and `quorate defrag` frees it.",
-    );
+    notes(command, "Database files do not become smaller: etcd reuses the space, and `quorate defrag` frees it.");
   },
 
   async run(session, _args, { keep, revision: upTo, ...options }: CompactOptions) {

@@ -1,12 +1,12 @@
 /** `quorate completion SHELL`: print a completion script, which asks quorate for the candidates. */
 import { exit, openSession, type Session } from "../session.js";
 import { examples, type Verb } from "../verb.js";
-import type { Command, Option } from "commander";
+import type { Command } from "commander";
 import { readSpecFile } from "../../cluster-file/load.js";
 import { catalogue } from "../../base/errors/catalogue.js";
-import { programOf, verbNamed } from "../program.js";
+import { treeFor } from "../parser/tree.js";
+import { operandPositions, valuedOption } from "../parser/words.js";
 import { openLedger } from "../../adapters/records/folder-ledger.js";
-import { verbs } from "../verbs.js";
 
 /** Each script passes the words up to the cursor. When quorate returns nothing, the shell completes file names. */
 const scripts = {
@@ -66,41 +66,35 @@ type Candidate = readonly [word: string, summary: string];
 
 /** @param typed the words after `quorate`, the unfinished one included. @returns nothing where a file is expected */
 async function candidates(session: Session, typed: readonly string[]): Promise<Candidate[]> {
-  const program = programOf(session.terminal, [], () => undefined);
-  const all = typed.slice(0, -1);
-  const takesValue = (flag: string | undefined, command: Command): Option | undefined =>
-    command.options.find(({ short, long, required }) => required && (flag === short || flag === long));
-  const verbAt = all.findIndex((word, index) => !word.startsWith("-") && !takesValue(all[index - 1], program));
-  const verb = verbNamed(all[verbAt] ?? "");
-  const command = program.commands.find((one) => one.name() === verb?.name);
-  if (verb !== undefined && command !== undefined) (await verb.load()).verb.declare(command);
-  const valued = takesValue(all.at(-1), program) ?? (command && takesValue(all.at(-1), command));
-  const isArgument = (word: string, index: number): boolean => {
-    const before = all[verbAt + index];
-    return !word.startsWith("-") && !takesValue(before, program) && !(command && takesValue(before, command));
-  };
+  const isHelp = typed.length > 1 && typed[0] === "help";
+  const finished = typed.slice(isHelp ? 1 : 0, -1);
+  const { program, command } = await treeFor(finished, session.terminal, async () => undefined);
+  const commands = command === undefined ? [program] : [command, program];
+  const valued = valuedOption(finished.at(-1), commands);
   const found =
     valued !== undefined
       ? await wordsFor(session, /<(\w+)>/.exec(valued.flags)?.[1], valued.argChoices)
-      : command === undefined
-        ? [...verbs.map(({ name, summary }) => [name, summary] as const), ["help", "show help"] as const]
-        : await wordsFor(session, ...argumentOf(command, all.slice(verbAt + 1).filter(isArgument)));
-  const flags = [...(command?.options ?? []), ...program.options].map(
-    ({ long, short, description }) => [long ?? short ?? "", description] as const,
-  );
-  const rest = valued === undefined && all[0] !== "help" ? flags : [];
+      : await operands(session, command ?? program, operandPositions(finished, commands).length);
+  const flags = commands
+    .flatMap(({ options }) => options.filter(({ hidden }) => !hidden))
+    .map(({ long, short, description }): Candidate => [long ?? short ?? "", description]);
+  const rest = valued === undefined && !isHelp ? flags : [];
   return [...found, ...rest].filter(([word]) => word.startsWith(typed.at(-1) ?? ""));
 }
 
-/** Name and choices of the next argument. @param before the arguments typed so far */
-function argumentOf(
-  { registeredArguments: all }: Command,
-  before: readonly string[],
-): [string | undefined, string[] | undefined] {
+const namesOf = ({ commands }: Command): Candidate[] => commands.map((one) => [one.name(), one.description()]);
+
+/** What the next operand can be. @param count the operands typed so far, with the verb and the subcommand */
+async function operands(session: Session, command: Command, count: number): Promise<Candidate[]> {
+  const { parent, registeredArguments: all } = command;
+  if (parent === null) return [...namesOf(command), ["help", "show help"]];
+  if (command.commands.length > 0) return namesOf(command);
+  const position = count - (parent.parent === null ? 1 : 2);
+  // The default subcommand was assumed, and the next word may name another.
+  if (position < 0) return namesOf(parent);
   const last = all.at(-1);
-  const next = all[before.length] ?? (last?.variadic === true ? last : undefined);
-  const isMember = next?.name() === "names" && before[0] === "renew";
-  return [isMember ? "member" : next?.name(), next?.argChoices];
+  const next = all[position] ?? (last?.variadic === true ? last : undefined);
+  return wordsFor(session, next?.name(), next?.argChoices);
 }
 
 async function wordsFor(

@@ -1,6 +1,6 @@
 /** `quorate defrag`: defragment the members' database files. */
 import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 
 interface DefragOptions extends UpkeepOptions {
   readonly force?: boolean;
@@ -14,10 +14,7 @@ export const verb: Verb = {
       ["quorate defrag", "members with much free space, one at a time, the leader last"],
       ["quorate defrag --force", "all members"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nMuch means: more than 45 % of a file that is larger than 100 MiB or near its quota.",
-    );
+    notes(command, "Much means: more than 45 % of a file that is larger than 100 MiB or near its quota.");
   },
 
   run: (session, _args, options: DefragOptions) =>

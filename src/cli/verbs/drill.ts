@@ -8,7 +8,7 @@ import { planAndApply } from "../plan-and-apply.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { declareName, demandName, demandTypedName, type NameOptions } from "../typed-name.js";
-import { demandMembers, examples, type Verb } from "../verb.js";
+import { demandMembers, examples, notes, type Verb } from "../verb.js";
 import { inWorld, specOf } from "../world.js";
 
 interface DrillOptions extends SecretOptions, NameOptions {
@@ -27,9 +27,9 @@ export const verb: Verb = {
       ["quorate drill kill-leader", "asks for the cluster's name"],
       ["quorate drill --yes --name etcd-cluster", "the next fault, for scripts"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nIts clients write keys below quorate-drill/, and remove them at the end.\nExit code: 0 held, 1 violated or refused, 3 inconclusive.",
+    notes(
+      command,
+      "Its clients write keys below quorate-drill/, and remove them at the end.\nExit code: 0 held, 1 violated or refused, 3 inconclusive.",
     );
   },
 

@@ -2,7 +2,7 @@
 import { hashJson, hashLines } from "../../render/hash-lines.js";
 import { hashCheck as compareMembers } from "../../use-cases/inspect/health.js";
 import { exit } from "../session.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 import { inCluster } from "../world.js";
 
 export const verb: Verb = {
@@ -11,10 +11,7 @@ export const verb: Verb = {
       ["quorate hash-check", "hash every member's keys at one revision, and name the member that differs"],
       ["quorate hash-check --json", "the same as data"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nExit codes: 0 all members have the same data, 3 they differ, 1 not all members could be compared.",
-    );
+    notes(command, "Exit codes: 0 all members have the same data, 3 they differ, 1 not all members could be compared.");
   },
 
   async run(session) {

@@ -3,7 +3,7 @@ import type { Health } from "../../engine/observe/health.js";
 import { health as proveHealth } from "../../use-cases/inspect/health.js";
 import { exit, type Session } from "../session.js";
 import { printHealth } from "../prove.js";
-import { examples, seconds, type Verb } from "../verb.js";
+import { examples, notes, seconds, type Verb } from "../verb.js";
 import { inCluster } from "../world.js";
 import { healthJson } from "../../render/health-lines.js";
 
@@ -22,7 +22,7 @@ export const verb: Verb = {
       ["quorate health --json", "the same as data, with leader, alarms and learners"],
       ["quorate health --watch 5", "every five seconds"],
     ]);
-    command.addHelpText("after", "\nExit codes: 0 every member is healthy and all agree on the leader, 1 otherwise.");
+    notes(command, "Exit codes: 0 every member is healthy and all agree on the leader, 1 otherwise.");
   },
 
   async run(session, _args, options: HealthOptions) {

@@ -1,17 +1,12 @@
-/** `quorate import keys FILE`: write the keys of `quorate export keys` into the running cluster. */
-import { createReadStream } from "node:fs";
-import { resolve } from "node:path";
-import { createInterface } from "node:readline";
-import { QuorateError } from "../../base/errors/errors.js";
-import { withExportedKeys } from "../../data/keys/read-export.js";
-import { declareKeyChoice, writeKeys, type WriteOptions } from "../keys/write.js";
+/** `quorate import WHAT`: write what `quorate export` wrote into the running cluster. */
+import { declareKeyChoice } from "../keys/write.js";
 import { declareSecrets } from "../secrets.js";
-import { declareChange, examples, type Verb } from "../verb.js";
+import { declareChange, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
 
-export const verb: Verb = {
+const keys: Subcommand = {
+  summary: "write the JSON lines of `quorate export keys`",
   declare(command) {
     command
-      .addArgument(command.createArgument("<what>", "keys: JSON lines of `quorate export keys`").choices(["keys"]))
       .argument("[file]", "standard input by default")
       .option("--dry-run", "print the differences and the plan, and change nothing")
       .addOption(
@@ -23,16 +18,12 @@ export const verb: Verb = {
       ["quorate import keys --yes < keys.jsonl", "from standard input"],
     ]);
   },
+  run: loading(() => import("../keys/import.js")),
+};
 
-  async run(session, [, file = "-"], options: WriteOptions & { readonly partial?: boolean }) {
-    const { terminal } = session;
-    if (file === "-" && terminal.interactive)
-      throw new QuorateError("E_USAGE", "name a file, or send it to standard input");
-    // readline drops lines that arrive before the loop over it begins, so the input is opened only then.
-    async function* lines(): AsyncGenerator<string> {
-      yield* createInterface({ input: file === "-" ? terminal.in : createReadStream(resolve(terminal.cwd, file)) });
-    }
-    const source = file === "-" ? "standard input" : file;
-    return withExportedKeys(lines(), { source, partial: options.partial }, (keys) => writeKeys(session, keys, options));
+export const verb: VerbGroup = {
+  declare(command) {
+    examples(command, [["quorate import keys --help", "the options of a subcommand"]]);
   },
+  subcommands: { keys },
 };

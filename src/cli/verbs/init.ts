@@ -21,7 +21,7 @@ export const verb: Verb = {
   declare(command) {
     command
       .option("--name <name>", "the cluster's name (default: etcd)")
-      .option("--member <name=address>", "a member; once for each", collect)
+      .option("--member <name=address>", "a member; repeatable", collect)
       .addOption(
         command
           .createOption("--hosts <where>", "local: processes on this machine; ssh: Linux hosts")

@@ -5,7 +5,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { exit, type Session } from "../session.js";
 import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 
 interface RebuildOptions extends UpkeepOptions {
   readonly force?: boolean;
@@ -21,9 +21,9 @@ export const verb: Verb = {
       ["quorate rebuild etcd2", "remove it, keep its data under another name, add it again"],
       ["quorate hash-check", "find out which member it is"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nIt needs a reason: a CORRUPT alarm, a different hash, or a member that does not serve. The others must agree on their data.",
+    notes(
+      command,
+      "It needs a reason: a CORRUPT alarm, a different hash, or a member that does not serve. The others must agree on their data.",
     );
   },
 

@@ -3,7 +3,7 @@ import { isNearlyFull } from "../../engine/observe/database.js";
 import { observeEndpoints } from "../../engine/observe/observe.js";
 import { exit } from "../session.js";
 import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, revision, type Verb } from "../verb.js";
+import { examples, notes, revision, type Verb } from "../verb.js";
 
 interface RecoverOptions extends UpkeepOptions {
   readonly keep?: bigint;
@@ -20,9 +20,9 @@ export const verb: Verb = {
       ["quorate recover-space", "compact, defragment every member, disarm the alarm"],
       ["quorate recover-space --keep 1000", "and keep some history"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nUntil then etcd rejects writes but serves reads and deletes.\n\nExit codes: 0 writable, 3 writable but nearly full, 1 failure.",
+    notes(
+      command,
+      "Until then etcd rejects writes but serves reads and deletes.\nExit codes: 0 writable, 3 writable but nearly full, 1 failure.",
     );
   },
 

@@ -8,7 +8,7 @@ import { statusJson, statusTable, unexpectedLines } from "../../render/status-ta
 import { verdictLines } from "../../render/verdict-text.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 import { inWorld } from "../world.js";
 
 export const verb: Verb = {
@@ -20,9 +20,9 @@ export const verb: Verb = {
       ["quorate status -o wide", "with quota, revision, Raft index and round-trip time"],
       ["quorate status --json", "the same as data; numbers of 64 bits are strings"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nExit codes: 0 there is a leader and every member serves, 1 otherwise;\n" +
+    notes(
+      command,
+      "Exit codes: 0 there is a leader and every member serves, 1 otherwise; " +
         "3 they serve, but a backup is overdue or a vault has a problem.",
     );
   },

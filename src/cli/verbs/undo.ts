@@ -7,7 +7,7 @@ import { demandConsent } from "../ask.js";
 import { planAndApply } from "../plan-and-apply.js";
 import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";
 import { prove } from "../prove.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 import { inWorld } from "../world.js";
 
 interface UndoOptions extends PlanningFlags {
@@ -28,10 +28,7 @@ export const verb: Verb = {
       ["quorate log", "list all runs"],
       ["quorate undo 2026-11-22T10", "undo this run and all later ones"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nThe plan keeps quorum as every plan does. What cannot be undone is reported first.",
-    );
+    notes(command, "The plan keeps quorum as every plan does. What cannot be undone is reported first.");
   },
 
   async run(session, [runName = ""], options: UndoOptions) {

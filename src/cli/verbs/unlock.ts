@@ -3,7 +3,7 @@ import { lockHolders, stealLock, type HeldLock } from "../../use-cases/change/lo
 import { demandConsent } from "../ask.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
-import { examples, type Verb } from "../verb.js";
+import { examples, notes, type Verb } from "../verb.js";
 import { inWorld } from "../world.js";
 
 interface UnlockOptions extends SecretOptions {
@@ -21,10 +21,7 @@ export const verb: Verb = {
       ["quorate unlock", "show who holds the lock"],
       ["quorate unlock --steal", "when the holder hangs and cannot be reached"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nThe lock ends with the connection of the process that holds it, however that process ends.",
-    );
+    notes(command, "The lock ends with the connection of the process that holds it, however that process ends.");
   },
 
   async run(session, _args, options: UnlockOptions) {

@@ -4,7 +4,7 @@ import { planAndApply } from "../plan-and-apply.js";
 import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";
 import { prove } from "../prove.js";
 import { demandSavedPlan } from "../saved-plan.js";
-import { declareChange, examples, type ChangeOptions, type Verb } from "../verb.js";
+import { declareChange, examples, notes, type ChangeOptions, type Verb } from "../verb.js";
 import { inWorld } from "../world.js";
 
 interface UpOptions extends PlanningFlags, ChangeOptions {
@@ -25,9 +25,9 @@ export const verb: Verb = {
       ["quorate up --yes --json", "one event per line, as JSON"],
       ["quorate up --move-aside etcd2", "rename a data directory that belongs to another cluster"],
     ]);
-    command.addHelpText(
-      "after",
-      "\nExit codes: 0 the cluster is as the file says, 1 failure, 3 partly done (a host is unreachable), 130 interrupted.",
+    notes(
+      command,
+      "Exit codes: 0 the cluster is as the file says, 1 failure, 3 partly done (a host is unreachable), 130 interrupted.",
     );
   },
 

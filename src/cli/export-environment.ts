@@ -1,0 +1,25 @@
+/** `quorate export etcdctl` and `quorate export env`: variables for a shell. */
+import { etcdctlEnvironment } from "../use-cases/export/formats/etcdctl-environment.js";
+import { tutorialEnvironment } from "../use-cases/export/formats/tutorial-environment.js";
+import { demandClient } from "../use-cases/inspect/health.js";
+import { exit, type Session } from "./session.js";
+import { demandMembers } from "./verb.js";
+import { inCluster, specOf } from "./world.js";
+
+export const exportEtcdctl = (session: Session): Promise<number> =>
+  inCluster(session, async (spec, api) =>
+    printText(session, etcdctlEnvironment(spec, (await demandClient(spec, api))?.files)),
+  );
+
+/** @throws QuorateError E_USAGE when there is no such member */
+export async function exportTutorial(session: Session, { member }: { readonly member?: string }): Promise<number> {
+  const spec = await specOf(session);
+  if (member !== undefined) demandMembers(spec, [member], "--member");
+  return printText(session, tutorialEnvironment(spec, member));
+}
+
+function printText(session: Session, text: string): number {
+  if (session.json) session.answer({ text });
+  else session.terminal.out.write(text);
+  return exit.done;
+}

@@ -1,0 +1,24 @@
+/** `quorate import keys FILE`: write the keys of `quorate export keys` into the running cluster. */
+import { createReadStream } from "node:fs";
+import { resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { QuorateError } from "../../base/errors/errors.js";
+import { withExportedKeys } from "../../data/keys/read-export.js";
+import type { Session } from "../session.js";
+import { writeKeys, type WriteOptions } from "./write.js";
+
+interface ImportOptions extends WriteOptions {
+  readonly partial?: boolean;
+}
+
+export async function run(session: Session, [file = "-"]: readonly string[], options: ImportOptions): Promise<number> {
+  const { terminal } = session;
+  if (file === "-" && terminal.interactive)
+    throw new QuorateError("E_USAGE", "name a file, or send it to standard input");
+  // readline drops lines that arrive before the loop over it begins, so the input is opened only then.
+  async function* lines(): AsyncGenerator<string> {
+    yield* createInterface({ input: file === "-" ? terminal.in : createReadStream(resolve(terminal.cwd, file)) });
+  }
+  const source = file === "-" ? "standard input" : file;
+  return withExportedKeys(lines(), { source, partial: options.partial }, (keys) => writeKeys(session, keys, options));
+}

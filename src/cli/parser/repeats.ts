@@ -1,0 +1,17 @@
+/** An option that is given twice adds up or is refused; commander alone would silently keep the last value. */
+import type { Command } from "commander";
+
+/** Call it after the command's options are declared. The same value twice is harmless, and accepted. */
+export function refuseRepeats(command: Command): void {
+  const earlier = new Map<string, string>();
+  for (const option of command.options) {
+    const name = option.attributeName();
+    command.on(`option:${option.name()}`, (value: string | undefined) => {
+      if (Array.isArray(command.getOptionValue(name))) return;
+      const typed = value === undefined ? `${option.long}` : `${option.long} ${value}`;
+      const before = earlier.get(name) ?? typed;
+      if (before !== typed) command.error(`'${before}' and '${typed}' exclude each other: this option takes one value`);
+      earlier.set(name, typed);
+    });
+  }
+}

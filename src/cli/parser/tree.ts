@@ -1,0 +1,91 @@
+/** The tree of commander's commands for one command line. Only the verb that is called is loaded and declared. */
+import { Command } from "commander";
+import { versionOfQuorate } from "../../base/files/package-file.js";
+import { printable } from "../../render/printable.js";
+import type { Terminal } from "../terminal.js";
+import { helpWidth, type Verb, type VerbGroup } from "../verb.js";
+import { verbNamed, verbs } from "../verbs.js";
+import { acceptOptionsOfSiblings } from "./ignored-options.js";
+import { commonOptions, overview } from "./overview.js";
+import { refuseRepeats } from "./repeats.js";
+import { operandPositions, subcommandFirst } from "./words.js";
+
+/** Called when the words were accepted, with the verb or subcommand and the command that has its arguments. */
+export type Act = (verb: Verb, command: Command) => Promise<void>;
+
+export interface Tree {
+  readonly program: Command;
+  /** The verb or subcommand that the words name, if any. */
+  readonly command: Command | undefined;
+  /** The words, in the order in which `program` parses them. */
+  readonly words: readonly string[];
+}
+
+/** @param words the command line without node and script */
+export async function treeFor(words: readonly string[], terminal: Terminal, act: Act): Promise<Tree> {
+  const program = programOf(terminal);
+  const [at = words.length] = operandPositions(words, [program]);
+  const entry = verbNamed(words[at] ?? "");
+  const command = program.commands.find((one) => one.name() === entry?.name);
+  if (entry === undefined || command === undefined) return { program, command, words };
+  const { verb } = await entry.load();
+  if ("run" in verb) {
+    declareVerb(command, verb, act);
+    refuseRepeats(command);
+    return { program, command, words };
+  }
+  declareGroup(command, verb, act);
+  // commander would print the help, which a program that asked for JSON cannot read.
+  if (operandPositions(words, [program, ...command.commands]).length === 1)
+    command.action(() => command.error(`\`${entry.name}\` needs one of: ${Object.keys(verb.subcommands).join(", ")}`));
+  const arranged = subcommandFirst(command, words.slice(at + 1), verb.byDefault);
+  return { program, command: arranged.command, words: [...words.slice(0, at + 1), ...arranged.words] };
+}
+
+function programOf(terminal: Terminal): Command {
+  const width = Math.min(terminal.width, helpWidth);
+  const program = new Command("quorate")
+    .version(versionOfQuorate(), "-V, --version", "print quorate's version")
+    .helpOption("-h, --help", "show help")
+    .helpCommand("help [verb]", "show help for a verb")
+    .configureHelp({
+      showGlobalOptions: true,
+      minWidthToWrap: 20,
+      subcommandTerm: (command) => `${command.name()}${command.usage().replace("[options]", "")}`,
+    })
+    .configureOutput({
+      writeOut: (text) => void terminal.out.write(printable(text)),
+      writeErr: (text) => void terminal.err.write(printable(text)),
+      outputError: () => undefined,
+      getOutHelpWidth: () => width,
+      getErrHelpWidth: () => width,
+    })
+    .exitOverride();
+  for (const [flags, text] of commonOptions) program.option(flags, text);
+  refuseRepeats(program);
+  program.helpInformation = overview;
+  for (const { name, alias, summary } of verbs) {
+    const command = program.command(name).description(summary).helpCommand(false);
+    if (alias !== undefined) command.alias(alias);
+  }
+  return program;
+}
+
+function declareVerb(command: Command, verb: Verb, act: Act): void {
+  verb.declare(command);
+  command.action(() => act(verb, command));
+}
+
+function declareGroup(command: Command, group: VerbGroup, act: Act): void {
+  group.declare(command);
+  for (const [name, subcommand] of Object.entries(group.subcommands)) {
+    const summary = name === group.byDefault ? `${subcommand.summary} (default)` : subcommand.summary;
+    declareVerb(command.command(name).description(summary), subcommand, act);
+  }
+  if (group.ignoresOptionsOfSiblings === true) acceptOptionsOfSiblings(command);
+  for (const subcommand of command.commands) refuseRepeats(subcommand);
+}
+
+/** The words after "quorate" that name a command, such as "backup ls". */
+export const callOf = (command: Command): string =>
+  command.parent?.parent ? `${command.parent.name()} ${command.name()}` : command.name();

@@ -1,0 +1,49 @@
+/** `quorate state import FILE`. */
+import { readFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { importRecords } from "../../adapters/records/import.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { secretsOf, type SecretOptions } from "../secrets.js";
+import { exit, type Session } from "../session.js";
+
+interface ImportOptions extends SecretOptions {
+  readonly identity?: readonly string[];
+  readonly replace?: boolean;
+}
+
+export async function run(session: Session, [file = ""]: readonly string[], options: ImportOptions): Promise<number> {
+  const { cwd, env } = session.terminal;
+  const content = await readNamed(cwd, file, "E_STATE_FILE", file);
+  const identities = await Promise.all(
+    (options.identity ?? []).map(async (path) => `${await readNamed(cwd, path, "E_USAGE", `--identity ${path}`)}`),
+  );
+  const key =
+    identities.length > 0
+      ? { identities }
+      : { passphrase: await secretsOf(session, options).statePassphrase("unlock") };
+  const done = await importRecords({
+    content,
+    where: file,
+    key,
+    clusterFile: resolve(cwd, session.file),
+    cwd,
+    env,
+    now: Date.now(),
+    replace: options.replace === true,
+  });
+  session.answer(done);
+  session.print(
+    `The records of ${done.cluster}, exported ${done.exportedAt} by ${done.exportedBy}, are in ${done.stateDir}.`,
+  );
+  if (done.wroteClusterFile) session.print(`Wrote ${session.file}.`);
+  if (done.clusterFileDiffers) session.note(`! ${session.file} differs from the exported one; it was not changed`);
+  if (done.movedTo !== undefined) session.print(`The earlier records are in ${done.movedTo}.`);
+  if (!done.hasCaKey) session.note("! without the CA's key: certificates cannot be issued from this machine");
+  session.print("Run `quorate plan` to compare with the hosts.");
+  return exit.done;
+}
+
+const readNamed = (cwd: string, path: string, code: ErrorCode, what: string): Promise<Buffer> =>
+  readFile(resolve(cwd, path)).catch((cause: NodeJS.ErrnoException) => {
+    throw new QuorateError(code, `${what} cannot be read (${cause.code ?? "unknown"})`, { where: path, cause });
+  });

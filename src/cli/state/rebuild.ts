@@ -1,0 +1,41 @@
+/** `quorate state rebuild`. */
+import { whileLocked } from "../../use-cases/change/locking.js";
+import { rebuildRecords } from "../../use-cases/set-up/rebuild-records.js";
+import { demandConsent } from "../ask.js";
+import type { SecretOptions } from "../secrets.js";
+import { exit, type Session } from "../session.js";
+import { inWorld } from "../world.js";
+
+interface RebuildOptions extends SecretOptions {
+  readonly yes?: boolean;
+}
+
+export async function run(session: Session, _: readonly string[], options: RebuildOptions): Promise<number> {
+  return inWorld(session, options, async (spec, world) => {
+    if (spec.tls !== undefined && options.yes !== true) {
+      session.print(...keyNotice);
+      await demandConsent(session, `Rebuild the records of ${spec.name} from its hosts?`);
+    }
+    const rebuilt = await whileLocked(spec, world, session.command, () => rebuildRecords(spec, world));
+    session.answer(rebuilt);
+    session.print(
+      `Rebuilt the records of ${spec.name} from ${rebuilt.read.join(", ")}: cluster ${rebuilt.clusterId}, ${rebuilt.runs.length} runs.`,
+    );
+    session.note(...rebuilt.unread.map(({ member, why }) => `! ${member} could not be read: ${why}`));
+    if (rebuilt.clientOf !== undefined) session.note(...caNotice(rebuilt.clientOf));
+    session.print("Run `quorate plan` to compare with the hosts.");
+    return rebuilt.unread.length === 0 ? exit.done : exit.degraded;
+  });
+}
+
+const keyNotice = [
+  "The certificate and key of one member are copied from its host to this machine, to be used as quorate's client",
+  "certificate until the CA is replaced. Nothing on the hosts is changed.",
+  "",
+];
+
+const caNotice = (member: string): string[] => [
+  `! The CA's key is lost, so nothing can be signed. quorate connects with the certificate of ${member}.`,
+  "! Replace the CA with `quorate certs rotate-ca`. Where etcd's authentication is on, this certificate is no user that",
+  "! etcd knows: create one of its common name with the role root first, with a password that you have.",
+];
