@@ -7,9 +7,10 @@ import type { ReleaseSpec } from "./release-spec.js";
 import type { MaintenanceSpec } from "./maintenance.js";
 import type { AuthSpec } from "./auth-spec.js";
 import type { BackupSpec } from "./backup-spec.js";
+import type { Connection } from "./connection.js";
 import type { DrillSpec } from "./drill.js";
 
-export interface Spec {
+export interface Spec extends Connection {
   /** Cluster name: letters, digits, dots and dashes. */
   readonly name: string;
   /** --initial-cluster-token; defaults to the cluster name. */
@@ -39,6 +40,8 @@ export interface Spec {
   readonly presentConfigs?: Readonly<Record<string, string>> | undefined;
   /** undefined: plaintext, which requires `tls: off` in the file. */
   readonly tls: TlsSpec | undefined;
+  /** The login follows from `tls` and the operator's records. */
+  readonly login?: undefined;
   readonly service: ServiceSpec;
   /** Users and roles of etcd; absent: quorate does not manage them. */
   readonly auth?: AuthSpec | undefined;
@@ -63,7 +66,7 @@ export interface ListedMember {
 }
 
 /** Desired and former members. */
-export const everyone = ({ members, former }: Spec): readonly MemberSpec[] =>
+export const everyone = <M>({ members, former = [] }: { members: readonly M[]; former?: readonly M[] }): readonly M[] =>
   former.length === 0 ? members : [...members, ...former];
 
 /** Desired and former members, and all other places that quorate has used. */

@@ -13,11 +13,12 @@ import { openAuthority } from "../adapters/pki/open-authority.js";
 import type { AskPassphrase, Secret } from "../adapters/pki/secret.js";
 import { withFormer, withPlaces } from "../cluster-file/former-members.js";
 import { plainListeners } from "../cluster-file/plaintext.js";
+import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
 import type { Clock } from "../base/time/clock.js";
 import type { Store, StoreOptions } from "../data/backup/store.js";
 import { usualRelease } from "../cluster-file/resolve/resolve.js";
-import type { BackupWorld, World } from "./world.js";
+import type { BackupWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
 
@@ -53,13 +54,30 @@ const tunnelTimeoutMs = 8_000;
 /** The part of the world that is needed to send requests to the members. */
 export type ClusterApi = Pick<World, "cluster" | "authority" | "ledger" | "through" | "clock" | "close">;
 
+/** What `ClusterApi` is for a connection without a cluster file. */
+export type ConnectionApi = ConnectionWorld & Pick<World, "close">;
+
 /**
  * Open only the API of the cluster's members, with the existing client certificate. Nothing is issued or renewed, and
  * no host is connected to, except to forward ports through ssh.
+ * @throws QuorateError E_TLS_FILE, E_PEM, E_KEY_ENCRYPTED, E_KEY_MISMATCH for the files of `connection.login`
  */
-export async function openClusterApi(spec: Spec): Promise<ClusterApi> {
+export function openClusterApi(spec: Spec): Promise<ClusterApi>;
+export function openClusterApi(connection: Connection): Promise<ConnectionApi>;
+export async function openClusterApi(connection: Connection): Promise<ConnectionApi> {
+  const spec = specBehind(connection);
+  if (spec === undefined) return openEndpoints(connection);
   const ledger = openLedger(spec.stateDir);
   return { ...(await clusterApi(spec, await ledger.knownMembers(), {}, "storedClient")), ledger };
+}
+
+async function openEndpoints({ login }: Connection): Promise<ConnectionApi> {
+  const { openLoginFiles } = await import("./login-files.js");
+  const authority = openLoginFiles(login);
+  // Later, a file that cannot be used would look like members that do not answer.
+  await authority.storedClient();
+  const cluster = openCluster({ tls: () => authority.storedClient() });
+  return { cluster, authority, clock, close: () => cluster.close() };
 }
 
 /** Open the real world of a spec. Nothing is created or connected yet, except ports that are forwarded through ssh. */

@@ -5,7 +5,7 @@
 import type { ScratchEtcd, Store } from "../data/backup/store.js";
 import type { Cluster, Member, Through, V2Key } from "../adapters/etcd/cluster.js";
 import type { Host } from "../adapters/host/host.js";
-import type { Authority } from "../adapters/pki/authority.js";
+import type { Authority, ClientIdentity } from "../adapters/pki/authority.js";
 import type { Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
 import type { Ledger } from "../adapters/records/ledger.js";
@@ -15,6 +15,22 @@ import type { Clock } from "../base/time/clock.js";
 
 /** The part of the world that is needed to read and prove backups. */
 export type BackupWorld = Pick<World, "backups" | "scratchEtcd" | "clock">;
+
+/** The part of the world that a `Connection` gives. A whole world has it too. */
+export interface ConnectionWorld extends Pick<World, "cluster" | "through" | "clock"> {
+  authority: ClientTrust;
+  /** Absent without a cluster file. */
+  ledger?: Pick<Ledger, "knownMembers">;
+}
+
+/** What a client has of an authority. It issues nothing. The members' certificates need the operator's records. */
+export interface ClientTrust extends Pick<Authority, "trusted">, Partial<Pick<Authority, "stored">> {
+  /** undefined when there is neither a CA nor a client certificate. */
+  storedClient(): Promise<ClientPem | undefined>;
+}
+
+/** PEM texts. Without `ca`, the system's CAs are trusted; without `cert` and `key`, no certificate is presented. */
+export type ClientPem = Partial<Pick<ClientIdentity, "ca" | "cert" | "key">>;
 
 export interface World {
   /** The host of a member, by the member's name. Connects on first use. */

@@ -2,6 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Spec } from "../../cluster-file/spec.js";
+import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { leasesIn } from "../../adapters/etcd/database/leases.js";
 import type { Pages } from "../../adapters/etcd/database/pages.js";
@@ -13,9 +14,11 @@ import { pkiFolder } from "../../adapters/pki/files.js";
 import type { BackupContext } from "./manifest.js";
 import type { Source } from "./source.js";
 
+type CertificateReader = Pick<Authority, "trusted"> & Partial<Pick<Authority, "stored">>;
+
 export interface ContextRequest {
-  readonly spec: Spec;
-  readonly authority: Authority;
+  readonly connection: Connection;
+  readonly authority: CertificateReader;
   readonly source: Source;
   /** The members whose versions are known. */
   readonly answering: readonly Source[];
@@ -32,17 +35,18 @@ const mostTimedLeases = 64;
 
 /** @throws EtcdError */
 export async function collectContext(request: ContextRequest): Promise<BackupContext> {
-  const { spec, authority, source, answering, pages } = request;
+  const { connection, authority, source, answering, pages } = request;
+  const spec = specBehind(connection);
   const versionOf = (id: string): string | undefined =>
     answering.find(({ status }) => status.memberId === id)?.status.version;
   const granted = ifKept(() => leasesIn(bucketsOf(pages)));
   return {
-    clusterFile: await readFile(spec.file, "utf8"),
+    clusterFile: spec === undefined ? "" : await readFile(spec.file, "utf8"),
     members: source.listed.map((one) => ({ ...one, version: versionOf(one.id) })),
     auth: ifKept(() => authIn(bucketsOf(pages))),
     leases: await describeLeases(granted ?? new Map(), request),
     ...(granted === undefined && { leasesOmitted: true }),
-    certificates: await certificatesOf(spec, authority),
+    certificates: await readCertificates(connection, authority),
   };
 }
 
@@ -70,15 +74,15 @@ async function describeLeases(
   }));
 }
 
-async function certificatesOf({ members, tls }: Spec, authority: Authority): Promise<Record<string, string>> {
-  if (tls === undefined) return {};
+async function readCertificates(connection: Connection, authority: CertificateReader): Promise<Record<string, string>> {
+  if (!needsRecordedClient(connection) && connection.login?.ca === undefined) return {};
   const found: Record<string, string> = {};
   // A supplied file may have a key beside its certificate.
   const add = (name: string, pem = ""): void =>
     void (found[name] = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g)?.join("") ?? "");
   add("ca.pem", await authority.trusted());
-  for (const { name } of members)
-    for (const file of (await authority.stored(name))?.files ?? [])
+  for (const { name } of connection.members)
+    for (const file of (await authority.stored?.(name))?.files ?? [])
       if (/^(server|peer)\.pem$/.test(file.name))
         add(`${name}/${file.name}`, Buffer.from(await file.bytes()).toString());
   return found;
@@ -89,13 +93,9 @@ async function certificatesOf({ members, tls }: Spec, authority: Authority): Pro
  * added as `supplied-ca.pem` and `supplied-ca-key.pem`. A key with a passphrase keeps it.
  * @throws QuorateError E_BACKUP_KEY when this machine has no key of the CA
  */
-export async function caKeysOf(spec: Spec): Promise<Record<string, string>> {
-  const entries = (await ifThere(readdir(pkiFolder(spec), { withFileTypes: true }))) ?? [];
-  const names = entries.filter((entry) => entry.isFile() && /^\w[\w.-]*$/.test(entry.name)).map(({ name }) => name);
-  const paths = new Map(names.map((name) => [name, join(pkiFolder(spec), name)]));
-  const ca = spec.tls?.ca;
-  if (ca?.kind === "given" && ca.key !== undefined)
-    paths.set("supplied-ca.pem", ca.cert).set("supplied-ca-key.pem", ca.key);
+export async function collectCaKeys(connection: Connection): Promise<Record<string, string>> {
+  const spec = specBehind(connection);
+  const paths = spec === undefined ? new Map<string, string>() : await listCaFiles(spec);
   if (![...paths.keys()].some((name) => /ca(-\d+)?-key\.pem$/.test(name)))
     throw new QuorateError("E_BACKUP_KEY", "the backup is to contain the CA's key, which this machine does not have", {
       next: "take the backup where the key is, or remove `ca-key` from the cluster file",
@@ -103,4 +103,14 @@ export async function caKeysOf(spec: Spec): Promise<Record<string, string>> {
   return Object.fromEntries(
     await Promise.all([...paths].map(async ([name, path]) => [name, await readFile(path, "base64")] as const)),
   );
+}
+
+async function listCaFiles(spec: Spec): Promise<Map<string, string>> {
+  const entries = (await ifThere(readdir(pkiFolder(spec), { withFileTypes: true }))) ?? [];
+  const names = entries.filter((entry) => entry.isFile() && /^\w[\w.-]*$/.test(entry.name)).map(({ name }) => name);
+  const paths = new Map(names.map((name) => [name, join(pkiFolder(spec), name)]));
+  const ca = spec.tls?.ca;
+  if (ca?.kind === "given" && ca.key !== undefined)
+    paths.set("supplied-ca.pem", ca.cert).set("supplied-ca-key.pem", ca.key);
+  return paths;
 }

@@ -5,7 +5,9 @@ import { isObjectName } from "../../adapters/vault/vault.js";
 const matching = (pattern: RegExp) => z.string().check(z.regex(pattern));
 const int64 = matching(/^-?\d{1,20}$/);
 const version = matching(/^\d+\.\d+\.\d+[\w.+-]*$/);
-const name = matching(/^\w[\w.-]*$/);
+/** Of a cluster, a member or a file. */
+export const namePattern = /^\w[\w.-]*$/;
+const name = matching(namePattern);
 const strings = z.readonly(z.array(z.string()));
 
 /** `size` and `sha256` describe the object in the vault; `plainSize` is the size of its content. */
@@ -42,6 +44,7 @@ const grant = z.object({ kind: z.enum(["read", "write", "readwrite"]), key: z.st
 
 /** What a restore needs besides the database. It is encrypted like the database. */
 export const contextShape = z.object({
+  /** Empty: the backup was taken without one. */
   clusterFile: z.string(),
   members: z.array(
     z.object({

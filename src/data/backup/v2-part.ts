@@ -2,6 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { asEtcdError, EtcdError, type Member, type V2Key } from "../../adapters/etcd/cluster.js";
@@ -36,7 +37,9 @@ const deadline = 30_000;
 /** Whether this version of etcd can serve the v2 API at all. */
 export const canServeV2 = (version: string): boolean => compareVersions(version, "3.6.0") < 0;
 
-const enablesV2 = ({ etcd }: Spec): boolean => etcd.settings["enable-v2"] === "true";
+const settingsOf = (connection: Connection): Spec["etcd"]["settings"] => specBehind(connection)?.etcd.settings ?? {};
+
+const enablesV2 = (connection: Connection): boolean => settingsOf(connection)["enable-v2"] === "true";
 
 /** Whether a cluster of this file and version serves the v2 API. */
 export const servesV2 = (spec: Spec, version: string): boolean => canServeV2(version) && enablesV2(spec);
@@ -45,16 +48,20 @@ export const servesV2 = (spec: Spec, version: string): boolean => canServeV2(ver
  * The source is asked whatever the cluster file says, since an adopted member may have settings of its own. A failure
  * does not fail the backup: the database is worth saving without them.
  */
-export async function readV2Part(spec: Spec, { name, member, status }: Source): Promise<V2Reading> {
+export async function readV2Part(connection: Connection, { name, member, status }: Source): Promise<V2Reading> {
   // With this setting, the v2 API shows keys that are in the database.
-  const isEmulated = Object.entries(spec.etcd.settings).some(([flag, value]) => flag.endsWith("enable-v2v3") && value);
+  const isEmulated = Object.entries(settingsOf(connection)).some(
+    ([flag, value]) => flag.endsWith("enable-v2v3") && value,
+  );
   if (!canServeV2(status.version) || isEmulated) return {};
   const keys = await member.v2Keys?.(deadline).catch(asEtcdError);
   if (Array.isArray(keys)) return keys.length === 0 ? {} : { part: { format: 1, keys } };
   // With `listen-client-http-urls`, the client port does not speak HTTP/1.1, so no answer alone shows nothing.
-  if (keys instanceof EtcdError && (keys.kind === "status" || enablesV2(spec)))
+  if (keys instanceof EtcdError && (keys.kind === "status" || enablesV2(connection)))
     return { missing: `${name}: ${keys.message}` };
-  return enablesV2(spec) ? { missing: `${name} does not serve the v2 API, although the cluster file enables it` } : {};
+  return enablesV2(connection)
+    ? { missing: `${name} does not serve the v2 API, although the cluster file enables it` }
+    : {};
 }
 
 /** @returns undefined when the backup has none @throws like `fetchSnapshot` */

@@ -1,4 +1,5 @@
 /** Checks health: a linearizable read through every member, then its alarms and the leader that it reports. */
+import type { Connection } from "../../cluster-file/connection.js";
 import { milliseconds as now } from "../../base/time/monotonic.js";
 import { within } from "../../base/time/within.js";
 import {
@@ -44,17 +45,19 @@ export const healthDeadline = 5_000;
 /** Entries that a member may lack before it is reported as behind; a few hundred are normal under load. */
 const lagTolerated = 5_000n;
 
-/** The members to check; a Spec has this shape. */
-export interface Endpoints {
-  readonly members: readonly { readonly name: string; readonly client: { readonly url: string } }[];
-}
+/** The members to check. */
+export type Endpoints = Pick<Connection, "members">;
 
 /** Milliseconds to wait for all connections before the timed reads start, so that no TLS handshake delays a read. */
 const assembly = 250;
 
 /** Checks all members in parallel. Never rejects because of a member. @param deadline milliseconds per member */
-export async function proveHealth(spec: Endpoints, cluster: Cluster, deadline = healthDeadline): Promise<Health> {
-  const asked = spec.members.map(({ name, client: { url } }) => {
+export async function proveHealth(
+  { members }: Endpoints,
+  cluster: Cluster,
+  deadline = healthDeadline,
+): Promise<Health> {
+  const asked = members.map(({ name, client: { url } }) => {
     const member = cluster.member(url);
     const startedAt = now();
     const reached = member.connect(deadline).catch(asEtcdError);

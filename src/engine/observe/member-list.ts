@@ -1,7 +1,8 @@
 /** Matches the entries of etcd's member list with known members. */
 import type { ListedMember, MemberListing } from "../../adapters/etcd/cluster.js";
 import { memberIdOf } from "../../adapters/etcd/identity.js";
-import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import { specBehind, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
+import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { MemberFacts } from "./facts.js";
 import { type Observation, servingIn, highest } from "./observation.js";
 
@@ -20,27 +21,35 @@ export interface Listing {
  * An entry belongs to the member whose data has its ID, or else to the member with its peer URL. Names are ignored: an
  * added member has none before it starts, and a member that changes its address keeps its name.
  */
-export function readListing(spec: Spec, observation: Observation): Listing {
+export function readListing(connection: Connection, observation: Observation): Listing {
   const listing = freshest(observation);
   const entries = new Map<string, ListedMember>();
   const left = new Map((listing?.members ?? []).map((entry) => [entry.id, entry]));
-  const claim = (member: MemberSpec, entry: ListedMember | undefined): void => {
+  const claim = (member: MemberEndpoint, entry: ListedMember | undefined): void => {
     if (entry === undefined || entries.has(member.name)) return;
     entries.set(member.name, entry);
     left.delete(entry.id);
   };
-  const members = everyone(spec);
+  const members = everyone(connection);
   for (const member of members) claim(member, left.get(idOnDisk(observation, member.name)));
-  for (const member of members) {
-    claim(
-      member,
-      [...left.values()].find(({ peerUrls }) => peerUrls.includes(member.peer.url)),
-    );
-  }
-  const others = listing === undefined ? (spec.unexpected ?? []) : [...left.values()];
+  for (const member of members) claim(member, entryAt(member, [...left.values()], observation));
+  const others = listing === undefined ? (specBehind(connection)?.unexpected ?? []) : [...left.values()];
   const unexpectedMembers = new Map(others.map((entry) => [unexpectedName(entry), entry]));
   const ids = new Set((listing?.members ?? []).map(({ id }) => id));
   return { known: listing !== undefined, entries, unexpectedMembers, ids };
+}
+
+/** Without a peer URL, the ID in the answer decides: an endpoint may be a forwarded port that no entry names. */
+function entryAt(
+  { name, client, peer }: MemberEndpoint,
+  entries: readonly ListedMember[],
+  { etcd }: Observation,
+): ListedMember | undefined {
+  if (peer !== undefined) return entries.find(({ peerUrls }) => peerUrls.includes(peer.url));
+  const endpoint = etcd[name];
+  if (endpoint?.state === "serving") return entries.find(({ id }) => id === endpoint.status.memberId);
+  const answering = servingIn(etcd).map(({ status }) => status.memberId);
+  return entries.find(({ id, clientUrls }) => clientUrls.includes(client.url) && !answering.includes(id));
 }
 
 /** @returns the name of the member with an ID in hex, as `etcdctl member list` prints it; other words are unchanged */

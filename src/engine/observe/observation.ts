@@ -1,6 +1,6 @@
 /** Everything that was observed at one instant. A fact may be unknown, and unknown is never "absent". */
 import type { Alarm, MemberListing, MemberStatus, PeerLink } from "../../adapters/etcd/cluster.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import type { MemberEndpoint } from "../../cluster-file/connection.js";
 import type { HostObservation, Reachable } from "../../adapters/host/host.js";
 import type { AuthObservation } from "./auth.js";
 import type { Endpoints } from "./health.js";
@@ -33,15 +33,13 @@ export function reachableHost({ hosts }: Pick<Observation, "hosts">, name: strin
 }
 
 /** The URL at which a member serves clients now: the cluster file's, unless it was found at another one. */
-export function servingUrl({ etcd }: Pick<Observation, "etcd">, { name, client }: Whereabouts): string {
+export function servingUrl({ etcd }: Pick<Observation, "etcd">, { name, client }: MemberEndpoint): string {
   const endpoint = etcd[name];
   return (endpoint !== undefined && "url" in endpoint ? endpoint.url : undefined) ?? client.url;
 }
 
-type Whereabouts = Pick<MemberSpec, "name" | "client">;
-
 /** The members of the cluster file, each with the URL at which it serves now. */
-export const endpointsIn = ({ members }: Pick<Spec, "members">, observation: Pick<Observation, "etcd">): Endpoints => ({
+export const endpointsIn = ({ members }: Endpoints, observation: Pick<Observation, "etcd">): Endpoints => ({
   members: members.map((member) => ({ name: member.name, client: { url: servingUrl(observation, member) } })),
 });
 

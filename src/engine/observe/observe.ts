@@ -2,8 +2,14 @@
 import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import type { HostQuestion } from "../../adapters/host/host.js";
 import type { CrlCheck, CertificateCheck } from "../../adapters/pki/authority.js";
+import {
+  needsRecordedClient,
+  specBehind,
+  type Connection,
+  type MemberEndpoint,
+} from "../../cluster-file/connection.js";
 import { everyone, everyPlace, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
+import type { ConnectionWorld, World } from "../../world/world.js";
 import { mentionsAlarm, healthDeadline } from "./health.js";
 import { observeAuth } from "./auth.js";
 import { endpointAfter } from "./failed-request.js";
@@ -76,18 +82,21 @@ export async function withAuth(spec: Spec, world: World, observation: Observatio
  * A member that is to change its address still serves at the old one, and another member may still use the new one.
  */
 export async function withPublished(
-  spec: Spec,
+  connection: Connection,
   world: Pick<World, "cluster">,
   answered: Observation,
 ): Promise<Observation> {
-  const observation = { ...answered, etcd: { ...answered.etcd, ...(await askWhereStarted(spec, world, answered)) } };
-  const { entries, unexpectedMembers } = readListing(spec, observation);
+  const observation = {
+    ...answered,
+    etcd: { ...answered.etcd, ...(await askWhereStarted(connection, world, answered)) },
+  };
+  const { entries, unexpectedMembers } = readListing(connection, observation);
   const elsewhere = [...entries, ...unexpectedMembers].filter(
     ([name, { id }]) => !speaksFor(observation.etcd[name], id),
   );
   const asked = await Promise.all(
     elsewhere.map(async ([name, { id, clientUrls }]) => {
-      const own = everyone(spec).find((member) => member.name === name)?.client.url;
+      const own = everyone(connection).find((member) => member.name === name)?.client.url;
       const others = clientUrls.filter((url) => url !== own);
       for (const url of others) {
         const endpoint = await observeEndpoint(world.cluster.member(url));
@@ -108,10 +117,12 @@ export async function withPublished(
  * operator's records. When all members are to get new URLs, none answers at those of the cluster file.
  */
 async function askWhereStarted(
-  spec: Spec,
+  connection: Connection,
   world: Pick<World, "cluster">,
   answered: Observation,
 ): Promise<Observation["etcd"]> {
+  const spec = specBehind(connection);
+  if (spec === undefined) return {};
   const { hosts, etcd } = answered;
   const { entries } = readListing(spec, answered);
   const isSeen = (id: string): boolean => Object.values(etcd).some((endpoint) => speaksFor(endpoint, id));
@@ -133,16 +144,19 @@ async function askWhereStarted(
 const speaksFor = (endpoint: EndpointObservation | undefined, id: string): boolean =>
   endpoint?.state === "serving" && endpoint.status.memberId === id;
 
-/** Observes the client APIs at the URLs of the cluster file, and no hosts. */
-export async function observeEndpoints(spec: Spec, world: World): Promise<Record<string, EndpointObservation>> {
+/** Observes the client APIs at the endpoints of the connection, and no hosts. */
+export async function observeEndpoints(
+  connection: Connection,
+  world: Pick<ConnectionWorld, "cluster" | "authority">,
+): Promise<Record<string, EndpointObservation>> {
   const identity = await world.authority.storedClient();
-  if (spec.tls !== undefined && identity === undefined) {
-    return perMember(everyone(spec), async ({ client }) => {
+  if (needsRecordedClient(connection) && identity === undefined) {
+    return perMember(everyone(connection), async ({ client }) => {
       const plain = world.cluster.plaintext?.(client.url);
       return plain === undefined ? { state: "not-asked" } : observeEndpoint(plain);
     });
   }
-  return perMember(everyone(spec), (member) => observeEndpoint(world.cluster.member(member.client.url)));
+  return perMember(everyone(connection), (member) => observeEndpoint(world.cluster.member(member.client.url)));
 }
 
 export async function observeEndpoint(member: Member, deadline: number = healthDeadline): Promise<EndpointObservation> {
@@ -215,9 +229,9 @@ export function judgeAll(
 }
 
 /** Observes all members in parallel. @returns the results by member name */
-export async function perMember<T>(
-  members: readonly MemberSpec[],
-  look: (member: MemberSpec) => Promise<T>,
+export async function perMember<T, M extends MemberEndpoint = MemberSpec>(
+  members: readonly M[],
+  look: (member: M) => Promise<T>,
 ): Promise<Record<string, T>> {
   return Object.fromEntries(
     await Promise.all(members.map(async (member) => [member.name, await look(member)] as const)),

@@ -3,6 +3,7 @@
  * it. Times are milliseconds since the epoch. A field that is absent is unknown, unless its comment says otherwise.
  * Texts may come from hosts, and must be escaped where they are shown.
  */
+import type { ClusterVerdict, VerdictQuorum } from "../../engine/observe/verdict/verdict.js";
 import type { PlanView, ProblemView, RunRow } from "./views.js";
 
 export type * from "./views.js";
@@ -15,7 +16,7 @@ export interface ClusterState {
   /** Why the cluster file cannot be used. The last usable one is still observed, but nothing is run. */
   readonly fileProblems: readonly ProblemView[];
   /** down: no member answers a linearizable read. unknown: not observed, not lately, or without permission. */
-  readonly health: "healthy" | "degraded" | "down" | "unknown";
+  readonly health: ClusterVerdict["state"];
   /** What `quorate status` begins with. Its state is `health`. */
   readonly verdict?: VerdictState | undefined;
   readonly observed: Readonly<Record<Source, Freshness>>;
@@ -46,19 +47,7 @@ export interface ClusterState {
   readonly duty: Duty;
 }
 
-export interface VerdictState {
-  readonly summary: string;
-  /** Empty when the cluster is healthy, and when the cause is not known. */
-  readonly causes: readonly {
-    readonly id: string;
-    readonly members: readonly string[];
-    readonly what: string;
-    readonly evidence: readonly string[];
-    readonly next: string;
-  }[];
-  /** Absent when the cluster is healthy. */
-  readonly next?: string | undefined;
-}
+export type VerdictState = Pick<ClusterVerdict, "summary" | "causes" | "next">;
 
 export type Source = "api" | "hosts" | "hashes" | "backups";
 
@@ -72,15 +61,9 @@ export interface Freshness {
   readonly error?: string | undefined;
 }
 
-export interface QuorumState {
-  readonly voters: number;
-  readonly needed: number;
+export interface QuorumState extends Omit<VerdictQuorum, "answering"> {
   /** Voters that report their status, with or without a leader. */
   readonly answering?: number | undefined;
-  /** Voters that answer a linearizable read. */
-  readonly live: number;
-  /** `live - needed`, but negative only when no voter answers such a read. */
-  readonly spare: number;
 }
 
 export interface MemberState {

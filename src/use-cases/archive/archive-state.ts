@@ -12,7 +12,7 @@ import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
 import { compareWithManifest } from "../../data/backup/proof.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { failsAs } from "../../engine/steps/ask-cluster.js";
 import type { BackupWorld, World } from "../../world/world.js";
@@ -60,10 +60,10 @@ function sizeOf({ listings }: Segments): Pick<ChainRow, "segments" | "bytes"> {
 }
 
 /** The number of revisions that the cluster has after the archive's. @throws like `findMoment`; E_NO_QUORUM */
-export async function archiveLag(spec: Spec, world: Pick<World, "backups" | "cluster">): Promise<number> {
+export async function archiveLag(connection: Connection, world: Pick<World, "backups" | "cluster">): Promise<number> {
   const { chain, revision } = await findMoment(await world.backups(), { revision: "latest" });
-  const member = await currentMember(spec, world);
-  const status = await member.status(10_000).catch(failsAs("E_NO_QUORUM", "the revision is unknown", spec.name));
+  const member = await currentMember(connection, world);
+  const status = await member.status(10_000).catch(failsAs("E_NO_QUORUM", "the revision is unknown", connection.name));
   if (status.clusterId === chain.backup.manifest.clusterId && status.revision >= revision)
     return Number(status.revision - revision);
   throw new QuorateError("E_NOT_ARCHIVED", "the cluster has another history than the archive");

@@ -17,7 +17,7 @@ import type { Backup } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { errorOf } from "../../data/backup/failure.js";
 import { newestFirst } from "../../data/backup/names.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import { EtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { currentMember } from "../keys/cluster-keys.js";
@@ -51,9 +51,9 @@ const mostSegmentsOnce = 1_000;
  * @throws QuorateError E_BACKUP_KEY at the start; with `once` also E_NO_QUORUM, E_ARCHIVE_WATCH, E_VAULT, and
  * like `takeBackup`
  */
-export async function runArchive(spec: Spec, world: Needs, options: ArchiveOptions = {}): Promise<void> {
+export async function runArchive(connection: Connection, world: Needs, options: ArchiveOptions = {}): Promise<void> {
   const { signal, once = false, intervalMs = 5_000, listen: emit = () => undefined } = options;
-  await demandClient(spec, world);
+  await demandClient(connection, world);
   const [store, { clock }] = [await world.backups(), world];
   await store.keys.signer();
   const warn: Writer["warn"] = ({ code, message, details }) =>
@@ -66,11 +66,11 @@ export async function runArchive(spec: Spec, world: Needs, options: ArchiveOptio
     emit,
     warn,
     lag: new Lag(),
-    member: () => currentMember(spec, world),
+    member: () => currentMember(connection, world),
   };
   const merger = new Merger(writer);
   try {
-    await keepFollowing(spec, world, { ...writer, merger, once });
+    await keepFollowing(connection, world, { ...writer, merger, once });
     if (once) await merger.finish();
   } finally {
     await merger.stop();
@@ -82,7 +82,7 @@ interface RunningWriter extends Writer {
   readonly once: boolean;
 }
 
-async function keepFollowing(spec: Spec, world: Needs, writer: RunningWriter): Promise<void> {
+async function keepFollowing(connection: Connection, world: Needs, writer: RunningWriter): Promise<void> {
   const { store, clock, signal, emit, warn, intervalMs, merger, once } = writer;
   const mostSegments = once ? mostSegmentsOnce : undefined;
   const lost = new Map<string, string>();
@@ -97,7 +97,7 @@ async function keepFollowing(spec: Spec, world: Needs, writer: RunningWriter): P
       throw new QuorateError("E_ARCHIVE_WATCH", `${mostSnapshots} new backups did not help: ${why}`);
     }
     emit({ type: "archive-snapshot", why });
-    const { backup, failed, verified } = await takeBackup(spec, world, { signal });
+    const { backup, failed, verified } = await takeBackup(connection, world, { signal });
     for (const problem of [...failed, ...(verified?.problems ?? [])]) warn(errorOf(problem));
     return positionIn(store, await readChain(backup));
   }

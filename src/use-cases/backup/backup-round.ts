@@ -3,7 +3,7 @@ import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import type { VaultProblem } from "../../data/backup/failure.js";
 import { stateOf } from "../../data/backup/state.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Pruned } from "./prune-backups.js";
 import { takeBackup, type Taken, type TakeOptions } from "./take-backup.js";
@@ -23,13 +23,13 @@ export interface Round {
  * @throws like `takeBackup`; QuorateError E_USAGE for `ifDue` without a schedule
  */
 export async function backupRound(
-  spec: Spec,
+  connection: Connection,
   world: Parameters<typeof takeBackup>[1],
   options: TakeOptions & { readonly ifDue?: boolean | undefined } = {},
 ): Promise<Round> {
   const store = await world.backups();
   if (options.ifDue === true) {
-    demandSchedule(spec);
+    demandSchedule(connection);
     const catalogue = await readCatalogue(store, { recent: true });
     const { due, latest, problems } = stateOf(catalogue, store.settings, world.clock.now());
     if (due === undefined || (due === "proof" && options.verify === false)) return { problems };
@@ -40,7 +40,7 @@ export async function backupRound(
         return { verified, problems: [...catalogue.unreachable, ...verified.problems] };
     }
   }
-  const taken = await takeBackup(spec, world, options);
+  const taken = await takeBackup(connection, world, options);
   const { verified, failed } = taken;
   const prunes = store.settings.keep !== undefined;
   const pruned = prunes ? await (await import("./prune-backups.js")).pruneBackups(world) : undefined;
@@ -49,7 +49,13 @@ export async function backupRound(
 }
 
 /** @returns milliseconds between backups @throws QuorateError E_USAGE when the cluster file has no schedule */
-export function demandSchedule({ backup, file }: Spec): number {
+export function demandSchedule(connection: Connection): number {
+  const spec = specBehind(connection);
+  if (spec === undefined)
+    throw new QuorateError("E_USAGE", "without a cluster file, nothing says how often a backup is due", {
+      next: "take the backup without asking whether it is due",
+    });
+  const { backup, file } = spec;
   if (backup?.everyMs !== undefined) return backup.everyMs;
   throw new QuorateError("E_USAGE", "the cluster file does not say how often a backup is due", {
     where: file,

@@ -7,18 +7,19 @@ import type { Transfer } from "../../data/backup/fetch.js";
 import { currentHash, fingerprintAt } from "../../data/backup/fingerprint.js";
 import { majorityAmong, type Majority } from "../../data/backup/majority.js";
 import { askMembers, lastResorts, NoSoundSource, type PassedOver, type Source } from "../../data/backup/source.js";
+import { nameInManifest, oncePerMember } from "../../data/backup/source-identity.js";
 import { readV2Part } from "../../data/backup/v2-part.js";
 import { writeBackup, type NewBackup } from "../../data/backup/write-backup.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { EtcdError } from "../../adapters/etcd/cluster.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
-import type { World } from "../../world/world.js";
+import type { ConnectionWorld } from "../../world/world.js";
 import { compareSources, hasMajorityReached } from "./compare-sources.js";
 
 export interface BackupJob {
-  readonly spec: Spec;
-  readonly world: Pick<World, "cluster" | "authority" | "clock">;
+  readonly connection: Connection;
+  readonly world: Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
   readonly destination: Destination;
   readonly caKeys: object | undefined;
   readonly transfer: Transfer;
@@ -43,13 +44,13 @@ const attempts = 3;
 
 /** @throws like `takeBackup` */
 export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<Stored> {
-  const candidates = job.spec.members.map(({ name, client }) => ({
+  const candidates = job.connection.members.map(({ name, client }) => ({
     name,
     member: job.world.cluster.member(client.url),
   }));
   const findings: Findings = { failed: new Set(), unfit: new Map() };
   for (let attempt = 1; ; attempt += 1) {
-    const answers = await askMembers(candidates);
+    const answers = oncePerMember(job.connection, await askMembers(candidates));
     try {
       return await majorityAmong(answers)
         .then((majority) => copyFromMajority(job, majority, findings))
@@ -125,7 +126,7 @@ function takeNext(sources: readonly Source[], findings: Findings): Source | unde
 }
 
 function copy(
-  { spec, world, destination, caKeys, transfer }: BackupJob,
+  { connection, world, destination, caKeys, transfer }: BackupJob,
   from: Pick<NewBackup, "source" | "early" | "confirm" | "stale">,
   answering: readonly Source[],
 ): Promise<Backup> {
@@ -135,13 +136,14 @@ function copy(
     const backup: NewBackup = {
       ...transfer,
       ...from,
-      cluster: spec.name,
+      source: { ...from.source, name: nameInManifest(from.source) },
+      cluster: connection.name,
       name,
       takenAt: new Date(now).toISOString(),
       caKeys,
-      v2: awaitedLater(readV2Part(spec, from.source)),
+      v2: awaitedLater(readV2Part(connection, from.source)),
       context: (pages) =>
-        collectContext({ spec, authority: world.authority, source: from.source, answering, pages, isStale }),
+        collectContext({ connection, authority: world.authority, source: from.source, answering, pages, isStale }),
     };
     return writeBackup(destination.store, backup, destination.failures);
   });

@@ -1,13 +1,13 @@
 /** Takes a backup. It changes nothing in the cluster, so it needs neither a plan nor the lock. */
 import type { Backup } from "../../data/backup/backup.js";
-import { caKeysOf } from "../../data/backup/context.js";
+import { collectCaKeys } from "../../data/backup/context.js";
 import { prepareDestination } from "../../data/backup/destination.js";
 import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
 import type { PassedOver } from "../../data/backup/source.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
-import { explainSilence } from "../inspect/explain-silence.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
+import { explainSilence } from "../inspect/explain-no-quorum.js";
 import { demandClient } from "../inspect/health.js";
 import { storeBackup } from "./store-backup.js";
 import { verifyBackup, type Verified } from "./verify-backup.js";
@@ -33,22 +33,22 @@ export interface Taken {
   readonly verified: Verified | undefined;
 }
 
-type Needs = Pick<World, "cluster" | "authority" | "clock" | "backups" | "scratchEtcd">;
+type Needs = Pick<ConnectionWorld, "cluster" | "authority"> & BackupWorld;
 
 /**
  * Stream a snapshot from a member of the majority into every vault, and prove it. Retention is not applied.
  * @throws QuorateErrors when no vault has the backup; QuorateError E_NO_QUORUM, E_CORRUPT, E_HASH_SPLIT, E_SNAPSHOT,
  * E_BACKUP_KEY, E_INTERRUPTED
  */
-export async function takeBackup(spec: Spec, world: Needs, options: TakeOptions = {}): Promise<Taken> {
+export async function takeBackup(connection: Connection, world: Needs, options: TakeOptions = {}): Promise<Taken> {
   const begun = world.clock.elapsed();
-  await demandClient(spec, world);
+  await demandClient(connection, world);
   const store = await world.backups();
-  const caKeys = store.settings.caKey ? await caKeysOf(spec) : undefined;
+  const caKeys = store.settings.caKey ? await collectCaKeys(connection) : undefined;
   const destination = await prepareDestination(store);
-  const job = { spec, world, destination, caKeys, transfer: options };
+  const job = { connection, world, destination, caKeys, transfer: options };
   const { backup, passedOver } = await storeBackup(job, options.allowStale === true).catch(async (error: unknown) => {
-    throw await explainSilence(error, spec, world);
+    throw await explainSilence(error, connection, world);
   });
   const failed = [...destination.failures].map(([vault, error]) => problemIn(vault, error));
   const tookMs = Math.round(world.clock.elapsed() - begun);

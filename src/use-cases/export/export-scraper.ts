@@ -7,9 +7,10 @@ import { replaceFile } from "../../base/files/durable-file.js";
 import type { ClientIdentity } from "../../adapters/pki/authority.js";
 import type { AuthorityOptions } from "../../adapters/pki/ca.js";
 import { keptClient } from "../../adapters/pki/kept-client.js";
+import type { World } from "../../world/world.js";
 import { demandClient } from "../inspect/health.js";
 
-export type ScraperWorld = Parameters<typeof demandClient>[1];
+export type ScraperWorld = Pick<World, "authority">;
 export type ScraperOptions = Pick<AuthorityOptions, "passphrase" | "warn">;
 
 /** The name in `quorate certs`, and the common name. etcd serves its metrics without such a user. */

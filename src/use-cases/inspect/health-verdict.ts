@@ -1,5 +1,5 @@
 /** The verdict on a health check that has failed. It uses only the members' API, so that it waits for no host. */
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { endpointAfter } from "../../engine/observe/failed-request.js";
 import type { Health } from "../../engine/observe/health.js";
 import type { EndpointObservation } from "../../engine/observe/observation.js";
@@ -7,12 +7,12 @@ import { observeEndpoint, withPublished } from "../../engine/observe/observe.js"
 import { judgeCluster } from "../../engine/observe/verdict/judge-cluster.js";
 import { observeAnswers } from "../../engine/observe/verdict/observe-answers.js";
 import type { ClusterVerdict } from "../../engine/observe/verdict/verdict.js";
-import type { World } from "../../world/world.js";
+import type { ConnectionWorld } from "../../world/world.js";
 
 /** @param deadline milliseconds per request */
 export async function verdictOnHealth(
-  spec: Spec,
-  api: Pick<World, "cluster" | "authority" | "clock">,
+  connection: Connection,
+  api: Pick<ConnectionWorld, "cluster" | "authority" | "clock">,
   { members }: Health,
   deadline?: number,
 ): Promise<ClusterVerdict> {
@@ -24,5 +24,5 @@ export async function verdictOnHealth(
     }),
   );
   const answered = { at: api.clock.now(), hosts: {}, trust: {}, etcd: Object.fromEntries(endpoints) };
-  return judgeCluster(await observeAnswers(spec, api, await withPublished(spec, api, answered), deadline));
+  return judgeCluster(await observeAnswers(connection, api, await withPublished(connection, api, answered), deadline));
 }

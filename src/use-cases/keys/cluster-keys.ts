@@ -1,4 +1,4 @@
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import type { KeySet } from "../../data/keys/key-set.js";
@@ -6,16 +6,19 @@ import { livingKeys } from "../../data/keys/living-keys.js";
 import type { World } from "../../world/world.js";
 
 /** The first member that answers a linearizable read, and so is up to date. @throws QuorateError E_NO_QUORUM */
-export function currentMember(spec: Spec, { cluster }: Pick<World, "cluster">): Promise<Member> {
-  const members = spec.members.map(({ client }) => cluster.member(client.url));
+export function currentMember(connection: Connection, { cluster }: Pick<World, "cluster">): Promise<Member> {
+  const members = connection.members.map(({ client }) => cluster.member(client.url));
   return Promise.any(members.map((member) => member.proveQuorum(10_000).then(() => member))).catch(
     ({ errors }: AggregateError) => {
       const found = errors.map((error) => asEtcdError(error).message).join("\n");
-      throw new QuorateError("E_NO_QUORUM", `no member of ${spec.name} answers a read`, { found });
+      throw new QuorateError("E_NO_QUORUM", `no member of ${connection.name} answers a read`, { found });
     },
   );
 }
 
 /** The keys of the running cluster, at its newest revision by default. @throws QuorateError E_NO_QUORUM, E_KEYS_READ */
-export const clusterKeys = async (spec: Spec, world: Pick<World, "cluster">, revision?: bigint): Promise<KeySet> =>
-  livingKeys(await currentMember(spec, world), `cluster ${spec.name}`, revision);
+export const clusterKeys = async (
+  connection: Connection,
+  world: Pick<World, "cluster">,
+  revision?: bigint,
+): Promise<KeySet> => livingKeys(await currentMember(connection, world), `cluster ${connection.name}`, revision);

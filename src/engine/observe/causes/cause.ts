@@ -1,33 +1,23 @@
-/** What a cause is, and what it is found in. Types only. */
+/** What causes are found in. Types only. */
+import type { Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
-import type { ClientIdentity } from "../../../adapters/pki/authority.js";
 import type { Observation } from "../observation.js";
+import type { Cause } from "../verdict/verdict.js";
 
-/** Why members do not serve, or cannot be asked. Plain JSON; the texts may contain text from hosts. */
-export interface Cause {
-  /** Such as "ca-expired". Each has a file of this name beside this one. */
-  readonly id: string;
-  /** The members that it affects. */
-  readonly members: readonly string[];
-  /** A clause without a full stop, such as "the CA expired on 2026-03-01 12:00 UTC". */
-  readonly what: string;
-  /** The errors and log lines that show it, each with its origin. */
-  readonly evidence: readonly string[];
-  /** A step that works in this state. */
-  readonly next: string;
-  /** It only keeps quorate from asking these members, which may serve all other clients. */
-  readonly onlyQuorate?: true;
-}
+export type { Cause };
 
 /** Whatever is missing here is unknown, so fewer causes are found, but no wrong ones. */
-export interface Evidence {
-  readonly spec: Spec;
+export interface Evidence<Known extends Connection = Spec> {
+  /** What is known of the cluster beforehand. Causes on hosts need a whole spec. */
+  readonly spec: Known;
   /** Causes between members need hosts that were observed with `log`. */
   readonly observation: Pick<Observation, "at" | "hosts" | "etcd">;
   /** quorate's own certificate and the CAs that it trusts, in PEM. */
-  readonly client?: Pick<ClientIdentity, "ca" | "cert"> | undefined;
+  readonly client?: { readonly ca?: string | undefined; readonly cert?: string | undefined } | undefined;
+  /** By member: the certificates that its listeners present, in PEM. */
+  readonly served?: Readonly<Record<string, string>>;
   /** By member: why quorate's last TLS handshake with its peer port failed. */
   readonly peerTlsErrors?: Readonly<Record<string, string | undefined>>;
 }
 
-export type CauseFinder = (evidence: Evidence) => Cause[];
+export type CauseFinder<Known extends Connection = Spec> = (evidence: Evidence<Known>) => Cause[];

@@ -1,12 +1,12 @@
-import type { MemberSpec } from "../../../cluster-file/spec.js";
+import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
 import { caExpired } from "./ca-expired.js";
 import type { CauseFinder, Evidence } from "./cause.js";
-import { endOf, hasExpired, howToReissue, leavesOf } from "./certificates.js";
+import { endOf, hasExpired, howToReissue, leavesOf, servedBy } from "./certificates.js";
 import { dialLine, failedDials } from "./dials.js";
 import { namesText, silenceOf } from "./symptoms.js";
 
 /** A member's own certificate has expired. With an expired CA this is no cause, since a new one would not help. */
-export const certificateExpired: CauseFinder = (evidence) => {
+export const certificateExpired: CauseFinder<Connection> = (evidence) => {
   const underExpiredCa = caExpired(evidence).flatMap(({ members }) => members);
   const affected = evidence.spec.members
     .filter(({ name }) => !underExpiredCa.includes(name))
@@ -29,16 +29,19 @@ export const certificateExpired: CauseFinder = (evidence) => {
   ];
 };
 
-function signsOfExpiry(evidence: Evidence, member: MemberSpec): string[] {
+function signsOfExpiry(evidence: Evidence<Connection>, member: MemberEndpoint): string[] {
   const { at } = evidence.observation;
   const silence = silenceOf(evidence, member.name);
   // A peer whose clock is ahead reports the same, so the date in its error must have passed here too.
   const hasPassed = (error: string): boolean => Date.parse(/ is after ([\dT:-]+Z)/.exec(error)?.[1] ?? "") < at;
   return [
-    ...leavesOf(evidence, member)
+    ...leavesOf(evidence, member.name)
       .filter((leaf) => hasExpired(leaf, at))
       .map((leaf) => `host of ${member.name}: the certificate was valid until ${endOf(leaf)}`),
     ...(silence?.code === "CERT_HAS_EXPIRED" ? [silence.why] : []),
+    ...servedBy(evidence, member.name)
+      .filter((leaf) => hasExpired(leaf, at))
+      .map((leaf) => `${member.name} presents one that was valid until ${endOf(leaf)}`),
     ...failedDials(evidence, /x509: certificate has expired/)
       .filter(({ to, error }) => to === member && hasPassed(error))
       .map(dialLine),

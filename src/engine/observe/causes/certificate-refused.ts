@@ -1,3 +1,4 @@
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { caExpired } from "./ca-expired.js";
 import type { Cause, CauseFinder } from "./cause.js";
 import { certificateExpired } from "./certificate-expired.js";
@@ -8,7 +9,7 @@ import { silenceOf } from "./symptoms.js";
 const unverified = /^(UNABLE_TO_|CERT_(?!HAS_EXPIRED)|ERR_TLS_CERT_ALTNAME_INVALID$)|SELF_SIGNED_CERT/;
 
 /** The certificate that a member presents is of another CA, lacks its address, or is not valid by some clock. */
-export const certificateRefused: CauseFinder = (evidence) => {
+export const certificateRefused: CauseFinder<Connection> = (evidence) => {
   const expired = [...caExpired(evidence), ...certificateExpired(evidence)].flatMap(({ members }) => members);
   const dials = failedDials(evidence, /x509: /);
   return evidence.spec.members.flatMap(({ name }): Cause[] => {
@@ -29,10 +30,18 @@ export const certificateRefused: CauseFinder = (evidence) => {
         members: [name],
         what: `the certificate of ${name} is refused`,
         evidence: signs.slice(0, 1),
-        next: isAboutTime
-          ? "compare the clocks of the hosts and of this machine with the dates in `quorate certs`"
-          : "run `quorate certs`, which shows the issuer and the names of each certificate",
+        next: whatToCheck(evidence.spec, isAboutTime),
       },
     ];
   });
 };
+
+function whatToCheck(connection: Connection, isAboutTime: boolean): string {
+  if (specBehind(connection) === undefined)
+    return isAboutTime
+      ? "compare the clock of this machine with the dates of that certificate"
+      : "name the CA that has issued that certificate, and use a name or address that it has";
+  return isAboutTime
+    ? "compare the clocks of the hosts and of this machine with the dates in `quorate certs`"
+    : "run `quorate certs`, which shows the issuer and the names of each certificate";
+}

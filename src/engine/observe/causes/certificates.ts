@@ -1,6 +1,6 @@
 /** The certificates in the evidence. Text that is no certificate shows nothing, and is left out. */
 import { X509Certificate } from "node:crypto";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { reachableHost } from "../observation.js";
 import { trustPaths } from "../question.js";
 import type { Evidence } from "./cause.js";
@@ -16,11 +16,18 @@ export function certificatesInPem(pem = ""): X509Certificate[] {
 }
 
 /** The member's server and peer certificates, where its host has them in quorate's folder. */
-export function leavesOf({ spec, observation }: Evidence, member: MemberSpec): X509Certificate[] {
+export function leavesOf({ spec: connection, observation }: Evidence<Connection>, name: string): X509Certificate[] {
+  const spec = specBehind(connection);
+  const member = spec?.members.find((one) => one.name === name);
+  if (spec === undefined || member === undefined) return [];
   const texts = reachableHost(observation, member.name)?.texts ?? {};
   const { server, peer } = trustPaths(spec, member).texts;
   return [server, peer].flatMap((path) => certificatesInPem(texts[path]).slice(0, 1));
 }
+
+/** The certificates that the member's listeners present. */
+export const servedBy = ({ served }: Evidence<Connection>, name: string): X509Certificate[] =>
+  certificatesInPem(served?.[name]);
 
 export const hasExpired = ({ validTo }: X509Certificate, now: number): boolean => Date.parse(validTo) < now;
 
@@ -28,11 +35,13 @@ export const endOf = ({ validTo }: X509Certificate): string =>
   `${new Date(validTo).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
 /** quorate issues no certificates when they are supplied, or without the CA's key. */
-export const canIssue = ({ spec: { tls } }: Evidence): boolean =>
+export const canIssue = ({ spec: { tls } }: Pick<Evidence, "spec">): boolean =>
   tls?.supplied === undefined && (tls?.ca.kind !== "given" || tls.ca.key !== undefined);
 
-export function howToReissue(evidence: Evidence, command: string): string {
-  return canIssue(evidence)
+export function howToReissue(evidence: Evidence<Connection>, command: string): string {
+  const spec = specBehind(evidence.spec);
+  if (spec === undefined) return "get new ones from their issuer";
+  return canIssue({ spec })
     ? `run \`${command}\``
     : "get new ones from their issuer, name them under `tls`, and run `quorate up`";
 }

@@ -1,3 +1,4 @@
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { caExpired } from "./ca-expired.js";
 import type { CauseFinder } from "./cause.js";
 import { certificatesInPem, endOf, hasExpired, howToReissue } from "./certificates.js";
@@ -7,7 +8,7 @@ import { namesText, silentMembers } from "./symptoms.js";
 const alerts = /^ERR_SSL_.*ALERT_(BAD_CERTIFICATE|CERTIFICATE_|UNKNOWN_CA)/;
 
 /** Members present a valid certificate, and refuse that of quorate. */
-export const clientCertificate: CauseFinder = (evidence) => {
+export const clientCertificate: CauseFinder<Connection> = (evidence) => {
   const affected = silentMembers(evidence).filter(({ silence }) => alerts.test(silence.code ?? ""));
   if (affected.length === 0 || caExpired(evidence).length > 0) return [];
   const members = affected.map(({ member }) => member.name);
@@ -21,11 +22,16 @@ export const clientCertificate: CauseFinder = (evidence) => {
         ? `quorate's own client certificate expired on ${endOf(own)}`
         : `etcd on ${namesText(members)} refuses quorate's client certificate`,
       evidence: affected.slice(0, 1).map(({ silence }) => silence.why),
-      next: isExpired
-        ? howToReissue(evidence, "quorate certs renew")
-        : "if the CA was rotated from another machine, bring its records here with `quorate state import`; " +
-          "`quorate certs` shows the issuers",
+      next: isExpired ? howToReissue(evidence, "quorate certs renew") : howToBeAccepted(evidence.spec),
       onlyQuorate: true,
     },
   ];
 };
+
+function howToBeAccepted(connection: Connection): string {
+  if (specBehind(connection) === undefined) return "name a client certificate of a CA that the members trust";
+  return (
+    "if the CA was rotated from another machine, bring its records here with `quorate state import`; " +
+    "`quorate certs` shows the issuers"
+  );
+}

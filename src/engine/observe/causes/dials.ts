@@ -1,4 +1,5 @@
 /** The failed connections in the members' logs, with the members at both ends. */
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { reachableHost } from "../observation.js";
 import type { Evidence } from "./cause.js";
@@ -11,14 +12,14 @@ export interface Dial {
   readonly error: string;
 }
 
-export function failuresOf({ observation }: Evidence, name: string): PeerFailure[] {
+export function failuresOf({ observation }: Evidence<Connection>, name: string): PeerFailure[] {
   const host = reachableHost(observation, name);
   return host === undefined ? [] : peerFailuresIn(host.service.logTail, observation.at + (host.clockSkew ?? 0));
 }
 
 /** For each pair that is not known to be connected now, the last failed dial with such an error. */
-export function failedDials(evidence: Evidence, pattern: RegExp): Dial[] {
-  const { members } = evidence.spec;
+export function failedDials(evidence: Evidence<Connection>, pattern: RegExp): Dial[] {
+  const members = specBehind(evidence.spec)?.members ?? [];
   return members.flatMap((from) => {
     const dials = failuresOf(evidence, from.name).filter((failure) => failure.kind === "dial");
     return members.flatMap((to) => {

@@ -1,4 +1,5 @@
 /** The one place that names causes. Each is named only on evidence, and none is the answer "not known". Pure. */
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { caExpired } from "./ca-expired.js";
 import type { Cause, CauseFinder, Evidence } from "./cause.js";
 import { certificateExpired } from "./certificate-expired.js";
@@ -17,15 +18,20 @@ import { sshLogin } from "./ssh-login.js";
 import { unfinishedRecovery } from "./unfinished-recovery.js";
 import { unfinishedRestore } from "./unfinished-restore.js";
 
-/** Why members cannot be asked, or cannot reach each other. */
-const ofConnections: readonly CauseFinder[] = [
-  noClientCertificate,
-  sshLogin,
+/** What the members' API shows by itself. */
+const ofLogins: readonly CauseFinder<Connection>[] = [
   caExpired,
   certificateExpired,
   clientCertificate,
   loginRefused,
   certificateRefused,
+];
+
+/** Why members cannot be asked, or cannot reach each other. */
+const ofConnections: readonly CauseFinder[] = [
+  noClientCertificate,
+  sshLogin,
+  ...ofLogins,
   sourceAddress,
   proxy,
   peerUnreachable,
@@ -42,8 +48,15 @@ const ofMembers: readonly CauseFinder[] = [
 ];
 
 /** @returns the causes in the order in which to resolve them */
-export const findCauses = (evidence: Evidence): Cause[] =>
-  [...ofConnections, ...ofMembers].flatMap((find) => find(evidence));
+export const findCauses = (evidence: Evidence<Connection>): Cause[] =>
+  findWith([...ofConnections, ...ofMembers], evidence);
 
 /** The same without the members that do not run, for a command that stops and starts members itself. */
-export const findConnectionCauses = (evidence: Evidence): Cause[] => ofConnections.flatMap((find) => find(evidence));
+export const findConnectionCauses = (evidence: Evidence<Connection>): Cause[] => findWith(ofConnections, evidence);
+
+/** Without a cluster file there are no hosts, so only the causes of logins can be found. */
+function findWith(finders: readonly CauseFinder[], evidence: Evidence<Connection>): Cause[] {
+  const spec = specBehind(evidence.spec);
+  if (spec === undefined) return ofLogins.flatMap((find) => find(evidence));
+  return finders.flatMap((find) => find({ ...evidence, spec }));
+}

@@ -1,6 +1,7 @@
 /** Collects the evidence for causes. Changes nothing. */
+import type { Connection } from "../../../cluster-file/connection.js";
 import { everyone, type Spec } from "../../../cluster-file/spec.js";
-import type { World } from "../../../world/world.js";
+import type { ConnectionWorld, World } from "../../../world/world.js";
 import type { Observation } from "../observation.js";
 import { observeEndpoints, perMember, withLinks } from "../observe.js";
 import { questionFor } from "../question.js";
@@ -13,11 +14,11 @@ export const observeLogs = (spec: Spec, world: Pick<World, "host">): Promise<Obs
   );
 
 /** Adds quorate's own certificates to what was observed. */
-export async function evidenceFrom(
-  spec: Spec,
-  { authority }: Pick<World, "authority">,
+export async function gatherLogin<Known extends Connection>(
+  spec: Known,
+  { authority }: Pick<ConnectionWorld, "authority">,
   observation: Evidence["observation"],
-): Promise<Evidence> {
+): Promise<Evidence<Known>> {
   const identity = await authority.storedClient();
   return { spec, observation, client: identity && { ca: identity.ca, cert: identity.cert } };
 }
@@ -30,5 +31,5 @@ export async function gatherEvidence(spec: Spec, world: World): Promise<Evidence
   const peerTlsErrors = Object.fromEntries(
     spec.members.map(({ name, peer }) => [name, world.cluster.peerTlsError(peer.url)]),
   );
-  return { ...(await evidenceFrom(spec, world, observation)), peerTlsErrors };
+  return { ...(await gatherLogin(spec, world, observation)), peerTlsErrors };
 }

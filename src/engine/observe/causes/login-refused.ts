@@ -1,9 +1,10 @@
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import type { CauseFinder } from "./cause.js";
 import { certificatesInPem } from "./certificates.js";
 import { namesText } from "./symptoms.js";
 
 /** Authentication is enabled, and the user in quorate's certificate is unknown or lacks the role root. */
-export const loginRefused: CauseFinder = ({ spec, observation, client }) => {
+export const loginRefused: CauseFinder<Connection> = ({ spec, observation, client }) => {
   const refusals = spec.members.flatMap(({ name }) => {
     const endpoint = observation.etcd[name];
     return endpoint?.state === "denied" ? [{ name, why: endpoint.why }] : [];
@@ -12,6 +13,7 @@ export const loginRefused: CauseFinder = ({ spec, observation, client }) => {
   const members = refusals.map(({ name }) => name);
   const [certificate] = certificatesInPem(client?.cert);
   const user = /^CN=(.*)$/m.exec(certificate?.subject ?? "")?.[1];
+  const field = specBehind(spec) === undefined ? "" : " (`tls.client`)";
   return [
     {
       id: "login-refused",
@@ -21,7 +23,7 @@ export const loginRefused: CauseFinder = ({ spec, observation, client }) => {
       next:
         user === undefined
           ? "quorate logs in only with a client certificate: use one whose common name is a user with the role root"
-          : "use the certificate of a user with the role root (`tls.client`), or create that user with this role",
+          : `use the certificate of a user with the role root${field}, or create that user with this role`,
       onlyQuorate: true,
     },
   ];

@@ -1,5 +1,5 @@
 /** The alarms of a cluster, with the names of the members that raised them. */
-import type { Spec } from "../../../cluster-file/spec.js";
+import type { Connection } from "../../../cluster-file/connection.js";
 import { readListing } from "../member-list.js";
 import { servingIn, type Observation } from "../observation.js";
 
@@ -9,16 +9,16 @@ export interface RaisedAlarm {
 }
 
 /** @returns undefined when they are unknown */
-export function raisedAlarms(spec: Spec, observation: Observation): RaisedAlarm[] | undefined {
+export function raisedAlarms(connection: Connection, observation: Observation): RaisedAlarm[] | undefined {
   const serving = servingIn(observation.etcd);
   const lists = serving.map(({ alarms }) => alarms).filter((alarms) => alarms !== "unknown");
   const raised = lists.find(({ length }) => length > 0) ?? (lists.length === serving.length ? lists[0] : undefined);
-  return raised?.map(({ memberId, kind }) => ({ member: nameOfId(spec, observation, memberId), kind }));
+  return raised?.map(({ memberId, kind }) => ({ member: nameOfId(connection, observation, memberId), kind }));
 }
 
 /** @returns the ID itself when no known member has it */
-export function nameOfId(spec: Spec, observation: Observation, id: string): string {
-  const { entries, unexpectedMembers } = readListing(spec, observation);
+export function nameOfId(connection: Connection, observation: Observation, id: string): string {
+  const { entries, unexpectedMembers } = readListing(connection, observation);
   return [...entries, ...unexpectedMembers].find(([, entry]) => entry.id === id)?.[0] ?? id;
 }
 

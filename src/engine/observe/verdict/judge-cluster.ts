@@ -4,7 +4,8 @@ import { servingIn } from "../observation.js";
 import { quorumOf } from "../quorum.js";
 import { raisedAlarms } from "./alarms.js";
 import { isServing, judgeMembers } from "./members.js";
-import type { Answers, ClusterVerdict, MemberVerdict, VerdictQuorum } from "./verdict.js";
+import type { Answers } from "./answers.js";
+import type { ClusterVerdict, MemberVerdict, VerdictQuorum } from "./verdict.js";
 import { isQuorumLost, nextStepOf, summaryOf, type Findings } from "./wording.js";
 
 export function judgeCluster(answers: Answers): ClusterVerdict {

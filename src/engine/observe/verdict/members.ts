@@ -3,7 +3,8 @@ import { EtcdError } from "../../../adapters/etcd/cluster.js";
 import type { Cause } from "../causes/cause.js";
 import { freshest, readListing } from "../member-list.js";
 import { alarmKinds, type RaisedAlarm } from "./alarms.js";
-import type { Answers, MemberVerdict } from "./verdict.js";
+import type { Answers } from "./answers.js";
+import type { MemberVerdict } from "./verdict.js";
 
 export function judgeMembers(
   answers: Answers,

@@ -1,18 +1,20 @@
 /** Asks for what a verdict needs beyond an observation. Changes nothing. */
+import type { Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { asEtcdError } from "../../../adapters/etcd/cluster.js";
-import type { World } from "../../../world/world.js";
-import { evidenceFrom, observeLogs } from "../causes/gather.js";
+import type { ConnectionWorld, World } from "../../../world/world.js";
+import { gatherLogin, observeLogs } from "../causes/gather.js";
 import { healthDeadline } from "../health.js";
 import { servingIn, type Observation } from "../observation.js";
 import { withLinks } from "../observe.js";
 import { judgeCluster } from "./judge-cluster.js";
-import type { Answers, ClusterVerdict, Read } from "./verdict.js";
+import type { Answers, Read } from "./answers.js";
+import type { ClusterVerdict } from "./verdict.js";
 
 /** Adds one linearizable read through each member. @param deadline milliseconds for a read */
 export async function observeAnswers(
-  spec: Spec,
-  world: Pick<World, "cluster" | "authority">,
+  connection: Connection,
+  world: Pick<ConnectionWorld, "cluster" | "authority">,
   observation: Observation,
   deadline: number = healthDeadline,
 ): Promise<Answers> {
@@ -20,12 +22,12 @@ export async function observeAnswers(
   const readers = servingIn(observation.etcd).filter(({ status }) => !status.isLearner && status.leaderId !== "0");
   const reads = await Promise.all(
     readers.map(async ({ name, url }): Promise<[string, Read | undefined]> => {
-      const at = url ?? spec.members.find((member) => member.name === name)?.client.url;
+      const at = url ?? connection.members.find((member) => member.name === name)?.client.url;
       if (at === undefined) return [name, undefined];
       return [name, await world.cluster.member(at).proveQuorum(deadline).catch(asEtcdError)];
     }),
   );
-  return { ...(await evidenceFrom(spec, world, observation)), observation, reads: Object.fromEntries(reads) };
+  return { ...(await gatherLogin(connection, world, observation)), observation, reads: Object.fromEntries(reads) };
 }
 
 /** The verdict on an observation of members and hosts. The members' logs are read only when something is wrong. */

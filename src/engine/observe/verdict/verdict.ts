@@ -1,15 +1,4 @@
-/** The state of a cluster, and what it is decided from. Types only. */
-import type { EtcdError } from "../../../adapters/etcd/cluster.js";
-import type { Cause, Evidence } from "../causes/cause.js";
-import type { Observation } from "../observation.js";
-
-export interface Answers extends Evidence {
-  readonly observation: Observation;
-  /** The result of a linearizable read by member; none is sent to a learner, or to a member without a leader. */
-  readonly reads: Readonly<Record<string, Read | undefined>>;
-}
-
-export type Read = { readonly tookMilliseconds: number } | EtcdError;
+/** The state of a cluster. Types only, and without imports, so that browser code can use them. */
 
 /** Plain JSON. The texts may contain text from hosts. */
 export interface ClusterVerdict {
@@ -25,6 +14,22 @@ export interface ClusterVerdict {
   readonly quorum?: VerdictQuorum | undefined;
   /** The members of the cluster file, then the unexpected ones. */
   readonly members: readonly MemberVerdict[];
+}
+
+/** Why members do not serve, or cannot be asked. Plain JSON; the texts may contain text from hosts. */
+export interface Cause {
+  /** Such as "ca-expired". Each has a file of this name in causes/. */
+  readonly id: string;
+  /** The members that it affects. */
+  readonly members: readonly string[];
+  /** A clause without a full stop, such as "the CA expired on 2026-03-01 12:00 UTC". */
+  readonly what: string;
+  /** The errors and log lines that show it, each with its origin. */
+  readonly evidence: readonly string[];
+  /** A step that works in this state. */
+  readonly next: string;
+  /** It only keeps quorate from asking these members, which may serve all other clients. */
+  readonly onlyQuorate?: true;
 }
 
 export interface VerdictQuorum {

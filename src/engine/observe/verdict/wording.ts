@@ -1,10 +1,12 @@
 /** The summary and the next step of a verdict. */
+import { specBehind } from "../../../cluster-file/connection.js";
 import type { Cause } from "../causes/cause.js";
 import { readLogStep } from "../causes/explain.js";
 import { hasLeader, isStopped, namesText, silenceOf } from "../causes/symptoms.js";
 import { alarmKinds, type RaisedAlarm } from "./alarms.js";
 import { isServing } from "./members.js";
-import type { Answers, MemberVerdict, VerdictQuorum } from "./verdict.js";
+import type { Answers } from "./answers.js";
+import type { MemberVerdict, VerdictQuorum } from "./verdict.js";
 
 export interface Findings {
   readonly answers: Answers;
@@ -70,6 +72,7 @@ export function isQuorumLost({ answers, voters, quorum }: Findings): boolean {
 
 export function nextStepOf({ answers, causes, alarms = [], members, leaders }: Findings): string {
   const [cause] = causes;
+  if (specBehind(answers.spec) === undefined) return cause?.next ?? "check the endpoints, and read the members' logs";
   if (leaders.length > 1) return "run `quorate recover`";
   // A member that is down matters first: the repair of an alarm needs all of them.
   if (cause !== undefined) return cause.next;

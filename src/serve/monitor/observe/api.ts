@@ -1,13 +1,13 @@
 /** The frequent observation: status, member list and one linearizable read of each member. It needs no host. */
-import type { Spec } from "../../../cluster-file/spec.js";
+import type { Connection } from "../../../cluster-file/connection.js";
 import { freshest, readListing } from "../../../engine/observe/member-list.js";
 import { servingUrl, type Observation } from "../../../engine/observe/observation.js";
 import { observeEndpoints, withPublished } from "../../../engine/observe/observe.js";
 import { raisedAlarms } from "../../../engine/observe/verdict/alarms.js";
 import { judgeCluster } from "../../../engine/observe/verdict/judge-cluster.js";
 import { observeAnswers } from "../../../engine/observe/verdict/observe-answers.js";
-import type { Answers } from "../../../engine/observe/verdict/verdict.js";
-import type { World } from "../../../world/world.js";
+import type { Answers } from "../../../engine/observe/verdict/answers.js";
+import type { ConnectionWorld } from "../../../world/world.js";
 import type { ClusterState, MemberState } from "../state.js";
 import { memberState } from "./member.js";
 
@@ -19,10 +19,10 @@ export type ApiState = Pick<
 /** What the hosts showed lately while the cluster was not healthy, and the members' connections at that time. */
 export type Clues = Pick<Observation, "at" | "hosts" | "etcd">;
 
-export async function observeApi(spec: Spec, world: World, clues?: Clues): Promise<ApiState> {
-  const etcd = await observeEndpoints(spec, world);
-  const observation = await withPublished(spec, world, { at: world.clock.now(), hosts: {}, trust: {}, etcd });
-  const answers = await observeAnswers(spec, world, observation);
+export async function observeApi(connection: Connection, world: ConnectionWorld, clues?: Clues): Promise<ApiState> {
+  const etcd = await observeEndpoints(connection, world);
+  const observation = await withPublished(connection, world, { at: world.clock.now(), hosts: {}, trust: {}, etcd });
+  const answers = await observeAnswers(connection, world, observation);
   return apiStateOf(clues === undefined ? answers : { ...answers, observation: withClues(observation, clues) });
 }
 

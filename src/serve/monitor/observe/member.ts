@@ -1,9 +1,11 @@
 /** The answers of one member as its state. */
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
+import { EtcdError, type MemberStatus } from "../../../adapters/etcd/cluster.js";
 import { quotaOf } from "../../../engine/observe/database.js";
 import { highest, servingIn } from "../../../engine/observe/observation.js";
 import { nameOfId } from "../../../engine/observe/verdict/alarms.js";
-import type { Answers, MemberVerdict } from "../../../engine/observe/verdict/verdict.js";
+import type { Answers } from "../../../engine/observe/verdict/answers.js";
+import type { MemberVerdict } from "../../../engine/observe/verdict/verdict.js";
 import { judgeVersion } from "../../../base/versions/policy.js";
 import { isExactVersion, isPrerelease } from "../../../base/versions/versions.js";
 import type { MemberState } from "../state.js";
@@ -18,7 +20,7 @@ export function memberState(
   const { status } = endpoint;
   const { memberId, leaderId, version } = status;
   const read = reads[name];
-  const quota = quotaOf(spec, status);
+  const quota = knownQuota(spec, status);
   const newest = highest(servingIn(observation.etcd).map((one) => one.status.raftIndex));
   return {
     name,
@@ -39,6 +41,13 @@ export function memberState(
     revision: String(status.revision),
     raftTerm: String(status.raftTerm),
   };
+}
+
+/** Without a cluster file the settings are unknown, so only a quota that the member reports counts. */
+function knownQuota(connection: Connection, status: MemberStatus): bigint | undefined {
+  const spec = specBehind(connection);
+  if (spec !== undefined) return quotaOf(spec, status);
+  return status.dbSizeQuota > 0n ? status.dbSizeQuota : undefined;
 }
 
 /** Remembered, since judging a version costs more than the rest of a member's state. */

@@ -1,0 +1,31 @@
+/** The certificates that a member's listeners present, trusted or not. */
+import type { Through } from "../../adapters/etcd/cluster.js";
+import { servedCertificate } from "../../adapters/pki/served.js";
+import type { MemberEndpoint } from "../../cluster-file/connection.js";
+import type { ClientPem } from "../../world/world.js";
+
+/**
+ * The peer port is asked too, since a member that has had no quorum since its start answers only there.
+ * @returns the leaves in PEM; empty when no listener presents one
+ */
+export async function readServedCertificates(
+  { client, peer }: MemberEndpoint,
+  identity: ClientPem | undefined,
+  through: Through | undefined,
+  timeoutMs: number,
+): Promise<string> {
+  const urls = [client, peer].flatMap((listener) => (listener?.url.startsWith("https:") ? [listener.url] : []));
+  const leaves = urls.map(async (url) => {
+    const address = addressOf(url);
+    const socket = await through?.(address).catch(() => undefined);
+    const dialler = identity && { ca: "", ...identity };
+    const { chain } = await servedCertificate(address.host, address.port, dialler, timeoutMs, socket);
+    return chain[0] ?? "";
+  });
+  return (await Promise.all(leaves)).join("");
+}
+
+function addressOf(url: string): { host: string; port: number } {
+  const { hostname, port } = new URL(url);
+  return { host: hostname.replace(/^\[|\]$/g, ""), port: port === "" ? 443 : Number(port) };
+}
