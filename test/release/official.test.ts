@@ -92,12 +92,14 @@ describe("a release from the official site or a mirror", () => {
     expect(error.message).toMatch(/^127\.0\.0\.1:\d+ cannot be reached: ECONNREFUSED$/);
   });
 
-  test("fails with a hint when Node does not use the configured proxy", async () => {
+  test("names the variable of a proxy that cannot be reached", async () => {
+    const { site } = await setUp();
+    await site.close();
     const source = officialSource({
-      base: "http://127.0.0.1:1/x",
-      environment: { https_proxy: "http://proxy:3128" },
+      base: site.base,
+      environment: { http_proxy: new URL(site.base).origin },
     });
-    expect((await failure(() => source.offers("amd64"))).message).toContain("NODE_USE_ENV_PROXY=1");
+    expect((await failure(() => source.offers("amd64"))).message).toContain("ECONNREFUSED (http_proxy is set)");
   });
 });
 

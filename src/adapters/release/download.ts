@@ -5,6 +5,8 @@ import { pipeline } from "node:stream/promises";
 import { QuorateError } from "../../base/errors/errors.js";
 import { once } from "node:events";
 import { connect } from "node:net";
+import type { Environment } from "../http/proxies.js";
+import { reasonOf, sendRequest, withoutLogin, type HttpRequest } from "../http/request.js";
 
 export interface DownloadLimits {
   /** Maximum size of a file in bytes. */
@@ -17,17 +19,42 @@ export interface DownloadLimits {
 
 const usual: DownloadLimits = { bytes: 1 << 29, stall: 30_000, attempts: 4 };
 
+const mostTextBytes = 1 << 20;
+
+const requestFor = (url: string, { stall }: DownloadLimits, environment: Environment): HttpRequest => ({
+  url,
+  environment,
+  timeoutMs: stall,
+  timeoutMessage: `no data received for ${stall / 1000} s`,
+  redirects: 20,
+  headers: { "accept-encoding": "identity" },
+});
+
 /** A text of at most 1 MiB; undefined when there is no such file (404). @throws QuorateError E_RELEASE_UNREACHABLE */
-export async function fetchText(url: string, limits: DownloadLimits = usual): Promise<string | undefined> {
+export async function fetchText(
+  url: string,
+  limits: DownloadLimits = usual,
+  environment: Environment = process.env,
+): Promise<string | undefined> {
+  const request: HttpRequest = {
+    ...requestFor(url, limits, environment),
+    timeoutMessage: `no complete answer within ${limits.stall / 1000} s`,
+  };
   try {
-    const response = await fetch(url, { signal: AbortSignal.timeout(limits.stall) });
-    if (response.status === 404) return undefined;
-    if (!response.ok) throw unreachable(url, `it answered ${response.status} ${response.statusText}`.trim());
-    const text = await response.text();
-    if (text.length > 1 << 20) throw unreachable(url, "its answer is larger than 1 MiB");
-    return text;
+    return await sendRequest(request, async ({ statusCode, statusText, body }) => {
+      if (statusCode === 404) return undefined;
+      if (statusCode >= 300) throw unreachable(url, `it answered ${statusCode} ${statusText}`.trim());
+      const chunks: Uint8Array[] = [];
+      let bytes = 0;
+      for await (const chunk of body as AsyncIterable<Uint8Array>) {
+        bytes += chunk.length;
+        if (bytes > mostTextBytes) throw unreachable(url, "its answer is larger than 1 MiB");
+        chunks.push(chunk);
+      }
+      return new TextDecoder().decode(Buffer.concat(chunks));
+    });
   } catch (error) {
-    throw error instanceof QuorateError ? error : unreachable(url, wordsOf(error));
+    throw error instanceof QuorateError ? error : unreachable(url, reasonOf(error, url, environment));
   }
 }
 
@@ -38,67 +65,59 @@ type Progress = (done: number, total: number | undefined) => void;
  * @param progress gets the bytes downloaded and the total (undefined when the server does not report it).
  * @throws QuorateError E_RELEASE_UNREACHABLE
  */
-export async function downloadTo(file: string, url: string, progress: Progress, limits = usual): Promise<void> {
+export async function downloadTo(
+  file: string,
+  url: string,
+  progress: Progress,
+  limits: DownloadLimits = usual,
+  environment: Environment = process.env,
+): Promise<void> {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await append(file, url, progress, limits);
+      return await append(file, requestFor(url, limits, environment), progress, limits);
     } catch (error) {
       if (error instanceof QuorateError) throw error;
-      if (attempt >= limits.attempts) throw unreachable(url, wordsOf(error));
+      if (attempt >= limits.attempts) throw unreachable(url, reasonOf(error, url, environment));
     }
   }
 }
 
-async function append(file: string, url: string, progress: Progress, limits: DownloadLimits): Promise<void> {
-  const stalled = new AbortController();
-  const timer = setTimeout(
-    () => stalled.abort(new Error(`no data received for ${limits.stall / 1000} s`)),
-    limits.stall,
+async function append(file: string, request: HttpRequest, progress: Progress, limits: DownloadLimits): Promise<void> {
+  const { url } = request;
+  const have = await stat(file).then(
+    ({ size }) => size,
+    () => 0,
   );
-  try {
-    const have = await stat(file).then(
-      ({ size }) => size,
-      () => 0,
-    );
-    const headers = { "accept-encoding": "identity", ...(have > 0 && { range: `bytes=${have}-` }) };
-    const response = await fetch(url, { headers, signal: stalled.signal });
-    if (!response.ok || response.body === null)
-      throw unreachable(url, response.status === 404 ? "there is no such file" : `it answered ${response.status}`);
-    const continues = response.status === 206;
+  const rest = { ...request, headers: { ...request.headers, ...(have > 0 && { range: `bytes=${have}-` }) } };
+  await sendRequest(rest, async ({ statusCode, headers, body }, extend) => {
+    if (statusCode >= 300)
+      throw unreachable(url, statusCode === 404 ? "there is no such file" : `it answered ${statusCode}`);
+    const continues = statusCode === 206;
     let done = continues ? have : 0;
-    const length = response.headers.get("content-length");
-    const total = length === null ? undefined : done + Number(length);
+    const length = headers["content-length"];
+    const total = length === undefined ? undefined : done + Number(length);
     const demandSize = (bytes: number): void => {
       if (bytes > limits.bytes) throw unreachable(url, `the file is larger than ${limits.bytes} bytes`);
     };
     demandSize(total ?? 0);
     const counted = async function* (chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
       for await (const chunk of chunks) {
-        timer.refresh();
+        extend();
         done += chunk.length;
         demandSize(done);
         progress(done, total);
         yield chunk;
       }
     };
-    const written = createWriteStream(file, { flags: continues ? "a" : "w" });
-    await pipeline(response.body, counted, written, { signal: stalled.signal });
+    await pipeline(counted(body), createWriteStream(file, { flags: continues ? "a" : "w" }));
     if (total !== undefined && done < total) throw new Error("the connection ended early");
-  } catch (error) {
-    throw stalled.signal.aborted && !(error instanceof QuorateError) ? stalled.signal.reason : error;
-  } finally {
-    clearTimeout(timer);
-  }
+  });
 }
 
-function wordsOf(error: unknown): string {
-  const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
-  if (!(cause instanceof Error)) return String(cause);
-  return (cause as NodeJS.ErrnoException).code ?? cause.message;
+function unreachable(url: string, why: string): QuorateError {
+  const where = withoutLogin(url);
+  return new QuorateError("E_RELEASE_UNREACHABLE", `${where} cannot be fetched: ${why}`, { where, found: why });
 }
-
-const unreachable = (url: string, why: string): QuorateError =>
-  new QuorateError("E_RELEASE_UNREACHABLE", `${url} cannot be fetched: ${why}`, { where: url, found: why });
 
 /**
  * @param timeoutMs for name resolution and the TCP connection together
@@ -115,7 +134,10 @@ export async function reach(base: string, timeoutMs = 3_000): Promise<void> {
     const isUnknown = code === "ENOTFOUND" || code === "EAI_AGAIN";
     const reason = isUnknown ? "its name cannot be resolved" : (code ?? message);
     const why = name === "AbortError" ? `no answer within ${timeoutMs / 1000} s` : reason;
-    throw new QuorateError("E_RELEASE_UNREACHABLE", `${host} cannot be reached: ${why}`, { where: base, found: why });
+    throw new QuorateError("E_RELEASE_UNREACHABLE", `${host} cannot be reached: ${why}`, {
+      where: withoutLogin(base),
+      found: why,
+    });
   } finally {
     socket.destroy();
   }

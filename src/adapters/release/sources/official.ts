@@ -6,6 +6,8 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { proxyVariable } from "../../http/proxies.js";
+import { withoutLogin } from "../../http/request.js";
 import { unpackTarball } from "../archive.js";
 import { archiveName, knownReleases, requirePinned } from "../catalogue.js";
 import { digestOf, parseChecksums, requireDigest } from "../digest.js";
@@ -36,16 +38,16 @@ export function officialSource(options: OfficialOptions): Source {
       const name = archiveName(version, arch);
       const url = `${site.base}/v${version}/${name}`;
       const sum = (await sumsOf(site, version))?.get(name);
-      if (sum === undefined)
-        throw new QuorateError("E_RELEASE_UNREACHABLE", `${site.base} has no ${name}`, { where: site.base });
+      const where = withoutLogin(site.base);
+      if (sum === undefined) throw new QuorateError("E_RELEASE_UNREACHABLE", `${where} has no ${name}`, { where });
       requirePinned(name, sum);
       const archive = join(into, name);
-      await downloadTo(archive, url, (done, total) => progress(done, total, name), site.limits);
+      await downloadTo(archive, url, (done, total) => progress(done, total, name), site.limits, site.environment);
       requireDigest(name, (await digestOf(archive)).sha256, sum, "SHA256SUMS beside it");
       progress(0, undefined, `unpacking ${name}`);
       await unpackTarball(archive, into);
       await rm(archive);
-      return `official: ${url}`;
+      return `official: ${withoutLogin(url)}`;
     },
   };
 }
@@ -64,17 +66,11 @@ async function newestFrom(site: OfficialOptions, known: string, arch: string): P
 }
 
 async function sumsOf(site: OfficialOptions, version: string): Promise<ReadonlyMap<string, string> | undefined> {
-  const text = await fetchText(`${site.base}/v${version}/SHA256SUMS`, site.limits);
+  const text = await fetchText(`${site.base}/v${version}/SHA256SUMS`, site.limits, site.environment);
   return text === undefined ? undefined : parseChecksums(text);
 }
 
-/** Skipped when Node sends requests through a proxy, since the site need not be reachable directly then. */
+/** Skipped when there is a proxy, since the site need not be reachable directly then. */
 async function reachSite({ base, environment }: OfficialOptions): Promise<void> {
-  if (environment["NODE_USE_ENV_PROXY"] !== undefined) return;
-  const proxy = ["HTTPS_PROXY", "https_proxy"].find((name) => environment[name] !== undefined);
-  await reach(base).catch((error: unknown) => {
-    if (proxy === undefined || !(error instanceof QuorateError)) throw error;
-    const hint = `${error.message} (${proxy} is set; Node from version 24 on uses it when NODE_USE_ENV_PROXY=1 is set)`;
-    throw new QuorateError("E_RELEASE_UNREACHABLE", hint, error.details);
-  });
+  if (proxyVariable(base, environment) === undefined) await reach(base);
 }

@@ -18,7 +18,7 @@ export function channelsOf(options: Pick<MonitorOptions, "settings" | "cwd" | "e
   const channels = [...new Set(webhooks)].map((url): Channel => ({
     key: digestOf(url),
     name: `the webhook at ${new URL(url).host}`,
-    send: (notification) => requestUrl(url, JSON.stringify(notification)),
+    send: (notification) => requestUrl(url, options.env, JSON.stringify(notification)),
   }));
   const program = (key: string, argv: readonly string[], input: (notification: Notification) => string): void =>
     void channels.push({ key, name: argv[0] ?? key, send: (one) => feed(argv, input(one), options) });

@@ -4,7 +4,7 @@ import { messageOf } from "../problems.js";
 import type { Shared, Watched } from "../watched.js";
 import { requestUrl } from "./send.js";
 
-export function startPing(url: string, { log, paces, channels }: Shared, clusters: () => Watched[]): Loop {
+export function startPing(url: string, { log, paces, channels, env }: Shared, clusters: () => Watched[]): Loop {
   const isStuck = ({ memory, ownsMemory }: Watched): boolean =>
     ownsMemory &&
     memory.outbox.some(
@@ -13,7 +13,7 @@ export function startPing(url: string, { log, paces, channels }: Shared, cluster
     );
   async function ping(): Promise<string | void> {
     if (clusters().every(({ api }) => api.fresh === undefined)) return "no cluster is observed";
-    return clusters().some(isStuck) ? "notifications cannot be delivered" : requestUrl(url).catch(messageOf);
+    return clusters().some(isStuck) ? "notifications cannot be delivered" : requestUrl(url, env).catch(messageOf);
   }
   let before: string | void;
   async function turn(): Promise<void> {

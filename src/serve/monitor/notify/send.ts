@@ -1,28 +1,25 @@
 /** One request, or one run of a program, within a timeout. Errors contain neither the URL nor the arguments. */
 import { spawn } from "node:child_process";
-import { request as http } from "node:http";
-import { request as https } from "node:https";
+import type { Environment } from "../../../adapters/http/proxies.js";
+import { reasonOf, sendRequest, type HttpRequest } from "../../../adapters/http/request.js";
 import type { MonitorOptions } from "../monitor.js";
 
 const timeoutMs = 15_000;
 
 /** POST with `json`, otherwise GET. Redirects are not followed. @throws Error unless the status is 2xx */
-export const requestUrl = (url: string, json?: string): Promise<void> =>
-  new Promise((resolve, reject) => {
-    const post = json !== undefined && { method: "POST", headers: { "content-type": "application/json" } };
-    const signal = AbortSignal.timeout(timeoutMs);
-    const request = new URL(url).protocol === "https:" ? https : http;
-    const sent = request(url, { ...post, signal, agent: false }, (response) => {
-      const status = response.statusCode ?? 0;
-      response.destroy();
-      if (status >= 200 && status < 300) resolve();
-      else reject(new Error(`HTTP status ${status}`));
-    });
-    sent.on("error", ({ code }: NodeJS.ErrnoException) =>
-      reject(new Error(signal.aborted ? `no answer within ${timeoutMs / 1000} s` : code)),
-    );
-    sent.setHeader("user-agent", "quorate").end(json);
+export async function requestUrl(url: string, environment: Environment, json?: string): Promise<void> {
+  const request: HttpRequest = {
+    url,
+    environment,
+    timeoutMs,
+    timeoutMessage: `no answer within ${timeoutMs / 1000} s`,
+    ...(json !== undefined && { body: json, headers: { "content-type": "application/json" } }),
+  };
+  const status = await sendRequest(request, ({ statusCode }) => statusCode).catch((error: unknown) => {
+    throw new Error(reasonOf(error, url, environment));
   });
+  if (status >= 300) throw new Error(`HTTP status ${status}`);
+}
 
 /** Runs a program without a shell. @throws Error unless it ends with 0 */
 export const feed = (
