@@ -4,7 +4,8 @@ import { elapsed } from "../render/duration.js";
 import { eventLine, eventLines } from "../render/event-line.js";
 import { afterEvent, notBegun, progressLines, type Progress } from "../render/progress.js";
 import { eventJson } from "../render/run-json.js";
-import { spread } from "../render/table.js";
+import { spreadLines } from "../render/table.js";
+import { fitted } from "../render/wrap.js";
 import type { Survey } from "../use-cases/change/survey.js";
 import type { Session } from "./session.js";
 
@@ -24,7 +25,7 @@ export function viewOf(session: Session, surveyed?: Survey): View {
   const line = eventLines(session.verbose);
   return following((event) => {
     const text = line(event);
-    if (text !== undefined) session.print(text);
+    if (text !== undefined) session.print(...fitted([text], session.layout.width));
   });
 }
 
@@ -51,11 +52,14 @@ function liveView(session: Session): View {
   const print = (event: RunEvent, progress: Progress): void => {
     // These messages stay above the live lines.
     if (["step-warning", "quorum-lost", "quorum-restored", "waiting"].includes(event.type))
-      session.live(progressLines(progress, Date.now(), layout), [eventLine(event, () => undefined) ?? ""]);
+      session.live(
+        progressLines(progress, Date.now(), layout),
+        fitted([eventLine(event, () => undefined) ?? ""], layout.width),
+      );
     if (event.type !== "stage-done") return;
-    const { title = "" } = progress.stages[event.stage] ?? {};
+    const title = (progress.stages[event.stage]?.title ?? "").replaceAll("\n", " ");
     const took = elapsed(Date.parse(event.at) - progress.since);
-    session.live([], [spread(`${layout.style.green("✓")} ${title}`, layout.style.dim(took), layout.width)]);
+    session.live([], spreadLines(`${layout.style.green("✓")} `, title, layout.style.dim(took), layout.width));
   };
   const view = following(print, () => {
     clearInterval(timer);

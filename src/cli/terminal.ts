@@ -26,9 +26,16 @@ function guarded(stream: NodeJS.WriteStream): NodeJS.WriteStream {
   });
 }
 
-/** Characters per line when there is no terminal, and the maximum. */
-const usualWidth = 100;
+/** Columns per line when nothing states them, and the most that are used of a terminal. */
+const usualWidth = 80;
 const widest = 140;
+
+/** The terminal's width, or else that of COLUMNS. @param columns undefined or 0 when no terminal reports any */
+export function lineWidth(env: Terminal["env"], columns: number | undefined): number {
+  if (columns !== undefined && columns > 0) return Math.min(columns, widest);
+  const stated = env["COLUMNS"] ?? "";
+  return /^[1-9]\d{0,5}$/.test(stated) ? Number(stated) : usualWidth;
+}
 
 export function processTerminal(): Terminal {
   const { env } = process;
@@ -48,7 +55,7 @@ export function processTerminal(): Terminal {
     cwd: process.cwd(),
     interactive: onTerminal && isatty(0),
     colour: wantsColour(env, onTerminal),
-    width: Math.min(onTerminal ? process.stdout.columns || usualWidth : usualWidth, widest),
+    width: lineWidth(env, onTerminal ? process.stdout.columns : undefined),
   };
 }
 

@@ -3,18 +3,20 @@ import type { Adoption } from "../use-cases/adopt/report-types.js";
 import type { Difference } from "../use-cases/adopt/differences.js";
 import { nameOf, type InspectedMember } from "../use-cases/adopt/discovered-member.js";
 import { adviceLines } from "./advice-text.js";
+import { diffLines } from "./diff-text.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
-import { spread, titledTable } from "./table.js";
+import { spreadLines, titledTable } from "./table.js";
+import { fitted, wrap } from "./wrap.js";
 
 export function adoptionLines({ members, spec, advice, differences }: Adoption, layout: TextLayout): string[] {
-  const { style } = layout;
+  const { style, width } = layout;
   const version = members[0]?.status.version ?? "";
   const layouts = [...new Set(members.map(({ layout }) => layout))].join("; ");
   return [
-    `${style.bold(spec.name)}  etcd ${version}, ${count(members.length, "member")}; ${layouts}`,
+    ...fitted([`${style.bold(spec.name)}  etcd ${version}, ${count(members.length, "member")}; ${layouts}`], width),
     "",
-    ...titledTable(members.map(row), style),
+    ...titledTable(members.map(row), layout),
     "",
     style.bold("Audit"),
     ...adviceLines(advice, layout),
@@ -31,18 +33,15 @@ const row = (member: InspectedMember): Record<string, string> => ({
   DATA: member.flags["data-dir"]?.value ?? "-",
 });
 
-function differenceLines(differences: readonly Difference[], size: number, { style, width }: TextLayout): string[] {
+function differenceLines(differences: readonly Difference[], size: number, layout: TextLayout): string[] {
+  const { style, width } = layout;
   if (differences.length === 0) return [];
   const rows = differences.flatMap(({ flag, now, later, members }) => [
-    spread(`  --${flag}`, style.dim(members.length === size ? "" : members.join(", ")), width),
-    `      ${style.red(`- ${now ?? "not given"}`)}`,
-    `      ${style.green(`+ ${later ?? "not given"}`)}`,
+    ...spreadLines("  ", `--${flag}`, style.dim(members.length === size ? "" : members.join(", ")), width),
+    ...diffLines([`- ${now ?? "not given"}`, `+ ${later ?? "not given"}`], "      ", layout),
   ]);
-  return [
-    style.bold("Nothing is restarted now. The first change will also change these settings, one member at a time:"),
-    ...rows,
-    "",
-  ];
+  const head = "Nothing is restarted now. The first change will also change these settings, one member at a time:";
+  return [...wrap(style.bold(head), width), ...rows, ""];
 }
 
 /** The same as data, for --json. */

@@ -2,7 +2,7 @@
 import type { Advice } from "../diagnosis/advise/advice.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
-import { wrap } from "./wrap.js";
+import { hanging } from "./wrap.js";
 
 const words: Readonly<Record<Advice["severity"], string>> = { critical: "critical", warn: "warning", note: "note" };
 
@@ -10,19 +10,15 @@ const words: Readonly<Record<Advice["severity"], string>> = { critical: "critica
 export function adviceLines(all: readonly Advice[], { style, width }: TextLayout): string[] {
   if (all.length === 0) return [style.green("no problems found")];
   const paint = { critical: style.red, warn: style.yellow, note: style.cyan };
-  const indent = 10;
-  const columns = Math.max(40, Math.min(width, 120) - indent);
+  const indent = " ".repeat(10);
   const blocks = together(all).map(({ advice, members }) => {
     const who = members.length === 0 ? "" : `${members.join(", ")}: `;
-    const [first = "", ...rest] = wrap(`${who}${advice.what}`, columns);
-    const head = `${paint[advice.severity](words[advice.severity].padEnd(indent))}${style.bold(first)}`;
-    const below = [
-      ...rest.map((line) => style.bold(line)),
-      ...wrap(`${advice.why}.`, columns),
-      ...wrap(`To do: ${advice.do}.`, columns),
-      ...wrap(`${advice.id}; ${advice.source}`, columns).map((line) => style.dim(line)),
+    const severity = paint[advice.severity](words[advice.severity].padEnd(indent.length));
+    const below = [`${advice.why}.`, `To do: ${advice.do}.`, style.dim(`${advice.id}; ${advice.source}`)];
+    return [
+      ...hanging(severity, style.bold(`${who}${advice.what}`), width),
+      ...below.flatMap((text) => hanging(indent, text, width)),
     ];
-    return [head, ...below.map((line) => `${" ".repeat(indent)}${line}`)];
   });
   return [...blocks.flatMap((block) => [...block, ""]), summary(all)];
 }

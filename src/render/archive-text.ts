@@ -28,7 +28,7 @@ export function reachedLines({ backup, revision, replayed, seenAt, nextSeenAt }:
   ];
 }
 
-export function chainLines(chains: readonly ChainRow[], style: Style): string[] {
+export function chainLines(chains: readonly ChainRow[], style: Style, width: number = Infinity): string[] {
   if (chains.length === 0) return ["There is no backup; `quorate archive` takes one."];
   const rows = chains.map(({ backup, first, last, lastAt, segments, bytes }) => ({
     BACKUP: backup,
@@ -37,7 +37,7 @@ export function chainLines(chains: readonly ChainRow[], style: Style): string[] 
     SEGMENTS: `${segments}`,
     SIZE: size(bytes),
   }));
-  return titledTable(rows, style);
+  return titledTable(rows, { style, width });
 }
 
 export function mergedLines(chains: readonly MergeRow[]): string[] {

@@ -9,7 +9,7 @@ import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
 import { titledTable } from "./table.js";
-import { wrap } from "./wrap.js";
+import { fitted, hanging } from "./wrap.js";
 
 /** 40s, 12m, 5h or 3d; "?" for a time that is unknown or in the future. */
 export function shortSpan(milliseconds = NaN): string {
@@ -22,7 +22,7 @@ export function shortSpan(milliseconds = NaN): string {
 
 /** A sentence behind a sign of one character. */
 export const signedLines = (sign: string, text: string, { width }: TextLayout): string[] =>
-  wrap(text, width - 2).map((line, index) => `${index === 0 ? sign : " "} ${line}`);
+  hanging(`${sign} `, text, width);
 
 export const vaultProblemLines = (problems: readonly VaultProblem[], layout: TextLayout): string[] =>
   problems.flatMap(({ vault, code, message }) =>
@@ -67,8 +67,9 @@ export function backupsTable(
   rows: readonly BackupRow[],
   vaults: readonly string[],
   now: number,
-  { style }: TextLayout,
+  layout: TextLayout,
 ): string[] {
+  const { style, width } = layout;
   const proof = ({ signed, stale, provenAt, copies }: BackupRow): string => {
     if (!signed) return style.red("unsigned");
     if (provenAt !== undefined) return style.green(`${shortSpan(now - Date.parse(provenAt))} ago`);
@@ -79,16 +80,18 @@ export function backupsTable(
   const cells = rows.map((row) => ({
     NAME: row.name,
     ...(mixed && { CLUSTER: row.cluster }),
-    ...{ AGE: shortSpan(row.ageMs), SIZE: size(row.bytes), REVISION: row.revision, PROVEN: proof(row) },
-    ...{
-      RTO: row.rtoMs === undefined ? (row.copies[0]?.offlineIn ?? "-") : elapsed(row.rtoMs),
-      RPO: shortSpan(row.rpoMs),
-    },
+    AGE: shortSpan(row.ageMs),
+    SIZE: size(row.bytes),
+    REVISION: row.revision,
+    PROVEN: proof(row),
+    RTO: row.rtoMs === undefined ? (row.copies[0]?.offlineIn ?? "-") : elapsed(row.rtoMs),
+    RPO: shortSpan(row.rpoMs),
     WHERE: row.copies.map(({ vault, damage }) => `${vaults.indexOf(vault) + 1}${damage ? "✗" : ""}`).join(","),
   }));
-  const body = rows.length === 0 ? ["No backup was found."] : titledTable(cells, style);
+  const body = rows.length === 0 ? ["No backup was found."] : titledTable(cells, layout);
   const legend = rows.some(({ stale }) => stale !== undefined)
     ? ["stale: may lack writes or have wrong data; restored only when it is named"]
     : [];
-  return [...body, "", ...legend, ...vaults.map((url, index) => `Vault ${index + 1}: ${url}`)];
+  const places = vaults.map((url, index) => `Vault ${index + 1}: ${url}`);
+  return [...body, "", ...fitted([...legend, ...places], width)];
 }

@@ -3,13 +3,15 @@ import type { CertificateRow, Certificates } from "../use-cases/certificates/cer
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
 import { titledTable } from "./table.js";
+import { fitted } from "./wrap.js";
 
 /** An expiry in fewer days than this is highlighted. */
 const soon = 30;
 
-/** @param wide print all columns; by default, the table fits a terminal of 80 characters */
-export function certsTable({ rows, remarks }: Certificates, { style }: TextLayout, wide = false): string[] {
-  if (rows.length === 0) return ["There are no certificates yet.", ...remarks];
+/** @param wide print all columns */
+export function certsTable({ rows, remarks }: Certificates, layout: TextLayout, wide = false): string[] {
+  const { style, width } = layout;
+  if (rows.length === 0) return ["There are no certificates yet.", ...fitted(remarks, width)];
   const cells = rows.map((row) => ({
     CERTIFICATE: style.bold(row.use),
     ...(wide && {
@@ -22,7 +24,7 @@ export function certsTable({ rows, remarks }: Certificates, { style }: TextLayou
     CHAIN: row.chain === undefined ? style.red("not of this CA") : row.chain.slice(1).join(" < ") || "itself",
     ...(wide && { SEEN: row.places.join(", ") }),
   }));
-  return [...titledTable(cells, style), ...remarks];
+  return [...titledTable(cells, layout), ...fitted(remarks, width)];
 }
 
 function expiry({ daysLeft, notAfter, revoked }: CertificateRow, style: TextLayout["style"]): string {

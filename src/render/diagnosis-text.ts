@@ -8,7 +8,7 @@ import { survivorJson } from "./diagnosis-json.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
 import { table } from "./table.js";
-import { wrap } from "./wrap.js";
+import { hanging, wrap } from "./wrap.js";
 
 const heading = ["MEMBER", "READ", "TERM", "LAST", "COMMIT", "APPLIED", "REVISION", "HASH"];
 const mostShown = 20;
@@ -27,13 +27,16 @@ export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: T
     summary,
     ...(choice ? [`${choice.why}.`] : []),
   ];
-  const item = (text: string): string[] =>
-    wrap(text, width - 4).map((line, at) => `${at === 0 ? "  - " : "    "}${line}`);
+  const item = (text: string): string[] => hanging("  - ", text, width);
   return [
-    ...(rows.length > 0 ? [...table([heading, ...rows]), ""] : []),
+    ...(rows.length > 0 ? [...table([heading, ...rows], width), ""] : []),
     ...sentences.flatMap((sentence) => wrap(sentence, width)),
     ...(choice
-      ? ["", `Continuing from ${choice.survivor} means:`, ...costs(choice, record?.bumpTo).flatMap(item)]
+      ? [
+          "",
+          ...wrap(`Continuing from ${choice.survivor} means:`, width),
+          ...costs(choice, record?.bumpTo).flatMap(item),
+        ]
       : []),
     ...(setAside.length > 0 ? ["", "Data that is moved aside:", ...setAside.map(onlyIn).flatMap(item)] : []),
     "",

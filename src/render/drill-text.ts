@@ -3,7 +3,7 @@ import type { DrillReport } from "../adapters/records/drill-report.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";
-import { wrap } from "./wrap.js";
+import { fitted, hanging } from "./wrap.js";
 
 const stall = (milliseconds: number | undefined): string => (milliseconds === undefined ? "-" : elapsed(milliseconds));
 
@@ -17,20 +17,20 @@ export function drillLines(drill: DrillReport, width = 80): string[] {
     ["requests", `${drill.retried} retried, ${drill.failed} failed`],
   ] as const;
   return [
-    `Drill ${drill.verdict}: ${drill.fault} on ${drill.member}, etcd ${drill.version}`,
-    ...rows.map(([label, text]) => `  ${label.padEnd(14)} ${text}`),
+    ...fitted([`Drill ${drill.verdict}: ${drill.fault} on ${drill.member}, etcd ${drill.version}`], width),
+    ...rows.flatMap(([label, text]) => hanging(`  ${label.padEnd(14)} `, text, width)),
     ...drill.findings.flatMap(({ kind, count, examples }) => [
       `! ${kind} (${count})`,
-      ...examples.flatMap((example) => wrap(example, width - 4).map((line) => `    ${line}`)),
+      ...examples.flatMap((example) => hanging("    ", example, width)),
     ]),
   ];
 }
 
-export function drillsTable(drills: readonly DrillReport[], { style }: TextLayout): string[] {
+export function drillsTable(drills: readonly DrillReport[], layout: TextLayout): string[] {
   if (drills.length === 0) return ["No drills yet."];
   const rows = drills.map(({ run, fault, member, verdict, longestStallMs }) => ({
     // The time identifies a run, and leaves room for the other columns.
     ...{ RUN: run.slice(0, 19), FAULT: fault, MEMBER: member, VERDICT: verdict, STALL: stall(longestStallMs) },
   }));
-  return titledTable(rows, style);
+  return titledTable(rows, layout);
 }

@@ -13,13 +13,15 @@ import { worstLines } from "../engine/observe/etcd-log.js";
 import type { Problem } from "../engine/plan/plan.js";
 import type { Failure } from "../engine/apply/events.js";
 import type { Style } from "./style.js";
-import { spread } from "./table.js";
-import { wrap } from "./wrap.js";
+import { spreadLines } from "./table.js";
+import { hanging } from "./wrap.js";
 
 export interface TextLayout {
   readonly style: Style;
-  /** Characters per line. */
+  /** Columns per line. */
   readonly width: number;
+  /** Print in full what is otherwise summarized in one line. */
+  readonly verbose?: boolean;
 }
 
 interface Message {
@@ -35,12 +37,9 @@ function messageLines({ sign, head, code, lines }: Message, { style, width }: Te
   const paint = sign === "✗" ? style.red : style.yellow;
   const body = lines.flatMap(([label, text]) => {
     if (text === undefined || text === "") return [];
-    return wrap(text, Math.max(20, width - 2 - labelWidth)).map((line, index) => {
-      const name = index === 0 ? style.dim(label.padEnd(labelWidth)) : " ".repeat(labelWidth);
-      return `  ${name}${line}`.trimEnd();
-    });
+    return hanging(`  ${style.dim(label.padEnd(labelWidth))}`, text, width);
   });
-  return [spread(`${paint(sign)} ${style.bold(head)}`, style.dim(code), width), ...body];
+  return [...spreadLines(`${paint(sign)} `, style.bold(head), style.dim(code), width), ...body];
 }
 
 /** One or several thrown failures. A mistake in a file is shown with its position, anything else with its title. */

@@ -2,8 +2,9 @@
 import { adviceWord } from "../base/errors/advice.js";
 import type { HashComparison } from "../engine/observe/hashes.js";
 import { table } from "./table.js";
+import { wrap } from "./wrap.js";
 
-export function hashLines(compared: HashComparison): string[] {
+export function hashLines(compared: HashComparison, width: number = Infinity): string[] {
   const { members, odd } = compared;
   const rows = members.map(({ name, hash, compactRevision, why }) => [
     name,
@@ -11,7 +12,10 @@ export function hashLines(compared: HashComparison): string[] {
     compactRevision?.toString() ?? "-",
     why ?? (odd.includes(name) ? "differs from the majority" : ""),
   ]);
-  return [...table([["MEMBER", "HASH", "COMPACTED", ""], ...rows]), ...hashSummary(compared)];
+  return [
+    ...table([["MEMBER", "HASH", "COMPACTED", ""], ...rows], width),
+    ...hashSummary(compared).flatMap((sentence) => wrap(sentence, width)),
+  ];
 }
 
 function hashSummary({ revision, members, verdict: is, odd, majority }: HashComparison): string[] {

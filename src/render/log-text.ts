@@ -5,6 +5,7 @@ import { eventLines } from "./event-line.js";
 import type { TextLayout } from "./error-text.js";
 import { count } from "./plan-text.js";
 import { titledTable } from "./table.js";
+import { hanging } from "./wrap.js";
 
 /** One run as `quorate log` lists it. */
 export interface RunSummary {
@@ -33,20 +34,26 @@ export function summarizeRun(run: string, events: readonly RunEvent[]): RunSumma
   };
 }
 
-export function runsTable(runs: readonly RunSummary[], { style }: TextLayout): string[] {
+export function runsTable(runs: readonly RunSummary[], layout: TextLayout): string[] {
   if (runs.length === 0) return ["No runs yet."];
   const rows = runs.map(({ run, operator, command, outcome, steps, milliseconds }) => ({
-    ...{ RUN: run, BY: operator, COMMAND: command, OUTCOME: outcome, STEPS: String(steps) },
+    RUN: run,
+    BY: operator,
+    COMMAND: command,
+    OUTCOME: outcome,
+    STEPS: String(steps),
     TOOK: milliseconds === undefined ? "-" : elapsed(milliseconds),
   }));
-  return titledTable(rows, style);
+  return titledTable(rows, layout, ["COMMAND"]);
 }
 
-export function runLines(events: readonly RunEvent[], { style }: TextLayout): string[] {
+export function runLines(events: readonly RunEvent[], { style, width }: TextLayout): string[] {
   const format = eventLines();
   return events.flatMap((event) => {
     const text = eventText(event, format);
-    return text === undefined ? [] : [`${style.dim(event.at)}  ${text}`];
+    if (text === undefined) return [];
+    const words = text.trimStart();
+    return hanging(`${style.dim(event.at)}  ${" ".repeat(text.length - words.length)}`, words, width);
   });
 }
 

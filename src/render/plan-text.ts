@@ -5,8 +5,10 @@ import { isEmpty, refused, type Plan, type Stage } from "../engine/plan/plan.js"
 import { kindOf, type Step } from "../engine/steps/kinds.js";
 import type { Risk } from "../engine/steps/step.js";
 import { unifiedDiff } from "./diff.js";
+import { memberDiffs, type MemberDiffs } from "./diff-text.js";
 import { problemLines, type TextLayout } from "./error-text.js";
-import { spread } from "./table.js";
+import { spreadLines } from "./table.js";
+import { hanging, wrap } from "./wrap.js";
 
 export interface PlanLayout extends TextLayout {
   /** Where the version comes from, in words. */
@@ -14,6 +16,8 @@ export interface PlanLayout extends TextLayout {
   /** The present text of a file on a member's host; undefined when there is none. Absent: no diffs are printed. */
   readonly textOf?: ((member: string, path: string) => string | undefined) | undefined;
 }
+
+const fileIndent = " ".repeat(9);
 
 const risks: Readonly<Record<Risk, string>> = {
   none: "",
@@ -26,18 +30,19 @@ const risks: Readonly<Record<Risk, string>> = {
 };
 
 export function planLines(plan: Plan, layout: PlanLayout): string[] {
-  const { style } = layout;
+  const { style, width } = layout;
   const problems = plan.problems.flatMap((problem) => [...problemLines(problem, layout), ""]);
   if (refused(plan))
     return [
       ...problems,
       `Nothing was changed: ${count(plan.problems.filter(refusing).length, "problem")} must be solved first.`,
     ];
-  if (isEmpty(plan)) return [...problems, nothingToDo(plan)];
+  if (isEmpty(plan)) return [...problems, ...wrap(nothingToDo(plan), width)];
   const head = `${style.bold(plan.cluster)}  etcd ${plan.version} (${layout.versionSource}), ${count(Object.keys(plan.before.members).length, "member")}`;
-  const now = `   ${style.dim(`now   ${formatQuorum(observedQuorum(plan.before))}`)}`;
-  const stages = plan.stages.flatMap((stage, index) => ["", ...stageLines(index, stage, layout)]);
-  return [...problems, head, now, ...stages, "", summary(plan)];
+  const now = hanging(`   ${style.dim("now   ")}`, style.dim(formatQuorum(observedQuorum(plan.before))), width);
+  const diffs = memberDiffs(fileIndent, layout);
+  const stages = plan.stages.flatMap((stage, index) => ["", ...stageLines(index, stage, layout, diffs)]);
+  return [...problems, ...wrap(head, width), ...now, ...stages, "", ...wrap(summary(plan), width)];
 }
 
 /** One sentence for a plan without stages. */
@@ -48,17 +53,17 @@ export function nothingToDo({ cluster, goal, problems }: Plan): string {
   return goals[goal].nothingToDo(cluster, but);
 }
 
-function stageLines(index: number, stage: Stage, layout: PlanLayout): string[] {
-  const { style } = layout;
+function stageLines(index: number, stage: Stage, layout: PlanLayout, diffs: MemberDiffs): string[] {
+  const { style, width } = layout;
   const members = [...new Set(stage.steps.map(({ member }) => member))];
   const lines = members.flatMap((member) => [
     `   ${style.cyan(member)}`,
-    ...stage.steps.filter((step) => step.member === member).flatMap((step) => stepLines(step, layout)),
+    ...stage.steps.filter((step) => step.member === member).flatMap((step) => stepLines(step, layout, diffs)),
   ]);
   return [
-    style.bold(`${String(index + 1).padStart(2)} ${stage.title}`),
+    ...hanging(style.bold(`${String(index + 1).padStart(2)} `), style.bold(stage.title), width),
     ...lines,
-    `   ${style.dim(`then  ${stage.quorum}`)}`,
+    ...hanging(`   ${style.dim("then  ")}`, style.dim(stage.quorum), width),
   ];
 }
 
@@ -67,29 +72,26 @@ export function signOf(step: Step): "+" | "~" | "-" | "!" {
   return sign?.(step) ?? (risk === "none" ? "+" : risk === "data" ? "!" : "~");
 }
 
-function stepLines(step: Step, layout: PlanLayout): string[] {
+function stepLines(step: Step, layout: PlanLayout, diffs: MemberDiffs): string[] {
   const { style, width } = layout;
   const { risk, title } = kindOf(step);
   const sign = signOf(step);
   const paint = sign === "+" ? style.green : style.yellow;
   const final = kindOf(step).final?.(step);
   return [
-    spread(`     ${paint(sign)} ${title(step)}`, style.yellow(risks[risk]), width),
-    ...(final === undefined ? [] : [`       ${style.dim(`cannot be restored: ${final}`)}`]),
-    ...fileLines(step, layout),
+    ...spreadLines(`     ${paint(sign)} `, title(step), style.yellow(risks[risk]), width),
+    ...(final === undefined ? [] : hanging("       ", style.dim(`cannot be restored: ${final}`), width)),
+    ...fileLines(step, layout, diffs),
   ];
 }
 
-function fileLines(step: Step, { style, textOf }: PlanLayout): string[] {
+function fileLines(step: Step, { style, width, textOf }: PlanLayout, diffs: MemberDiffs): string[] {
   const { removes, writes } = kindOf(step);
-  const removed = removes?.(step).map((path) => `         ${style.dim(path)}`) ?? [];
+  const { member } = step;
+  const removed = removes?.(step).flatMap((path) => hanging(fileIndent, style.dim(path), width)) ?? [];
   if (textOf === undefined) return removed;
-  const diffs = writes?.(step).flatMap(({ path, text }) => unifiedDiff(textOf(step.member, path), text)) ?? [];
-  const changed = diffs.map((line) => {
-    const paint = line.startsWith("+") ? style.green : line.startsWith("-") ? style.red : style.dim;
-    return `         ${paint(line)}`.trimEnd();
-  });
-  return [...removed, ...changed];
+  const diff = writes?.(step).flatMap(({ path, text }) => unifiedDiff(textOf(member, path), text)) ?? [];
+  return [...removed, ...diffs(member, diff)];
 }
 
 export function summary({ stages }: Plan): string {

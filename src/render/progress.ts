@@ -3,8 +3,9 @@ import type { Failure, RunEvent } from "../engine/apply/events.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
-import { withoutStyle } from "./style.js";
-import { padded, spread, widthOf } from "./table.js";
+import { spread } from "./table.js";
+import { padded, widthOf } from "./width.js";
+import { cut } from "./wrap.js";
 
 export interface Progress {
   readonly stages: readonly { readonly title: string; readonly members: readonly string[] }[];
@@ -76,33 +77,26 @@ export function progressLines(now: Progress, at: number, layout: TextLayout): st
   const title = now.stages[now.stage]?.title ?? "";
   const names = Object.keys(now.members);
   const column = Math.max(0, ...names.map(widthOf));
-  const heading = spread(
-    `${style.bold(`${now.stage + 1}/${now.stages.length}`)} ${title}`,
-    style.dim(elapsed(Math.max(0, at - now.since))),
-    width,
-  );
-  return [
-    heading,
-    ...names.map((name) => cut(`  ${padded(name, column)}  ${memberText(now.members[name], layout)}`, width)),
-  ];
+  const took = style.dim(elapsed(Math.max(0, at - now.since)));
+  const stage = cut(`${style.bold(`${now.stage + 1}/${now.stages.length}`)} ${title}`, width - widthOf(took) - 2);
+  const members = names.map((name) => memberLine(`  ${padded(name, column)}  `, now.members[name] ?? idle, layout));
+  return [spread(stage, took, width), ...members.map((line) => cut(line, width))];
 }
 
-function memberText(member: MemberProgress | undefined, { style }: TextLayout): string {
-  if (member === undefined) return "";
-  if (member.failure !== undefined) return `${style.red("✗")} ${member.title}: ${member.failure.message}`;
-  if (member.total > 0 && member.done >= member.total) return style.green("✓");
+function memberLine(label: string, member: MemberProgress, layout: TextLayout): string {
+  const { style } = layout;
+  if (member.failure !== undefined) return `${label}${style.red("✗")} ${member.title}: ${member.failure.message}`;
+  if (member.total > 0 && member.done >= member.total) return `${label}${style.green("✓")}`;
   const { moved, title } = member;
-  return moved === undefined ? title : `${title}  ${style.dim(movedText(moved))}`;
+  return moved === undefined ? label + title : transferLine(label + title, style.dim(movedText(moved)), layout.width);
 }
+
+/** A live line whose title gives way to its progress bar. */
+export const transferLine = (title: string, bar: string, width: number): string =>
+  cut(`${cut(title, width - widthOf(bar) - 2)}  ${bar}`, width);
 
 export function movedText({ done, total }: NonNullable<MemberProgress["moved"]>): string {
   if (total === undefined || total === 0) return size(done);
   const filled = Math.min(12, Math.round((done / total) * 12));
   return `${"█".repeat(filled)}${"░".repeat(12 - filled)} ${size(done)} of ${size(total)}`;
-}
-
-/** Cut a live line that would wrap, since the lines above it could not be rewritten. A cut line has no colours. */
-function cut(line: string, width: number): string {
-  if (widthOf(line) <= width) return line;
-  return `${[...withoutStyle(line)].slice(0, Math.max(0, width - 1)).join("")}…`;
 }

@@ -5,6 +5,7 @@ import type { PreparedRestore } from "../engine/plan/restoration.js";
 import { elapsed } from "./duration.js";
 import { count } from "./plan-text.js";
 import { size } from "./size.js";
+import { fitted, hanging } from "./wrap.js";
 
 /** The assumed speed of this machine's network, in bytes per millisecond: 1 Gbit/s. */
 const uploadSpeed = 110_000;
@@ -17,7 +18,7 @@ export function expectedMs({ members, service }: Spec, prepared: PreparedRestore
   return 15_000 + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
 }
 
-export function restoreLines(spec: Spec, prepared: PreparedRestore): string[] {
+export function restoreLines(spec: Spec, prepared: PreparedRestore, width: number = Infinity): string[] {
   const { record, snapshot, measuredMs, oldRevision } = prepared;
   const { revision, bumpedTo } = record;
   const expected = expectedMs(spec, prepared);
@@ -37,7 +38,8 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore): string[] {
     ...(expected !== undefined && { expected: `about ${Math.ceil(expected / 1_000)} s for this plan${network}` }),
   };
   const head = `${snapshot === undefined ? "Continue to restore" : "Restore"} ${record.source}`;
-  return [head, ...Object.entries(rows).map(([label, text]) => `  ${label.padEnd(10)}${text}`), ""];
+  const body = Object.entries(rows).flatMap(([label, text]) => hanging(`  ${label.padEnd(10)}`, text, width));
+  return [...fitted([head], width), ...body, ""];
 }
 
 export const restoredLines = ({ source, revision, keys, clusterId, token }: RestoreRecord): string[] => [

@@ -4,6 +4,7 @@ import type { TextLayout } from "./error-text.js";
 import { share, size } from "./size.js";
 import type { StatusRow, UnexpectedRow } from "./status-rows.js";
 import { titledTable } from "./table.js";
+import { fitted } from "./wrap.js";
 
 const paint = {
   leader: "green",
@@ -13,8 +14,9 @@ const paint = {
   unknown: "yellow",
 } as const;
 
-/** @param now milliseconds since the epoch. @param wide print all columns; by default, the table fits 80 characters */
-export function statusTable(rows: readonly StatusRow[], now: number, { style }: TextLayout, wide = false): string[] {
+/** @param now milliseconds since the epoch. @param wide print all columns */
+export function statusTable(rows: readonly StatusRow[], now: number, layout: TextLayout, wide = false): string[] {
+  const { style, width } = layout;
   const cells = rows.map((row) => ({
     MEMBER: row.member,
     ROLE: style[paint[row.role]](row.role),
@@ -32,7 +34,7 @@ export function statusTable(rows: readonly StatusRow[], now: number, { style }: 
     CERTIFICATE: certificateCell(row, now),
     UNIT: unitCell(row),
   }));
-  return [...titledTable(cells, style), ...rows.flatMap(remarks)];
+  return [...titledTable(cells, layout), ...fitted(rows.flatMap(remarks), width)];
 }
 
 function quotaCell({ dbSize, dbSizeQuota }: StatusRow): string {

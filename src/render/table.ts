@@ -1,30 +1,73 @@
 /** A table of text: columns as wide as their widest cell, two spaces between, nothing trailing. */
+import { arrangeColumns, gap, type Column } from "./table-columns.js";
+import type { TextLayout } from "./error-text.js";
+import { padded, widthOf } from "./width.js";
+import { hanging, wrap } from "./wrap.js";
 
-import { withoutStyle, type Style } from "./style.js";
+type Row = readonly string[];
 
-/** Number of characters on a terminal. Colour codes do not count. */
-export const widthOf = (text: string): number => [...withoutStyle(text)].length;
+/**
+ * In a table that is too wide, cells are wrapped. If that is not enough, columns become labelled lines below each row.
+ * @param rows the first is the heading; every row has as many cells as the heading
+ * @param whole headings of the columns whose cells are copied, and so never wrapped
+ */
+export function table(rows: readonly Row[], width: number = Infinity, whole: readonly string[] = []): string[] {
+  const { beside, below } = arrangeColumns(rows, width, whole);
+  const [heading = [], ...body] = rows;
+  return [
+    ...cellLines(heading, beside),
+    ...body.flatMap((row) => [...cellLines(row, beside), ...labelledLines(row, below, width)]),
+  ];
+}
 
-export const padded = (text: string, width: number): string => text + " ".repeat(Math.max(0, width - widthOf(text)));
-
-/** @param rows the first is the heading; every row has as many cells as the heading */
-export function table(rows: readonly (readonly string[])[]): string[] {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => widthOf(row[column] ?? ""))));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => padded(cell, widths[column] ?? 0))
-      .join("  ")
+function cellLines(row: Row, columns: readonly Column[]): string[] {
+  const cells = columns.map(({ index, width }) => wrap(row[index] ?? "", width));
+  const height = Math.max(0, ...cells.map((lines) => lines.length));
+  return Array.from({ length: height }, (_, line) =>
+    columns
+      .map(({ width }, column) => padded(cells[column]?.[line] ?? "", width))
+      .join(gap)
       .trimEnd(),
   );
 }
 
-/** The same with a dimmed heading. @param rows cells by the heading of their column */
-export function titledTable(rows: readonly Readonly<Record<string, string>>[], { dim }: Style): string[] {
-  const [heading = "", ...rest] = table([Object.keys(rows[0] ?? {}), ...rows.map((row) => Object.values(row))]);
-  return [dim(heading), ...rest];
+function labelledLines(row: Row, columns: readonly Column[], width: number): string[] {
+  const labelWidth = Math.max(0, ...columns.map(({ heading }) => widthOf(heading)));
+  return columns.flatMap(({ index, heading, isWhole }) => {
+    const cell = row[index] ?? "";
+    if (cell === "" || cell === "-") return [];
+    const label = `${gap}${padded(heading, labelWidth)}${gap}`;
+    return isWhole ? [label + cell] : hanging(label, cell, width);
+  });
 }
+
+/** The same with a dimmed heading. @param rows cells by the heading of their column */
+export function titledTable(
+  rows: readonly Readonly<Record<string, string>>[],
+  { style, width }: TextLayout,
+  whole: readonly string[] = [],
+): string[] {
+  const cells = [Object.keys(rows[0] ?? {}), ...rows.map((row) => Object.values(row))];
+  const [heading = "", ...rest] = table(cells, width, whole);
+  return [style.dim(heading), ...rest];
+}
+
+/** Further apart, the eye does not connect the two ends of a line. */
+const widestSpread = 140;
 
 /** Left and right text on one line of at least the given width; never fewer than two spaces between. */
 export function spread(left: string, right: string, width: number): string {
-  return right === "" ? left : `${left}${" ".repeat(Math.max(2, width - widthOf(left) - widthOf(right)))}${right}`;
+  if (right === "") return left;
+  const between = Math.min(width, widestSpread) - widthOf(left) - widthOf(right);
+  return `${left}${" ".repeat(Math.max(gap.length, between))}${right}`;
+}
+
+/** A text behind a label, with a remark at the right end of its first line, or else of its last or of one more. */
+export function spreadLines(label: string, text: string, remark: string, width: number): string[] {
+  const lines = hanging(label, text, width);
+  if (remark === "") return lines;
+  const hasRoom = (at: number): boolean => widthOf(`${lines[at] ?? ""}${gap}${remark}`) <= width;
+  const place = [0, lines.length - 1].find(hasRoom);
+  if (place !== undefined) return lines.map((line, at) => (at === place ? spread(line, remark, width) : line));
+  return [...lines, ...wrap(remark, width - gap.length).map((part) => spread("", part, width))];
 }

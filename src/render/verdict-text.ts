@@ -1,7 +1,7 @@
 /** A verdict for people: the state, its causes with their evidence, and the next step. */
 import type { ClusterVerdict } from "../engine/observe/verdict/verdict.js";
 import type { TextLayout } from "./error-text.js";
-import { wrap } from "./wrap.js";
+import { hanging } from "./wrap.js";
 
 const looks = {
   healthy: { sign: "✓", colour: "green" },
@@ -15,13 +15,10 @@ const indent = 11;
 export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: TextLayout): string[] {
   const { state, summary, causes, next } = verdict;
   const { sign, colour } = looks[state];
-  const head = wrap(
-    `${cluster} is ${state === "unknown" ? "in an unknown state" : state}: ${summary}`,
-    layout.width - 2,
-  );
+  const head = `${cluster} is ${state === "unknown" ? "in an unknown state" : state}: ${summary}`;
   const lacksCause = causes.length === 0 && verdict.members.some((one) => ["silent", "failing"].includes(one.state));
   return [
-    ...head.map((line, index) => `${index === 0 ? layout.style[colour](sign) : " "} ${layout.style.bold(line)}`),
+    ...hanging(`${layout.style[colour](sign)} `, layout.style.bold(head), layout.width),
     ...(lacksCause ? labelled("cause", "not known", layout) : []),
     ...causes.flatMap(({ what, evidence, next: own }) => [
       ...labelled("cause", what, layout),
@@ -34,7 +31,5 @@ export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: T
 
 function labelled(label: string, text: string, { style, width }: TextLayout): string[] {
   if (text === "") return [];
-  return wrap(text, Math.max(20, width - indent)).map((line, index) =>
-    index === 0 ? `  ${style.dim(label.padEnd(indent - 2))}${line}` : `${" ".repeat(indent)}${line}`,
-  );
+  return hanging(`  ${style.dim(label.padEnd(indent - 2))}`, text, width);
 }

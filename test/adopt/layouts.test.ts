@@ -27,7 +27,7 @@ describe("a cluster as it is built with", () => {
     const problems = adoption.problems.map(
       ({ code, member, severity, message }) => `${severity} ${code} ${member ?? "-"}: ${message}`,
     );
-    const page = [...adoptionLines(adoption, { style: plain, width: 100 }), ...problems, "", adoption.text];
+    const page = [...adoptionLines(adoption, { style: plain, width: 80 }), ...problems, "", adoption.text];
     await expect(page.join("\n")).toMatchFileSnapshot(`__golden__/${name}.txt`);
   });
 

@@ -8,6 +8,7 @@ import { freePorts } from "../support/free-ports.js";
 import { until } from "../support/until.js";
 import { clientOptions } from "../workload/child.js";
 import { fillCache } from "./releases.js";
+import { plainOutput } from "../support/plain-output.js";
 
 /** Names of all members that a cluster file can have in these tests. */
 export const names = ["m0", "m1", "m2", "m3", "m4"] as const;
@@ -29,7 +30,7 @@ const slowElections = { "heartbeat-interval": "250ms", "election-timeout": "5s" 
 
 export class ChangingSite extends LocalOperator {
   readonly cache = join(this.folder, "cache");
-  override readonly env = { ...process.env, QUORATE_CACHE: this.cache, NO_COLOR: "1" };
+  override readonly env = { ...process.env, QUORATE_CACHE: this.cache, ...plainOutput };
   readonly #ports: readonly number[];
   #identity: TlsMaterial | undefined;
   wanted: Wanted;

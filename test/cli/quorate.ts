@@ -9,6 +9,7 @@ import { etcdFolder } from "../support/etcd-binaries.js";
 import { demandDescribed } from "./output.js";
 import { crashingQuorate } from "../support/crashing.js";
 import { freePorts } from "../support/free-ports.js";
+import { plainOutput } from "../support/plain-output.js";
 
 const main = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 
@@ -23,7 +24,7 @@ export class LocalOperator {
   readonly folder = mkdtempSync(join(tmpdir(), "quorate-cli-"));
 
   readonly main = main;
-  readonly env = { ...process.env, QUORATE_CACHE: join(tmpdir(), "quorate-test-cache"), NO_COLOR: "1" };
+  readonly env = { ...process.env, QUORATE_CACHE: join(tmpdir(), "quorate-test-cache"), ...plainOutput };
 
   async quorate(...args: readonly string[]): Promise<Ended> {
     const ended = await this.#node([main, ...args]);

@@ -8,6 +8,7 @@ import type { Ended, ExecuteOptions } from "./execute.js";
 import { labFolder, project } from "./folders.js";
 import type { Lab } from "./lab.js";
 import { crashingQuorate } from "../support/crashing.js";
+import { plainOutput } from "../support/plain-output.js";
 
 export interface OperatorOptions {
   /** Exact etcd version; one whose binaries the tests have. */
@@ -63,7 +64,7 @@ export class Operator {
   }
 
   /** Environment of every quorate command. All labs share one cache of binaries. */
-  readonly env: Readonly<Record<string, string>> = { QUORATE_CACHE: join(labFolder, "quorate-cache"), NO_COLOR: "1" };
+  readonly env: Readonly<Record<string, string>> = { QUORATE_CACHE: join(labFolder, "quorate-cache"), ...plainOutput };
 
   /** Run `quorate ARGS`. An upgrade with two rolls takes two minutes on a busy machine. */
   quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {

@@ -3,7 +3,7 @@ import { certsTable } from "../../src/render/certs-table.js";
 import type { CertificateRow } from "../../src/use-cases/certificates/certificate-rows.js";
 import { plain } from "../../src/render/style.js";
 
-const layout = { style: plain, width: 100 };
+const layout = { style: plain, width: 80 };
 
 const server: CertificateRow = {
   ...{

@@ -15,7 +15,7 @@ describe("planLines", () => {
 
   const layout = (more: Partial<PlanLayout> = {}): PlanLayout => ({
     style: plain,
-    width: 100,
+    width: 80,
     versionSource: "the cluster file",
     ...more,
   });
@@ -74,8 +74,8 @@ describe("planLines", () => {
     expect(signsOf("trust the CAs")).toEqual(["+"]);
     expect(signsOf("trust the CA ")).toEqual(["-"]);
     expect(signsOf("renew certificates")).toEqual(["~"]);
-    expect(lines.find((line) => line.includes("trust the CAs "))).toMatch(/changes who has access$/);
-    expect(lines.at(-1)).toMatch(/; 6 start or stop a process; 2 transfer leadership; 6 change who has access\.$/);
+    expect(lines.join("\n")).toMatch(/trust the CAs .*(\n {7}.*)? {2}changes who has access$/m);
+    expect(lines.join(" ")).toMatch(/; 6 start or stop a process; 2 transfer leadership; 6 change who has access\.$/);
   });
 
   it("marks the removal of a member", async () => {
@@ -84,7 +84,7 @@ describe("planLines", () => {
     const plan = planOf(await survey(less, world.session(world.operator, less)));
     const lines = planLines(plan, layout());
     expect(lines.find((line) => line.includes("remove it from the cluster"))).toMatch(/^ {5}- /);
-    expect(lines.at(-1)).toMatch(/; 1 changes the membership; 1 moves or removes data\.$/);
+    expect(lines.join(" ")).toMatch(/; 1 changes the membership; 1 moves or removes data\.$/);
   });
 
   it("prints only the problems when they prevent the plan", async () => {

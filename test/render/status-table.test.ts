@@ -89,9 +89,9 @@ describe("statusTable", () => {
       },
       unit: { state: "failed", enabled: false, restarts: 4 },
     };
-    await expect(`${statusTable([base, follower, silent], now, layout, true).join("\n")}\n`).toMatchFileSnapshot(
-      "__golden__/status.txt",
-    );
+    await expect(
+      `${statusTable([base, follower, silent], now, { ...layout, width: 80 }, true).join("\n")}\n`,
+    ).toMatchFileSnapshot("__golden__/status.txt");
   });
 
   it("fits a terminal of 80 columns", () => {

@@ -22,6 +22,31 @@ describe("a table", () => {
     ]);
     expect([heading, printable(row ?? "")]).toEqual(["A    B", "\u001b[32myes\u001b[39m  b"]);
   });
+
+  it("aligns Japanese text, which takes two columns a character", () => {
+    const rows = [
+      ["NAME", "KEY"],
+      ["認証局", "rsa"],
+      ["ca", "ec"],
+    ];
+    expect(table(rows)).toEqual(["NAME    KEY", "認証局  rsa", "ca      ec"]);
+  });
+
+  it("wraps cells when it is too wide", () => {
+    const rows = [
+      ["NAME", "UNIT", "LAG"],
+      ["a", "failed, not enabled", "3"],
+    ];
+    expect(table(rows, 24)).toEqual(["NAME  UNIT           LAG", "a     failed, not    3", "      enabled"]);
+  });
+
+  it("puts a column below its row when wrapping is not enough", () => {
+    const rows = [
+      ["NAME", "DATA", "LAG"],
+      ["a", "/var/lib/etcd/data", "3"],
+    ];
+    expect(table(rows, 26)).toEqual(["NAME  LAG", "a     3", "  DATA  /var/lib/etcd/data"]);
+  });
 });
 
 describe("spread", () => {
@@ -30,6 +55,13 @@ describe("spread", () => {
 });
 
 describe("wrap", () => {
+  it("keeps a command on one line", () =>
+    expect(wrap("then run `quorate up --yes` again", 12)).toEqual(["then run", "`quorate up --yes`", "again"]));
+  it("breaks Japanese text, which has no spaces", () => expect(wrap("応答しません", 8)).toEqual(["応答しま", "せん"]));
+  it("does not change the characters of a path", () =>
+    expect(wrap("read /srv/\u304b\u3099 again", 8).join(" ")).toBe("read /srv/\u304b\u3099 again"));
+  it("gives the escape codes of a host no effect", () =>
+    expect(wrap("\u001b[8mone two", 8).map(printable)).toEqual(["␛[8mone", "two"]));
   it("breaks a long text between words", () => expect(wrap("one two three", 8)).toEqual(["one two", "three"]));
   it("does not break a word that is longer than the line", () =>
     expect(wrap("a abcdefghij b", 4)).toEqual(["a", "abcdefghij", "b"]));

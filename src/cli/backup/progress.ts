@@ -1,5 +1,5 @@
 import type { Transfer } from "../../data/backup/fetch.js";
-import { movedText } from "../../render/progress.js";
+import { movedText, transferLine } from "../../render/progress.js";
 import { milliseconds } from "../../base/time/monotonic.js";
 import { onInterrupt } from "../interrupt.js";
 import type { Session } from "../session.js";
@@ -11,7 +11,7 @@ export async function withProgress<T>(session: Session, work: (transfer: Transfe
   const progress: Transfer["progress"] = (done, total, what) => {
     if (what === last.what && milliseconds() - last.at < 100) return;
     last = { what, at: milliseconds() };
-    session.live([`${what}  ${done === 0 ? "" : movedText({ done, total })}`.slice(0, session.layout.width - 1)]);
+    session.live([transferLine(what, done === 0 ? "" : movedText({ done, total }), session.layout.width - 1)]);
   };
   try {
     return await work({ signal: interrupt.signal, ...(session.terminal.interactive && !session.json && { progress }) });

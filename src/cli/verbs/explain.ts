@@ -1,5 +1,6 @@
 /** `quorate explain CODE`: what an error code means and what to do about it. */
 import { catalogue } from "../../base/errors/catalogue.js";
+import { hanging } from "../../render/wrap.js";
 import { explain } from "../../use-cases/inspect/explain.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
@@ -18,7 +19,9 @@ export const verb: Verb = {
       const codes = Object.entries(catalogue).map(([code, { title }]) => ({ code, title }));
       const width = Math.max(...codes.map(({ code }) => code.length));
       session.answer({ codes });
-      session.print(...codes.map(({ code, title }) => `${code.padEnd(width)}  ${title}`));
+      session.print(
+        ...codes.flatMap(({ code, title }) => hanging(`${code.padEnd(width)}  `, title, session.layout.width)),
+      );
       return exit.done;
     }
     const { code, title, next, text } = explain(asked);
