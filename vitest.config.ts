@@ -1,11 +1,15 @@
 import { defineConfig } from "vitest/config";
 import { leftOut } from "./test/support/sample.js";
+import { slowUnitFiles } from "./test/support/long-files.js";
 import { LongestFirst } from "./test/support/longest-first.js";
 
 // Nobody waits so long unless something hangs, even on a machine that has other work to do.
 const shared = { testTimeout: 600_000, hookTimeout: 300_000 };
 // Files that need a program which this machine lacks; scripts/tiers.mjs reports them.
 const lacking = (process.env["QUORATE_LACKING"] ?? "").split(" ").filter((file) => file !== "");
+// "quick" for `npm test`, "slow" for `npm run test:slow`; otherwise the project has all unit tests.
+const unitPart = process.env["QUORATE_UNIT"];
+const life = "test/cli/life.e2e.test.ts";
 
 export default defineConfig({
   test: {
@@ -15,19 +19,20 @@ export default defineConfig({
         test: {
           ...shared,
           name: "unit",
-          include: ["test/**/*.test.ts"],
-          exclude: ["test/**/*.e2e.test.ts", "test/lab/**", ...lacking],
+          include: unitPart === "slow" ? slowUnitFiles : ["test/**/*.test.ts"],
+          exclude: ["test/**/*.e2e.test.ts", "test/lab/**", ...(unitPart === "quick" ? slowUnitFiles : []), ...lacking],
           // Files share what a process has loaded, which saves a third of their time; none may leave a module replaced.
           isolate: false,
           // The end-to-end tests, which run beside it, mostly wait.
           maxWorkers: 2,
         },
       },
+      { test: { ...shared, name: "life", include: [life] } },
       {
         test: {
           name: "e2e",
           include: ["test/**/*.e2e.test.ts"],
-          exclude: ["test/lab/**", ...leftOut("e2e"), ...lacking],
+          exclude: ["test/lab/**", life, ...leftOut("e2e"), ...lacking],
           testTimeout: 360_000,
           hookTimeout: 360_000,
           maxWorkers: 3,

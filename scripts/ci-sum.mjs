@@ -4,7 +4,7 @@ import { clearRecords, recorded, summarize } from "./tiers.mjs";
 
 if (process.argv.includes("--clear")) clearRecords();
 else {
-  const outcomes = recorded(["check", "lint", "unit", "e2e", "nodes", "lab"]);
+  const outcomes = recorded(["check", "lint", "unit", "life", "slow", "e2e", "nodes", "lab"]);
   const skipped = skippedTiers(outcomes);
   const code = summarize(outcomes);
   const sum = (field) => outcomes.reduce((total, outcome) => total + outcome[field], 0);

@@ -2,6 +2,7 @@
  * Fetches the etcd versions for the tests to .cache/etcd/VERSION, with the code of the built product. With --cfssl,
  * also fetches cfssl to .cache/cfssl, from the distribution's package. Does not require root. For existing binaries,
  * only checks that they start. Exits with 1 and prints what is missing when a required version could not be fetched.
+ * `--only VERSION` fetches one version, and `--no-build` compiles none.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -17,6 +18,11 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+
+const { values: options } = parseArgs({
+  options: { cfssl: { type: "boolean" }, only: { type: "string" }, "no-build": { type: "boolean" } },
+});
 
 const project = fileURLToPath(new URL("..", import.meta.url));
 const cache = join(project, ".cache");
@@ -69,7 +75,7 @@ async function fetchEtcd({ version, needed, build = needed }) {
   if (prints(join(folder, "etcd"), ["--version"], `etcd Version: ${version}`)) return undefined;
   const [{ openRelease }, { thisArch }] = [await built("open-release.js"), await built("arch.js")];
   const mirror = "https://github.com/etcd-io/etcd/releases/download";
-  const sources = ["cache", "distribution", "official", ...(build ? ["build"] : [])];
+  const sources = ["cache", "distribution", "official", ...(build && options["no-build"] !== true ? ["build"] : [])];
   try {
     console.log(`etcd ${version}`);
     const release = await openRelease({ sources, given: undefined, mirror, suites }).fetch(
@@ -128,8 +134,8 @@ if (!existsSync(new URL("../dist/adapters/release/open-release.js", import.meta.
   process.exit(1);
 }
 const lacking = [];
-for (const version of versions) lacking.push(await fetchEtcd(version));
-if (process.argv.includes("--cfssl")) lacking.push(await fetchCfssl());
+for (const one of versions) if ((options.only ?? one.version) === one.version) lacking.push(await fetchEtcd(one));
+if (options.cfssl === true) lacking.push(await fetchCfssl());
 const found = lacking.filter((one) => one !== undefined);
 for (const { needed, text } of found) console.error(`${needed ? "lacking" : "left out"}: ${text}`);
 if (found.some(({ needed }) => needed)) {

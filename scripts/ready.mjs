@@ -109,6 +109,10 @@ function isStale() {
   return timeOf(at("dist", "cli", "main.js")) < Math.max(...sources);
 }
 
+export function buildIfStale() {
+  if (isStale()) build();
+}
+
 /** Enables `npx quorate` in the checkout. npm links only the binaries of dependencies. */
 function linkOwnBinary() {
   const link = at("node_modules", ".bin", "quorate");
@@ -125,7 +129,7 @@ function linkOwnBinary() {
 /** Installs, builds and links what is missing or out of date. */
 export function ready() {
   install();
-  if (isStale()) build();
+  buildIfStale();
   linkOwnBinary();
 }
 

@@ -45,7 +45,7 @@ for (const version of versions()) {
     const how = await runToEnd([node, vitest, "run", ...args], { env, limit });
     if (how !== "ok") failed.push(`${name} on Node ${stdout.trim()}`);
   };
-  await on("the life cycle of a local cluster", limits.life, "--project", "e2e", "test/cli/life");
+  await on("the life cycle of a local cluster", limits.life, "--project", "life");
   if (!values.life) await on("the unit tests", limits.unit, "--project", "unit");
 }
 for (const name of failed) console.error(`FAILED ${name}`);

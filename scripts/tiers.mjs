@@ -7,8 +7,17 @@ import { project } from "./ready.mjs";
 import { filesLacking } from "./test-programs.mjs";
 
 const folder = join(project, ".cache", "tests");
-/** Seconds until a tier is stopped and counts as failed. Unit tests and end-to-end tests run in parallel. */
-export const limits = { unit: 2_600, e2e: 3_000, lab: 3_000 };
+/** Seconds until a tier is stopped and counts as failed. Slow unit tests and end-to-end tests run in parallel. */
+export const limits = { unit: 900, life: 900, slow: 2_600, e2e: 3_000, lab: 3_000 };
+/** Seconds for all tiers of one script. With `npm test` before it, that is less than CI allows. */
+const totalSeconds = 4_500;
+
+/** @returns the seconds that a tier gets from now, so that a slow one is stopped here and reported as failed */
+export function limitOf(tier) {
+  if (process.env.QUORATE_SAMPLE === "all") return 4 * limits[tier];
+  return Math.max(1, Math.min(limits[tier], Math.round(totalSeconds - process.uptime())));
+}
+
 /** Maximum number of failures per tier in the summary. The log contains all of them. */
 const mostNamed = 25;
 
@@ -88,11 +97,15 @@ export async function runCommands(tier, commands) {
 }
 
 /**
- * Runs a tier that is a project of vitest.config.ts.
+ * Runs a tier with vitest.
+ * @param project of vitest.config.ts; by default the one with the name of the tier
  * @param limit seconds until it is stopped and counts as failed
  * @param parallel true when it runs in parallel with another tier; its output is then printed at the end
  */
-export async function runVitest(tier, { limit = 900, parallel = false, args = [] } = {}) {
+export async function runVitest(
+  tier,
+  { project: name = tier, limit = 900, parallel = false, args = [], env = {} } = {},
+) {
   console.log(`\n── ${tier}${parallel ? ", in the background" : ""}`);
   mkdirSync(folder, { recursive: true });
   const [results, log] = [join(folder, `${tier}.jsonl`), join(folder, `${tier}.log`)];
@@ -101,9 +114,10 @@ export async function runVitest(tier, { limit = 900, parallel = false, args = []
   const begin = Date.now();
   const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
   const reporters = ["--reporter=default", `--reporter=${join(project, "scripts", "tier-reporter.mjs")}`];
-  const leftOut = filesLacking(tier);
-  const how = await runToEnd([process.execPath, vitest, "run", "--project", tier, ...reporters, ...args], {
-    env: { QUORATE_TIER_RECORD: results, QUORATE_LACKING: leftOut.map(({ file }) => file).join(" ") },
+  // The unit tests that need a program are all in the slow tier.
+  const leftOut = tier === "unit" ? [] : filesLacking(name);
+  const how = await runToEnd([process.execPath, vitest, "run", "--project", name, ...reporters, ...args], {
+    env: { ...env, QUORATE_TIER_RECORD: results, QUORATE_LACKING: leftOut.map(({ file }) => file).join(" ") },
     limit,
     logFile: parallel ? log : undefined,
   });
@@ -140,8 +154,7 @@ export function summarize(outcomes) {
     console.log(`${outcome.tier.padEnd(7)} ${result}${outcome.why === "" ? "" : `: ${outcome.why}`}`);
   }
   for (const { tier, names, leftOut = [] } of outcomes) {
-    for (const { file, command } of leftOut)
-      console.log(`LEFT OUT ${tier}: ${file} needs \`${command}\``);
+    for (const { file, command } of leftOut) console.log(`LEFT OUT ${tier}: ${file} needs \`${command}\``);
     for (const name of names.slice(0, mostNamed)) console.log(`FAILED ${tier}: ${name}`);
     if (names.length > mostNamed) console.log(`FAILED ${tier}: and ${names.length - mostNamed} more`);
   }

@@ -27,7 +27,7 @@ export function newestOf(line: string): string | undefined {
 }
 
 /** Printed when a test is skipped because a release is missing. */
-export const howToGet = `\`npm test\` builds one into ${projectCache} when Go and its modules can be had`;
+export const howToGet = `\`npm run test:slow\` builds one into ${projectCache} when Go and its modules can be had`;
 
 /** Copies these releases to the folder, in the format of quorate's cache. @throws Error when one is missing */
 export function fillCache(folder: string, versions: readonly string[]): void {

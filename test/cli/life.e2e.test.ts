@@ -8,8 +8,11 @@ import { until } from "../support/until.js";
 import { sampled } from "../support/sample.js";
 import { healthLines, LocalOperator, said } from "./quorate.js";
 
+const pinned = process.env["QUORATE_LIFE_ETCD"];
+const versions = pinned === undefined ? sampled("cli/life", ["3.5.30", "3.4.23"]) : [pinned];
+
 /** One cluster on this machine from `plan` to `destroy`. Each test continues from the state that the last one left. */
-describe.each(sampled("cli/life", ["3.5.30", "3.4.23"]))("three members of etcd %s on this machine", (version) => {
+describe.each(versions)("three members of etcd %s on this machine", (version) => {
   const operator = new LocalOperator();
   const state = join(operator.folder, ".quorate", "trial");
   const memberFile = (...path: string[]): string => join(state, "members", "etcd-1", ...path);
@@ -229,6 +232,23 @@ describe.each(sampled("cli/life", ["3.5.30", "3.4.23"]))("three members of etcd 
     const ended = await operator.quorate("up", "--yes");
     expect(ended.code, said(ended)).toBe(0);
     expect(ended.stdout.match(healthLines)).toHaveLength(3);
+  });
+
+  test("`restore` brings back what `backup` has saved and proven, and nothing later", async () => {
+    const { stdout: variables } = await operator.quorate("export", "etcdctl");
+    const etcdctl = (...args: string[]) =>
+      execFileSync("sh", ["-c", `${variables}\n"$0" "$@"`, join(etcdFolder(version), "etcdctl"), ...args], {
+        encoding: "utf8",
+      });
+    etcdctl("put", "/shop/saved", "before");
+    const backup = await operator.quorate("backup");
+    expect(backup.code, said(backup)).toBe(0);
+    expect(backup.stdout).toMatch(/\bproven\b/i);
+    etcdctl("del", "/shop/saved");
+    etcdctl("put", "/shop/later", "after");
+    const restore = await operator.quorate("restore", "--yes");
+    expect(restore.code, said(restore)).toBe(0);
+    expect(etcdctl("get", "--prefix", "/shop/")).toBe("/shop/saved\nbefore\n");
     expect((await operator.quorate("destroy", "--yes", "--name", "trial")).code).toBe(0);
   });
 });

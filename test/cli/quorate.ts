@@ -11,7 +11,7 @@ import { crashingQuorate } from "../support/crashing.js";
 import { freePorts } from "../support/free-ports.js";
 import { plainOutput } from "../support/plain-output.js";
 
-const main = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
+const built = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 
 export interface Ended {
   readonly code: number;
@@ -23,11 +23,16 @@ export interface Ended {
 export class LocalOperator {
   readonly folder = mkdtempSync(join(tmpdir(), "quorate-cli-"));
 
-  readonly main = main;
+  readonly main: string;
   readonly env = { ...process.env, QUORATE_CACHE: join(tmpdir(), "quorate-test-cache"), ...plainOutput };
 
+  /** @param main the script of the command; by default that of this checkout */
+  constructor(main = built) {
+    this.main = main;
+  }
+
   async quorate(...args: readonly string[]): Promise<Ended> {
-    const ended = await this.#node([main, ...args]);
+    const ended = await this.#node([this.main, ...args]);
     if (args.includes("--json")) demandDescribed(args, ended.stdout);
     return ended;
   }
@@ -53,7 +58,7 @@ export class LocalOperator {
 
   /** Runs `quorate ARGS` in a pseudo-terminal, and types this text. @returns everything that was displayed */
   atTerminal(args: readonly string[], typed: string): Promise<string> {
-    const command = [process.execPath, main, ...args].map((word) => `'${word}'`).join(" ");
+    const command = [process.execPath, this.main, ...args].map((word) => `'${word}'`).join(" ");
     return new Promise((resolve) => {
       const script = ["--quiet", "--command", command, "/dev/null"];
       const child = execFile("script", script, { cwd: this.folder, env: this.env }, (_error, stdout) =>

@@ -2,17 +2,17 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The folder for the etcd versions that `npm test` fetches or builds. */
+/** The folder for the etcd versions that `npm run test:slow` fetches or builds. */
 export const projectCache = fileURLToPath(new URL("../../.cache/etcd", import.meta.url));
 
-/** The etcd versions that the tests require. `npm test` fetches them into the project's cache first. */
+/** The etcd versions that the tests require. `npm run test:slow` fetches them into the project's cache first. */
 export const testedVersions = ["3.4.23", "3.5.30"] as const;
 
 /** The folder with etcd and etcdctl of this version. @throws Error that explains how to get them. */
 export function etcdFolder(version: string): string {
   const folder = folderOf(version);
   if (folder !== undefined) return folder;
-  throw new Error(`no etcd ${version} for tests under ${testRoots().join(", ")}; \`npm test\` fetches it`);
+  throw new Error(`no etcd ${version} for tests under ${testRoots().join(", ")}; \`npm run test:slow\` fetches it`);
 }
 
 /** Folders that contain VERSION folders; the one in QUORATE_TEST_ETCD comes first. */

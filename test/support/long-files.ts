@@ -43,3 +43,13 @@ export const groups = {
 export type Tier = keyof typeof groups;
 
 export const fileOf = (tier: Tier, name: string): string => `test/${name}.${tier === "e2e" ? "e2e" : "lab"}.test.ts`;
+
+/** Unit tests that take long or need a program. `npm test` leaves them to `npm run test:slow`, which runs them all. */
+export const slowUnitFiles = [
+  "backup/age",
+  "metrics/promtool",
+  "proof/proof",
+  "properties/small-worlds",
+  "repo/shellcheck",
+  "scenarios/faults",
+].map((name) => `test/${name}.test.ts`);

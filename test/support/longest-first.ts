@@ -5,6 +5,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 const long = [
   ...["scenarios/faults", "proof/proof", "properties/small-worlds"],
   ...[
+    "package/install",
     "recovery/quorum.e2e",
     "recovery/killed",
     "releases/clusters",

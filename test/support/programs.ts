@@ -5,8 +5,8 @@ import { join } from "node:path";
 const packages = JSON.parse(readFileSync(new URL("programs.json", import.meta.url), "utf8")) as Record<string, string>;
 
 /**
- * Call this in the test file itself, with a literal name. `npm test` searches the files for such calls: it installs the
- * program where it can, and otherwise leaves the file out and reports that.
+ * Call this in the test file itself, with a literal name. `npm run test:slow` searches the files for such calls: it
+ * installs the program where it can, and otherwise leaves the file out and reports that.
  * @returns the program's absolute path @throws Error that explains how to get it
  */
 export function needProgram(name: string): string {
