@@ -1,14 +1,20 @@
-/** Parses an environment.sh without running it. Supports only assignments, quotes and references to variables. */
+/** Evaluates an environment.sh without running it: assignments, arrays, quotes and references to variables. */
 import { QuorateError } from "../base/errors/errors.js";
+import { assignmentsIn, wordPart, type Assignment } from "./shell-assignments.js";
 
 export interface Assigned {
+  /** For an array, its elements with spaces between. */
   readonly value: string;
   /** 1-based. */
   readonly line: number;
 }
 
-const assignment = /^\s*(?:export\s+)?([A-Za-z_]\w*)=(.*)$/;
-const word = /^\s*(?:export\s+)?[A-Za-z_]\w*\s*(?:#.*)?$/;
+/** Characters of one value, and references that lead to it. Only a file that refers to itself over and over has more. */
+const longestValue = 65_536;
+const deepest = 100;
+
+/** The elements of a variable, or the one text that it has. */
+type Lookup = (name: string) => readonly string[];
 
 /**
  * Evaluates only the variables in `names`, so the file may contain any other shell code.
@@ -21,65 +27,78 @@ export function parseEnvironmentFile(
   names: readonly string[],
   outer: Readonly<Record<string, string | undefined>> = {},
 ): Record<string, Assigned> {
-  const raw = new Map<string, { text: string; line: number }>();
-  text
-    .replace(/^\uFEFF/, "")
-    .split(/\r?\n/)
-    .forEach((line, index) => {
-      const found = assignment.exec(line);
-      if (found !== null && !word.test(line)) raw.set(found[1] ?? "", { text: found[2] ?? "", line: index + 1 });
-    });
-  const evaluate = (name: string, asking: readonly string[]): string => {
-    const entry = raw.get(name);
-    if (entry === undefined || asking.includes(name)) return outer[name] ?? "";
-    return evaluateWord(entry.text, { file, line: entry.line, name }, (other) => evaluate(other, [...asking, name]));
+  const all = assignmentsIn(text);
+  const known = new Map<Assignment, readonly string[]>();
+  const evaluate = (assignment: Assignment, asking: readonly Assignment[]): readonly string[] => {
+    if (asking.length > deepest) throw tooLong(file, assignment);
+    const chain = [...asking, assignment];
+    const lookUp: Lookup = (name) => {
+      const candidates = (all.get(name) ?? []).filter((each) => !chain.includes(each));
+      const earlier = candidates.filter(({ offset }) => offset < assignment.offset).at(-1);
+      // A variable may also be set further down, as it is when the file is sourced for the second time.
+      const source = earlier ?? (name === assignment.name ? undefined : candidates.at(-1));
+      if (source !== undefined) return evaluate(source, chain);
+      return outer[name] === undefined ? [] : [outer[name]];
+    };
+    const value = known.get(assignment) ?? valueOf(assignment, lookUp, file);
+    if (value.join(" ").length > longestValue) throw tooLong(file, assignment);
+    known.set(assignment, value);
+    return value;
   };
   return Object.fromEntries(
     names.flatMap((name) => {
-      const entry = raw.get(name);
-      return entry === undefined ? [] : [[name, { value: evaluate(name, []), line: entry.line }]];
+      const last = all.get(name)?.at(-1);
+      return last === undefined ? [] : [[name, { value: evaluate(last, []).join(" "), line: last.line }]];
     }),
   );
 }
 
-interface Place {
-  readonly file: string;
-  readonly line: number;
-  readonly name: string;
-}
-
-/** Evaluates one shell word: '…' stays unchanged; in "…" and unquoted text, $NAME and ${NAME} are replaced. */
-function evaluateWord(text: string, place: Place, value: (name: string) => string): string {
-  const parts = /'([^']*)'|"((?:[^"\\]|\\.)*)"|((?:[^\s'"\\;&|<>()#]|(?<=\S)#|\\.)+)/y;
-  let result = "";
-  let at = 0;
-  while (at < text.length) {
-    parts.lastIndex = at;
-    const found = parts.exec(text);
-    if (found === null) break;
-    const [whole, single, double, bare] = found;
-    result += single ?? expand((double ?? bare ?? "").replace(/\\(.)/g, "$1"), place, value);
-    at += whole.length;
-  }
-  const rest = text.slice(at).trim();
-  if (rest !== "" && !rest.startsWith("#") && !/^;\s*(#.*)?$/.test(rest)) throw needsShell(place, text);
-  return result;
-}
-
-function expand(text: string, place: Place, value: (name: string) => string): string {
-  if (/`|\$\(|\$\{[^}]*[^\w}][^}]*\}/.test(text)) throw needsShell(place, text);
-  return text.replace(/\$(?:\{(\w+)\}|(\w+))/g, (_, braced: string | undefined, bare: string | undefined) =>
-    value(braced ?? bare ?? ""),
+function valueOf(assignment: Assignment, lookUp: Lookup, file: string): readonly string[] {
+  const { name, words, isArray, appends } = assignment;
+  if (words === undefined) throw needsShell(file, assignment);
+  let length = 0;
+  const expand = (_: string, escaped?: string, braced?: string, index?: string, bare?: string): string => {
+    if (escaped !== undefined) return escaped === "\n" ? "" : escaped;
+    const variable = braced ?? bare;
+    if (variable === undefined) throw needsShell(file, assignment);
+    const elements = lookUp(variable);
+    const value = index === "@" || index === "*" ? elements.join(" ") : (elements[Number(index ?? "0")] ?? "");
+    length += value.length;
+    if (length > longestValue) throw tooLong(file, assignment);
+    return value;
+  };
+  const values = words.map((word) =>
+    word.replace(
+      new RegExp(wordPart, "g"),
+      (part, single?: string, double?: string) => single ?? (double ?? part).replace(expansion, expand),
+    ),
   );
+  if (!appends) return values;
+  const before = lookUp(name);
+  return isArray ? [...before, ...values] : [`${before[0] ?? ""}${values.join("")}`, ...before.slice(1)];
 }
 
-function needsShell({ file, line, name }: Place, text: string): QuorateError {
+/** An escaped character, `${NAME}` with or without an index, `$NAME`, or the start of what needs a shell. */
+const expansion = /\\([^])|\$\{(\w+)(?:\[(\d+|[@*])\])?\}|\$(\w+)|`|\$[({]/g;
+
+function needsShell(file: string, { name, line, text }: Assignment): QuorateError {
+  const place = { where: file, line, column: 1, found: text };
+  if (/^\w+\s+=|^\w+=\s+[^\s#]/.test(text))
+    return new QuorateError("E_ENVIRONMENT", `${name} has a space beside its =, so a shell would not set it`, {
+      ...place,
+      next: `write ${name}=VALUE`,
+    });
   return new QuorateError("E_ENVIRONMENT", `only a shell can evaluate ${name}, and quorate does not run one`, {
+    ...place,
+    expected: "text, quotes, arrays, $NAME and ${NAME}",
+    next: `write the value of ${name} itself; if it is not an array, you can also source the file and run \`quorate init\` there`,
+  });
+}
+
+const tooLong = (file: string, { name, line }: Assignment): QuorateError =>
+  new QuorateError("E_ENVIRONMENT", `${name} unfolds to more than ${longestValue} characters or ${deepest} levels`, {
     where: file,
     line,
     column: 1,
-    expected: "text, quotes, $NAME and ${NAME}",
-    found: text.trim(),
-    next: `source the file and run \`quorate init\` there, or write the value of ${name} itself`,
+    next: `write the value of ${name} itself`,
   });
-}

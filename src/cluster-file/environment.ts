@@ -4,7 +4,7 @@ import { parseAddress } from "./address.js";
 import type { Draft, DraftMember } from "./draft.js";
 import { canonical, splitUrl, type Url } from "./resolve/endpoint.js";
 
-/** The only variables that are read. None of them holds a secret. */
+/** The variables that show that a shell has the tutorial's environment. */
 export const tutorialVariables = [
   "NODE_NAME",
   "NODE_IP",
@@ -16,7 +16,10 @@ export const tutorialVariables = [
   "SERVICE_CIDR",
 ] as const;
 
-type Name = (typeof tutorialVariables)[number];
+/** The only variables that are read. None of them holds a secret. */
+export const readVariables = [...tutorialVariables, "NODE_NAMES", "ETCD_DATA_DIR", "ETCD_WAL_DIR"] as const;
+
+type Name = (typeof readVariables)[number];
 export type TutorialEnvironment = { readonly [K in Name]?: string | undefined };
 export type PartialDraft = { [K in keyof Draft]?: Draft[K] | undefined } & { members?: DraftMember[] };
 
@@ -31,18 +34,21 @@ export function readEnvironment(variables: TutorialEnvironment, where: string): 
     problems.push(new QuorateError("E_ENVIRONMENT", `${name}: ${message}`, { where, found, expected }));
   };
   const ips = words(variables.NODE_IPS);
-  const nodes = words(variables.ETCD_NODES?.replaceAll(",", " ")).flatMap((entry) => node(entry, report));
-  const endpoints = words(variables.ETCD_ENDPOINTS?.replaceAll(",", " ")).flatMap((entry) =>
+  const nodes = words(variables.ETCD_NODES).flatMap((entry) => node(entry, report));
+  const endpoints = words(variables.ETCD_ENDPOINTS).flatMap((entry) =>
     url("ETCD_ENDPOINTS", entry, report),
   );
   if (nodes.length === 0 && ips.length === 0 && problems.length === 0) return undefined;
   for (const ip of ips)
     if (parseAddress(ip).kind === "wrong")
       report("NODE_IPS", `${ip} is not an address`, ip, "IP addresses with spaces between");
+  const names = words(variables.NODE_NAMES);
+  if (nodes.length === 0 && names.length > 0 && names.length !== ips.length)
+    report("NODE_NAMES", `has ${names.length} names for ${ips.length} addresses`, names.join(" "), "one name for each of NODE_IPS");
   const members =
     nodes.length > 0
       ? nodes.map(({ name, host, port }) => member(name, host, port, endpoints))
-      : ips.map((ip, index) => member(nameOf(variables, ip, index), ip, 2380, endpoints));
+      : ips.map((ip, index) => member(names[index] ?? nameOf(variables, ip, index), ip, 2380, endpoints));
   if (nodes.length > 0) agree(variables, ips, members, report);
   const schemes = new Set([...nodes, ...endpoints].map((each) => each.scheme));
   if (schemes.size > 1)
@@ -53,7 +59,15 @@ export function readEnvironment(variables: TutorialEnvironment, where: string): 
       "one scheme",
     );
   if (problems.length > 0) throw new QuorateErrors(problems);
-  return { members, ...(schemes.has("http") ? { tls: "off" as const } : {}), ...consumersOf(variables) };
+  return { members, ...(schemes.has("http") ? { tls: "off" as const } : {}), ...settingsOf(variables) };
+}
+
+/** What the variables say besides the members. */
+export function settingsOf(variables: TutorialEnvironment): Pick<PartialDraft, "consumers" | "paths"> {
+  const { ETCD_DATA_DIR: data, ETCD_WAL_DIR: wal } = variables;
+  // Not `wal-dir`: etcd could not create that on a new host, where its parent folder belongs to root.
+  const paths = { ...(data ? { data } : {}), ...(wal ? { wal } : {}) };
+  return { ...consumersOf(variables), ...(data || wal ? { paths } : {}) };
 }
 
 type Say = (name: Name, message: string, found: string, expected: string) => void;
@@ -132,4 +146,4 @@ function consumersOf({
   return Object.keys(consumers).length === 0 ? {} : { consumers };
 }
 
-const words = (text = ""): string[] => text.split(/\s+/).filter((each) => each !== "");
+const words = (text = ""): string[] => text.split(/[\s,]+/).filter((each) => each !== "");

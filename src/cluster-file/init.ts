@@ -1,8 +1,9 @@
 /** Flags and the tutorial's environment variables → the draft that `quorate init` writes. */
 import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
+import { withoutTagPrefix } from "../base/versions/versions.js";
 import { isLoopback } from "./address.js";
 import type { Draft, DraftMember } from "./draft.js";
-import { readEnvironment, tutorialVariables, type PartialDraft, type TutorialEnvironment } from "./environment.js";
+import { readEnvironment, readVariables, settingsOf, type PartialDraft, type TutorialEnvironment } from "./environment.js";
 import { parseEnvironmentFile } from "./environment-file.js";
 import { localPorts, localSlots } from "./resolve/member.js";
 import { createServer } from "node:net";
@@ -55,8 +56,10 @@ export async function draftFrom({
     hosts: local ? "local" : undefined,
     members: local ? await withFreePorts(members, isFree) : members,
     ssh: flags.ssh,
-    ...(flags.version !== undefined && { etcd: { version: flags.version } }),
+    ...(flags.version !== undefined && { etcd: { version: withoutTagPrefix(flags.version) } }),
     tls: flags.tls ?? found?.tls,
+    // The folders are those of hosts; members on one machine cannot share them.
+    paths: local ? undefined : found?.paths,
     consumers: found?.consumers,
   };
 }
@@ -66,10 +69,10 @@ function environmentOf(
   file: InitSources["environmentFile"],
 ): PartialDraft | undefined {
   if (file === undefined) return readEnvironment(tutorialPart(environment), "the environment");
-  const assigned = parseEnvironmentFile(file.text, file.file, tutorialVariables, environment);
+  const assigned = parseEnvironmentFile(file.text, file.file, readVariables, environment);
   const values = Object.fromEntries(Object.entries(assigned).map(([name, { value }]) => [name, value]));
   try {
-    return readEnvironment({ ...tutorialPart(environment), ...values }, file.file);
+    return readEnvironment({ ...tutorialPart(environment), ...values }, file.file) ?? settingsOf(values);
   } catch (error) {
     if (!(error instanceof QuorateErrors)) throw error;
     throw new QuorateErrors(error.problems.map((problem) => inFile(problem, assigned)));
@@ -85,7 +88,7 @@ function inFile(problem: QuorateError, assigned: ReturnType<typeof parseEnvironm
 }
 
 const tutorialPart = (environment: Readonly<Record<string, string | undefined>>): TutorialEnvironment =>
-  Object.fromEntries(tutorialVariables.map((name) => [name, environment[name]]));
+  Object.fromEntries(readVariables.map((name) => [name, environment[name]]));
 
 function memberFrom(text: string, index: number, local: boolean): DraftMember {
   const [, name, address] = /^([^=]*)=(.*)$/.exec(text) ?? [];

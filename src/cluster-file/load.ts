@@ -1,5 +1,4 @@
 /** cluster.yaml → Spec. Checks text, shape, values and rules, and reports all problems of the file at once. */
-import { readFileSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { pathText, type Problem, type YamlPath } from "./problem.js";
@@ -8,9 +7,13 @@ import { judge } from "./rules.js";
 import { checkShape } from "./shape/check.js";
 import type { Spec } from "./spec.js";
 import { fileContextOf, type ReadOptions } from "./file-context.js";
-import { decodeText, readDocument, type ClusterDocument, plainValue, type Plain } from "./text/document.js";
+import { valuelessWarnings } from "./rules/valueless.js";
+import { readNamed } from "./text/named-file.js";
+import { decodeText, mostProblems, readDocument, type ClusterDocument, plainValue, type Plain } from "./text/document.js";
 import { positionOf } from "./text/positions.js";
 import type { ClusterFile } from "./shape/schema.js";
+
+export { readNamed };
 
 export interface Reading {
   readonly spec: Spec;
@@ -28,9 +31,9 @@ export function readSpec(text: string, options: ReadOptions): Reading {
   const document = readDocument(text, options.file);
   if (Array.isArray(document)) throw new QuorateErrors(document);
   const context = fileContextOf(options);
-  const { value, problems: unread } = plainValue(document.document, context.env);
+  const { value, problems: unread, valueless } = plainValue(document.document, context.env);
   const fail = (problems: readonly Problem[]): never => {
-    throw new QuorateErrors(sorted(problems.map((problem) => located(problem, document, options.file))));
+    throw new QuorateErrors(locatedErrors(problems, document, options.file));
   };
   if (unread.some((problem) => problem.code === "E_SPEC_TOO_LARGE")) fail(unread);
   if (value === undefined) return fail([...unread, nothingHere]);
@@ -44,8 +47,8 @@ export function readSpec(text: string, options: ReadOptions): Reading {
   ];
   const errors = [...unread, ...further.filter((problem) => !reported.has(pathText(problem.path)))];
   if (errors.length > 0 || !("file" in checked)) return fail(errors);
-  const warnings = judged.map((problem) => located(problem, document, options.file));
-  return { spec: deepFreeze(resolveSpec(checked.file, context).spec), warnings: sorted(warnings) };
+  const warnings = locatedErrors([...judged, ...valuelessWarnings(valueless)], document, options.file);
+  return { spec: deepFreeze(resolveSpec(checked.file, context).spec), warnings };
 }
 
 /** @throws QuorateError E_NO_FILE, or the errors of parseSpec. */
@@ -63,19 +66,6 @@ export async function readSpecFile(path: string, options: Omit<ReadOptions, "fil
   });
 }
 
-/** Reads a file that the operator named. @throws QuorateError E_NO_FILE */
-export function readNamed(cwd: string, path: string): Buffer {
-  try {
-    return readFileSync(resolve(cwd, path));
-  } catch (cause) {
-    const why = (cause as NodeJS.ErrnoException).code;
-    if (why === "ENOENT" || why === "ENOTDIR")
-      throw new QuorateError("E_NO_FILE", `there is no file ${path}`, { where: path, cause });
-    const message = why === "EISDIR" ? `${path} is a folder` : `${path} cannot be read (${why ?? "unknown"})`;
-    throw new QuorateError("E_NO_FILE", message, { where: path, next: "name a file that can be read", cause });
-  }
-}
-
 const nothingHere: Problem = {
   code: "E_SPEC_EMPTY",
   path: [],
@@ -84,8 +74,17 @@ const nothingHere: Problem = {
   expected: "`name` and `members`",
 };
 
+/** The problems in the order of the file. Beyond `mostProblems`, a last one gives their number. */
+export function locatedErrors(problems: readonly Problem[], document: ClusterDocument, file: string): QuorateError[] {
+  const errors = sorted(problems.slice(0, mostProblems).map((problem) => located(problem, document, file)));
+  const next = problems[mostProblems];
+  if (next === undefined) return errors;
+  const message = `${problems.length - mostProblems} more problems are not shown`;
+  return [...errors, new QuorateError(next.code, message, { where: file, next: "correct those above first" })];
+}
+
 /** The problem as an error with its file, line and column. */
-export function located(problem: Problem, { document, lines }: ClusterDocument, file: string): QuorateError {
+function located(problem: Problem, { document, lines }: ClusterDocument, file: string): QuorateError {
   const { code, path, message, expected, found, next, atKey } = problem;
   return new QuorateError(code, message, {
     where: file,
@@ -96,7 +95,7 @@ export function located(problem: Problem, { document, lines }: ClusterDocument, 
 }
 
 /** In the order of the file. */
-export const sorted = (errors: readonly QuorateError[]): QuorateError[] =>
+const sorted = (errors: readonly QuorateError[]): QuorateError[] =>
   [...errors].sort(
     (a, b) => (a.details.line ?? 0) - (b.details.line ?? 0) || (a.details.column ?? 0) - (b.details.column ?? 0),
   );

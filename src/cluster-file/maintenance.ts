@@ -1,6 +1,7 @@
 /** The section `maintenance` of the cluster file. */
 import * as z from "zod/mini";
 import { optional, text } from "./shape/fields.js";
+import { mayEndInAfternoon, windowPattern, windowText } from "./window.js";
 
 export interface MaintenanceSpec {
   /** Matches `windowPattern`; undefined: any time. */
@@ -9,17 +10,11 @@ export interface MaintenanceSpec {
   readonly renew: boolean;
 }
 
-export const weekdays = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
-
-const day = `(?:${weekdays.join("|")})`;
-const days = `${day}(?:-${day})?`;
-const time = "((?:[01]\\d|2[0-3]):[0-5]\\d)";
-/** Groups: the days, the start and the end. */
-export const windowPattern = new RegExp(`^(?:(${days}(?:,${days})*) )?${time}-${time}$`);
-
 export const maintenanceShape = z.strictObject({
   window: optional(
-    z.string().check(z.regex(windowPattern, "days and times, for example Sat,Sun 02:00-04:00 or Mon-Fri 23:00-01:00")),
+    z.string().check(z.regex(windowPattern, "days and times, for example Sat,Sun 02:00-04:00 or Mon-Fri 23:00-01:00"),
+      z.refine((written) => !mayEndInAfternoon(written), "an end with two digits, such as 05:00 or 17:00: this could be either"),
+      z.overwrite(windowText)),
     "When scheduled drills and renewals may start, for example `Sat,Sun 02:00-04:00`. Default: at any time.",
   ),
   zone: optional(
@@ -29,7 +24,7 @@ export const maintenanceShape = z.strictObject({
   renew: text("flag", "Renew certificates that are due, as `quorate certs renew` does. Default: false."),
 });
 
-export const resolveMaintenance = (written: z.input<typeof maintenanceShape>): MaintenanceSpec => ({
+export const resolveMaintenance = (written: z.output<typeof maintenanceShape>): MaintenanceSpec => ({
   window: written.window,
   zone: written.zone ?? "UTC",
   renew: written.renew === "true",

@@ -53,11 +53,21 @@ test.each([
   ["X=$X", ""],
   ["\uFEFFX=a\r\nY=b", "a"],
   ["X=1\nX=2", "2"],
+  ["# a remark\rX=a\rY=b", "a"],
+  ["export X=(a 'b' \"c\")", "a b c"],
+  ["declare -ax X=(\n  a # it's the first\n  b\n)", "a b"],
+  ["A=(a b)\nA+=(c)\nX=${A[2]},$A,${A[@]}", "c,a,a b c"],
+  ['X=a\nX="$X b"', "a b"],
+  ["A=1\nX=$A\nA=2", "1"],
+  ["export A=1 X=2", "2"],
+  ["A=1; export X=2", "2"],
+  ['X="a,\\\nb"', "a,b"],
+  ['X="\\$HOME"', "$HOME"],
 ])("reads %j as %j", (text, value) => {
   expect(values(text, ["X"])).toEqual({ X: value });
 });
 
-test.each(["X=$(hostname)", "X=`hostname`", "X=${Y:-z}", 'X="$(hostname -i)"', "X=a && b", "X=(a b)", 'X="open'])(
+test.each(["X=$(hostname)", "X=`hostname`", "X=${Y:-z}", 'X="$(hostname -i)"', "X=a && b", "X=(a $(b))", "X=(a", "X[1]=a", "X = a", 'X="open'])(
   "refuses %j, which needs a shell, and names its line",
   (text) => {
     expect(() => parseEnvironmentFile(`# first\n${text}\n`, "environment.sh", ["X"])).toThrow(
@@ -68,6 +78,10 @@ test.each(["X=$(hostname)", "X=`hostname`", "X=${Y:-z}", 'X="$(hostname -i)"', "
     );
   },
 );
+
+test("refuses a value that doubles with every line", () => {
+  expect(() => values(`X=a\n${"X=$X$X\n".repeat(60)}`, ["X"])).toThrow("unfolds to more than 65536 characters");
+});
 
 test("ignores shell syntax in variables that are not requested", () => {
   expect(values("X=$(hostname)\nY=1\n", ["Y"])).toEqual({ Y: "1" });

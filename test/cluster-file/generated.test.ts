@@ -5,19 +5,21 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import * as z from "zod";
+import { forEditors } from "./editor-schema.js";
 import type { JsonSchema } from "./json-schema.js";
 import { clusterFileSchema } from "../../src/cluster-file/shape/schema.js";
 import { clusterFileReference } from "./reference-page.js";
 
 const { $schema, ...rest } = z.toJSONSchema(clusterFileSchema, { io: "input" });
-const schema = JSON.stringify({ $schema, ...rest }, null, 2);
+const shape = JSON.parse(JSON.stringify({ $schema, ...rest })) as JsonSchema;
+const schema = JSON.stringify(forEditors(shape), null, 2);
 
 test("the JSON Schema for editors is current", () =>
   expect(`${schema}\n`).toMatchFileSnapshot("../../schema/cluster.schema.json"));
 
 test("the reference page of the cluster file is current", () => {
   const example = readFileSync(new URL("../../examples/cluster.yaml", import.meta.url), "utf8");
-  return expect(clusterFileReference(JSON.parse(schema) as JsonSchema, example)).toMatchFileSnapshot(
+  return expect(clusterFileReference(shape, example)).toMatchFileSnapshot(
     "../../docs/reference/cluster-file.md",
   );
 });

@@ -10,6 +10,8 @@ export function clusterFileReference(schema: JsonSchema, example: string): strin
     "This page is made from the schema and from the example.",
     "## How values are read",
     forms,
+    "## Limits",
+    limits,
     "## Example",
     "Short ones are in `examples`: `local.yaml`, `five-behind-a-jump-host.yaml` and, for tests, `plaintext.yaml`. This is\n`cluster.yaml`, with every field:",
     `\`\`\`yaml\n${example.trimEnd()}\n\`\`\``,
@@ -20,12 +22,22 @@ export function clusterFileReference(schema: JsonSchema, example: string): strin
 
 const forms = `* Every value is read as it is written: \`3.10\` stays 3.10, \`on\` stays \`on\`. Quotes are needed only where YAML itself
   needs them.
-* A field without a value, with \`~\` or with \`null\` is as if it were not there.
+* A field without a value, with \`~\` or with \`null\` is as if it were not there. For a user, a role, a setting or a
+  variable of \`service.environment\`, quorate warns about that.
 * \`\${NAME}\` is replaced by the environment variable NAME, which has to be set; \`$\${NAME}\` stays \`\${NAME}\`.
-* Times: ${durationForms}. A year has 365 days.
-* Sizes: ${sizeForms}. \`8G\` could be either and is refused.
+* Times: ${durationForms}. A year has 365 days. Spaces and longer units are fine:
+  \`30min\`, \`6 h\`, \`1h 30m\`, \`7 days\`. Months are refused, and so is \`1M\`, which could be a minute or a month.
+* Sizes: ${sizeForms}. Case and a space do not
+  matter, and \`8Gi\` is \`8GiB\`. A fraction is rounded down to whole bytes. \`8G\` could be either and is refused.
+* True or false: also \`yes\`, \`no\`, \`on\` and \`off\`, in any case. Only \`tls: off\` turns TLS off; \`tls: false\` is refused.
+* A version may have the \`v\` of its tag: \`v3.5.30\`.
+* One value may stand in place of a list: \`to: /srv/backups\`. If it has a comma or a space, it could be several values,
+  and needs the brackets. A single grant of a role may have spaces.
+* A window has days, if not all, and times of the 24-hour clock: \`Sat, Sun 2:00-4:00\`, \`Monday-Friday 22:00-24:00\`. An
+  end that is not after the start is on the next day; \`9:00-5:00\` is refused, since it may mean 17:00. When daylight
+  saving time skips a whole window, it opens when it would have without the change: 02:00-03:00 becomes 03:00-04:00.
 * Files of your own machine are relative to the cluster file; \`~/\` is your home. Paths on hosts are absolute.
-* UTF-8, with or without a byte order mark, at most 1 MiB; CRLF line ends are fine.
+* UTF-8, with or without a byte order mark; lines may end with LF, CRLF or CR.
 * The members have a short form: \`members: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}\`.
 
 With \`hosts: local\` all members live on this machine: addresses default to 127.0.0.1, ports to 2379/2380, 22379/22380,
@@ -39,6 +51,23 @@ is taken to be your own name on this machine; write \`become\` when OpenSSH's co
 
 For completion and checks in an editor, put this line on top of your file:
 \`# yaml-language-server: $schema=PATH-OF-QUORATE/schema/cluster.schema.json\``;
+
+const limits = `| what | at most |
+| --- | --- |
+| the cluster file | 1 MiB |
+| its values, with aliases written out | 20,000, on 32 levels |
+| problems that one run lists | 100 |
+| a file of certificates or keys under \`tls\` | 16 MiB |
+| an age identity or a signing key | 1 MiB |
+| the first line of a password or passphrase file | 1 MiB |
+
+A file's size is checked before it is read. A pipe is read up to the limit.
+
+Certificates and keys are PEM. For DER, PKCS#12, PKCS#7 and base64, the error has the command that converts the file.
+
+A password or passphrase is the first line of its file, without the line end. A byte order mark is part of it. The
+password of a user must be UTF-8. In a passphrase, bytes that are not UTF-8 count as U+FFFD, so only quorate, with the
+same file, decrypts what it protects.`;
 
 interface Section {
   readonly path: string;
@@ -81,8 +110,10 @@ const describe = (field: JsonSchema): { description?: string } =>
   field.description === undefined ? {} : { description: field.description };
 
 function kindOf(field: JsonSchema): string {
-  if (field.enum !== undefined) return field.enum.map((value) => `\`${value}\``).join(", ");
+  if (field.enum !== undefined) return [...new Set(field.enum.map((value) => `\`${String(value).toLowerCase()}\``))].join(", ");
   if (field.const !== undefined) return `\`${field.const}\``;
+  const [list, alone] = field.anyOf ?? [];
+  if (list?.items !== undefined && alone?.type !== "object") return kindOf(list);
   if (field.anyOf !== undefined) return [...new Set(field.anyOf.map(kindOf))].join(" or ");
   if (field.type === "array") return field.items?.enum === undefined ? "list" : `list of ${kindOf(field.items)}`;
   if (field.type === "object") return "mapping";

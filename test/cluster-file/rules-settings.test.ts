@@ -39,8 +39,8 @@ test("with revision compaction, reads a retention without a unit as a number of 
 
 test.each([
   ["quota-backend-bytes: 8G", 'quota-backend-bytes cannot be "8G"', "8G", advice],
-  ["max-request-bytes: 2 MiB", 'max-request-bytes cannot be "2 MiB"', "2 MiB", advice],
-  ["heartbeat-interval: 100 ms", 'heartbeat-interval cannot be "100 ms"', "100 ms", advice],
+  ["max-request-bytes: 2 M", 'max-request-bytes cannot be "2 M"', "2 M", advice],
+  ["heartbeat-interval: 0.5ms", 'heartbeat-interval cannot be "0.5ms"', "0.5ms", advice],
   ["grpc-keepalive-timeout: 20", 'grpc-keepalive-timeout cannot be "20"', "20", advice],
   [
     "auto-compaction-retention: 1",
@@ -48,7 +48,7 @@ test.each([
     "1",
     "write 1h or 1m, or `auto-compaction-mode: revision`",
   ],
-  ["pre-vote: yes", 'pre-vote cannot be "yes"', "yes", advice],
+  ["pre-vote: maybe", 'pre-vote cannot be "maybe"', "maybe", advice],
   ["enable-pprof: 0", 'enable-pprof cannot be "0"', "0", advice],
   ["max-wals: many", 'max-wals cannot be "many"', "many", advice],
   ["log-level: warning", 'log-level cannot be "warning"', "warning", advice],
@@ -326,7 +326,6 @@ test.each([
   ["latest", "latest", "leave the version out"],
   ["3.5", "3.5", "write the patch as well, for example 3.5.30"],
   ["3.10", "3.10", "write the patch as well, for example 3.10.30"],
-  ["v3.5.30", "v3.5.30", "write 3.5.30"],
   ["'3.5.30 '", "3.5.30 ", "write 3.5.30"],
 ])("reads version %s as text, and asks for an exact version", (written, text, next) => {
   const [reported, ...others] = version(written);

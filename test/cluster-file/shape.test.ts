@@ -62,9 +62,9 @@ test.each([
     'E_SPEC 2:24 tls.validity.leaf | leaf cannot be "365" | found "365" | correct the named line; docs/reference/cluster-file.md lists every field',
   ],
   [
-    "a time with a space",
-    "tls: {validity: {leaf: 365 d}}\n",
-    'E_SPEC 2:24 tls.validity.leaf | leaf cannot be "365 d" | found "365 d" | correct the named line; docs/reference/cluster-file.md lists every field',
+    "a time in months",
+    "tls: {validity: {leaf: 12 months}}\n",
+    'E_SPEC 2:24 tls.validity.leaf | leaf cannot be "12 months" | found "12 months" | correct the named line; docs/reference/cluster-file.md lists every field',
   ],
   [
     "an ambiguous size",
@@ -72,9 +72,9 @@ test.each([
     'E_SPEC 2:23 service.memory-max | memory-max cannot be "8G" | found "8G" | correct the named line; docs/reference/cluster-file.md lists every field',
   ],
   [
-    "yes for true",
-    "allow-even: yes\n",
-    'E_SPEC 2:13 allow-even | allow-even cannot be "yes" | found "yes" | correct the named line; docs/reference/cluster-file.md lists every field',
+    "a number for true",
+    "allow-even: 1\n",
+    'E_SPEC 2:13 allow-even | allow-even cannot be "1" | found "1" | correct the named line; docs/reference/cluster-file.md lists every field',
   ],
 ])("refuses %s", (_, line, expected) => {
   expect(problemsIn(three(line))).toEqual([expected]);

@@ -13,11 +13,18 @@ test.each([
   ["90d", 7_776_000_000],
   ["52w", 31_449_600_000],
   ["10y", 315_360_000_000],
+  ["100 ms", 100],
+  ["1.1s", 1100],
+  ["30min", 1_800_000],
+  ["6 h", 21_600_000],
+  ["1H", 3_600_000],
+  ["1h 30m", 5_400_000],
+  ["2 weeks", 1_209_600_000],
 ])("%s is %i ms", (text, milliseconds) => {
   expect(parseDuration(text)).toBe(milliseconds);
 });
 
-test.each(["", "100", "100 ms", "1 h", "h", "-1s", "1H", "1min", "١s"])("%j is not a duration", (text) => {
+test.each(["", "100", "1h 30", "h", "-1s", "1M", "1mo", "1,5h", "١s"])("%j is not a duration", (text) => {
   expect(parseDuration(text)).toBeUndefined();
 });
 
@@ -46,11 +53,16 @@ test.each([
   ["1.5MiB", 1_572_864],
   ["512kB", 512_000],
   ["1B", 1],
+  ["8Gi", 8_589_934_592],
+  ["8 GiB", 8_589_934_592],
+  ["8gb", 8_000_000_000],
+  ["4.1GB", 4_100_000_000],
+  ["4.1GiB", 4_402_341_478],
 ])("%s is %i bytes", (text, bytes) => {
   expect(parseSize(text)).toBe(bytes);
 });
 
-test.each(["", "8G", "8Gi", "8gb", "8 GiB", "-1", "0.3B", "99999999TiB", "1e9"])("%j is not a size", (text) => {
+test.each(["", "8G", "8g", "8i", "8,000", "-1", "0.3B", "99999999TiB", "1e9"])("%j is not a size", (text) => {
   expect(parseSize(text)).toBeUndefined();
 });
 

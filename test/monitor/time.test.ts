@@ -21,6 +21,15 @@ test.each([
   ["Sun-Mon,Wed 02:00-04:00", "Asia/Tokyo", "03-27T00:00", "03-28T17:00"],
   ["Sun 02:00-04:00", "Europe/Berlin", "03-27T00:00", "03-29T01:00"],
   ["Sun 05:00-05:30", "Europe/Berlin", "03-27T00:00", "03-29T03:00"],
+  ["Sun 02:00-03:00", "Europe/Berlin", "03-27T00:00", "03-29T01:00"],
+  ["Sun 02:00-03:00", "Europe/Berlin", "03-29T01:59", "03-29T01:59"],
+  ["Sun 02:00-03:00", "Europe/Berlin", "03-29T02:00", "04-05T00:00"],
+  ["Sun 03:00-03:10", "Europe/Berlin", "03-29T00:45", "03-29T01:00"],
+  ["Sun 02:15-02:45", "America/New_York", "03-07T00:00", "03-08T07:15"],
+  ["Sun 02:00-02:30", "Europe/Berlin", "10-25T00:30", "10-25T01:00"],
+  ["22:00-24:00", "UTC", "03-27T23:59", "03-27T23:59"],
+  ["22:00-24:00", "UTC", "03-28T00:00", "03-28T22:00"],
+  ["Sat, Sun 2:00-4:00", "Asia/Kolkata", "03-27T00:00", "03-27T20:30"],
 ])("the window %s in %s, seen at %s, is open at %s", (window, zone, from, open) => {
   const next = nextOpen(maintenanceOf(`window: "${window}", zone: ${zone}`), Date.parse(`2026-${from}Z`));
   expect(new Date(next).toISOString()).toBe(`2026-${open}:00.000Z`);

@@ -17,11 +17,11 @@ async function read(text: string) {
 it("listens on loopback by default", async () =>
   expect(resolveConfig(await read(""), "/srv")).toMatchObject({ url: "http://127.0.0.1:9379", isLocal: true }));
 
-it.each(["0.0.0.0:443", "[::]:9379", "192.0.2.1:9379", "ops.example:9379"])("has TLS at %s", (listen) =>
+it.each(["0.0.0.0:443", ":9379", "[::]:9379", "192.0.2.1:9379", "ops.example:9379"])("has TLS at %s", (listen) =>
   expect(resolveConfig({ listen }, "/srv")).toMatchObject({ tls: "own", isLocal: false }),
 );
 
-it.each(["", "0", "65536", ":9379", "::1:9379", "localhost", "http://a:1"])("refuses the address %j", (listen) =>
+it.each(["", "0", "65536", ":", "::1:9379", "localhost", "http://a:1"])("refuses the address %j", (listen) =>
   expect(() => resolveConfig({ listen }, "/srv")).toThrow("cannot listen at"),
 );
 
@@ -34,6 +34,24 @@ it("reports every problem of the file with its line", async () => {
     { line: 5, next: "did you mean `operator`?" },
     { line: 6, expected: expect.stringContaining("user names") },
   ]);
+});
+
+it("refuses a user without a role", async () => {
+  const reading = read("users:\n  ann: operator\n  bob:\n");
+  await expect(reading).rejects.toMatchObject({ problems: [{ message: "the user bob has no role", details: { line: 3 } }] });
+});
+
+it("takes one value in place of a list, and a port on every address", async () => {
+  const file = await read("listen: :9379\nnames: ops.example\nclusters: a.yaml\nnotify: {mail: ops@example.org}\n");
+  expect(resolveConfig(file, "/srv")).toMatchObject({
+    host: "0.0.0.0",
+    url: "https://ops.example:9379",
+    monitor: { clusters: ["a.yaml"], notify: { mail: ["ops@example.org"] } },
+  });
+});
+
+it("does not take a command with its arguments for the name of a program", async () => {
+  await expect(read("notify: {command: logger -t quorate}\n")).rejects.toThrow("command cannot be");
 });
 
 it("has every field in the example of its guide", async () => {

@@ -4,7 +4,7 @@
  */
 import { hazardNamed, hazardsOf, refusalOf, type Hazard } from "./hazards.js";
 import { choose } from "./policy.js";
-import { compareVersions, isExactVersion, lineOf, minorsApart, oldestFirst, parseVersion } from "./versions.js";
+import { compareVersions, isExactVersion, lineOf, minorsApart, oldestFirst, parseVersion, withoutTagPrefix } from "./versions.js";
 
 export interface HopOptions {
   /** Ids of hazards that the operator accepts: `etcd.accept`. */
@@ -73,9 +73,10 @@ export function hopsBetween(
 
 /** The exact version for a line such as "3.6", or an exact version itself; undefined when no source offers the line. */
 export function targetOf(asked: string, offered: readonly string[], arch?: string): string | undefined {
-  if (isExactVersion(asked)) return asked;
+  const plain = withoutTagPrefix(asked);
+  if (isExactVersion(plain)) return plain;
   return choose(
-    offered.filter((version) => isExactVersion(version) && lineOf(version) === asked),
+    offered.filter((version) => isExactVersion(version) && lineOf(version) === plain),
     arch,
   )?.version;
 }

@@ -21,6 +21,9 @@ export function parseVersion(text: string): Version {
   });
 }
 
+/** A version or a line without the `v` that etcd's tags and images have: v3.5.30 → 3.5.30. */
+export const withoutTagPrefix = (text: string): string => text.replace(/^v(?=\d)/i, "");
+
 /** Whether this is a version that parseVersion accepts. */
 export function isExactVersion(text: string): boolean {
   return exact.test(text);

@@ -1,5 +1,6 @@
 /** Types of flag values, where quorate accepts more forms than etcd or knows which values etcd refuses. */
 import { goDuration, parseDuration, parseSize } from "../quantities.js";
+import { parseFlag } from "../text/spelling.js";
 import { words } from "./lines.js";
 
 export type SettingKind =
@@ -55,7 +56,7 @@ export const settingKind = (name: string): SettingKind | undefined => kinds.get(
 export function settingValue(name: string, written: string): string | undefined {
   const kind = settingKind(name);
   if (kind === undefined) return written;
-  if (typeof kind !== "string") return kind.includes(written) ? written : undefined;
+  if (typeof kind !== "string") return kind.find((choice) => choice.toLowerCase() === written.toLowerCase());
   const whole = /^\d+$/.test(written);
   switch (kind) {
     case "bytes":
@@ -63,7 +64,7 @@ export function settingValue(name: string, written: string): string | undefined 
     case "count":
       return whole ? written : undefined;
     case "flag":
-      return written === "true" || written === "false" ? written : undefined;
+      return parseFlag(written);
     case "milliseconds":
       return whole ? written : asText(parseDuration(written));
     case "seconds":

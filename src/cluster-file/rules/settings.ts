@@ -6,7 +6,7 @@ import { settingKind, settingValue, type SettingKind } from "../flags/kinds.js";
 import { linesWith } from "../flags/lines.js";
 import type { SettingProblem } from "../flags/setting-problem.js";
 import { settingsFor, type Translation } from "../flags/translate.js";
-import { durationForms, sizeForms } from "../quantities.js";
+import { durationForms, expectedDuration, expectedSize } from "../quantities.js";
 import { quoted, type Problem } from "../problem.js";
 import { settingText, type Candidate } from "../resolve/resolve.js";
 import { nearest } from "../text/nearest.js";
@@ -96,18 +96,18 @@ function judgeValue(name: string, value: string, written: Readonly<Record<string
   }
   const judgedAsQuota = name === "quota-backend-bytes" && value.startsWith("-");
   if (judgedAsQuota || (settingValue(name, value) !== undefined && value !== "")) return undefined;
-  const expected = kind === undefined ? "a value" : inWords(kind);
+  const expected = kind === undefined ? "a value" : inWords(kind, value);
   const meant = typeof kind === "string" ? undefined : nearest(value, kind ?? []);
   const next = meant && `did you mean \`${meant}\`?`;
   return { ...base, message: `${name} cannot be ${quoted(value)}`, expected, next };
 }
 
-function inWords(kind: SettingKind): string {
+function inWords(kind: SettingKind, value: string): string {
   if (typeof kind !== "string") return kind.join(", ");
-  if (kind === "bytes") return sizeForms;
+  if (kind === "bytes") return expectedSize(value);
   if (kind === "flag") return "true or false";
   if (kind === "count") return "a whole number";
-  if (kind === "milliseconds") return `${durationForms}; a bare number is milliseconds`;
-  if (kind === "seconds") return `${durationForms}; a bare number is seconds`;
-  return durationForms;
+  if (kind === "milliseconds") return `${expectedDuration(value)}; a bare number is milliseconds`;
+  if (kind === "seconds") return `${expectedDuration(value)}; a bare number is seconds`;
+  return expectedDuration(value);
 }

@@ -1,15 +1,24 @@
 /** Builds the single values of the schema from their forms. */
 import * as z from "zod/mini";
-import { durationForms, durationPattern, sizeForms, sizePattern } from "../quantities.js";
+import { withoutTagPrefix } from "../../base/versions/versions.js";
+import { durationPattern, expectedDuration, expectedSize, parseDuration, parseSize, sizePattern } from "../quantities.js";
+import { flagPattern, parseFlag } from "../text/spelling.js";
 
 /** A required value. */
 export function one(form: keyof typeof forms, description: string) {
-  const { pattern, expected, also }: Form = forms[form];
+  const { pattern, expected, also, fits = () => true, usual = (written) => written }: Form = forms[form];
   const meta = {
     ...(description === "" ? {} : { description }),
     ...(also === undefined ? {} : { type: ["string", ...also] }),
   };
-  return z.string({ error: expected }).check(z.regex(pattern, expected), z.meta(meta));
+  const error = ({ input }: { readonly input?: unknown }): string =>
+    typeof expected === "string" ? expected : expected(typeof input === "string" ? input : "");
+  return z.string({ error }).check(
+    z.regex(pattern, { error }),
+    z.refine((written) => !pattern.test(written) || fits(written), { error }),
+    z.overwrite(usual),
+    z.meta(meta),
+  );
 }
 
 /** A value of any type that may be absent. */
@@ -20,7 +29,24 @@ export const optional = <T extends z.core.SomeType>(type: T, description: string
 export const text = (form: keyof typeof forms, description: string) => z.optional(one(form, description));
 
 export const listOf = (form: keyof typeof forms, description: string) =>
-  z.array(one(form, "")).check(z.describe(description));
+  several(one(form, "")).check(z.describe(description));
+
+/**
+ * A list, for which one value may stand.
+ * @param separator a single value with this in it may be meant as several, and is refused
+ */
+export function several<T extends string>(
+  item: z.ZodMiniType<T, string>,
+  separator: RegExp = /[\s,]/,
+): z.ZodMiniType<T[], string | string[]> {
+  const toList = z.transform((written: T | T[], { issues }): T[] => {
+    if (Array.isArray(written)) return written;
+    const message = 'a list, since this could be one value or several: [a, b], or ["a, b"] for one';
+    if (separator.test(written)) issues.push({ code: "custom", input: written, message });
+    return [written];
+  });
+  return z.pipe(z.union([z.array(item), item]), toList);
+}
 
 export const choice = <const T extends readonly [string, ...string[]]>(values: T, description: string) =>
   optional(z.enum(values), description);
@@ -29,7 +55,11 @@ export const choice = <const T extends readonly [string, ...string[]]>(values: T
 interface Form {
   readonly pattern: RegExp;
   /** Completes "expected …" in messages. */
-  readonly expected: string;
+  readonly expected: string | ((written: string) => string);
+  /** What a pattern cannot check. */
+  readonly fits?: (written: string) => boolean;
+  /** The one spelling that the rest of quorate gets. */
+  readonly usual?: (written: string) => string;
   /** Other types that an editor's YAML parser may read the value as. */
   readonly also?: readonly ("integer" | "number" | "boolean")[];
 }
@@ -38,7 +68,7 @@ const forms = {
   text: { pattern: /^\P{Cc}+$/u, expected: "one line of text" },
   name: { pattern: /^\S+$/, expected: "a name", also: ["number"] },
   address: { pattern: /^\P{Cc}+$/u, expected: "an IP address or a host name" },
-  version: { pattern: /^\P{Cc}+$/u, expected: "an exact version, for example 3.5.30", also: ["number"] },
+  version: { pattern: /^\P{Cc}+$/u, expected: "an exact version, for example 3.5.30", also: ["number"], usual: withoutTagPrefix },
   port: { pattern: /^-?\d{1,9}$/, expected: "a port number", also: ["integer"] },
   count: { pattern: /^\d{1,9}$/, expected: "a whole number", also: ["integer"] },
   share: {
@@ -46,9 +76,9 @@ const forms = {
     expected: "a share between 0 and 1, for example 0.33 or 33%",
     also: ["number"],
   },
-  flag: { pattern: /^(true|false)$/, expected: "true or false", also: ["boolean"] },
-  duration: { pattern: durationPattern, expected: durationForms },
-  size: { pattern: sizePattern, expected: sizeForms, also: ["integer"] },
+  flag: { pattern: flagPattern, expected: "true or false", also: ["boolean"], usual: (written) => parseFlag(written) ?? written },
+  duration: { pattern: durationPattern, expected: expectedDuration, fits: (written) => parseDuration(written) !== undefined },
+  size: { pattern: sizePattern, expected: expectedSize, also: ["integer"], fits: (written) => parseSize(written) !== undefined },
   path: { pattern: /^\P{Cc}+$/u, expected: "a path" },
   url: { pattern: /^[^\s\p{Cc}]+$/u, expected: "a URL or an IP address" },
   cidr: { pattern: /^[0-9a-fA-F.:]+\/\d{1,3}$/, expected: "an address range, for example 172.30.0.0/16" },

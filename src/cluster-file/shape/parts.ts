@@ -1,6 +1,6 @@
 /** Parts of the schema that are used more than once, or are long. */
 import * as z from "zod/mini";
-import { choice, listOf, one, optional, text } from "./fields.js";
+import { choice, listOf, one, optional, several, text } from "./fields.js";
 
 export const releaseSources = ["given", "cache", "official", "distribution", "build"] as const;
 export const portWays = ["direct", "tunnel"] as const;
@@ -100,7 +100,7 @@ export const service = (description: string) =>
 export const release = (description: string) =>
   optional(
     z.strictObject({
-      sources: optional(z.array(z.enum(releaseSources)), "Sources in the order they are tried."),
+      sources: optional(several(z.enum(releaseSources)), "Sources in the order they are tried."),
       from: text("path", "A folder of binaries, or a release archive: the source `given`."),
       mirror: text("url", "Base URL laid out like the official release site."),
       suites: z.optional(listOf("name", "Distribution suites to look in besides the machine's own.")),
@@ -134,7 +134,7 @@ export const authShape = z.strictObject({
   enabled: text("flag", "Whether authentication is enabled. Default: true."),
   exclusive: text("flag", "Remove users and roles that this file does not name. Default: false."),
   roles: optional(
-    z.record(z.string(), listOf("text", "")),
+    z.record(z.string(), several(one("text", ""), /,|\s(read|write|readwrite)\s/)),
     "What each role may do: lines of `read`, `write` or `readwrite` and `/one/key`, `/prefix/*`, `from .. before` or `*`.",
   ),
   users: optional(

@@ -31,6 +31,16 @@ const member = {
 const named = z.strictObject({ name: one("name", "The member's name: etcd's --name."), ...member });
 const short = z.record(z.string(), z.union([one("address", "Address alone."), z.strictObject(member)]));
 
+const tlsWords = ["on", "off", "true"] as const;
+const tlsSpellings: readonly string[] = [...tlsWords, "On", "Off", "True", "ON", "OFF", "TRUE"];
+const tlsSwitch = z.pipe(
+  z.string().check(
+    z.overwrite((written) => (tlsSpellings.includes(written) ? written.toLowerCase() : written)),
+    z.meta({ type: ["string", "boolean"], enum: [...tlsSpellings, true] }),
+  ),
+  z.enum(tlsWords),
+);
+
 export const clusterFileSchema = z
   .strictObject({
     name: one("name", "Name of the cluster. Letters, digits, dots and dashes, at most 50."),
@@ -44,10 +54,7 @@ export const clusterFileSchema = z
     ),
     ssh: ssh("How the hosts are reached, through the operator's own OpenSSH and its configuration."),
     tls: optional(
-      z.union([
-        z.enum(["on", "off", "true"]).check(z.meta({ type: ["string", "boolean"], enum: ["on", "off", true] })),
-        tlsShape,
-      ]),
+      z.union([tlsSwitch, tlsShape]),
       "Mutual TLS: `on` (default), `off` for plaintext, or a mapping with details.",
     ),
     auth: optional(
@@ -76,5 +83,5 @@ export const clusterFileSchema = z
   })
   .check(z.meta({ title: "quorate cluster file" }));
 
-/** The file as it is written, every value as text. */
-export type ClusterFile = z.input<typeof clusterFileSchema>;
+/** The file with every value as text, and in its usual spelling. */
+export type ClusterFile = z.output<typeof clusterFileSchema>;

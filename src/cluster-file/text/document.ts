@@ -10,51 +10,53 @@ import {
   isSeq,
   type Node,
 } from "yaml";
+import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { encodingOf, withLineFeeds } from "../../base/files/user-text.js";
 import { quoted, type Problem, type YamlPath } from "../problem.js";
+import { demandText, largestFile, tooLarge } from "./named-file.js";
 import { at, keyText } from "./positions.js";
+import { aliasTargets, duplicateKeys } from "./references.js";
 
-/** In bytes (1 MiB); a cluster file has a few kilobytes. */
-export const largestFile = 1 << 20;
+/** A wrong file can have thousands of problems, and nobody reads more than these. */
+export const mostProblems = 100;
 
 export interface ClusterDocument {
   readonly document: Document;
   readonly lines: LineCounter;
 }
 
-/** @throws QuorateError E_SPEC_TOO_LARGE or E_SPEC_ENCODING. */
+/** Only UTF-8: backups, journals and exports keep copies of this text. @throws QuorateError E_SPEC_ENCODING */
 export function decodeText(bytes: Uint8Array, file: string): string {
-  if (bytes.byteLength > largestFile) throw tooLarge(file, bytes.byteLength);
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch (cause) {
-    throw new QuorateError("E_SPEC_ENCODING", "the cluster file is not UTF-8 text", {
-      where: file,
-      expected: "UTF-8",
-      cause,
-    });
-  }
+  const text = demandText(bytes, file, "E_SPEC_ENCODING");
+  if (encodingOf(bytes) === "utf-8") return text;
+  throw new QuorateError("E_SPEC_ENCODING", "the file is UTF-16 text", {
+    where: file,
+    expected: "UTF-8",
+    next: `convert it: iconv -f UTF-16 -t UTF-8 ${adviceWord(file)} > NEW.yaml`,
+  });
 }
 
-/** @returns the document, or its YAML errors. Accepts a byte order mark and CRLF. */
-export function readDocument(text: string, file: string): ClusterDocument | QuorateError[] {
-  if (Buffer.byteLength(text) > largestFile) return [tooLarge(file, Buffer.byteLength(text))];
+/** @returns the document, or its YAML errors. Accepts a byte order mark, CRLF and CR. */
+export function readDocument(written: string, file: string): ClusterDocument | QuorateError[] {
+  if (Buffer.byteLength(written) > largestFile) return [tooLarge(file, Buffer.byteLength(written))];
+  const text = withLineFeeds(written);
   const lines = new LineCounter();
   const document = parseDocument(text, {
     schema: "failsafe",
     lineCounter: lines,
     prettyErrors: false,
+    uniqueKeys: false,
   });
-  const problems = telling([...document.errors, ...document.warnings]);
+  const broken = [...document.errors, ...document.warnings];
+  const problems = (broken.length > 0 ? telling(broken) : duplicateKeys(document)).slice(0, mostProblems);
   return problems.length > 0 ? problems.map((error) => yamlProblem(error, lines, text, file)) : { document, lines };
 }
 
-/** Drops errors that are probably caused by an earlier one. Tabs and duplicate keys are errors of their own. */
+/** Drops errors that are probably caused by an earlier one. Each tab is an error of its own. */
 function telling(errors: readonly YAMLError[]): readonly YAMLError[] {
   const tabs = errors.filter(({ code }) => code === "TAB_AS_INDENT");
-  if (tabs.length > 0) return tabs;
-  const broken = errors.filter(({ code }) => code !== "DUPLICATE_KEY");
-  return broken.length > 0 ? broken.slice(0, 1) : errors;
+  return tabs.length > 0 ? tabs : errors.slice(0, 1);
 }
 
 function yamlProblem(error: YAMLError, lines: LineCounter, text: string, file: string): QuorateError {
@@ -77,14 +79,6 @@ function yamlProblem(error: YAMLError, lines: LineCounter, text: string, file: s
   return new QuorateError("E_YAML", `not valid YAML: ${said.charAt(0).toLowerCase()}${said.slice(1)}`, details);
 }
 
-function tooLarge(file: string, size: number): QuorateError {
-  return new QuorateError("E_SPEC_TOO_LARGE", "the cluster file is larger than 1 MiB", {
-    where: file,
-    expected: "at most 1 MiB",
-    found: `${size} bytes`,
-  });
-}
-
 export type Plain = string | Plain[] | { [key: string]: Plain };
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -92,17 +86,28 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 const mostValues = 20_000;
 const deepest = 32;
 
+export interface PlainValue {
+  /** undefined when the whole file is empty. */
+  readonly value: Plain | undefined;
+  readonly problems: readonly Problem[];
+  /** The keys that were omitted because they have no value. */
+  readonly valueless: readonly YamlPath[];
+}
+
 /**
- * YAML nodes → plain mappings, lists and strings, with ${NAME} replaced from the environment. Omits keys with no value, `~` or `null`. The value is undefined when the whole file is empty.
+ * YAML nodes → plain mappings, lists and strings, with ${NAME} replaced from the environment.
+ * Omits keys with no value, `~` or `null`.
  */
-export function plainValue(document: Document, env: Environment): { value: Plain | undefined; problems: Problem[] } {
+export function plainValue(document: Document, env: Environment): PlainValue {
   const problems: Problem[] = [];
+  const valueless: YamlPath[] = [];
+  const targets = aliasTargets(document);
   let count = 0;
   const convert = (node: Node | null | undefined, path: YamlPath): Plain | undefined => {
     count += 1;
     if (count > mostValues || path.length > deepest) throw new Bomb();
     if (isAlias(node)) {
-      const target = node.resolve(document);
+      const target = targets.get(node);
       if (target !== undefined) return convert(target, path);
       problems.push({
         code: "E_YAML",
@@ -119,19 +124,22 @@ export function plainValue(document: Document, env: Environment): { value: Plain
       return Object.fromEntries(entries.filter((entry): entry is readonly [string, Plain] => entry[1] !== undefined));
     }
     if (isSeq(node)) return node.items.map((item, index) => convert(item as Node, [...path, index]) ?? "");
-    if (!isScalar(node) || (node.type === "PLAIN" && nothing.has(String(node.value))))
-      return isMember(path) ? {} : undefined;
-    return substitute(String(node.value), path, env, problems);
+    if (isScalar(node) && !(node.type === "PLAIN" && nothing.has(String(node.value))))
+      return substitute(String(node.value), path, env, problems);
+    if (isMember(path)) return {};
+    if (typeof path.at(-1) === "string") valueless.push(path);
+    return undefined;
   };
   try {
-    return { value: convert(document.contents, []), problems };
+    return { value: convert(document.contents, []), problems, valueless };
   } catch (error) {
     if (!(error instanceof Bomb)) throw error;
     const message = `the file unfolds to more than ${mostValues} values or ${deepest} levels`;
     return {
       value: undefined,
+      valueless: [],
       problems: [
-        { code: "E_SPEC_TOO_LARGE", path: [], message, next: "write values out instead of repeating aliases" },
+        { code: "E_SPEC_TOO_LARGE", path: [], message, next: targets.size > 0 ? "write values out instead of repeating aliases" : undefined },
       ],
     };
   }

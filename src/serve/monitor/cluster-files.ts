@@ -5,7 +5,8 @@ import { inspectFile, type FileState } from "../../cluster-file/file-context.js"
 import { readNamed, readSpec } from "../../cluster-file/load.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { decodeText } from "../../cluster-file/text/document.js";
-import { textNow } from "../../base/files/if-there.js";
+import { largestFile } from "../../cluster-file/text/named-file.js";
+import { readStart } from "../../base/files/bounded-file.js";
 import type { MonitorOptions } from "./monitor.js";
 
 export interface ClusterFile {
@@ -41,7 +42,7 @@ export function clusterFilesAt(
 
 function mayBeClusterFile(file: string): boolean {
   try {
-    return basename(file) === "cluster.yaml" || /(^|[{,]\s*)["']?members["']?\s*:/m.test(textNow(file) ?? "");
+    return basename(file) === "cluster.yaml" || /(^|[{,]\s*)["']?members["']?\s*:/m.test(readStart(file, largestFile).toString().replace(/^\uFEFF/, ""));
   } catch {
     return true;
   }

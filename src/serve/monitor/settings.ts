@@ -1,7 +1,7 @@
 /** The monitor's part of the configuration file of `quorate serve`. Every value is text, as in a cluster file. */
 import * as z from "zod/mini";
 import { parseDuration } from "../../cluster-file/quantities.js";
-import { listOf, optional, text } from "../../cluster-file/shape/fields.js";
+import { listOf, optional, several, text } from "../../cluster-file/shape/fields.js";
 
 const httpUrl = z.url({ protocol: /^https?$/, error: "a URL that begins with http:// or https://" });
 const mailAddress = z.string().check(z.regex(/^\w[\w.+=-]*(@[\w.-]+)?$/, "an e-mail address"));
@@ -20,12 +20,12 @@ export const monitorSettings = z.strictObject({
   "plan-overdue": text("duration", "How long a cluster may differ from its file without an alert. Default: 1h."),
   notify: optional(
     z.strictObject({
-      webhooks: optional(z.array(httpUrl), "URLs that get each notification as JSON, by POST."),
+      webhooks: optional(several(httpUrl), "URLs that get each notification as JSON, by POST."),
       command: optional(
-        listOf("text", "").check(z.minLength(1, "a program and its arguments")),
+        listOf("text", "").check(z.refine((words) => words.length > 0, "a program and its arguments")),
         "A program and its arguments. It gets the JSON on its standard input.",
       ),
-      mail: optional(z.array(mailAddress), "Addresses that get an e-mail through sendmail."),
+      mail: optional(several(mailAddress), "Addresses that get an e-mail through sendmail."),
       from: optional(mailAddress, "Sender of the e-mails. Default: that of sendmail."),
       sendmail: text("path", "Default: `/usr/sbin/sendmail`."),
       after: text("duration", "How long a problem, or its end, must last before it is reported. Default: 30s."),
@@ -36,7 +36,7 @@ export const monitorSettings = z.strictObject({
   ),
 });
 
-export type MonitorSettings = z.input<typeof monitorSettings>;
+export type MonitorSettings = z.output<typeof monitorSettings>;
 
 /** The durations of the settings in milliseconds, with their defaults. None is below 100, so that no loop spins. */
 export function pacesOf({ pace, notify, "plan-overdue": overdue }: MonitorSettings) {

@@ -1,15 +1,15 @@
 /** The shape of `serve.yaml`. Every value is text, as in a cluster file. */
 import * as z from "zod/mini";
 import { parseAddress } from "../../cluster-file/address.js";
-import { one, optional, text } from "../../cluster-file/shape/fields.js";
+import { one, optional, several, text } from "../../cluster-file/shape/fields.js";
 import { monitorSettings } from "../monitor/settings.js";
 
-export const listenForms = "ADDRESS:PORT or PORT, for example 127.0.0.1:9379 or [::]:9379";
+export const listenForms = "ADDRESS:PORT, :PORT or PORT, for example 127.0.0.1:9379 or [::]:9379";
 
-/** undefined when the text has none of the `listenForms`. A port alone is on loopback. */
+/** undefined when the text has none of the `listenForms`. A port alone is on loopback; `:PORT` is on every address. */
 export function parseListen(written: string): { readonly host: string; readonly port: number } | undefined {
-  const [, address = "127.0.0.1", digits] = /^(?:(\[.+\]|[^:]+):)?(\d{1,5})$/.exec(written) ?? [];
-  const host = hostIn(address);
+  const [, address = "127.0.0.1", digits] = /^(?:(\[.+\]|[^:]*):)?(\d{1,5})$/.exec(written) ?? [];
+  const host = address === "" ? "0.0.0.0" : hostIn(address);
   const port = Number(digits);
   return host !== undefined && port >= 1 && port <= 65_535 ? { host, port } : undefined;
 }
@@ -26,7 +26,7 @@ const textThat = (parse: (text: string) => unknown, expected: string) =>
 export const configSchema = z.strictObject({
   listen: optional(textThat(parseListen, listenForms), "Address of the page. Default: `127.0.0.1:9379`."),
   names: optional(
-    z.array(textThat(hostIn, "a host name or an IP address, without a port")),
+    several(textThat(hostIn, "a host name or an IP address, without a port")),
     "Further names under which the page is reached. Requests with any other `Host` header are refused.",
   ),
   tls: optional(

@@ -1,12 +1,12 @@
 /** The certificate of the page: a supplied one, or one of quorate's own. */
 import { X509Certificate } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { createSecureContext } from "node:tls";
 import { QuorateError } from "../../base/errors/errors.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { textNow } from "../../base/files/if-there.js";
+import { readKeyFile, readTlsFile } from "../../adapters/pki/key-file.js";
 import { makePageCertificate } from "../../adapters/pki/page-certificate.js";
 import { daysLeft } from "../../adapters/pki/validity.js";
 import type { ServeConfig } from "./config.js";
@@ -30,12 +30,16 @@ export async function tlsOf(config: ServeConfig, now = Date.now()): Promise<{ ce
       // In one file, so that a crash cannot leave a certificate with the wrong key.
       await replaceFile(own, `${cert}${key}`);
     }
-    const pair = { cert: await readFile(files.cert, "utf8"), key: await readFile(files.key, "utf8") };
+    const pair = { cert: await readTlsFile(files.cert), key: await readKeyFile(files.key) };
     createSecureContext(pair);
     return pair;
   } catch (cause) {
     throw new QuorateError("E_SERVE_TLS", "the certificate and the key of the page cannot be used", {
-      ...{ where: files.cert, expected: "a certificate and its key, as PEM", found: (cause as Error).message, cause },
+      where: files.cert,
+      expected: "a certificate and its key, as PEM",
+      found: (cause as Error).message,
+      next: cause instanceof QuorateError ? cause.details.next : undefined,
+      cause,
     });
   }
 }

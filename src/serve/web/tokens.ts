@@ -1,12 +1,16 @@
 /** One token file per user. Only digests of tokens are kept in memory, so looking one up reveals nothing by its time. */
 import { randomBytes } from "node:crypto";
-import { mkdir, readFile, stat } from "node:fs/promises";
+import { mkdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { readStart } from "../../base/files/bounded-file.js";
 import { sha256Of } from "../../base/files/digest.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import type { User } from "./protocol.js";
+
+/** In bytes; more than the header of a request can carry. */
+const largestFile = 65_536;
 
 /** 256 random bits. */
 export const newToken = (): string => randomBytes(32).toString("base64url");
@@ -26,7 +30,9 @@ export async function loadTokens(folder: string, users: readonly User[]): Promis
     const found = await ifThere(stat(file));
     if (found === undefined) await replaceFile(file, `${newToken()}\n`);
     else if ((found.mode & 0o077) !== 0) refuse("is open to other users of this machine; its mode must be 0600");
-    const token = (await readFile(file, "utf8")).trim();
+    const bytes = readStart(file, largestFile + 1);
+    if (bytes.length > largestFile) refuse("is larger than 64 KiB");
+    const token = bytes.toString().trim();
     if (!/^[!-~]{32,}$/.test(token)) refuse("must be one word of at least 32 ASCII characters");
     const other = byDigest.get(sha256Of(token));
     if (other !== undefined) refuse(`is also the token of ${other.name}`);

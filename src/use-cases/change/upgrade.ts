@@ -1,6 +1,7 @@
 /** The version to upgrade to, the cluster file with that version, and the path to it through versions on offer. */
 import { parseDocument } from "yaml";
 import { QuorateError } from "../../base/errors/errors.js";
+import { withLineFeeds } from "../../base/files/user-text.js";
 import { observe } from "../../engine/observe/observe.js";
 import { targetOf, hopsBetween } from "../../base/versions/hops.js";
 import type { Spec } from "../../cluster-file/spec.js";
@@ -30,7 +31,7 @@ export async function upgradeTarget(asked: string, spec: Spec, world: World): Pr
 
 /** The text of a cluster file with another `etcd.version`. Comments and order stay as they are. */
 export function withVersion(text: string, version: string): string {
-  const document = parseDocument(text);
+  const document = parseDocument(withLineFeeds(text));
   document.setIn(["etcd", "version"], version);
   return document.toString({ lineWidth: 0 });
 }

@@ -2,8 +2,9 @@
 import { draftFrom, type InitFlags } from "../../cluster-file/init.js";
 import type { Draft, DraftTls } from "../../cluster-file/draft.js";
 import type { ReadOptions } from "../../cluster-file/file-context.js";
-import { readNamed, readSpec, type Reading } from "../../cluster-file/load.js";
+import { readSpec, type Reading } from "../../cluster-file/load.js";
 import { formatDays } from "../../cluster-file/quantities.js";
+import { readNamedText } from "../../cluster-file/text/named-file.js";
 import { writeSpec } from "../../cluster-file/write.js";
 import { QuorateErrors } from "../../base/errors/errors.js";
 
@@ -31,7 +32,7 @@ export async function init(request: InitRequest, options: ReadOptions): Promise<
     flags: request,
     environment: env,
     ...(environment !== undefined && {
-      environmentFile: { file: environment, text: readNamed(cwd, environment).toString() },
+      environmentFile: { file: environment, text: readNamedText(cwd, environment, "E_ENVIRONMENT") },
     }),
   });
   const tls = first.tls === "off" ? undefined : await cfsslOf(cwd, request, first);
@@ -53,7 +54,7 @@ async function cfsslOf(
   if (caCsr === undefined && etcdCsr === undefined && caConfig === undefined) return undefined;
   const { fromCfssl } = await import("../../adapters/pki/cfssl.js");
   const named = (path: string | undefined): { path: string; text: string } | undefined =>
-    path === undefined ? undefined : { path, text: readNamed(cwd, path).toString() };
+    path === undefined ? undefined : { path, text: readNamedText(cwd, path, "E_CFSSL") };
   const files = { caCsr: named(caCsr), etcdCsr: named(etcdCsr), caConfig: named(caConfig), profile };
   const memberAddresses = Array.isArray(members) ? members.flatMap(({ address }) => address ?? []) : [];
   const { tls, problems } = fromCfssl({ ...files, memberAddresses });

@@ -1,9 +1,23 @@
 /** When the maintenance window is open. */
-import { weekdays, windowPattern, type MaintenanceSpec } from "../../../cluster-file/maintenance.js";
+import type { MaintenanceSpec } from "../../../cluster-file/maintenance.js";
+import { parseWindow } from "../../../cluster-file/window.js";
 
 const minuteMs = 60_000;
-const dayMinutes = 24 * 60;
+const dayMs = 24 * 60 * minuteMs;
 const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** Milliseconds; `closes` is not part of it. */
+interface Span {
+  readonly opens: number;
+  readonly closes: number;
+}
+
+/** A zone's offsets from UTC, in milliseconds, before and after the moment `at`. They are equal if nothing changes. */
+interface ClockChange {
+  readonly at: number;
+  readonly before: number;
+  readonly after: number;
+}
 
 /**
  * The first moment from `from` on at which the window is open, in milliseconds since the epoch. The days are those on
@@ -11,31 +25,48 @@ const formats = new Map<string, Intl.DateTimeFormat>();
  */
 export function nextOpen(maintenance: MaintenanceSpec | undefined, from: number): number {
   if (maintenance?.window === undefined) return from;
-  const [, days = "Mon-Sun", start = "", end = ""] = windowPattern.exec(maintenance.window) ?? [];
-  const length = modulo(minutesOf(end) - minutesOf(start), dayMinutes) || dayMinutes;
-  const starts = daysIn(days).map((day) => day * dayMinutes + minutesOf(start));
-  for (let at = from; ;) {
-    const now = minuteOfWeek(at, maintenance.zone);
-    if (starts.some((one) => modulo(now - one, 7 * dayMinutes) < length)) return at;
-    const left = Math.min(...starts.map((one) => modulo(one - now, 7 * dayMinutes)));
-    // Advance by halves, since daylight saving time may begin before the window does.
-    at += Math.ceil(left / 2) * minuteMs - (at % minuteMs);
-  }
+  const { days, start, end } = parseWindow(maintenance.window);
+  const change = clockChange(maintenance.zone, from - 2 * dayMs, from + 9 * dayMs);
+  const today = Math.floor((from + offsetAt(from, maintenance.zone)) / dayMs);
+  const spans = Array.from({ length: 10 }, (_, index) => (today - 1 + index) * dayMs)
+    .filter((midnight) => days.includes((new Date(midnight).getUTCDay() + 6) % 7))
+    .map((midnight) => ({
+      opens: midnight + start * minuteMs,
+      closes: midnight + end * minuteMs + (end > start ? 0 : dayMs),
+    }))
+    .flatMap((local) => spansOf(local, change));
+  return Math.min(...spans.filter(({ closes }) => closes > from).map(({ opens }) => Math.max(opens, from)));
 }
 
-const modulo = (value: number, by: number): number => ((value % by) + by) % by;
-const minutesOf = (time: string): number => Number(time.slice(0, 2)) * 60 + Number(time.slice(3));
+/**
+ * When the zone's clocks show a time of this span. One that they skip entirely, as daylight saving time begins, is open
+ * when it would have been without the change.
+ */
+function spansOf({ opens, closes }: Span, { at, before, after }: ClockChange): Span[] {
+  const shown = [
+    { opens: opens - before, closes: Math.min(closes - before, at) },
+    { opens: Math.max(opens - after, at), closes: closes - after },
+  ].filter((span) => span.opens < span.closes);
+  return shown.length > 0 ? shown : [{ opens: opens - before, closes: closes - before }];
+}
 
-const daysIn = (days: string): number[] =>
-  days.split(",").flatMap((range) => {
-    const [first = 0, last = first] = range.split("-").map((name) => weekdays.indexOf(name));
-    return Array.from({ length: modulo(last - first, 7) + 1 }, (_, index) => (first + index) % 7);
-  });
+/** No zone changes its clocks twice within these few days. */
+function clockChange(zone: string, from: number, to: number): ClockChange {
+  const before = offsetAt(from, zone);
+  const after = offsetAt(to, zone);
+  let early = Math.floor(from / minuteMs);
+  let late = Math.ceil(to / minuteMs);
+  while (before !== after && late - early > 1) {
+    const middle = Math.floor((early + late) / 2);
+    if (offsetAt(middle * minuteMs, zone) === before) early = middle;
+    else late = middle;
+  }
+  return { at: late * minuteMs, before, after };
+}
 
-function minuteOfWeek(at: number, timeZone: string): number {
-  const fields = { weekday: "short", hour: "2-digit", minute: "2-digit", hourCycle: "h23" } as const;
-  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat("en-US", { timeZone, ...fields });
+function offsetAt(at: number, timeZone: string): number {
+  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat("en-US", { timeZone, timeZoneName: "longOffset" });
   formats.set(timeZone, format);
-  const parts = Object.fromEntries(format.formatToParts(at).map(({ type, value }) => [type, value]));
-  return weekdays.indexOf(parts["weekday"] ?? "") * dayMinutes + minutesOf(`${parts["hour"]}:${parts["minute"]}`);
+  const [, sign, hours = "0", minutes = "0"] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(at)) ?? [];
+  return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minuteMs;
 }
