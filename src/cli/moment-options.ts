@@ -8,7 +8,11 @@ export type MomentOptions = Pick<Moment, "revision" | "time">;
 const revisionOrLatest = (text: string): bigint | "latest" => (text === "latest" ? text : revision(text));
 
 /** The zone is required: a restore that is wrong by some hours would look like a success. */
-function time(text: string): number {
+function time(written: string): number {
+  const text = written
+    .toUpperCase()
+    .replace(/ ?(Z|UTC|GMT)$/, "Z")
+    .replace(/(?<=:\d\d(?:\.\d+)?) ?([+-]\d\d):?(\d\d)?$/, (_, hours: string, minutes = "00") => `${hours}:${minutes}`);
   const [, day] = /^(\d{4}-\d\d-\d\d)[T ]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/.exec(text) ?? [];
   const at = Date.parse(text);
   // Date.parse takes 30 February for a day in March.

@@ -26,7 +26,7 @@ it.each([
   ["expected 2 keys, found 1", [head, line("a"), '{"type":"end","keys":2}']],
   ["the same key", [line("a"), line("a")]],
   ["the lease", [line("a", '"value":"","lease":"7"')]],
-  ["one key and one value", [line("a", '"valueBase64":"?"')]],
+  ["not standard base64", [line("a", '"valueBase64":"?"')]],
   ["format 1", [head.replace(":1", ":2")]],
 ])("an invalid export is refused: %s", async (words, lines) => {
   const reading = withExportedKeys(lines, { source: "file" }, async () => undefined);
@@ -54,6 +54,8 @@ it("keys that differ or cannot be read at the end of a run are deviations", () =
 
 it("a time needs its zone and a day that exists", () => {
   expect(parseMoment("7@1970-01-01T01:01+01:00")).toEqual({ name: "7", time: 60_000 });
+  for (const time of ["1970-01-01 00:01 UTC", "1970-01-01T01:01+0100", "1970-01-01 01:01:00 +01"])
+    expect(parseMoment(`@${time}`).time).toBe(60_000);
   for (const time of ["2026-03-14T09:30:00", "2026-02-30T09:30Z"])
     expect(() => parseMoment(`@${time}`)).toThrow("zone");
 });

@@ -1,0 +1,96 @@
+/** The bytes of an export of keys → its lines. */
+import { isUtf8 } from "node:buffer";
+import { QuorateError } from "../../base/errors/errors.js";
+import { mebibyte } from "../../base/files/bounded-file.js";
+import { encodingOf, foreignForm, notUtf8 } from "../../base/files/user-text.js";
+
+/** Enough for a value of 20 MiB in which JSON escapes every byte; etcd's default limit is 1.5 MiB. */
+const longestLine = 128 * mebibyte;
+const lineFeed = 0x0a;
+
+type Chunks = AsyncIterable<Uint8Array | string>;
+
+/**
+ * Takes UTF-8, or UTF-16 with a byte order mark, with LF, CRLF or CR.
+ * @param source the name of the input
+ * @throws QuorateError E_KEYS_FILE for bytes that are not text, and for a line of more than 128 MiB
+ */
+export async function* exportLines(chunks: Chunks, source: string): AsyncGenerator<string, void> {
+  let line = 1;
+  let pieces: Buffer[] = [];
+  let length = 0;
+  const refuse = (why: string, next: string): QuorateError =>
+    new QuorateError("E_KEYS_FILE", `${source}, line ${line}: this line ${why}`, { next });
+  const finishLine = (): string => {
+    const bytes = Buffer.concat(pieces);
+    if (!isUtf8(bytes))
+      throw refuse(notUtf8, "save the file as UTF-8; write other bytes in base64, as `keyBase64` or `valueBase64`");
+    pieces = [];
+    length = 0;
+    line += 1;
+    return bytes.toString();
+  };
+  for await (const chunk of withLineFeeds(asUtf8(chunks, source))) {
+    for (let at = 0; at < chunk.length; ) {
+      const found = chunk.indexOf(lineFeed, at);
+      const end = found === -1 ? chunk.length : found;
+      pieces.push(chunk.subarray(at, end));
+      length += end - at;
+      if (length > longestLine) throw refuse("is longer than 128 MiB", "name a file of `quorate export keys`");
+      if (found !== -1) yield finishLine();
+      at = end + 1;
+    }
+  }
+  if (length > 0) yield finishLine();
+}
+
+async function* asUtf8(chunks: Chunks, source: string): AsyncGenerator<Buffer, void> {
+  let convert: ((chunk?: Buffer) => Buffer) | undefined;
+  let start = Buffer.alloc(0);
+  for await (const chunk of chunks) {
+    if (convert !== undefined) {
+      yield convert(Buffer.from(chunk));
+      continue;
+    }
+    // A pipe may deliver fewer bytes than it takes to recognize the form.
+    start = Buffer.concat([start, Buffer.from(chunk)]);
+    if (start.length < 32) continue;
+    convert = converterFor(start, source);
+    yield convert(start);
+  }
+  if (convert === undefined) {
+    convert = converterFor(start, source);
+    yield convert(start);
+  }
+  yield convert();
+}
+
+/** The converter is called without a chunk at the end of the input. */
+function converterFor(start: Buffer, source: string): (chunk?: Buffer) => Buffer {
+  const refuse = (form: string): QuorateError =>
+    new QuorateError("E_KEYS_FILE", `${source} is ${form}`, {
+      next: "supply the JSON lines of `quorate export keys` as plain UTF-8 text",
+    });
+  const form = foreignForm(start);
+  if (form !== undefined) throw refuse(form);
+  const encoding = encodingOf(start);
+  if (encoding === "utf-8") return (chunk = Buffer.alloc(0)) => chunk;
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  return (chunk) => {
+    try {
+      return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }));
+    } catch {
+      throw refuse("damaged UTF-16 text");
+    }
+  };
+}
+
+async function* withLineFeeds(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
+  let afterReturn = false;
+  for await (const chunk of chunks) {
+    if (chunk.length === 0) continue;
+    const rest: Buffer = afterReturn && chunk[0] === lineFeed ? chunk.subarray(1) : chunk;
+    afterReturn = rest.at(-1) === 0x0d;
+    yield rest.includes("\r") ? Buffer.from(rest.toString("latin1").replace(/\r\n?/g, "\n"), "latin1") : rest;
+  }
+}
