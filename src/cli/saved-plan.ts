@@ -1,16 +1,29 @@
 /** `plan --json > FILE` and `up --plan FILE`: apply only the plan that was reviewed. */
-import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { QuorateError } from "../base/errors/errors.js";
+import { mebibyte, readBounded, whyUnreadable } from "../base/files/bounded-file.js";
+import { demandText } from "../cluster-file/text/named-file.js";
 import { digestOf } from "../engine/plan/digest.js";
 import type { Plan } from "../engine/plan/plan.js";
 import type { Session } from "./session.js";
 
-/** @throws QuorateError E_NOT_CONFIRMED when the file has another plan */
+/** @throws QuorateError E_NOT_CONFIRMED when the file has another plan, E_USAGE when it cannot be read */
 export async function demandSavedPlan({ terminal }: Session, path: string, plan: Plan): Promise<void> {
-  const text = await readFile(resolve(terminal.cwd, path), "utf8");
+  const text = demandText(readPlan(terminal.cwd, path), path, "E_USAGE");
   if (text.includes(digestOf(plan))) return;
   throw new QuorateError("E_NOT_CONFIRMED", `this is not the plan in ${path}; nothing was changed`, {
     next: "review the new plan: `quorate plan`",
   });
+}
+
+function readPlan(cwd: string, path: string): Buffer {
+  try {
+    return readBounded(resolve(cwd, path), 64 * mebibyte);
+  } catch (cause) {
+    throw new QuorateError("E_USAGE", `the plan in ${path} cannot be read (${whyUnreadable(cause)})`, {
+      where: path,
+      next: "name a file with the output of `quorate plan --json`",
+      cause,
+    });
+  }
 }

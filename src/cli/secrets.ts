@@ -2,11 +2,12 @@
  * Passwords and passphrases. They come from a file or file descriptor that a flag or the environment names, or are
  * typed without echo; never from a command line, where every user of the machine could read them.
  */
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Command } from "commander";
 import { adviceWord } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
+import { readSecretLine } from "../base/files/secret-file.js";
 import { Secret } from "../adapters/pki/secret.js";
 import { ask, withQuestions } from "./ask.js";
 import type { Session } from "./session.js";
@@ -114,7 +115,10 @@ function readSecret(session: Session, path: string): Secret {
     const stat = statSync(file);
     if (stat.isFile() && (stat.mode & 0o077) !== 0)
       session.warn(`${path} holds a secret, and others on this machine can read it: chmod 600 ${adviceWord(path)}`);
-    return new Secret(readFileSync(file, "utf8").split("\n")[0]?.replace(/\r$/, "") ?? "");
+    const { text, flaw } = readSecretLine(file);
+    if (flaw !== undefined)
+      session.warn(`${path} ${flaw}, so its secret is not what you would type; keep the file if it encrypted anything`);
+    return new Secret(text);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new QuorateError("E_USAGE", `the secret in ${path} cannot be read: ${reason}`, {

@@ -2,10 +2,12 @@
 import { LineCounter, parseDocument } from "yaml";
 import * as z from "zod/mini";
 import { QuorateError } from "../../base/errors/errors.js";
+import { withLineFeeds } from "../../base/files/user-text.js";
 import { isLoopback, parseCertificateName } from "../../cluster-file/address.js";
 import { pathText, type YamlPath } from "../../cluster-file/problem.js";
 import type { KeyAlgorithm, TlsSpec } from "../../cluster-file/spec.js";
 import { positionOf } from "../../cluster-file/text/positions.js";
+import { aliasTargets } from "../../cluster-file/text/references.js";
 
 /** The text of a file, and its path for messages. */
 export interface JsonFile {
@@ -128,19 +130,39 @@ export function fromCfssl(input: CfsslInput): { tls: CfsslTls; problems: readonl
 function read<T>(file: JsonFile | undefined, shape: z.ZodMiniType<T>, problems: QuorateError[]): T | undefined {
   if (file === undefined) return undefined;
   const lines = new LineCounter();
-  const document = parseDocument(file.text, { lineCounter: lines, prettyErrors: false, uniqueKeys: false });
+  const document = parseDocument(withLineFeeds(file.text), { lineCounter: lines, prettyErrors: false, uniqueKeys: false });
   const [broken] = document.errors;
   if (broken !== undefined) {
     const { line, col: column } = lines.linePos(broken.pos[0]);
     problems.push(problem(file, "is not valid JSON", { line, column, expected: "JSON", cause: broken }));
     return undefined;
   }
-  const parsed = shape.safeParse(document.toJS(), { error: z.locales.en().localeError });
+  const [alias] = aliasTargets(document).keys();
+  if (alias !== undefined) {
+    const { line, col: column } = lines.linePos(alias.range?.[0] ?? 0);
+    problems.push(problem(file, "is not valid JSON: a text that begins with * needs quotes", { line, column }));
+    return undefined;
+  }
+  const parsed = shape.safeParse(withUsualCase(document.toJS()), { error: z.locales.en().localeError });
   for (const { path, message } of parsed.error?.issues ?? [])
     problems.push(
       problem(file, `${pathText(path as YamlPath)} ${message}`.trim(), positionOf(document, lines, path as YamlPath)),
     );
   return parsed.data;
+}
+
+const fields: readonly string[] = "key algo size names hosts ca expiry signing default profiles C ST L O OU".split(" ");
+
+/** cfssl takes the names of its fields in any case. @param areNames the keys are names of profiles */
+function withUsualCase(value: unknown, areNames = false): unknown {
+  if (Array.isArray(value)) return value.map((item) => withUsualCase(item));
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([written, inner]) => {
+      const field = areNames ? undefined : fields.find((each) => each.toLowerCase() === written.toLowerCase());
+      return [field ?? written, withUsualCase(inner, field === "profiles")];
+    }),
+  );
 }
 
 const problem = (file: JsonFile, message: string, details: object): QuorateError =>

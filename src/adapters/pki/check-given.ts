@@ -39,8 +39,8 @@ export async function checkLeaf(
   const problems: QuorateError[] = [];
   const { pem: cert, certificates } = await readCertificates(pair.cert, problems);
   await collect(problems, () => demandPrivate(pair.key, "leaf"));
-  const keyText = (await collect(problems, () => readKeyFile(pair.key))) ?? "";
-  const key = keyText === "" ? undefined : await collect(problems, () => plainKey(keyText, pair.key));
+  const keyText = await collect(problems, () => readKeyFile(pair.key));
+  const key = keyText === undefined ? undefined : await collect(problems, () => plainKey(keyText, pair.key));
   const [leaf, ...between] = certificates;
   if (leaf !== undefined) {
     if (key !== undefined && !leaf.checkPrivateKey(key)) problems.push(mismatch(pair.key, pair.cert));

@@ -1,16 +1,23 @@
 /** Reads private keys from files that quorate, cfssl (SEC1, PKCS#1) or other tools wrote. */
 import { createPrivateKey, type KeyObject } from "node:crypto";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { readBounded } from "../../base/files/bounded-file.js";
 import { decryptKey, isEncrypted } from "./encrypted-key.js";
 import { firstLabel } from "./pem.js";
 import { revealed, type AskPassphrase } from "./secret.js";
-import { decodePem, unreadable } from "./supplied-pem.js";
+import { demandPem, largestPemFile, unreadable } from "./supplied-pem.js";
 
-/** @throws QuorateError E_TLS_FILE */
-export function readTlsFile(path: string): Promise<string> {
-  return readFile(path).then(decodePem, (cause: unknown) => unreadable(path, cause));
+/** @throws QuorateError E_TLS_FILE; E_PEM for another form, such as DER */
+export async function readTlsFile(path: string): Promise<string> {
+  let bytes: Buffer;
+  try {
+    bytes = readBounded(path, largestPemFile);
+  } catch (cause) {
+    return unreadable(path, cause);
+  }
+  return demandPem(bytes, path);
 }
 
 /**

@@ -2,9 +2,14 @@
  * The only way in for PEM that quorate did not write. It is parsed and written anew, so that nothing else in the file
  * travels with it: a key beside a certificate, a second key, or a byte order mark, which etcd cannot read.
  */
-import { readFileSync } from "node:fs";
 import { QuorateError } from "../../base/errors/errors.js";
+import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
+import { encodingOf, withLineFeeds } from "../../base/files/user-text.js";
+import { refuseOtherForm } from "./other-forms.js";
 import { joinPem } from "./pem.js";
+
+/** In bytes. A bundle of all public roots has a quarter of a MiB. */
+export const largestPemFile: number = 16 * mebibyte;
 
 const keyLabel = /-----BEGIN [A-Za-z0-9 ]*PRIVATE KEY-----/g;
 
@@ -12,11 +17,14 @@ export const countKeys = (text: string): number => text.match(keyLabel)?.length 
 
 /** The text of a PEM file, also as Windows saves it, with plain line ends and without byte order marks. */
 export function decodePem(bytes: Buffer): string {
-  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
-  return bytes
-    .toString(isUtf16 ? "utf16le" : "utf8")
-    .replaceAll("\uFEFF", "")
-    .replace(/\r\n?/g, "\n");
+  return withLineFeeds(new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll("\uFEFF", ""));
+}
+
+/** Like `decodePem`. @throws QuorateError E_PEM for DER, PKCS#12, base64 and other forms that it recognizes */
+export function demandPem(bytes: Buffer, path: string): string {
+  const text = decodePem(bytes);
+  refuseOtherForm(bytes, text, path);
+  return text;
 }
 
 /** The certificates of a text, and nothing else. @throws QuorateError E_PEM when it has none, or an unreadable one */
@@ -36,13 +44,13 @@ export const withoutStrayContent = (text: string, where: string): string =>
  */
 export function readCertificateFile(path: string): string | undefined {
   const bytes = readBytes(path);
-  return bytes && certificatesOnly(decodePem(bytes), path);
+  return bytes && certificatesOnly(demandPem(bytes, path), path);
 }
 
 /** @returns undefined when the file does not exist @throws QuorateError E_TLS_FILE */
 export function readBytes(path: string): Buffer | undefined {
   try {
-    return readFileSync(path);
+    return readBounded(path, largestPemFile);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === "ENOENT") return undefined;
     return unreadable(path, cause);
@@ -51,6 +59,6 @@ export function readBytes(path: string): Buffer | undefined {
 
 /** @throws QuorateError E_TLS_FILE */
 export function unreadable(path: string, cause: unknown): never {
-  const found = cause instanceof Error && "code" in cause ? String(cause.code) : String(cause);
+  const found = whyUnreadable(cause);
   throw new QuorateError("E_TLS_FILE", `${path}: cannot be read (${found})`, { where: path, found, cause });
 }

@@ -3,11 +3,12 @@
  * salted digest is kept: it shows whether the source has changed, and does not reveal the password.
  */
 import { randomBytes, timingSafeEqual } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeRecordsFolder } from "../../base/files/durable-file.js";
 import { readRecordFile } from "../../base/files/record-file.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { whyUnreadable } from "../../base/files/bounded-file.js";
+import { readSecretLine, type SecretLine } from "../../base/files/secret-file.js";
 import type { PasswordSource } from "../../cluster-file/auth-spec.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Passwords } from "./passwords.js";
@@ -112,11 +113,15 @@ function fit(user: string, where: string, text: string | undefined): Secret {
 }
 
 async function firstLine(user: string, path: string): Promise<string> {
+  let line: SecretLine;
   try {
-    return (await readFile(path, "utf8")).split("\n")[0]?.replace(/\r$/, "") ?? "";
+    line = readSecretLine(path);
   } catch (cause) {
-    throw unusable(user, `the file cannot be read (${(cause as NodeJS.ErrnoException).code ?? "unknown"})`, path);
+    throw unusable(user, `the file cannot be read (${whyUnreadable(cause)})`, path);
   }
+  // etcd would get other bytes than a client that reads the same file sends.
+  if (!line.isExact) throw unusable(user, `the file ${line.flaw}; save it as UTF-8`, path);
+  return line.text;
 }
 
 /** Slow on purpose: each guess takes tens of milliseconds. */

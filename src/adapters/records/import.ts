@@ -1,10 +1,12 @@
 /** Import an operator's records of one cluster from an encrypted file. */
-import { lstat, mkdir, readdir, readFile, rename, rm, symlink } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { lstat, mkdir, readdir, rename, rm, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { makeRecordsFolder, replaceFile, syncFolder, temporaryName, writeNew } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { parseSpec } from "../../cluster-file/load.js";
+import { parseSpec, readNamed } from "../../cluster-file/load.js";
+import { decodeText } from "../../cluster-file/text/document.js";
 import { parseBundle, type RecordsBundle } from "./bundle.js";
 import { unseal, type Key } from "./seal.js";
 
@@ -37,7 +39,7 @@ export interface Imported {
 export async function importRecords(options: ImportOptions): Promise<Imported> {
   const { where, clusterFile, cwd, env } = options;
   const bundle = parseBundle(await unseal(options.content, where, options.key), where);
-  const here = await ifThere(readFile(clusterFile, "utf8"));
+  const here = existsSync(clusterFile) ? readClusterText(cwd, clusterFile) : undefined;
   const spec = parseSpec(here ?? bundle.clusterFile, { file: clusterFile, cwd, env });
   if (spec.name !== bundle.cluster)
     throw new QuorateError("E_STATE_FILE", `${where} belongs to a different cluster than ${clusterFile}`, {
@@ -53,9 +55,11 @@ export async function importRecords(options: ImportOptions): Promise<Imported> {
   return {
     ...{ cluster, exportedAt, exportedBy, stateDir, movedTo, hasCaKey },
     wroteClusterFile: here === undefined,
-    clusterFileDiffers: here !== undefined && here !== bundle.clusterFile,
+    clusterFileDiffers: here !== undefined && here !== bundle.clusterFile.replace(/^\uFEFF/, ""),
   };
 }
+
+const readClusterText = (cwd: string, file: string): string => decodeText(readNamed(cwd, file), file);
 
 /**
  * Put the records on this machine, completely or not at all.

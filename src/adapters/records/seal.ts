@@ -1,6 +1,7 @@
 /** Encrypt and decrypt text in the age v1 format, so that `age --decrypt` opens the file without quorate. */
 import type { Decrypter, Encrypter } from "age-encryption";
 import { QuorateError } from "../../base/errors/errors.js";
+import { encodingOf, withLineFeeds } from "../../base/files/user-text.js";
 import { revealed, type Secret } from "../pki/secret.js";
 
 /** Who can open the file: the recipients, or anyone with the passphrase. age does not allow both. */
@@ -34,12 +35,31 @@ export async function encrypterFor(lock: Lock): Promise<Encrypter> {
   return encrypter;
 }
 
-/** @throws QuorateError E_USAGE for an empty passphrase; Error for a bad identity */
+/** @throws QuorateError E_USAGE for an empty passphrase or a bad identity */
 export async function decrypterFor(key: Key): Promise<Decrypter> {
   const decrypter = new (await import("age-encryption")).Decrypter();
   if ("passphrase" in key) decrypter.addPassphrase(revealed(key.passphrase) ?? emptyPassphrase());
-  else for (const identity of identitiesIn(key.identities)) decrypter.addIdentity(identity);
+  else for (const identity of identitiesIn(key.identities)) addIdentity(decrypter, identity);
   return decrypter;
+}
+
+/** The library's own error is dropped, since it may quote the identity. */
+function addIdentity(decrypter: Decrypter, line: string): void {
+  try {
+    decrypter.addIdentity(line);
+  } catch {
+    throw new QuorateError("E_USAGE", `the identity file ${whyNoIdentity(line)}`, {
+      next: "name a file with a line that begins with AGE-SECRET-KEY-, as `age-keygen` writes it",
+    });
+  }
+}
+
+function whyNoIdentity(line: string): string {
+  if (line.startsWith("age1")) return "has a recipient, which is the public half of an identity";
+  if (/^(-----BEGIN AGE|age-encryption\.org)/.test(line)) return "is itself encrypted";
+  if (/^(-----BEGIN |ssh-)/.test(line)) return "has an SSH or PEM key";
+  if (line.startsWith("AGE-PLUGIN-")) return "needs a plugin of age, and quorate runs none";
+  return "has a line that is not a complete age identity";
 }
 
 /**
@@ -49,7 +69,7 @@ export async function decrypterFor(key: Key): Promise<Decrypter> {
  */
 export async function unseal(content: Uint8Array, where: string, key: Key): Promise<string> {
   const { armor } = await import("age-encryption");
-  const file = isArmored(content) ? armorOf(() => armor.decode(Buffer.from(content).toString("utf8")), where) : content;
+  const file = isArmored(content) ? armorOf(() => armor.decode(withLineFeeds(textOf(content))), where) : content;
   const decrypter = await decrypterFor(key);
   try {
     return await decrypter.decrypt(file, "text");
@@ -63,7 +83,9 @@ export async function unseal(content: Uint8Array, where: string, key: Key): Prom
 }
 
 const isArmored = (content: Uint8Array): boolean =>
-  Buffer.from(content.subarray(0, 64)).toString("latin1").trimStart().startsWith("-----BEGIN AGE");
+  textOf(content.subarray(0, 256)).trimStart().startsWith("-----BEGIN AGE");
+
+const textOf = (content: Uint8Array): string => new TextDecoder(encodingOf(content)).decode(content);
 
 function armorOf(decode: () => Uint8Array, where: string): Uint8Array {
   try {
@@ -77,7 +99,7 @@ function armorOf(decode: () => Uint8Array, where: string): Uint8Array {
 const identitiesIn = (texts: readonly string[]): string[] =>
   texts.flatMap((text) =>
     text
-      .split("\n")
+      .split(/[\r\n]/)
       .map((line) => line.trim())
       .filter((line) => line !== "" && !line.startsWith("#")),
   );

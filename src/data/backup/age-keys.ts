@@ -1,10 +1,11 @@
 /** The headers of age files, by the age library. */
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { readSecretLine } from "../../base/files/secret-file.js";
 import { Secret } from "../../adapters/pki/secret.js";
 import { decrypterFor, encrypterFor, type Key, type Lock } from "../../adapters/records/seal.js";
 import { headerLength } from "./age-payload.js";
-import { readKeyFile } from "./signing-key.js";
+import { readKeyFile, unreadableKey } from "./signing-key.js";
 import type { Envelope, Keyring, StoreOptions } from "./store.js";
 
 /** File keys that stay in memory, so that a machine without an identity can prove what it has just written. */
@@ -21,7 +22,7 @@ export function ageKeys(settings: BackupSpec, options: StoreOptions): Pick<Keyri
     return envelope;
   };
   async function passphrase(): Promise<Secret> {
-    if (passphraseFile !== undefined) return new Secret((await readKeyFile(passphraseFile)).split(/\r?\n/)[0] ?? "");
+    if (passphraseFile !== undefined) return readPassphrase(passphraseFile);
     if (options.passphrase !== undefined) return (typed ??= options.passphrase());
     throw new QuorateError("E_BACKUP_KEY", "the backup is encrypted with a passphrase, and none was supplied");
   }
@@ -45,6 +46,14 @@ export function ageKeys(settings: BackupSpec, options: StoreOptions): Pick<Keyri
   };
 }
 
+function readPassphrase(path: string): Secret {
+  try {
+    return new Secret(readSecretLine(path).text);
+  } catch (cause) {
+    throw unreadableKey(path, cause);
+  }
+}
+
 /** The library encrypts an empty file, of which only the header is used. */
 async function envelopeFor(lock: Lock): Promise<Envelope> {
   const encrypter = await encrypterFor(lock);
@@ -63,7 +72,8 @@ async function envelopeFor(lock: Lock): Promise<Envelope> {
 async function opened(header: Buffer, key: Key): Promise<Uint8Array> {
   try {
     return await (await decrypterFor(key)).decryptHeader(header);
-  } catch {
+  } catch (cause) {
+    if (cause instanceof QuorateError) throw new QuorateError("E_BACKUP_KEY", cause.message, { next: cause.next });
     // The library's own message may quote a mistyped identity.
     const what = "passphrase" in key ? "passphrase" : "age identity";
     throw new QuorateError("E_BACKUP_KEY", `the ${what} does not decrypt this backup`);

@@ -1,24 +1,32 @@
 /** The operator's Ed25519 key. It is outside `pki`, since it must outlive the cluster that `destroy` removes. */
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { existsSync } from "node:fs";
-import { readdir, readFile } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
 import { digestOf } from "../../base/files/digest.js";
 import { makeRecordsFolder } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { makeFolder, writeOnce } from "../../adapters/pki/files.js";
 import { keyPem } from "../../adapters/pki/keys.js";
+import { decodePem } from "../../adapters/pki/supplied-pem.js";
 import type { Keyring } from "./store.js";
 
 export const signingKeyPath = (stateDir: string): string => join(stateDir, "signing", "key.pem");
 const publicPem = (key: KeyObject): string => key.export({ type: "spki", format: "pem" }).toString();
 
-/** @throws QuorateError E_BACKUP_KEY */
-export const readKeyFile = (path: string): Promise<string> =>
-  readFile(path, "utf8").catch((cause: NodeJS.ErrnoException) => {
-    throw new QuorateError("E_BACKUP_KEY", `${path} cannot be read (${cause.code})`, { cause });
-  });
+/** The text of a signing key or an age identity. @throws QuorateError E_BACKUP_KEY */
+export async function readKeyFile(path: string): Promise<string> {
+  try {
+    return decodePem(readBounded(path, mebibyte));
+  } catch (cause) {
+    throw unreadableKey(path, cause);
+  }
+}
+
+export const unreadableKey = (path: string, cause: unknown): QuorateError =>
+  new QuorateError("E_BACKUP_KEY", `${path} cannot be read (${whyUnreadable(cause)})`, { cause });
 
 async function keyIn(path: string, kind: "public" | "private"): Promise<KeyObject> {
   const reading = Promise.resolve(await readKeyFile(path));
