@@ -1,8 +1,8 @@
 /** `quorate import keys FILE`: write the keys of `quorate export keys` into the running cluster. */
 import { createReadStream } from "node:fs";
 import { resolve } from "node:path";
-import { createInterface } from "node:readline";
 import { QuorateError } from "../../base/errors/errors.js";
+import { exportLines } from "../../data/keys/export-lines.js";
 import { withExportedKeys } from "../../data/keys/read-export.js";
 import type { Session } from "../session.js";
 import { writeKeys, type WriteOptions } from "./write.js";
@@ -15,10 +15,10 @@ export async function run(session: Session, [file = "-"]: readonly string[], opt
   const { terminal } = session;
   if (file === "-" && terminal.interactive)
     throw new QuorateError("E_USAGE", "name a file, or send it to standard input");
-  // readline drops lines that arrive before the loop over it begins, so the input is opened only then.
-  async function* lines(): AsyncGenerator<string> {
-    yield* createInterface({ input: file === "-" ? terminal.in : createReadStream(resolve(terminal.cwd, file)) });
-  }
   const source = file === "-" ? "standard input" : file;
+  // A stream's error is uncaught until the loop over it begins, so the file is opened only then.
+  async function* lines(): AsyncGenerator<string> {
+    yield* exportLines(file === "-" ? terminal.in : createReadStream(resolve(terminal.cwd, file)), source);
+  }
   return withExportedKeys(lines(), { source, partial: options.partial }, (keys) => writeKeys(session, keys, options));
 }

@@ -1,8 +1,7 @@
 /** `quorate state import FILE`. */
-import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { importRecords } from "../../adapters/records/import.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { readIdentityFile, readStateFile } from "../../adapters/records/state-file.js";
 import { secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 
@@ -13,10 +12,8 @@ interface ImportOptions extends SecretOptions {
 
 export async function run(session: Session, [file = ""]: readonly string[], options: ImportOptions): Promise<number> {
   const { cwd, env } = session.terminal;
-  const content = await readNamed(cwd, file, "E_STATE_FILE", file);
-  const identities = await Promise.all(
-    (options.identity ?? []).map(async (path) => `${await readNamed(cwd, path, "E_USAGE", `--identity ${path}`)}`),
-  );
+  const content = readStateFile(resolve(cwd, file), file);
+  const identities = (options.identity ?? []).map((path) => readIdentityFile(resolve(cwd, path), path));
   const key =
     identities.length > 0
       ? { identities }
@@ -42,8 +39,3 @@ export async function run(session: Session, [file = ""]: readonly string[], opti
   session.print("Run `quorate plan` to compare with the hosts.");
   return exit.done;
 }
-
-const readNamed = (cwd: string, path: string, code: ErrorCode, what: string): Promise<Buffer> =>
-  readFile(resolve(cwd, path)).catch((cause: NodeJS.ErrnoException) => {
-    throw new QuorateError(code, `${what} cannot be read (${cause.code ?? "unknown"})`, { where: path, cause });
-  });
