@@ -35,16 +35,19 @@ export function readEnvironment(variables: TutorialEnvironment, where: string): 
   };
   const ips = words(variables.NODE_IPS);
   const nodes = words(variables.ETCD_NODES).flatMap((entry) => node(entry, report));
-  const endpoints = words(variables.ETCD_ENDPOINTS).flatMap((entry) =>
-    url("ETCD_ENDPOINTS", entry, report),
-  );
+  const endpoints = words(variables.ETCD_ENDPOINTS).flatMap((entry) => url("ETCD_ENDPOINTS", entry, report));
   if (nodes.length === 0 && ips.length === 0 && problems.length === 0) return undefined;
   for (const ip of ips)
     if (parseAddress(ip).kind === "wrong")
       report("NODE_IPS", `${ip} is not an address`, ip, "IP addresses with spaces between");
   const names = words(variables.NODE_NAMES);
   if (nodes.length === 0 && names.length > 0 && names.length !== ips.length)
-    report("NODE_NAMES", `has ${names.length} names for ${ips.length} addresses`, names.join(" "), "one name for each of NODE_IPS");
+    report(
+      "NODE_NAMES",
+      `has ${names.length} names for ${ips.length} addresses`,
+      names.join(" "),
+      "one name for each of NODE_IPS",
+    );
   const members =
     nodes.length > 0
       ? nodes.map(({ name, host, port }) => member(name, host, port, endpoints))

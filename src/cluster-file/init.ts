@@ -3,7 +3,13 @@ import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { withoutTagPrefix } from "../base/versions/versions.js";
 import { isLoopback } from "./address.js";
 import type { Draft, DraftMember } from "./draft.js";
-import { readEnvironment, readVariables, settingsOf, type PartialDraft, type TutorialEnvironment } from "./environment.js";
+import {
+  readEnvironment,
+  readVariables,
+  settingsOf,
+  type PartialDraft,
+  type TutorialEnvironment,
+} from "./environment.js";
 import { parseEnvironmentFile } from "./environment-file.js";
 import { localPorts, localSlots } from "./resolve/member.js";
 import { createServer } from "node:net";

@@ -9,7 +9,14 @@ import type { Spec } from "./spec.js";
 import { fileContextOf, type ReadOptions } from "./file-context.js";
 import { valuelessWarnings } from "./rules/valueless.js";
 import { readNamed } from "./text/named-file.js";
-import { decodeText, mostProblems, readDocument, type ClusterDocument, plainValue, type Plain } from "./text/document.js";
+import {
+  decodeText,
+  mostProblems,
+  readDocument,
+  type ClusterDocument,
+  plainValue,
+  type Plain,
+} from "./text/document.js";
 import { positionOf } from "./text/positions.js";
 import type { ClusterFile } from "./shape/schema.js";
 

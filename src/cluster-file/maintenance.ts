@@ -12,9 +12,14 @@ export interface MaintenanceSpec {
 
 export const maintenanceShape = z.strictObject({
   window: optional(
-    z.string().check(z.regex(windowPattern, "days and times, for example Sat,Sun 02:00-04:00 or Mon-Fri 23:00-01:00"),
-      z.refine((written) => !mayEndInAfternoon(written), "an end with two digits, such as 05:00 or 17:00: this could be either"),
-      z.overwrite(windowText)),
+    z.string().check(
+      z.regex(windowPattern, "days and times, for example Sat,Sun 02:00-04:00 or Mon-Fri 23:00-01:00"),
+      z.refine(
+        (written) => !mayEndInAfternoon(written),
+        "an end with two digits, such as 05:00 or 17:00: this could be either",
+      ),
+      z.overwrite(windowText),
+    ),
     "When scheduled drills and renewals may start, for example `Sat,Sun 02:00-04:00`. Default: at any time.",
   ),
   zone: optional(

@@ -18,7 +18,8 @@ export interface Assignment {
 /** Groups: the text in single quotes, and the text in double quotes. */
 export const wordPart: string = String.raw`'([^']*)'|"((?:[^"\\]|\\[^])*)"|(?:[^\s'"\\;&|<>()]|\\[^])+`;
 
-const start = /[ \t]*(?:(?:export|readonly|declare|typeset)(?:[ \t]+-\w+)*[ \t]+)?([A-Za-z_]\w*)(\[\w*\]|[ \t]+)?(\+?)=/y;
+const start =
+  /[ \t]*(?:(?:export|readonly|declare|typeset)(?:[ \t]+-\w+)*[ \t]+)?([A-Za-z_]\w*)(\[\w*\]|[ \t]+)?(\+?)=/y;
 const part = new RegExp(wordPart, "y");
 const gapInArray = /(?:\s|\\\n|#.*)*/y;
 const separator = /(?:[ \t]|\\\n)*(?:;[ \t]*)?/y;
@@ -29,7 +30,7 @@ export function assignmentsIn(script: string): Map<string, Assignment[]> {
   const text = withLineFeeds(script.replace(/^\uFEFF/, ""));
   const all = new Map<string, Assignment[]>();
   let line = 1;
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const found = assignmentAt(text, at, line);
     if (found !== undefined) {
       const earlier = all.get(found.assignment.name) ?? [];
@@ -55,7 +56,8 @@ function assignmentAt(
   const isArray = text[from] === "(";
   const value = isArray ? arrayAt(text, from) : wordAt(text, from);
   const end = value && after(separator, text, value.end);
-  const isWhole = odd === undefined && end !== undefined && (matchAt(endOfLine, text, end) ?? matchAt(start, text, end));
+  const isWhole =
+    odd === undefined && end !== undefined && (matchAt(endOfLine, text, end) ?? matchAt(start, text, end));
   const assignment: Assignment = {
     name,
     words: isWhole ? value?.words : undefined,

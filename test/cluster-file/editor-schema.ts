@@ -25,7 +25,10 @@ export function forEditors(schema: JsonSchema): JsonSchema {
 function singleValue(schema: JsonSchema): JsonSchema {
   const { description, ...choices } = schema;
   if (schema.enum !== undefined || schema.const !== undefined)
-    return { ...(description !== undefined && { description }), anyOf: [choices, { type: "string", pattern: variable }] };
+    return {
+      ...(description !== undefined && { description }),
+      anyOf: [choices, { type: "string", pattern: variable }],
+    };
   if (schema.pattern === undefined) return schema;
   const pattern = new RegExp(schema.pattern, "u");
   const types = [

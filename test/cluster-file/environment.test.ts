@@ -67,17 +67,25 @@ test.each([
   expect(values(text, ["X"])).toEqual({ X: value });
 });
 
-test.each(["X=$(hostname)", "X=`hostname`", "X=${Y:-z}", 'X="$(hostname -i)"', "X=a && b", "X=(a $(b))", "X=(a", "X[1]=a", "X = a", 'X="open'])(
-  "refuses %j, which needs a shell, and names its line",
-  (text) => {
-    expect(() => parseEnvironmentFile(`# first\n${text}\n`, "environment.sh", ["X"])).toThrow(
-      expect.objectContaining({
-        code: "E_ENVIRONMENT",
-        details: expect.objectContaining({ where: "environment.sh", line: 2 }) as object,
-      }) as Error,
-    );
-  },
-);
+test.each([
+  "X=$(hostname)",
+  "X=`hostname`",
+  "X=${Y:-z}",
+  'X="$(hostname -i)"',
+  "X=a && b",
+  "X=(a $(b))",
+  "X=(a",
+  "X[1]=a",
+  "X = a",
+  'X="open',
+])("refuses %j, which needs a shell, and names its line", (text) => {
+  expect(() => parseEnvironmentFile(`# first\n${text}\n`, "environment.sh", ["X"])).toThrow(
+    expect.objectContaining({
+      code: "E_ENVIRONMENT",
+      details: expect.objectContaining({ where: "environment.sh", line: 2 }) as object,
+    }) as Error,
+  );
+});
 
 test("refuses a value that doubles with every line", () => {
   expect(() => values(`X=a\n${"X=$X$X\n".repeat(60)}`, ["X"])).toThrow("unfolds to more than 65536 characters");

@@ -19,7 +19,5 @@ test("the JSON Schema for editors is current", () =>
 
 test("the reference page of the cluster file is current", () => {
   const example = readFileSync(new URL("../../examples/cluster.yaml", import.meta.url), "utf8");
-  return expect(clusterFileReference(shape, example)).toMatchFileSnapshot(
-    "../../docs/reference/cluster-file.md",
-  );
+  return expect(clusterFileReference(shape, example)).toMatchFileSnapshot("../../docs/reference/cluster-file.md");
 });

@@ -110,7 +110,8 @@ const describe = (field: JsonSchema): { description?: string } =>
   field.description === undefined ? {} : { description: field.description };
 
 function kindOf(field: JsonSchema): string {
-  if (field.enum !== undefined) return [...new Set(field.enum.map((value) => `\`${String(value).toLowerCase()}\``))].join(", ");
+  if (field.enum !== undefined)
+    return [...new Set(field.enum.map((value) => `\`${String(value).toLowerCase()}\``))].join(", ");
   if (field.const !== undefined) return `\`${field.const}\``;
   const [list, alone] = field.anyOf ?? [];
   if (list?.items !== undefined && alone?.type !== "object") return kindOf(list);

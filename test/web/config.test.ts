@@ -38,7 +38,9 @@ it("reports every problem of the file with its line", async () => {
 
 it("refuses a user without a role", async () => {
   const reading = read("users:\n  ann: operator\n  bob:\n");
-  await expect(reading).rejects.toMatchObject({ problems: [{ message: "the user bob has no role", details: { line: 3 } }] });
+  await expect(reading).rejects.toMatchObject({
+    problems: [{ message: "the user bob has no role", details: { line: 3 } }],
+  });
 });
 
 it("takes one value in place of a list, and a port on every address", async () => {

@@ -130,7 +130,11 @@ export function fromCfssl(input: CfsslInput): { tls: CfsslTls; problems: readonl
 function read<T>(file: JsonFile | undefined, shape: z.ZodMiniType<T>, problems: QuorateError[]): T | undefined {
   if (file === undefined) return undefined;
   const lines = new LineCounter();
-  const document = parseDocument(withLineFeeds(file.text), { lineCounter: lines, prettyErrors: false, uniqueKeys: false });
+  const document = parseDocument(withLineFeeds(file.text), {
+    lineCounter: lines,
+    prettyErrors: false,
+    uniqueKeys: false,
+  });
   const [broken] = document.errors;
   if (broken !== undefined) {
     const { line, col: column } = lines.linePos(broken.pos[0]);

@@ -50,7 +50,7 @@ function withOpenFile(path: string, read: (descriptor: number) => Buffer): Buffe
 function readUpTo(descriptor: number, count: number): Buffer {
   const chunks: Buffer[] = [];
   const buffer = Buffer.allocUnsafe(Math.min(count, 1 << 16));
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     const length = readSync(descriptor, buffer, 0, Math.min(left, buffer.length), null);
     if (length === 0) break;
     chunks.push(Buffer.from(buffer.subarray(0, length)));

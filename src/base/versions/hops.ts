@@ -4,7 +4,15 @@
  */
 import { hazardNamed, hazardsOf, refusalOf, type Hazard } from "./hazards.js";
 import { choose } from "./policy.js";
-import { compareVersions, isExactVersion, lineOf, minorsApart, oldestFirst, parseVersion, withoutTagPrefix } from "./versions.js";
+import {
+  compareVersions,
+  isExactVersion,
+  lineOf,
+  minorsApart,
+  oldestFirst,
+  parseVersion,
+  withoutTagPrefix,
+} from "./versions.js";
 
 export interface HopOptions {
   /** Ids of hazards that the operator accepts: `etcd.accept`. */

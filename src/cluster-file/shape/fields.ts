@@ -1,7 +1,14 @@
 /** Builds the single values of the schema from their forms. */
 import * as z from "zod/mini";
 import { withoutTagPrefix } from "../../base/versions/versions.js";
-import { durationPattern, expectedDuration, expectedSize, parseDuration, parseSize, sizePattern } from "../quantities.js";
+import {
+  durationPattern,
+  expectedDuration,
+  expectedSize,
+  parseDuration,
+  parseSize,
+  sizePattern,
+} from "../quantities.js";
 import { flagPattern, parseFlag } from "../text/spelling.js";
 
 /** A required value. */
@@ -68,7 +75,12 @@ const forms = {
   text: { pattern: /^\P{Cc}+$/u, expected: "one line of text" },
   name: { pattern: /^\S+$/, expected: "a name", also: ["number"] },
   address: { pattern: /^\P{Cc}+$/u, expected: "an IP address or a host name" },
-  version: { pattern: /^\P{Cc}+$/u, expected: "an exact version, for example 3.5.30", also: ["number"], usual: withoutTagPrefix },
+  version: {
+    pattern: /^\P{Cc}+$/u,
+    expected: "an exact version, for example 3.5.30",
+    also: ["number"],
+    usual: withoutTagPrefix,
+  },
   port: { pattern: /^-?\d{1,9}$/, expected: "a port number", also: ["integer"] },
   count: { pattern: /^\d{1,9}$/, expected: "a whole number", also: ["integer"] },
   share: {
@@ -76,9 +88,23 @@ const forms = {
     expected: "a share between 0 and 1, for example 0.33 or 33%",
     also: ["number"],
   },
-  flag: { pattern: flagPattern, expected: "true or false", also: ["boolean"], usual: (written) => parseFlag(written) ?? written },
-  duration: { pattern: durationPattern, expected: expectedDuration, fits: (written) => parseDuration(written) !== undefined },
-  size: { pattern: sizePattern, expected: expectedSize, also: ["integer"], fits: (written) => parseSize(written) !== undefined },
+  flag: {
+    pattern: flagPattern,
+    expected: "true or false",
+    also: ["boolean"],
+    usual: (written) => parseFlag(written) ?? written,
+  },
+  duration: {
+    pattern: durationPattern,
+    expected: expectedDuration,
+    fits: (written) => parseDuration(written) !== undefined,
+  },
+  size: {
+    pattern: sizePattern,
+    expected: expectedSize,
+    also: ["integer"],
+    fits: (written) => parseSize(written) !== undefined,
+  },
   path: { pattern: /^\P{Cc}+$/u, expected: "a path" },
   url: { pattern: /^[^\s\p{Cc}]+$/u, expected: "a URL or an IP address" },
   cidr: { pattern: /^[0-9a-fA-F.:]+\/\d{1,3}$/, expected: "an address range, for example 172.30.0.0/16" },

@@ -1,5 +1,7 @@
 /** Text of a cluster file → YAML nodes with positions. Numbers stay text, so 3.10 does not become 3.1. */
 import {
+  CST,
+  Lexer,
   LineCounter,
   parseDocument,
   type Document,
@@ -41,6 +43,8 @@ export function decodeText(bytes: Uint8Array, file: string): string {
 export function readDocument(written: string, file: string): ClusterDocument | QuorateError[] {
   if (Buffer.byteLength(written) > largestFile) return [tooLarge(file, Buffer.byteLength(written))];
   const text = withLineFeeds(written);
+  if (hasTooManyValues(text))
+    return [new QuorateError("E_SPEC_TOO_LARGE", `the file has more than ${mostValues} values`, { where: file })];
   const lines = new LineCounter();
   const document = parseDocument(text, {
     schema: "failsafe",
@@ -51,6 +55,17 @@ export function readDocument(written: string, file: string): ClusterDocument | Q
   const broken = [...document.errors, ...document.warnings];
   const problems = (broken.length > 0 ? telling(broken) : duplicateKeys(document)).slice(0, mostProblems);
   return problems.length > 0 ? problems.map((error) => yamlProblem(error, lines, text, file)) : { document, lines };
+}
+
+/** Counts without parsing, which would take seconds for such a file. A value has at most one key. */
+function hasTooManyValues(text: string): boolean {
+  if (text.length <= 2 * mostValues) return false;
+  let scalars = 0;
+  for (const token of new Lexer().lex(text)) {
+    if (CST.tokenType(token)?.endsWith("scalar") === true) scalars += 1;
+    if (scalars > 2 * mostValues) return true;
+  }
+  return false;
 }
 
 /** Drops errors that are probably caused by an earlier one. Each tab is an error of its own. */
@@ -82,7 +97,7 @@ function yamlProblem(error: YAMLError, lines: LineCounter, text: string, file: s
 export type Plain = string | Plain[] | { [key: string]: Plain };
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** A cluster file has a few hundred values; only repeated aliases make this many. */
+/** A cluster file has a few hundred values; only a wrong file or repeated aliases make this many. */
 const mostValues = 20_000;
 const deepest = 32;
 
@@ -139,7 +154,12 @@ export function plainValue(document: Document, env: Environment): PlainValue {
       value: undefined,
       valueless: [],
       problems: [
-        { code: "E_SPEC_TOO_LARGE", path: [], message, next: targets.size > 0 ? "write values out instead of repeating aliases" : undefined },
+        {
+          code: "E_SPEC_TOO_LARGE",
+          path: [],
+          message,
+          next: targets.size > 0 ? "write values out instead of repeating aliases" : undefined,
+        },
       ],
     };
   }

@@ -2,9 +2,9 @@
 import * as z from "zod/mini";
 import { jsonIn } from "../../base/files/json.js";
 
-const leaseId = z.string("a text of 1 to 16 hexadecimal digits").check(
-  z.regex(/^[\da-fA-F]{1,16}$/, "a text of 1 to 16 hexadecimal digits"),
-);
+const leaseId = z
+  .string("a text of 1 to 16 hexadecimal digits")
+  .check(z.regex(/^[\da-fA-F]{1,16}$/, "a text of 1 to 16 hexadecimal digits"));
 const text = z.optional(z.string("a text in quotes"));
 const shapes = {
   keys: z.object({

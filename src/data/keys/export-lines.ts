@@ -31,7 +31,7 @@ export async function* exportLines(chunks: Chunks, source: string): AsyncGenerat
     return bytes.toString();
   };
   for await (const chunk of withLineFeeds(asUtf8(chunks, source))) {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const found = chunk.indexOf(lineFeed, at);
       const end = found === -1 ? chunk.length : found;
       pieces.push(chunk.subarray(at, end));

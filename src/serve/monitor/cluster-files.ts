@@ -42,7 +42,14 @@ export function clusterFilesAt(
 
 function mayBeClusterFile(file: string): boolean {
   try {
-    return basename(file) === "cluster.yaml" || /(^|[{,]\s*)["']?members["']?\s*:/m.test(readStart(file, largestFile).toString().replace(/^\uFEFF/, ""));
+    return (
+      basename(file) === "cluster.yaml" ||
+      /(^|[{,]\s*)["']?members["']?\s*:/m.test(
+        readStart(file, largestFile)
+          .toString()
+          .replace(/^\uFEFF/, ""),
+      )
+    );
   } catch {
     return true;
   }

@@ -17,7 +17,13 @@ export function readConfigFile(cwd: string, file: string, env: Environment): Con
   if ("file" in checked && problems.length === 0) return checked.file;
   const all = [...problems, ...("problems" in checked ? checked.problems : [])];
   const next = "correct it; docs/guides/serve.md lists every field";
-  throw new QuorateErrors(locatedErrors(all.map((problem) => ({ next, ...problem })), document, file));
+  throw new QuorateErrors(
+    locatedErrors(
+      all.map((problem) => ({ next, ...problem })),
+      document,
+      file,
+    ),
+  );
 }
 
 const noRole = (path: YamlPath): Problem => ({
