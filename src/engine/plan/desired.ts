@@ -1,8 +1,8 @@
 /** spec → the exact files and facts of one host. */
 import { dirname, join } from "node:path";
 import type { OwnedPath, Owner } from "../../adapters/host/host.js";
-import { renderRunScript } from "../../adapters/host/run-script.js";
-import { renderUnit } from "../../adapters/host/unit.js";
+import { renderRunScript } from "../../adapters/host/supervisors/process/run-script.js";
+import { renderUnit } from "../../adapters/host/supervisors/systemd/unit.js";
 import type { Observation } from "../observe/observation.js";
 import { presentConfigs } from "../observe/present-configs.js";
 import { bootstrapPath, trustRoot } from "../observe/question.js";

@@ -15,7 +15,7 @@ import { type Flags, configurationFileOf, flagsInForce } from "../../engine/obse
 import type { Target } from "./target.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
 import { staticPodOf, type StaticPod } from "../../engine/observe/static-pod.js";
-import { environmentFilesOf, serviceSection, startedBy } from "../../adapters/host/unit-file.js";
+import { environmentFilesOf, serviceSection, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
 
 /** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */
 const mostRounds = 6;

@@ -5,12 +5,12 @@ import type { DataFact, HostQuestion, LockHolder, Reachable } from "../host.js";
 import { judgeRelease } from "../manifest.js";
 import { claimsIn } from "./observe-claims.js";
 import { disksOf, statsOf } from "./observe-disk.js";
-import { foreignStartIn } from "./observe-foreign-start.js";
+import { foreignStartIn } from "../supervisors/systemd/foreign-start.js";
 import { binaryUsersOf } from "./observe-leftovers.js";
 import { addressesOf, listenersOf } from "./observe-network.js";
 import { diskPaths, statPaths } from "./observe-script.js";
 import { fieldsOf, Sections, sectionsOf } from "./observe-sections.js";
-import { processService, systemdService } from "./observe-supervised.js";
+import { processService, systemdService } from "./observe-process.js";
 import { processesIn, unitsOf } from "./observe-other-etcds.js";
 
 /** Reads cluster and member ID from the first bytes of a write-ahead log; undefined when the bytes are not from one. */

@@ -8,7 +8,7 @@ import { enterFolder } from "../commands/enter-folder.js";
 import { markerPath, type HostQuestion } from "../host.js";
 import { lockSight } from "../lock-script.js";
 import { claimsScript } from "./observe-claims.js";
-import { foreignStartScript } from "./observe-foreign-start.js";
+import { foreignStartScript } from "../supervisors/systemd/foreign-start.js";
 import { inputLogScript } from "./observe-input-log.js";
 import { leftoversScript } from "./observe-leftovers.js";
 import { processesScript, withConfigurationFile } from "./observe-other-etcds.js";

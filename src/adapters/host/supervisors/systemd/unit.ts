@@ -1,5 +1,5 @@
 /** Renders the systemd unit of one member, and quotes its values. Pure; see systemd.syntax(7), systemd.service(5). */
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../../../base/errors/errors.js";
 
 export interface UnitValue {
   readonly description: string;

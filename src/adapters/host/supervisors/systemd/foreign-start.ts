@@ -2,10 +2,10 @@
  * Observes how a member is started while its process or its unit is not quorate's, as after an adoption. Of the
  * variables, only those of etcd are kept: environment files may hold secrets.
  */
-import type { EtcdStart, HostQuestion, Reachable } from "../host.js";
-import { fieldsOf, type Sections } from "./observe-sections.js";
-import { quotePath, quoteUnit } from "../quote.js";
-import { environmentFilesOf, serviceSection, startedBy } from "../unit-file.js";
+import type { EtcdStart, HostQuestion, Reachable } from "../../host.js";
+import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
+import { quotePath, quoteUnit } from "../../quote.js";
+import { environmentFilesOf, serviceSection, startedBy } from "./unit-file.js";
 
 /** Maximum size of a file or a command line in bytes; the rest is cut off. */
 const sizeLimit = 262_144;
