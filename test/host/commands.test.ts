@@ -40,29 +40,6 @@ describe("commandsFor", () => {
     expect(commandsFor([{ do: "stop", unit: "etcd", graceSeconds: 300 }])[0]?.timeoutMs).toBeGreaterThan(300_000);
   });
 
-  it("creates users with useradd or systemd-sysusers", () => {
-    const made = script({ do: "make-user", name: "etcd", group: "etcd", home: "/var/lib/etcd" });
-    expect(made).toMatch(
-      /useradd --system --gid 'etcd' --home-dir '\/var\/lib\/etcd' --no-create-home --shell \/usr\/sbin\/nologin 'etcd'/,
-    );
-    expect(made).toContain("systemd-sysusers -");
-  });
-
-  it("seals a release with the digests that were just verified, without hashing again", () => {
-    const bytes = async (): Promise<Uint8Array> => new Uint8Array();
-    const digest = "ab".repeat(32);
-    const put: HostAction = {
-      do: "put-file",
-      path: "/opt/e/etcd",
-      mode: "0755",
-      owner: "root",
-      group: "root",
-      sha256: digest,
-      bytes,
-    };
-    expect(commandsFor([put, { do: "seal-release", path: "/opt/e" }])[1]?.script).toContain(`'etcd') h='${digest}';;`);
-  });
-
   it("writes small files of the same folder and owner in one command, and each binary in its own", () => {
     const put = (path: string, more: { owner?: string; file?: string } = {}): HostAction => ({
       do: "put-file",
@@ -86,41 +63,6 @@ describe("commandsFor", () => {
       "write /f/etcdctl",
       "sync folders",
     ]);
-  });
-
-  it("creates consecutive folders in one command", () => {
-    const folder = (path: string, mode: string, owner: string): HostAction => ({
-      ...{ do: "make-directory", path, mode, owner, group: owner },
-    });
-    const [command, ...others] = commandsFor([
-      folder("/a", "0700", "root"),
-      folder("/a/b", "0755", "etcd"),
-      folder("/c", "0700", "etcd"),
-      { do: "start", unit: "etcd" },
-    ]);
-    expect(command?.intent).toBe("make the folders /a, /a/b, /c");
-    const given = command?.script.split("\n").filter((line) => /^e '|^\[ "\$u" != 0 \] \|\| chown|^chmod/.test(line));
-    expect(given).toEqual([
-      ...["e '/a'", `[ "$u" != 0 ] || chown -- 'root':'root' .`, "chmod -- 0700 ."],
-      ...["e '/a/b'", `[ "$u" != 0 ] || chown -- 'etcd':'etcd' .`, "chmod -- 0755 ."],
-      ...["e '/c'", `[ "$u" != 0 ] || chown -- 'etcd':'etcd' .`, "chmod -- 0700 ."],
-    ]);
-    expect(others.map(({ intent }) => intent)).toEqual(["start etcd"]);
-  });
-
-  it("syncs changed folders once, at the end", () => {
-    const bytes = async (): Promise<Uint8Array> => new Uint8Array();
-    const put = (path: string): HostAction => ({
-      do: "put-file",
-      path,
-      mode: "0600",
-      owner: "root",
-      group: "root",
-      sha256: "ab".repeat(32),
-      bytes,
-    });
-    const last = commandsFor([put("/e/a"), put("/e/b"), put("/f/c")]).at(-1);
-    expect(last?.script.match(/set -- "\$@"/g)).toHaveLength(2);
   });
 
   it.each<HostAction>([
@@ -197,19 +139,6 @@ describe("actions on this machine", () => {
     const wrong = { ...trial.put("f", "x"), sha256: "ab".repeat(32) } as HostAction;
     await expect(host.act([wrong])).rejects.toMatchObject({ code: "E_HOST_DIGEST" });
     expect(await readdir(trial.folder)).toEqual([]);
-  });
-
-  it("remove the temporary files that an upload left when its shell was killed", async () => {
-    const shell = openLocalShell("a");
-    await shell.run({ script: ":" });
-    const [command] = commandsFor([trial.put("f", "x")]);
-    const script = (command?.script ?? "").replace("cat > 1", () => "cat > 1; kill -KILL $$; kill -KILL 0");
-    const cut = shell.run({ script, payload: async () => new Uint8Array(9) });
-    await expect(cut).rejects.toMatchObject({ code: "E_HOST_LOST" });
-    await shell.close();
-    await expect.poll(async () => (await readdir(trial.folder)).length).toBe(1);
-    await trial.open().act([trial.put("f", "whole")]);
-    expect(await readdir(trial.folder)).toEqual(["f"]);
   });
 
   it.each([

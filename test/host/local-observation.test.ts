@@ -234,7 +234,11 @@ describe("an observation of this machine", () => {
     const ending = spawn(at("stub"), ["--a"], { env: { PATH: process.env["PATH"], STUB_B: "c" } });
     await once(ending, "spawn");
     const endsThen = `head() { command head "$@"; [ "$2" = 1 ] || { kill -9 ${ending.pid}; while [ -s /proc/${ending.pid}/environ ]; do :; done; }; }`;
-    const script = ['s() { echo; echo "@$*"; }', endsThen, ...processesScript({ ...question(), program: "stub" })];
+    const script = [
+      'section() { echo; echo "@$*"; }',
+      endsThen,
+      ...processesScript({ ...question(), program: "stub" }),
+    ];
     const { stdout } = spawnSync("sh", ["-c", script.join("\n")], { encoding: "utf8" });
     expect(stdout).toContain("--a");
     expect(stdout).toContain("STUB_B=c");

@@ -5,6 +5,7 @@ import type { HostQuestion } from "../../src/adapters/host/host.js";
 import { manifestDigest } from "../../src/adapters/host/manifest.js";
 import { parseHolder, parseObservation } from "../../src/adapters/host/observe/observe-parse.js";
 import { observeScript, statPaths } from "../../src/adapters/host/observe/observe-script.js";
+import { scriptText } from "../../src/adapters/host/shell-script.js";
 
 const nonce = "ab12";
 const question: HostQuestion = {
@@ -276,6 +277,7 @@ describe("observeScript", () => {
 
   it("reads only the digest of a key, not its content", () => {
     const script = observeScript(question, nonce);
-    expect(script.split("\n").filter((line) => line.includes("key.pem"))).toEqual(["d 0 '/pki/live/key.pem'"]);
+    expect(script.split("\n").filter((line) => line.includes("key.pem"))).toHaveLength(1);
+    expect(script).toContain(`set -- '/pki/live/key.pem'\n${scriptText("host/observe/scripts/digests.sh")}`);
   });
 });

@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { renderUnit, type UnitValue, unitArgument, unitAssignment, unitLine } from "../../src/adapters/host/supervisors/systemd/unit.js";
+import {
+  renderUnit,
+  type UnitValue,
+  unitArgument,
+  unitAssignment,
+  unitLine,
+} from "../../src/adapters/host/supervisors/systemd/unit.js";
 
 const value: UnitValue = {
   description: "etcd member a of demo",

@@ -4,6 +4,7 @@
  * contract tests.
  */
 import type { QuorateError } from "../../base/errors/errors.js";
+import type { ServiceSpec } from "../../cluster-file/spec.js";
 import type { HostAction, Route } from "./action.js";
 
 export type { HostAction, Route };
@@ -38,7 +39,7 @@ export interface LockHolder {
 
 /** What to observe. Paths are absolute. */
 export interface HostQuestion {
-  readonly service: { readonly kind: "systemd" | "process"; readonly unit: string; readonly unitPath: string };
+  readonly service: { readonly kind: ServiceSpec["kind"]; readonly unit: string; readonly unitPath: string };
   readonly user: string;
   /** Group that the user's programs run with, besides the user's own groups. */
   readonly group?: string;

@@ -10,6 +10,7 @@ import { collect, examples, numberOf, type Verb } from "../verb.js";
 import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
 import type { InitFlags } from "../../cluster-file/init.js";
 import { withQuestions } from "../ask.js";
+import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 
 interface InitOptions extends Omit<InitRequest, "members" | "version" | "ssh" | "tls">, LoginOptions {
   readonly member?: readonly string[];
@@ -79,9 +80,9 @@ async function requestOf(session: Session, { member, etcd, tls, ...options }: In
 }
 
 function print(session: Session, spec: Spec): void {
-  const { file, name: cluster, members, service } = spec;
+  const { file, name: cluster, members } = spec;
   session.answer({ file, cluster, members: members.map(({ name, address }) => ({ name, address })) });
-  const where = service.kind === "process" ? "on this machine" : "on Linux hosts";
+  const where = isLocalCluster(spec) ? "on this machine" : "on Linux hosts";
   session.print(
     `Wrote ${session.file}: ${cluster}, ${count(members.length, "member")} ${where}.`,
     `Next: check it, then run \`quorate plan${fileOption(session)}\` and \`quorate up${fileOption(session)}\`.`,

@@ -94,8 +94,8 @@ const twice = (message: string, found: string, next: string): Omit<Problem, "pat
 });
 
 /** Members of a local cluster run on one machine, so each needs paths of its own. */
-export function sharedMachine({ spec, entries }: Candidate): Problem[] {
-  if (spec.service.kind !== "process") return [];
+export function sharedMachine({ spec, file, entries }: Candidate): Problem[] {
+  if (file.hosts !== "local") return [];
   const nameOf = (index: number): string => spec.members[index]?.name ?? "";
   return (["data", "wal", "certificates", "unit", "state"] as const).flatMap((key) =>
     duplicates(spec.members.map((member) => member.paths[key])).map(([first, second, path]): Problem => {

@@ -7,6 +7,7 @@ import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js"
 import type { BackupState } from "../../data/backup/state.js";
 import type { ClusterVerdict } from "../../engine/observe/verdict/verdict.js";
 import type { CertificateCheck } from "../../adapters/pki/authority.js";
+import type { SupervisorKind } from "../../adapters/host/supervisors/supervisor.js";
 
 export interface AdvisedCluster {
   /** Milliseconds since the epoch. */
@@ -69,7 +70,7 @@ export interface AdvisedTrust extends Pick<CertificateCheck, "state" | "reasons"
 type SystemdPart = Partial<Pick<UnitFact, "restart" | "type" | "user" | "openFiles">>;
 
 export interface AdvisedUnit extends Pick<ServiceFact, "enabled" | "restarts" | "needsReload">, SystemdPart {
-  readonly kind: "systemd" | "process";
+  readonly kind: SupervisorKind;
 }
 
 export interface AdvisedFile {

@@ -9,6 +9,7 @@ import { effectiveSettings } from "../../engine/plan/etcd-settings.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { AdvisedCluster, AdvisedFile, AdvisedMember, AdvisedUnit } from "./input.js";
 import { freshest } from "../../engine/observe/member-list.js";
+import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
 
 const isStartCheck = /initial-corrupt-check$|^feature-gates$/;
 const day = 86_400_000;
@@ -81,7 +82,11 @@ function hostPart(
   const atNextStart = asAsked === true && version !== undefined ? effectiveSettings(version, spec.etcd.settings) : [];
   const inForce = Object.entries(flags ?? {}).map(([name, { value }]) => [name, value] as const);
   return {
-    ...{ machineId: host.machineId, arch: host.arch, clockSkew: host.clockSkew, moved: host.moved },
+    // Local members share a machine on purpose.
+    ...(member.host.kind !== "local" && { machineId: host.machineId }),
+    arch: host.arch,
+    clockSkew: host.clockSkew,
+    moved: host.moved,
     unit: unitPart(spec, member, host),
     files: advisedFiles(member.paths.data, spec.tls === undefined ? [] : trustPaths(spec, member).keys, host.stats),
     settings: flags && Object.fromEntries([...inForce, ...atNextStart.filter(([name]) => isStartCheck.test(name))]),
@@ -89,17 +94,21 @@ function hostPart(
   };
 }
 
-function unitPart(spec: Spec, member: MemberSpec, { service, units }: Reachable): AdvisedUnit | undefined {
-  if (!service.installed) return undefined;
-  const { enabled, restarts, needsReload } = service;
-  const unit = units?.[member.unit];
+function unitPart(spec: Spec, member: MemberSpec, host: Reachable): AdvisedUnit | undefined {
+  const { installed, enabled, restarts, needsReload } = host.service;
+  if (!installed) return undefined;
+  const unit = supervisorOf(spec).loadedSettings(member, host);
   return {
-    ...{ kind: spec.service.kind, enabled, restarts, needsReload },
-    ...(unit !== undefined &&
-      spec.service.kind === "systemd" && {
-        ...{ restart: unit.restart, type: unit.type, openFiles: unit.openFiles },
-        user: unit.user === "" ? "root" : unit.user,
-      }),
+    kind: spec.service.kind,
+    enabled,
+    restarts,
+    needsReload,
+    ...(unit !== undefined && {
+      restart: unit.restart,
+      type: unit.type,
+      openFiles: unit.openFiles,
+      user: unit.user === "" ? "root" : unit.user,
+    }),
   };
 }
 

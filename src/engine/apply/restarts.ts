@@ -4,6 +4,7 @@ import type { PeerLink } from "../../adapters/etcd/cluster.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
 import { peersDialledBothWays } from "../observe/peer-streams.js";
 import { flagIn } from "../observe/unit-flags.js";
+import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 
 /** Milliseconds that etcd has for a dial besides the election timeout: one second, five for an answer, one to spare. */
 const dialMargin = 7_000;
@@ -16,10 +17,10 @@ const localDialTimeout = 1_000;
  * (rafthttp/stream.go). Without the log, only a failed dial shows that the other direction is missing, and a dial may
  * last as long as the longest election timeout in use: that of the cluster file, or an earlier one in a unit.
  */
-export function dialTimeoutOf({ etcd, service }: Spec, hosts: Observation["hosts"]): number {
-  if (service.kind === "process") return localDialTimeout;
+export function dialTimeoutOf(spec: Spec, hosts: Observation["hosts"]): number {
+  if (isLocalCluster(spec)) return localDialTimeout;
   const texts = Object.values(hosts).flatMap((host) => (host.reach === "reachable" ? Object.values(host.texts) : []));
-  const used = [etcd.settings["election-timeout"], ...texts.map((text) => flagIn(text, "election-timeout"))];
+  const used = [spec.etcd.settings["election-timeout"], ...texts.map((text) => flagIn(text, "election-timeout"))];
   return dialMargin + Math.max(...used.map((timeout) => Number(timeout ?? "1000") || 1_000));
 }
 

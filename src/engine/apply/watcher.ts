@@ -17,6 +17,7 @@ import type { Emit } from "./events.js";
 import { dialTimeoutOf, Restarts } from "./restarts.js";
 import { StreamLogs } from "./stream-logs.js";
 import type { Formed } from "../../adapters/records/ledger.js";
+import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 
 /** Milliseconds for one request to a member. */
 const observationDeadline = 1_000;
@@ -171,7 +172,7 @@ export class Watcher {
 
   /** Whether an observation of the hosts should include their members' Raft streams. */
   get needsStreams(): boolean {
-    return this.#restarts.hasStarted && this.spec.service.kind !== "process";
+    return this.#restarts.hasStarted && !isLocalCluster(this.spec);
   }
 
   /**
@@ -180,12 +181,12 @@ export class Watcher {
    * @param hosts observed together with the answers
    */
   proven(etcd: Observation["etcd"], hosts: Observation["hosts"] = {}): Observation["etcd"] {
-    return this.#restarts.proven(etcd, this.#world.clock.elapsed(), this.spec.service.kind !== "process", hosts);
+    return this.#restarts.proven(etcd, this.#world.clock.elapsed(), !isLocalCluster(this.spec), hosts);
   }
 
   /** Whether `proven` withholds connections that are active. A wait for the timer is reported. */
   awaitsProof(): boolean {
-    if (this.spec.service.kind === "process") return false;
+    if (isLocalCluster(this.spec)) return false;
     const unproven = this.#restarts.unproven(this.#world.clock.elapsed());
     this.#streamLogs.reportTimer(unproven);
     return unproven.size > 0;

@@ -1,11 +1,12 @@
 /** Who owns the place of a member on its host, judged by its marker, its process, its unit and static pods. Pure. */
 import { isAnyAddress } from "../../cluster-file/any-address.js";
-import { tidy, type MemberSpec } from "../../cluster-file/spec.js";
+import { tidy, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import type { DataUser, Reachable } from "../../adapters/host/host.js";
 import { flagsInForce } from "./flags.js";
 import { readMarker } from "./member-marker.js";
 import { dataFolders } from "./question.js";
 import { staticPodOf } from "./static-pod.js";
+import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
 
 /** The strongest evidence on the host. */
 export type Ownership =
@@ -21,9 +22,10 @@ export type Ownership =
   | { readonly by: "unknown" }
   | { readonly by: "nobody" };
 
-export function ownershipOf(member: MemberSpec, host: Reachable): Ownership {
+export function ownershipOf(spec: Spec, member: MemberSpec, host: Reachable): Ownership {
   const { service, texts } = host;
-  const user = host.dataUsers?.find((each) => !isInUnit(each, member));
+  // The main process of a unit may be a script that has started etcd.
+  const user = host.dataUsers?.find(({ controlGroup }) => !supervisorOf(spec).contains(member, controlGroup));
   const manifest = podsOn(host).find((pod) => usesData(pod, member, host))?.manifest;
   if (manifest !== undefined) return { by: "static-pod", manifest, user };
   if (user !== undefined) return { by: "process", user };
@@ -47,10 +49,6 @@ function hasOwnMarker({ marker, data }: Reachable): boolean {
   const clusterId = readMarker(marker)?.clusterId;
   return clusterId !== undefined && (data.kind !== "member" || data.clusterId === clusterId);
 }
-
-/** The main process of a unit may be a script that has started etcd. */
-const isInUnit = ({ controlGroup }: DataUser, { host, unit }: MemberSpec): boolean =>
-  host.kind !== "local" && controlGroup.endsWith(`/${unit}.service`);
 
 /** What the manifest of a static pod says of its etcd, with the host's paths. */
 interface Pod {

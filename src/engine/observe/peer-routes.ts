@@ -20,9 +20,9 @@ export interface PeerRoute extends Route {
 }
 
 /** The peers that a member dials over a network. */
-export const peersOf = ({ members, service }: Spec, { name }: MemberSpec): Peer[] =>
+export const peersOf = ({ members }: Spec, { name }: MemberSpec): Peer[] =>
   members
-    .filter((other) => other.name !== name && service.kind !== "process")
+    .filter((other) => other.name !== name && other.host.kind !== "local")
     .map((other) => ({ name: other.name, address: other.peer.address, port: other.peer.port }));
 
 /** The addresses and host names of a certificate, spelt as `ip` does; none when the text is no certificate. */

@@ -1,8 +1,6 @@
 /** spec → the exact files and facts of one host. */
-import { dirname, join } from "node:path";
 import type { OwnedPath, Owner } from "../../adapters/host/host.js";
-import { renderRunScript } from "../../adapters/host/supervisors/process/run-script.js";
-import { renderUnit } from "../../adapters/host/supervisors/systemd/unit.js";
+import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
 import type { Observation } from "../observe/observation.js";
 import { presentConfigs } from "../observe/present-configs.js";
 import { bootstrapPath, trustRoot } from "../observe/question.js";
@@ -11,7 +9,6 @@ import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { bootstrapVariables, formingText } from "./bootstrap.js";
 import { etcdArguments } from "./etcd-arguments.js";
 import { settingsDigest } from "./settings-digest.js";
-import { everyFlag } from "../../cluster-file/flags/lines.js";
 
 export interface Desired {
   readonly directories: readonly OwnedPath[];
@@ -27,8 +24,9 @@ export interface Desired {
 export const servesBothWays = "+http";
 
 /** Owner of quorate's own files on a host. */
-export function stateOwnerOf({ service }: Spec): Owner {
-  return service.kind === "systemd" ? { owner: "root", group: "root" } : { owner: service.user, group: service.group };
+export function stateOwnerOf(spec: Spec): Owner {
+  const { user, group } = spec.service;
+  return supervisorOf(spec).switchesUser ? { owner: "root", group: "root" } : { owner: user, group };
 }
 
 /**
@@ -71,7 +69,14 @@ function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: stri
   const both = spec.tls !== undefined && member.client.listen.some((url) => url.startsWith("http://"));
   const way = both ? `${settings}${servesBothWays}` : settings;
   const config = phase?.reported === true ? `${way}.${joinCas(phase.cas)}` : way;
-  const text = serviceText(spec, member, argv, { ...environment, QUORATE_CONFIG: config });
+  const { mode, text } = supervisorOf(spec).render({
+    spec,
+    member,
+    argv,
+    environment: { ...environment, QUORATE_CONFIG: config },
+    bootstrapFile: bootstrapPath(member),
+    bootstrapVariables,
+  });
   return {
     directories: [
       { path: paths.state, mode: "0755", ...owner },
@@ -80,71 +85,14 @@ function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: stri
       { path: paths.data, mode: "0700", ...own },
       ...(paths.wal === undefined ? [] : [{ path: paths.wal, mode: "0700", ...own }]),
     ],
-    unit: { path: paths.unit, mode: service.kind === "systemd" ? "0644" : "0755", text },
+    unit: { path: paths.unit, mode, text },
     config,
     bootstrap: { path: bootstrapPath(member), text: formingText(spec, member) },
     owner,
   };
 }
 
-function serviceText(
-  spec: Spec,
-  member: MemberSpec,
-  argv: readonly string[],
-  environment: Record<string, string>,
-): string {
-  const { service } = spec;
-  const { paths } = member;
-  if (service.kind === "process") {
-    return renderRunScript({
-      execStart: argv,
-      environment,
-      environmentFile: bootstrapPath(member),
-      workingDirectory: dirname(paths.data),
-    });
-  }
-  return renderUnit({
-    description: `etcd member ${member.name} of ${spec.name}`,
-    user: service.user,
-    group: service.group,
-    execStart: argv,
-    environment,
-    bootstrapFile: bootstrapPath(member),
-    logFolder: paths.walDir ?? join(paths.data, "member", "wal"),
-    unsetEnvironment: notToInherit([...Object.keys(environment), ...bootstrapVariables]),
-    workingDirectory: paths.data,
-    readWritePaths: [paths.data, ...(paths.walDir === undefined ? [] : [dirname(paths.walDir)])],
-    logFileFolders: logFileFolders(spec),
-    openFiles: service.openFiles,
-    memoryMax: service.memoryMax,
-  });
-}
-
-const logFileFolders = ({ etcd }: Spec): string[] =>
-  (etcd.settings["log-outputs"] ?? "")
-    .split(",")
-    .filter((target) => target.startsWith("/"))
-    .map(dirname);
-
 /** 3.4 supports only amd64 and ppc64le (server/etcdmain/etcd.go checkSupportArch); elsewhere it has to be forced. */
 function unsupportedArch(version: string, arch: string): Record<string, string> {
   return version.startsWith("3.4.") && !["amd64", "ppc64le", ""].includes(arch) ? { ETCD_UNSUPPORTED_ARCH: arch } : {};
-}
-
-/**
- * Variables that a member must not inherit from systemd's DefaultEnvironment, /etc/environment or a drop-in. etcd uses
- * proxies that are named there, reads flags from variables, and refuses to start when a flag is set twice.
- */
-const proxies = ["http_proxy", "https_proxy", "no_proxy", "all_proxy"];
-
-const inheritable: readonly string[] = [
-  ...proxies,
-  ...proxies.map((name) => name.toUpperCase()),
-  "ETCD_UNSUPPORTED_ARCH",
-  ...everyFlag.map((flag) => `ETCD_${flag.toUpperCase().replaceAll("-", "_")}`),
-].toSorted();
-
-/** @param inherited variables that the unit sets itself; systemd would unset these too */
-function notToInherit(inherited: readonly string[]): readonly string[] {
-  return inheritable.filter((name) => !inherited.includes(name));
 }

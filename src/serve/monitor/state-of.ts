@@ -6,6 +6,7 @@ import { withoutLogins } from "./problems.js";
 import { schedulesOf } from "./schedule/due.js";
 import type { ClusterState, MemberState } from "./state.js";
 import type { Watched } from "./watched.js";
+import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 
 export function stateOf(watched: Watched): ClusterState {
   const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, archiver } = watched;
@@ -40,11 +41,11 @@ export function stateOf(watched: Watched): ClusterState {
 }
 
 /** Only chosen fields, since others may hold secrets. */
-const settingsOf = ({ etcd, tls, service, maintenance, stateDir }: Spec): ClusterState["settings"] =>
+const settingsOf = ({ members, etcd, tls, service, maintenance, stateDir }: Spec): ClusterState["settings"] =>
   Object.entries({
     "etcd.version": etcd.version,
     ...Object.fromEntries(Object.entries(etcd.settings).map(([name, value]) => [`etcd.settings.${name}`, value])),
-    hosts: service.kind === "process" ? "local" : "ssh",
+    hosts: isLocalCluster({ members }) ? "local" : "ssh",
     tls: tls === undefined ? "off" : "on",
     "tls.algorithm": tls?.algorithm,
     "service.user": service.user,

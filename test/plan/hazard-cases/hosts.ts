@@ -43,7 +43,10 @@ export const hostHazards: Readonly<Record<string, Situation>> = {
   "members that are processes on one machine": {
     ...{
       hosts: { b: { machineId: "one" }, c: { machineId: "one" } },
-      spec: { service: { ...here.service, kind: "process" } },
+      spec: {
+        service: { ...here.service, kind: "process" },
+        members: sampleSpec().members.map((member) => ({ ...member, host: { kind: "local" } })),
+      },
     },
   },
   "no openssl where keys are generated on the hosts": {

@@ -1,6 +1,6 @@
 /** Turns host actions into commands. Pure; values reach a script only through quote.ts. */
 import { posix } from "node:path";
-import { scriptStatus, type Command } from "./command.js";
+import type { Command } from "./command.js";
 import { copyFolder, listFiles, readPart, replaceEnd } from "./data-commands.js";
 import type { HostAction } from "../host.js";
 import {
@@ -12,22 +12,19 @@ import {
   readFile,
   removePath,
   sealRelease,
-  own,
-  restoreLabels,
-  stage,
+  syncFolders,
 } from "./file-commands.js";
 import { killProcess, killUnit } from "./kill-commands.js";
 import { lease } from "./lease-command.js";
 import { startProcess, stopProcess } from "../process-commands.js";
 import { receiveFile } from "../receive-file.js";
-import { quotePath, quote, quoteAccount } from "../quote.js";
 import { exchangeData, returnData, unpackSnapshot } from "./restore-commands.js";
 import { probeRoutes, resolveNames } from "./route-commands.js";
 import { disableUnit, enableUnit, reloadUnits, startUnit, stopUnit } from "../systemd-commands.js";
 import { tryRunScript, tryUnit } from "./trial-commands.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { enterFolder } from "./enter-folder.js";
-import { replaceRaftSnapshot } from "./v2-commands.js";
+import { makeKey } from "./key-command.js";
+import { makeUser } from "./user-command.js";
+import { checkV2Store, replaceRaftSnapshot } from "./v2-commands.js";
 
 /** A member that is a plain process on this machine: the paths of its run script and of quorate's own folder. */
 export interface LocalMember {
@@ -182,91 +179,4 @@ function changedFolder(action: HostAction): string[] {
     default:
       return [];
   }
-}
-
-/** Folders that a later action removed are skipped. */
-function syncFolders(folders: readonly string[]): Command {
-  const lines = folders.map((folder) => `[ ! -d ${quotePath(folder)} ] || set -- "$@" ${quotePath(folder)}`);
-  return { intent: "sync folders", script: ["set --", ...lines, '[ $# = 0 ] || sync -- "$@"'].join("\n") };
-}
-
-/** An existing account is not changed. Only root can create one. */
-function makeUser({ name, group, home }: Extract<HostAction, { do: "make-user" }>): Command {
-  const [user, team, folder] = [quoteAccount(name), quoteAccount(group), quotePath(home)];
-  const sysusers = [`g ${group} -`, `u ${name} -:${group} "etcd" ${home} /usr/sbin/nologin`, ""].join("\n");
-  const script = [
-    "set -eu",
-    `if id -u -- ${user} >/dev/null 2>&1; then exit 0; fi`,
-    '[ "$u" = 0 ] || { echo "only root can create a user" >&2; exit 1; }',
-    "if command -v useradd >/dev/null 2>&1; then",
-    `  getent group ${team} >/dev/null 2>&1 || groupadd --system ${team}`,
-    `  useradd --system --gid ${team} --home-dir ${folder} --no-create-home --shell /usr/sbin/nologin ${user}`,
-    "elif command -v systemd-sysusers >/dev/null 2>&1; then",
-    `  printf %s ${quote(sysusers)} | systemd-sysusers -`,
-    `else echo "neither useradd nor systemd-sysusers is installed" >&2; exit ${scriptStatus.missingProgram}; fi`,
-    `id -u -- ${user} >/dev/null`,
-  ];
-  return { intent: `make the user ${name}`, script: script.join("\n") };
-}
-
-const recipes: Readonly<Record<string, string>> = {
-  "ecdsa-p256": "-algorithm EC -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve",
-  "ecdsa-p384": "-algorithm EC -pkeyopt ec_paramgen_curve:P-384 -pkeyopt ec_param_enc:named_curve",
-  "rsa-2048": "-algorithm RSA -pkeyopt rsa_keygen_bits:2048",
-  "rsa-3072": "-algorithm RSA -pkeyopt rsa_keygen_bits:3072",
-  "rsa-4096": "-algorithm RSA -pkeyopt rsa_keygen_bits:4096",
-  ed25519: "-algorithm ED25519",
-};
-
-/** An existing key is kept, so that repeating the action requests a certificate for the same key. */
-function makeKey(action: Extract<HostAction, { do: "make-key" }>): Command {
-  const recipe = recipes[action.algorithm];
-  if (recipe === undefined) throw new QuorateError("E_HOST_VALUE", "not a key algorithm", { found: action.algorithm });
-  const key = `../${quote(posix.basename(action.path))}`;
-  const script = [
-    "set -eu",
-    `command -v openssl >/dev/null 2>&1 || { echo "openssl is not installed" >&2; exit ${scriptStatus.missingProgram}; }`,
-    stage(posix.dirname(action.path)),
-    `[ "$u" != 0 ] || [ ! -L ${key} ] || w ${quotePath(action.path)}`,
-    `if [ ! -s ${key} ]; then`,
-    `  openssl genpkey ${recipe} -out new 2>/dev/null`,
-    own("new", { ...action, mode: "0600" }),
-    `  sync -- new; mv -fT -- new ${key}`,
-    `  ${restoreLabels(quotePath(action.path))}`,
-    "fi",
-    // The signer chooses the names in the certificate; the request only proves that the host has the key.
-    `printf '[req]\\ndistinguished_name=dn\\n[dn]\\n' | openssl req -new -key ${key} -subj /CN=quorate -config /dev/stdin`,
-  ];
-  return { intent: `make the key ${action.path}`, script: script.join("\n"), timeoutMs: 120_000, answer: action.csr };
-}
-
-/**
- * etcdutl must not use the data of a running member: it renames snapshots that it cannot read, such as one that is
- * being written, and removes leftovers of a defragmentation. So it gets a folder of links, which is all that it can
- * change. etcd may purge old files while etcdutl reads them, so a failed check is run up to three times.
- */
-function checkV2Store({ etcdutl, data, wal, state, answer }: Extract<HostAction, { do: "check-v2-store" }>): Command {
-  const tool = quotePath(etcdutl);
-  const [snapshots, log] = [posix.join(data, "member", "snap"), wal ?? posix.join(data, "member", "wal")];
-  const script = [
-    `[ -x ${tool} ] || { echo missing; exit 0; }`,
-    enterFolder,
-    ...[snapshots, log].map((folder) => `[ ! -d ${quotePath(folder)} ] || e ${quotePath(folder)}`),
-    stage(state),
-    "set +e; d=$PWD",
-    "n=0; while :; do",
-    '  rm -rf -- "$d/member" && mkdir -p -- "$d/member/snap" "$d/member/wal" || exit 1',
-    `  for f in ${quotePath(snapshots)}/*.snap; do [ ! -L "$f" ] || x "$f"; [ ! -f "$f" ] || ln -s -- "$f" "$d/member/snap/"; done`,
-    `  for f in ${quotePath(log)}/*.wal; do [ ! -L "$f" ] || x "$f"; [ ! -f "$f" ] || ln -s -- "$f" "$d/member/wal/"; done`,
-    `  if ${tool} check v2store --data-dir "$d" >"$d/said" 2>&1; then echo clean; exit 0; fi`,
-    '  n=$((n+1)); [ "$n" -lt 3 ] || break; sleep 1',
-    "done",
-    'tail -c 4096 -- "$d/said"',
-  ];
-  return {
-    intent: `search for keys of the v2 API in ${data}`,
-    script: script.join("\n"),
-    timeoutMs: 300_000,
-    answer: (stdout) => answer(stdout.trim()),
-  };
 }

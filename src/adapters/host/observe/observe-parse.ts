@@ -5,13 +5,12 @@ import type { DataFact, HostQuestion, LockHolder, Reachable } from "../host.js";
 import { judgeRelease } from "../manifest.js";
 import { claimsIn } from "./observe-claims.js";
 import { disksOf, statsOf } from "./observe-disk.js";
-import { foreignStartIn } from "../supervisors/systemd/foreign-start.js";
 import { binaryUsersOf } from "./observe-leftovers.js";
 import { addressesOf, listenersOf } from "./observe-network.js";
 import { diskPaths, statPaths } from "./observe-script.js";
 import { fieldsOf, Sections, sectionsOf } from "./observe-sections.js";
-import { processService, systemdService } from "./observe-process.js";
 import { processesIn, unitsOf } from "./observe-other-etcds.js";
+import { supervisorOf } from "../supervisors/supervisors.js";
 
 /** Reads cluster and member ID from the first bytes of a write-ahead log; undefined when the bytes are not from one. */
 export type ReadIdentity = (bytes: Uint8Array) => { readonly clusterId: string; readonly memberId: string } | undefined;
@@ -42,7 +41,8 @@ export function parseObservation(
     });
   }
   const systemd = Number.parseInt((system["systemd"] ?? "").replace(/^systemd /, ""), 10);
-  const stats = statsOf(sections.lines("stats"), sections.perPath("link", statPaths(question)));
+  const statLines = [...sections.lines("stats"), ...sections.lines("followed")];
+  const stats = statsOf(statLines, sections.perPath("link", statPaths(question)));
   return {
     reach: "reachable",
     arch: architectures[system["arch"]] ?? system["arch"],
@@ -63,15 +63,10 @@ export function parseObservation(
     binaryUsers: binaryUsersOf(sections),
     disks: disksOf(sections, diskPaths(question)),
     closed: sections.lines("closed"),
-    service:
-      question.service.kind === "systemd"
-        ? systemdService(sections)
-        : processService(sections, stats[question.service.unitPath]),
-    ...(sections.has("streams") && { streamLog: sections.lines("streams") }),
+    ...supervisorOf(question).factsIn(sections, question, stats[question.service.unitPath]),
     data: dataOf(sections, readIdentity),
     dataOwners: [...new Set(sections.lines("owners"))],
     ...claimsIn(sections),
-    ...foreignStartIn(sections, question),
     listeners: listeningOf(sections, question.ports),
     lock: sections.has("lock") ? parseHolder(sections.text("lock") ?? "") : undefined,
     marker: sections.text("mark"),

@@ -1,8 +1,26 @@
-/** Parses the state of a member's service or process. Pure; accepts any input. */
-import type { PathStat, ServiceFact } from "../host.js";
+/** What every supervisor observes in the same way: a member's process and the end of its log. Pure; accepts any input. */
+import { posix } from "node:path";
+import type { HostQuestion, ServiceFact } from "../host.js";
+import { quotePath } from "../quote.js";
 import { fieldsOf, type Sections } from "./observe-sections.js";
 
-const process = (
+/** Log lines to read of a process that ended. After etcd's message, Go may print a stack trace of 30 lines. */
+const linesAfterFailure = 60;
+const linesOnRequest = 200;
+
+/** The folder of the member's write-ahead log. */
+export const walFolder = ({ data, wal }: HostQuestion): string => wal ?? posix.join(data, "member", "wal");
+
+/** The arguments DATA, WAL, FAILURE_LINES and REQUESTED_LINES of a supervisor's observe.sh. */
+export const processArguments = (question: HostQuestion): (string | number)[] => [
+  quotePath(question.data),
+  quotePath(walFolder(question)),
+  linesAfterFailure,
+  question.log === true ? linesOnRequest : 0,
+];
+
+/** Parses the output of `describe_process`. */
+export const processIn = (
   sections: Sections,
 ): Pick<ServiceFact, "pid" | "config" | "fingerprint" | "proxies" | "executable" | "elsewhere"> => {
   const fields = fieldsOf(sections.lines("process"), " ");
@@ -18,48 +36,8 @@ const process = (
   };
 };
 
-const logTail = (sections: Sections): string[] =>
+export const logTailIn = (sections: Sections): string[] =>
   sections
     .lines("log")
-    .slice(-200)
+    .slice(-linesOnRequest)
     .map((line) => line.slice(0, 2_000));
-
-/** Parses `systemctl show`. On a host without systemd, nothing is installed. */
-export function systemdService(sections: Sections): ServiceFact {
-  const unit = fieldsOf(sections.lines("unit"), "=");
-  const restarts = Number.parseInt(unit["NRestarts"] ?? "0", 10);
-  const dropIns = (unit["DropInPaths"] ?? "").split(" ").filter((path) => path !== "");
-  return {
-    installed: unit["LoadState"] !== undefined && unit["LoadState"] !== "not-found",
-    enabled: unit["UnitFileState"] === "enabled" || unit["UnitFileState"] === "enabled-runtime",
-    needsReload: unit["NeedDaemonReload"] === "yes",
-    ...(dropIns.length > 0 && { dropIns }),
-    state: systemdState(unit["ActiveState"], unit["SubState"]),
-    ...(unit["InvocationID"] !== undefined && { invocation: unit["InvocationID"] }),
-    ...process(sections),
-    restarts: Number.isSafeInteger(restarts) ? restarts : 0,
-    logTail: logTail(sections),
-  };
-}
-
-/** A unit that waits for its next automatic restart is `activating` for systemd, but has failed for the operator. */
-function systemdState(active: string | undefined, sub: string | undefined): ServiceFact["state"] {
-  if (active === "active" || active === "reloading" || active === "deactivating") return "running";
-  if (active === "activating") return sub === "auto-restart" || sub === "auto-restart-queued" ? "failed" : "starting";
-  return active === "failed" ? "failed" : "stopped";
-}
-
-/** The state of a local member, from its process ID file. @param script the run script, which replaces a unit */
-export function processService(sections: Sections, script: PathStat | undefined): ServiceFact {
-  const run = sections.all("run")[0]?.words[0];
-  const installed = script?.kind === "file";
-  return {
-    installed,
-    enabled: installed,
-    needsReload: false,
-    state: run === "alive" ? "running" : run === "dead" ? "failed" : "stopped",
-    ...process(sections),
-    restarts: 0,
-    logTail: logTail(sections),
-  };
-}

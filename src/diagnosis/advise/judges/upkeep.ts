@@ -52,7 +52,7 @@ export const upkeep: Check = (cluster) => [
     why: "systemd considers it ready as soon as it runs, with or without a quorum",
     ...{ do: "write Type=notify with TimeoutStartSec=infinity", source: "etcd-io/etcd#13526" },
   }),
-  ...adviseIf(cluster, ({ unit }) => unit?.user === "root" && unit.kind === "systemd", {
+  ...adviseIf(cluster, ({ unit }) => unit?.user === "root", {
     ...{ id: "runs-as-root", severity: "warn", what: "runs as root" },
     why: "a vulnerability in etcd exposes the whole host",
     ...{ do: "stop it, give its data and keys to another user, and run it as that user", source: "CIS 1.1.12" },
@@ -104,7 +104,7 @@ function files({ members }: AdvisedCluster): Advice[] {
 }
 
 function sharedMachines({ members }: AdvisedCluster): Advice | undefined {
-  const known = members.filter(({ machineId, unit }) => (machineId ?? "") !== "" && unit?.kind === "systemd");
+  const known = members.filter(({ machineId, unit }) => (machineId ?? "") !== "" && unit !== undefined);
   const shared = known.filter((one) => known.some((other) => other !== one && other.machineId === one.machineId));
   if (shared.length === 0) return undefined;
   return {

@@ -1,4 +1,3 @@
-import { adviceWord } from "../../../base/errors/advice.js";
 import type { DataFact } from "../../../adapters/host/host.js";
 import { denied } from "../../observe/etcd-failure.js";
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
@@ -11,6 +10,7 @@ import { type Problem, refuse } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
 import { markerAdvice } from "./ownership.js";
 import { elsewhere } from "./places.js";
+import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 
 /** A member is never started on data that is not its own, and never without data that it had before. */
 export const dataHazards: HazardCheck = (context) =>
@@ -138,6 +138,6 @@ export const changeHazards: HazardCheck = (context) =>
     const next =
       now.data === "ours" && now.marker !== "yes"
         ? `if it is this cluster's member, ${markerAdvice(context, member)}`
-        : `if it is to end, run \`systemctl stop ${adviceWord(member.unit)}\` on its host, and the same command again`;
+        : `if it is to end, run \`${supervisorOf(context.spec).advice.stop(member)}\` on its host, and the same command again`;
     return [refuse("E_FOREIGN_ETCD", member.name, message, next)];
   });

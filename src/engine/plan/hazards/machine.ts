@@ -6,10 +6,10 @@ import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
 import { refusalOf } from "../../../base/versions/hazards.js";
+import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { isLocalCluster } from "../../../cluster-file/local-cluster.js";
 
 const supportedArchs = ["amd64", "arm64", "ppc64le", "s390x"];
-/** Oldest supported systemd version. It ignores hardening directives that are newer, such as ProtectClock=. */
-const oldestSystemd = 240;
 /** Bytes: room for two releases, and for a first database. */
 const binariesRoom = 300 * 2 ** 20;
 const dataRoom = 512 * 2 ** 20;
@@ -49,12 +49,7 @@ function judgeMachine(spec: Spec, member: MemberSpec, host: Reachable): Problem[
     problems.push({ code, member: member.name, message, severity });
   };
   if (!supportedArchs.includes(host.arch)) report("E_ARCH", `${member.name} is a ${host.arch} machine`);
-  if (spec.service.kind === "systemd") {
-    if (!host.root) report("E_NOT_ROOT", `commands on ${member.name} do not run as root`);
-    if (host.systemd === undefined) report("E_NO_SYSTEMD", `PID 1 of ${member.name} is not systemd`);
-    else if (host.systemd < oldestSystemd)
-      report("E_NO_SYSTEMD", `${member.name} has systemd ${host.systemd}, older than ${oldestSystemd}`);
-  }
+  for (const { code, message } of supervisorOf(spec).unmetNeeds(member, host)) report(code, message);
   if (spec.tls?.keysOn === "host" && !host.openssl) report("E_NO_OPENSSL", `${member.name} has no openssl`);
   if (host.memoryTotal < littleMemory)
     report("E_MEMORY", `${member.name} has ${Math.round(host.memoryTotal / 2 ** 20)} MiB of memory`, "warn");
@@ -87,7 +82,7 @@ const places = ({ paths }: MemberSpec): ReadonlyMap<string, { readonly room: num
   ]);
 
 function sameMachine(spec: Spec, observation: Observation): Problem[] {
-  if (spec.service.kind === "process") return [];
+  if (isLocalCluster(spec)) return [];
   const seenBefore = new Map<string, string>();
   return spec.members.flatMap(({ name }): Problem[] => {
     const { machineId = "" } = reachableHost(observation, name) ?? {};

@@ -10,6 +10,7 @@ import type { GoalKind } from "../goals/goal.js";
 import type { HazardContext } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
+import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 
 /** One member on its host, and the goal that is to change it. */
 interface Place {
@@ -51,7 +52,7 @@ function placesOf(context: HazardContext, goal: GoalKind): Place[] {
     const host = reachableHost(observation, member.name);
     if (host === undefined || facts.members[member.name]?.reachable !== "yes") return [];
     if (!spec.members.includes(member) && !hasClustersData(context, host)) return [];
-    return [{ context, goal, member, host, owner: ownershipOf(member, host) }];
+    return [{ context, goal, member, host, owner: ownershipOf(spec, member, host) }];
   });
 }
 
@@ -108,11 +109,11 @@ const foreign = ({ member }: Place, message: string, next: string): Problem =>
   refuse("E_FOREIGN_ETCD", member.name, message, next);
 
 function podRefusal(place: Place, manifest: string, user: DataUser | undefined): Problem {
-  const { name, paths, unit } = place.member;
+  const { name, paths } = place.member;
   const process = user === undefined ? "kubelet starts it whenever it ends" : `process ${user.pid}`;
   const message = `the static pod ${manifest} on the host of ${name} runs etcd on ${paths.data} (${process})`;
   const rival = place.host.service.enabled
-    ? `, and run \`systemctl disable --now ${adviceWord(unit)}\` there, since that unit competes with the pod`
+    ? `, and run \`${supervisorOf(place.context.spec).advice.keepStopped(place.member)}\` there, since that unit competes with the pod`
     : "";
   const next = `leave this member to the tool that wrote the pod, such as kubeadm${rival}. If the pod is to end, ${endPod(manifest)}`;
   return foreign(place, message, next);
@@ -167,7 +168,7 @@ function unitRefusal(place: Place, runs: boolean): Problem {
   }
   const option = goal.goal === "recovered" && !hasFiles(host) ? "--replace-data" : "--move-aside";
   const verb = goal.fences === true ? "the same command" : "`quorate up`";
-  const next = `check the host and \`service.unit\` in the cluster file. To replace that unit, run \`systemctl stop ${adviceWord(unit)}\` there, and ${verb} with ${option} ${adviceWord(name)}`;
+  const next = `check the host and \`service.unit\` in the cluster file. To replace that unit, run \`${supervisorOf(context.spec).advice.stop(member)}\` there, and ${verb} with ${option} ${adviceWord(name)}`;
   return foreign(place, message, next);
 }
 

@@ -10,6 +10,7 @@ import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
 import { isBehind } from "../rules/roll.js";
+import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 
 export const placeHazards: HazardCheck = (context) =>
   context.spec.members.flatMap((member) => elsewhere(context, member, factsAbout(context.facts, member)));
@@ -42,7 +43,7 @@ export const occupiedHazards: HazardCheck = ({ spec, facts, goal, request }) =>
 
 /** Data or keys that only another user can read: the next start of the member would fail. */
 export const ownerHazards: HazardCheck = ({ spec, request, observation, facts }) => {
-  const { kind, user, group } = spec.service;
+  const { user, group } = spec.service;
   const found = spec.members.flatMap((member) => {
     const { dataOwners = [], stats = {} } = reachableHost(observation, member.name) ?? {};
     const now = factsAbout(facts, member);
@@ -54,7 +55,7 @@ export const ownerHazards: HazardCheck = ({ spec, request, observation, facts })
     return [...others].map((owner) => ({ owner: `${owner} on ${member.name}`, folders, isUp, starts }));
   });
   // A plain process runs as the user who logs in, whatever the file says.
-  if (found[0] === undefined || kind !== "systemd") return [];
+  if (found[0] === undefined || !supervisorOf(spec).switchesUser) return [];
   const message = `\`service.user\` is ${user}, but data or keys of members belong to another user`;
   const give = `chown -RH ${user}:${group} ${found[0].folders.map(adviceWord).join(" ")}`;
   const stop = found.some(({ isUp }) => isUp) ? "`quorate stop`, then " : "";
@@ -71,7 +72,7 @@ export const closedHazards: HazardCheck = ({ spec, request, observation, facts }
     const own = [...dataFolders(member), member.paths.binaries, trustRoot(spec, member)];
     const paths = own.flatMap((path) => [path, disks[path]?.real ?? path]);
     const folders = closed.filter((folder) => paths.some((path) => path.startsWith(`${folder}/`)));
-    if (folders.length === 0 || spec.service.kind !== "systemd") return [];
+    if (folders.length === 0 || !supervisorOf(spec).switchesUser) return [];
     const starts = factsAbout(facts, member).process !== "up" || isBehind(request, facts, member);
     const message = `etcd on ${member.name} is to run as ${spec.service.user} without capabilities, and may not enter ${folders.join(", ")}`;
     const next = `run \`chmod a+x ${folders.map(adviceWord).join(" ")}\` as root on its host, and the same command again`;

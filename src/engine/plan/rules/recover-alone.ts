@@ -12,10 +12,11 @@ import { noting, reachable, type RecoveryRule } from "../recovery.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { prepare } from "./prepare.js";
 import { runAs } from "./restore-open.js";
+import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 
 /** Steps for those of the members that run, or that a reboot would start. */
 export function disabling({ spec }: PlanRequest, now: Facts, members: readonly MemberSpec[]): Step[] {
-  const supervised = spec.service.kind === "systemd";
+  const supervised = supervisorOf(spec).startsAtBoot;
   return reachable(members, now)
     .filter(
       (member) =>

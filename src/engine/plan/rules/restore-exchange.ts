@@ -9,6 +9,7 @@ import type { Rule } from "../request.js";
 import { behindFence, forStartTogether, membersAt, recordFile, restorationOf } from "../restoration.js";
 import { retire } from "./remove-members.js";
 import { preparations } from "./restore-stage.js";
+import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 
 export const beginRestore: Rule = (request, now) => ({
   title: "begin: from here on, the restore has to be finished or undone",
@@ -20,7 +21,7 @@ export const beginRestore: Rule = (request, now) => ({
       member: member.name,
       ...recordFile(request, member, "begun"),
       remove: [],
-      disable: request.spec.service.kind === "systemd" ? member.unit : undefined,
+      disable: supervisorOf(request.spec).startsAtBoot ? member.unit : undefined,
       keep: { folders, ran: process === "up", served: serving === "yes", isAnew: restore !== undefined },
     };
   }),

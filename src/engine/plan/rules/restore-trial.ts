@@ -10,6 +10,7 @@ import { desiredOf } from "../desired.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { membersAt, restorationOf } from "../restoration.js";
 import { preparations } from "./restore-stage.js";
+import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 
 export const tryHosts: Rule = (request, now) => {
   const { snapshot, skipHostChecks } = restorationOf(request);
@@ -68,9 +69,9 @@ function onLoopback(endpoint: Endpoint): Endpoint {
   return { address: "127.0.0.1", port: 0, url, listen: [url] };
 }
 
-/** A local member has no supervisor, so its log must show that it is ready. */
+/** Unless the supervisor learns that the member is ready, its log must show it. */
 function withTrialLog(spec: Spec): Spec {
-  if (spec.service.kind !== "process") return spec;
+  if (supervisorOf(spec).knowsReadiness) return spec;
   const settings = Object.entries(spec.etcd.settings).filter(([name]) => !/^log-|log-rotation/.test(name));
   return { ...spec, etcd: { ...spec.etcd, settings: Object.fromEntries(settings) } };
 }

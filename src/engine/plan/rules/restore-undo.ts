@@ -4,6 +4,7 @@ import { factsAbout, type Facts } from "../../observe/facts.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { recordFile, restorationOf, type Undoing } from "../restoration.js";
 import { shortGraceSeconds } from "./restore-exchange.js";
+import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 
 /** The members on whose hosts the restore is not undone yet. */
 const pending = (request: PlanRequest, now: Facts): (Undoing & { readonly member: MemberSpec })[] =>
@@ -17,7 +18,7 @@ export const noteUndoing: Rule = (request, now) => ({
   steps: pending(request, now).flatMap(({ member }) => {
     const { phase = "begun", undone } = factsAbout(now, member).restore ?? {};
     if (undone === true) return [];
-    const disable = request.spec.service.kind === "systemd" ? member.unit : undefined;
+    const disable = supervisorOf(request.spec).startsAtBoot ? member.unit : undefined;
     return [{ kind: "note-restore", member: member.name, ...recordFile(request, member, phase), remove: [], disable }];
   }),
 });

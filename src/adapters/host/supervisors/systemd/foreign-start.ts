@@ -1,42 +1,10 @@
 /**
- * Observes how a member is started while its process or its unit is not quorate's, as after an adoption. Of the
+ * Parses how a member is started while its process or its unit is not quorate's, as after an adoption. Of the
  * variables, only those of etcd are kept: environment files may hold secrets.
  */
 import type { EtcdStart, HostQuestion, Reachable } from "../../host.js";
 import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
-import { quotePath, quoteUnit } from "../../quote.js";
 import { environmentFilesOf, serviceSection, startedBy } from "./unit-file.js";
-
-/** Maximum size of a file or a command line in bytes; the rest is cut off. */
-const sizeLimit = 262_144;
-
-/** Prints the path after `--config-file` or `ETCD_CONFIG_FILE=`. */
-const configurationPath = String.raw`'s,.*\(-config-file[= ]\|ETCD_CONFIG_FILE=\)["'\'']*\(/[^"'\'' ]*\).*,\2,p'`;
-
-/** Runs after the service was observed, which leaves its properties in $y and the ID of its process in $x. */
-export function foreignStartScript({ service }: HostQuestion): string[] {
-  if (service.kind !== "systemd") return [];
-  const unitPath = quotePath(service.unitPath);
-  return [
-    "case $y in *LoadState=loaded*) (",
-    `own=$(grep -ls QUORATE_CONFIG= -- ${unitPath} \${x:+"/proc/$x/environ"})`,
-    "case ${x:-/environ}$own in */environ*) ;; *)",
-    String.raw`  s start-variables; tr "\n\000" " \n" <"/proc/$x/environ" | grep "^ETCD_"`,
-    `  s start-configuration; q "$x" head -c ${sizeLimit}`,
-    // A process that ends loses all at once. So where there are arguments, what was read before them is complete.
-    `  s start-arguments; head -c ${sizeLimit} "/proc/$x/cmdline";;`,
-    "esac",
-    `case $own in ${unitPath}*) exit;; esac`,
-    `print_file() { [ -f "$2" ] && s "$1" "$2" && head -c ${sizeLimit} -- "$2"; }`,
-    `paths_of() { systemctl show --value --property="$1" -- ${quoteUnit(service.unit)}; }`,
-    "units=$(paths_of FragmentPath; paths_of DropInPaths)",
-    'others=$(paths_of EnvironmentFiles | sed "s/ (ignore_errors=.*//")',
-    "set -f",
-    'for path in $units; do print_file start-unit "$path"; done',
-    `for path in $others $(sed -n ${configurationPath} -- $units $others </dev/null); do print_file start-file "$path"; done`,
-    ") 2>/dev/null;; esac",
-  ];
-}
 
 export function foreignStartIn(sections: Sections, { service }: HostQuestion): Pick<Reachable, "foreignStart"> {
   const running = runningStart(sections);

@@ -1,0 +1,45 @@
+#!/bin/sh
+# A part of the observation: what is in a member's data folder. Of the data, only the first 512 bytes of the newest file
+# of the write-ahead log leave the host; they have the IDs of cluster and member.
+#
+# Arguments: DATA WAL HAS_OWN_WAL_FOLDER
+#   HAS_OWN_WAL_FOLDER  1 when the cluster file names a folder for the write-ahead log
+# Output: the sections owners, wal, denied, data and waldir, where they apply
+# Exit codes: none; the next part follows
+
+data=$1
+wal=$2
+has_own_wal_folder=$3
+
+# list_folder SECTION PATH
+list_folder() {
+  if [ -d "$2" ]; then
+    section "$1" folder
+    # shellcheck disable=SC2012 # the names are only shown and compared
+    ls -A -- "$2" 2>&1 | head -n 20
+  elif [ -e "$2" ] || [ -L "$2" ]; then
+    section "$1" other
+  fi
+}
+
+newest_log=
+for path in "$wal"/*.wal; do
+  if [ -f "$path" ]; then newest_log=$path; fi
+done
+if [ -n "$newest_log" ]; then
+  section owners
+  stat -L -c %U -- "$data/member" "$newest_log" 2>/dev/null
+  section wal
+  head -c 512 -- "$newest_log"
+fi
+
+for path in "$data" "$data/member" "$wal" "$newest_log" "$data/member/snap" "$data/member/snap/db"; do
+  if [ -e "$path" ] && [ ! -r "$path" ]; then
+    section denied
+    echo "$path"
+    break
+  fi
+done
+
+list_folder data "$data"
+if [ "$has_own_wal_folder" = 1 ]; then list_folder waldir "$wal"; fi

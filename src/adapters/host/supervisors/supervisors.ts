@@ -1,0 +1,14 @@
+/** The table of supervisors. Code outside of this folder asks a supervisor, and never compares its kind. */
+import { plainProcess } from "./process/process.js";
+import type { Supervisor, SupervisorKind } from "./supervisor.js";
+import { systemd } from "./systemd/systemd.js";
+
+export const supervisors: Readonly<Record<SupervisorKind, Supervisor>> = {
+  process: plainProcess,
+  systemd,
+};
+
+/** @param holder a spec or a question to a host */
+export function supervisorOf(holder: { readonly service: { readonly kind: SupervisorKind } }): Supervisor {
+  return supervisors[holder.service.kind];
+}

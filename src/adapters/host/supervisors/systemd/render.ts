@@ -1,0 +1,50 @@
+/** The unit of a member. */
+import { dirname, join } from "node:path";
+import { everyFlag } from "../../../../cluster-file/flags/lines.js";
+import type { Spec } from "../../../../cluster-file/spec.js";
+import type { Launch } from "../supervisor.js";
+import { renderUnit } from "./unit.js";
+
+export function unitText({ spec, member, argv, environment, bootstrapFile, bootstrapVariables }: Launch): string {
+  const { service } = spec;
+  const { paths } = member;
+  return renderUnit({
+    description: `etcd member ${member.name} of ${spec.name}`,
+    user: service.user,
+    group: service.group,
+    execStart: argv,
+    environment,
+    bootstrapFile,
+    logFolder: paths.walDir ?? join(paths.data, "member", "wal"),
+    unsetEnvironment: notToInherit([...Object.keys(environment), ...bootstrapVariables]),
+    workingDirectory: paths.data,
+    readWritePaths: [paths.data, ...(paths.walDir === undefined ? [] : [dirname(paths.walDir)])],
+    logFileFolders: logFileFolders(spec),
+    openFiles: service.openFiles,
+    memoryMax: service.memoryMax,
+  });
+}
+
+const logFileFolders = ({ etcd }: Spec): string[] =>
+  (etcd.settings["log-outputs"] ?? "")
+    .split(",")
+    .filter((target) => target.startsWith("/"))
+    .map(dirname);
+
+/**
+ * Variables that a member must not inherit from systemd's DefaultEnvironment, /etc/environment or a drop-in. etcd uses
+ * proxies that are named there, reads flags from variables, and refuses to start when a flag is set twice.
+ */
+const proxies = ["http_proxy", "https_proxy", "no_proxy", "all_proxy"];
+
+const inheritable: readonly string[] = [
+  ...proxies,
+  ...proxies.map((name) => name.toUpperCase()),
+  "ETCD_UNSUPPORTED_ARCH",
+  ...everyFlag.map((flag) => `ETCD_${flag.toUpperCase().replaceAll("-", "_")}`),
+].toSorted();
+
+/** @param inherited variables that the unit sets itself; systemd would unset these too */
+function notToInherit(inherited: readonly string[]): readonly string[] {
+  return inheritable.filter((name) => !inherited.includes(name));
+}

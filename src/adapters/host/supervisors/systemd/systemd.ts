@@ -1,0 +1,38 @@
+/** A member as a service of systemd. */
+import { adviceWord } from "../../../../base/errors/advice.js";
+import type { MemberSpec } from "../../../../cluster-file/spec.js";
+import type { Reachable } from "../../host.js";
+import type { Supervisor, UnmetNeed } from "../supervisor.js";
+import { controls } from "./controls.js";
+import { factsIn, observationScripts } from "./observe.js";
+import { unitText } from "./render.js";
+
+/** Oldest supported systemd version. It ignores hardening directives that are newer, such as ProtectClock=. */
+const oldestVersion = 240;
+
+export const systemd: Supervisor = {
+  switchesUser: true,
+  startsAtBoot: true,
+  knowsReadiness: true,
+  render: (launch) => ({ mode: "0644", text: unitText(launch) }),
+  unmetNeeds,
+  contains: ({ unit }, controlGroup) => controlGroup.endsWith(`/${unit}.service`),
+  loadedSettings: ({ unit }, { units }) => units?.[unit],
+  observationScripts,
+  factsIn,
+  controls,
+  advice: {
+    show: ({ unit }) => `systemctl cat ${adviceWord(unit)}`,
+    stop: ({ unit }) => `systemctl stop ${adviceWord(unit)}`,
+    keepStopped: ({ unit }) => `systemctl disable --now ${adviceWord(unit)}`,
+  },
+};
+
+function unmetNeeds({ name }: MemberSpec, host: Reachable): UnmetNeed[] {
+  const needs: UnmetNeed[] = [];
+  if (!host.root) needs.push({ code: "E_NOT_ROOT", message: `commands on ${name} do not run as root` });
+  if (host.systemd === undefined) needs.push({ code: "E_NO_SYSTEMD", message: `PID 1 of ${name} is not systemd` });
+  else if (host.systemd < oldestVersion)
+    needs.push({ code: "E_NO_SYSTEMD", message: `${name} has systemd ${host.systemd}, older than ${oldestVersion}` });
+  return needs;
+}
