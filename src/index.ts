@@ -1,76 +1,25 @@
 /**
- * The typed library: every verb of the command line as a function of values.
- *
- * Load the cluster file as a spec, and open the spec as a world. Most other functions take these two.
+ * The typed library: open a cluster file, and make one call for each job. See docs/reference/library.md.
  *
  * @example
- * // init: the text of a cluster file
- * const { text } = await init({ members: ["a=10.0.0.1", "b=10.0.0.2", "c=10.0.0.3"] }, { file: "cluster.yaml" });
- * @example
- * // up; for plan, leave out apply
- * const spec = await loadSpec("cluster.yaml");
- * const world = await openWorld(spec);
- * const { surveyed, plan: next } = await settledPlan(spec, world);
- * if (!isEmpty(next) && !refused(next))
- *   await apply({ spec, world, survey: surveyed, plan: next, command: "my-program" });
- * await world.close();
- * @example
- * // stop, destroy, certs renew, restart: the same calls with another goal; the last two take `only: ["etcd2"]`
- * const surveyed = await survey(spec, world, "absent");
- * const gone = plan(surveyed, { goal: "absent" });
- * await apply({ spec, world, survey: surveyed, plan: gone, command: "my-program" });
- * @example
- * // defrag, compact, recover-space, rebuild: survey the database before planning
- * const database = await surveyDatabase(await survey(spec, world), world, { keep: 1000n });
- * const compacting = plan(database, { goal: "compacted" });
- * @example
- * // health, hash-check: only the members' API is opened
- * const api = await openClusterApi(spec);
- * const { healthy, leader } = await health(spec, api);
- * const { verdict } = await hashCheck(spec, api);
- * @example
- * // status, advise, log, logs, unlock
- * const observation = await observe(spec, world, []);
- * const advice = await advise(spec, world);
- * const runs = await journalsOfHosts(spec, world);
- * const lines = await memberLog(spec, world, "etcd2");
- * await stealLock(world, await lockHolders(spec, world));
- * @example
- * // backup, backups, backup verify, backup prune; openBackups opens a vault without a cluster file
- * const { taken, problems } = await backupRound(spec, world, { ifDue: true });
- * const { backups, overdue } = await backupState(world);
- * await verifyBackup(world, chooseBackup(await readCatalogue(await world.backups()), "latest"));
- * const { decisions } = await pruneBackups(world, { dryRun: true });
- * @example
- * // upgrade: the text of the cluster file with another version, for up to apply
- * const text = withVersion(await readFile(spec.file, "utf8"), await upgradeTarget("3.6", spec, world));
- * @example
- * // restore; to continue one that has a fence, open the world with { behindFence: true }
- * const surveyor = restoreSurveyor(world, { source: backupSource(world), folder: "/var/tmp/private" });
- * const restoring = await settledPlan(spec, world, { goal: "restored" }, surveyor.closer);
- * await apply({ spec, world, survey: restoring.surveyed, plan: restoring.plan, command: "my-program" });
- * await surveyor.conclude();
- * @example
- * // undo: apply the cluster file from before a run
- * const { past } = await wayBack(world, "2026-11-22T10");
- * const before = parseSpec(past.file, { file: spec.file });
- * @example
- * // certs, certs export, certs issue, certs revoke, certs rotate-ca; up applies the last two to the members
- * const { rows } = await collectCertificates(spec, world);
- * await exportCfsslNames(world.authority, ["etcd2"], "/etc/cfssl-names");
- * await issueClient(spec, "backup", { out: "/etc/backup-tls" });
- * await revoke(spec, world, "backup", { reason: "key-compromise" });
- * await whileLocked(spec, world, "my-program", () => makeNextCa(spec));
- * @example
- * // adopt: describe a cluster that quorate did not create, and take it over as it is
- * const request = { name: "etcd", targets: targetsOf(["a"]), unit: undefined, ssh: {}, trust, reading, open, warn };
- * const found = adoptionOf(await inspectCluster(request), { ...request, settingsOf: undefined }, reading, Date.now());
- * await adoptMembers(found.spec, world, { command: "my-program", file: found.text, consent: async () => undefined });
+ * const cluster = await open("cluster.yaml");
+ * await cluster.up({ onEvent, confirm });
+ * await cluster.restore({ backup: "latest", signal });
+ * await cluster.close();
+ *
+ * The other exports are the parts of these calls, and the jobs that need no cluster file yet, such as `init`. Most of
+ * them take a spec from `loadSpec` and a world from `openWorld`.
  */
 import type { Spec } from "./cluster-file/spec.js";
 import type { Always } from "./library/deprecated/aliases.js";
 import { withWorldAliases, type AliasedWorld } from "./library/deprecated/world.js";
 import { openWorld as openTodaysWorld, type OpenOptions } from "./world/open.js";
+
+export { open } from "./library/open.js";
+export type { Cluster } from "./library/cluster.js";
+export type * from "./library/types.js";
+export { ChangeError } from "./library/change/result.js";
+export { Secret } from "./adapters/pki/secret.js";
 
 /** Open the real world of a spec. Nothing is created or connected yet, except ports that are forwarded through ssh. */
 export const openWorld = async (spec: Spec, options?: OpenOptions): Promise<AliasedWorld<Always>> =>

@@ -1,9 +1,9 @@
 /** `quorate export etcdctl` and `quorate export env`: variables for a shell. */
+import { demandMembers } from "../library/check-options.js";
 import { etcdctlEnvironment } from "../use-cases/export/formats/etcdctl-environment.js";
 import { tutorialEnvironment } from "../use-cases/export/formats/tutorial-environment.js";
 import { demandClient } from "../use-cases/inspect/health.js";
 import { exit, type Session } from "./session.js";
-import { demandMembers } from "./verb.js";
 import { inCluster, specOf } from "./world.js";
 
 export const exportEtcdctl = (session: Session): Promise<number> =>

@@ -1,24 +1,27 @@
-/** The health check after every run that leaves a cluster running, and how health is printed. */
+/** Prints the health check after a run that leaves a cluster running, and after a first start how to go on. */
 import { join, relative } from "node:path";
-import type { Spec } from "../cluster-file/spec.js";
 import { adviceWord } from "../base/errors/advice.js";
-import { proveHealth, type Health } from "../engine/observe/health.js";
+import type { Spec } from "../cluster-file/spec.js";
 import { currentLink } from "../engine/observe/question.js";
-import { healthJson, healthLine, healthSummary } from "../render/health-lines.js";
-import { verdictLines } from "../render/verdict-text.js";
-import type { World } from "../world/world.js";
+import { hasEnded, type ChangeResult } from "../library/change/result.js";
+import { healthJson } from "../render/health-lines.js";
+import { printHealth } from "./print-health.js";
+import { codeOf } from "./print-result.js";
 import { exit, fileOption, type Session } from "./session.js";
 
-/** Check the members if the run was applied fully or partly. @param code the run's exit code @returns the exit code */
-export async function prove(session: Session, spec: Spec, world: World, code: number): Promise<number> {
-  if (code !== exit.done && code !== exit.degraded) return code;
-  const health = await proveHealth(spec, world.cluster);
-  session.event({ type: "health", ...healthJson(spec.name, health) });
+/** Print the health that was checked after a run that was applied fully or partly. @returns the exit code */
+export function printProof(session: Session, result: ChangeResult): number {
+  const { health, plan, survey, outcome } = result;
+  if (health === undefined || !hasEnded(result)) return codeOf(result);
+  session.event({ type: "health", ...healthJson(plan.cluster, health) });
   session.print("");
   printHealth(session, health);
-  if (health.healthy) session.print("", ...howToGoOn(session, spec));
-  return health.healthy || code === exit.degraded ? code : exit.trouble;
+  if (health.healthy && isFirstStart(result)) session.print("", ...howToGoOn(session, survey.spec));
+  return health.healthy || outcome === "degraded" ? codeOf(result) : exit.trouble;
 }
+
+/** A restore onto empty hosts also forms a cluster, but not a new one for its operator. */
+const isFirstStart = ({ plan }: ChangeResult): boolean => plan.goal === "running" && plan.before.formed === "no";
 
 /** Commands to use, check and stop the cluster. Under npm, they need `npx`, since quorate is not on the PATH. */
 function howToGoOn(session: Session, spec: Spec): string[] {
@@ -37,12 +40,4 @@ function etcdctlOf({ service, members }: Spec, cwd: string): string {
   const [first] = members;
   if (service.kind !== "process" || first === undefined) return "etcdctl";
   return adviceWord(relative(cwd, join(currentLink(first), "etcdctl")));
-}
-
-export function printHealth(session: Session, health: Health): void {
-  if (health.members.every(({ healthy }) => healthy)) session.print(...health.members.map(healthLine));
-  else for (const member of health.members) session[member.healthy ? "print" : "note"](healthLine(member));
-  // Standard output has only the lines that etcdctl prints too, so that scripts written for etcdctl work.
-  if (health.remarks.length > 0 || !health.healthy) session.note(...healthSummary(health));
-  if (health.verdict !== undefined) session.note(...verdictLines("The cluster", health.verdict, session.layout));
 }

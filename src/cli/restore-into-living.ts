@@ -1,8 +1,9 @@
 /** `quorate restore --prefix P --into-living`: put chosen keys back into the running cluster. */
 import { Option, type Command } from "commander";
 import { QuorateError } from "../base/errors/errors.js";
-import { withKeys } from "./keys/source.js";
-import { declareKeyChoice, writeKeys, type WriteOptions } from "./keys/write.js";
+import { restoreKeys } from "../library/keys/restore-keys.js";
+import { choiceOf } from "./keys/source.js";
+import { declareKeyChoice, type WriteOptions, followKeys } from "./keys/write.js";
 import type { MomentOptions } from "./moment-options.js";
 import type { Session } from "./session.js";
 import type { VaultOptions } from "./vault-options.js";
@@ -31,6 +32,6 @@ export async function intoLiving(
     throw new QuorateError("E_USAGE", "restoring chosen keys needs both --into-living and --prefix", {
       next: 'add the missing one; the prefix "" chooses all keys',
     });
-  const moment = { name: name ?? ((revision ?? time) === undefined ? "proven" : undefined), revision, time };
-  return withKeys(session, options, moment, (keys) => writeKeys(session, keys, options));
+  const source = choiceOf({ name, revision, time });
+  return followKeys(session, options, (context, chosen) => restoreKeys(context, { ...chosen, ...source }));
 }

@@ -1,7 +1,5 @@
 /** What the module of a verb exports, and what verbs share: options, arguments, examples. */
 import { InvalidArgumentError, type Command } from "commander";
-import type { Spec } from "../cluster-file/spec.js";
-import { QuorateError } from "../base/errors/errors.js";
 import type { Session } from "./session.js";
 
 export interface Verb {
@@ -76,16 +74,4 @@ export const seconds = numberOf("a number of seconds above 0", (value) => value 
 export function revision(text: string): bigint {
   if (/^\d{1,18}$/.test(text)) return BigInt(text);
   throw new InvalidArgumentError("Expected a whole number, for example 1000.");
-}
-
-/** @param where the option that names them, such as "--member" @throws QuorateError E_USAGE for an unknown member */
-export function demandMembers({ members }: Spec, named: readonly string[], where?: string): void {
-  const names = members.map(({ name }) => name);
-  const unknown = named.find((name) => !names.includes(name));
-  if (unknown === undefined) return;
-  const message = `${where === undefined ? "" : `${where} `}${unknown}: no such member in the cluster file`;
-  throw new QuorateError("E_USAGE", message, {
-    expected: names.join(", "),
-    found: unknown,
-  });
 }

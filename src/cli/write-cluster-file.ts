@@ -1,29 +1,10 @@
-/** Writing cluster files. */
-import { existsSync, writeFileSync } from "node:fs";
-import { realpath, stat } from "node:fs/promises";
-import { resolve } from "node:path";
-import { QuorateError } from "../base/errors/errors.js";
-import { replaceFile } from "../base/files/durable-file.js";
+/** Writing the session's cluster file. */
+import { createFile, demandNoFile } from "../library/write-cluster-file.js";
 import type { Session } from "./session.js";
 
 /** @throws QuorateError E_FILE_EXISTS */
-export function demandNoClusterFile({ terminal, file }: Session): void {
-  if (existsSync(resolve(terminal.cwd, file)))
-    throw new QuorateError("E_FILE_EXISTS", `${file} already exists and is not overwritten`, { where: file });
-}
+export const demandNoClusterFile = ({ terminal, file }: Session): void => demandNoFile(terminal.cwd, file);
 
 /** @throws QuorateError E_FILE_EXISTS, or the system's own error, for example that the folder is not writable */
-export function createClusterFile(session: Session, text: string): void {
-  demandNoClusterFile(session);
-  writeFileSync(resolve(session.terminal.cwd, session.file), text, { flag: "wx" });
-}
-
-/** Replace a cluster file atomically. Its mode is kept, and a symbolic link is followed. */
-export async function replaceClusterFile(path: string, text: string): Promise<void> {
-  const place = await realpath(path).catch(() => path);
-  const mode = await stat(place).then(
-    (now) => now.mode & 0o777,
-    () => 0o644,
-  );
-  await replaceFile(place, text, mode);
-}
+export const createClusterFile = ({ terminal, file }: Session, text: string): void =>
+  createFile(terminal.cwd, file, text);

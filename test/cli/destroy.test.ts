@@ -1,6 +1,7 @@
 /** `quorate destroy` when the hosts have no data of the cluster: only the records are deleted, and under the lock. */
 import { expect, it } from "vitest";
-import { destroy } from "../../src/cli/verbs/destroy.js";
+import { destroyCluster } from "../../src/cli/verbs/destroy.js";
+import { worldContext } from "../../src/library/world-context.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
@@ -29,7 +30,7 @@ async function runDestroy(
     },
   };
   try {
-    return await destroy(asking, world.spec, session, {});
+    return await destroyCluster(asking, worldContext(world.spec, session, { command: "quorate destroy" }), {});
   } finally {
     await session.close();
   }

@@ -1,5 +1,10 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { planAndApply, type RunResult, type RunRequest } from "../../src/cli/plan-and-apply.js";
+import { followChange } from "../../src/cli/follow-change.js";
+import { codeOf } from "../../src/cli/print-result.js";
+import { printProof } from "../../src/cli/prove.js";
+import type { ChangeResult } from "../../src/library/change/result.js";
+import { up } from "../../src/library/change/up.js";
+import { worldContext } from "../../src/library/world-context.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
@@ -12,18 +17,31 @@ describe("planning and applying", () => {
     world = new FakeWorld(sampleSpec());
   });
 
-  const runPlan = async (terminal: FakeTerminal, run: Partial<RunRequest> = {}): Promise<RunResult> => {
+  const runPlan = async (
+    terminal: FakeTerminal,
+    { consent }: { consent?: () => Promise<void> } = {},
+  ): Promise<ChangeResult & { readonly code: number }> => {
     const session = world.session();
-    try {
-      return await planAndApply(terminal.session, world.spec, session, {
-        goal: "running",
-        consent: async () => undefined,
-        ...run,
-      });
-    } finally {
-      await session.close();
-    }
+    const context = worldContext(world.spec, session, { command: "quorate up" });
+    const following = followChange(terminal.session, context, { yes: true });
+    const confirm = consent === undefined ? following.confirm : () => consent().then(() => true);
+    const result = await up(context, { ...following, confirm }).finally(() => session.close());
+    return { ...result, code: codeOf(result) };
   };
+
+  it("prints how to use the cluster after its first start, and not after a later run", async () => {
+    const printed = async (): Promise<string> => {
+      const terminal = fakeTerminal();
+      expect(printProof(terminal.session, await runPlan(terminal))).toBe(0);
+      return terminal.out();
+    };
+    expect(await printed()).toContain("put hello world");
+    expect(await printed()).not.toContain("put hello world");
+    await attempt(world, { goal: "stopped" });
+    const afterStop = await printed();
+    expect(afterStop).toContain("is healthy");
+    expect(afterStop).not.toContain("put hello world");
+  });
 
   it("shows the plan before it asks", async () => {
     const terminal = fakeTerminal();
@@ -66,10 +84,10 @@ describe("planning and applying", () => {
       return sleep.call(session.clock, milliseconds, signal);
     };
     const terminal = fakeTerminal();
-    const run: RunRequest = { goal: "running", consent: async () => undefined };
-    const { code, report } = await planAndApply(terminal.session, desired, session, run);
+    const context = worldContext(desired, session, { command: "quorate up" });
+    const result = await up(context, followChange(terminal.session, context, { yes: true }));
     await session.close();
-    expect([code, report?.outcome, terminal.err()]).toEqual([0, "done", ""]);
+    expect([codeOf(result), result.report?.outcome, terminal.err()]).toEqual([0, "done", ""]);
     expect(slept).toBeGreaterThanOrEqual(2);
   });
 

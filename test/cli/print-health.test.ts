@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { openSession } from "../../src/cli/session.js";
-import { printHealth } from "../../src/cli/prove.js";
+import { printHealth } from "../../src/cli/print-health.js";
 import type { Terminal } from "../../src/cli/terminal.js";
 import { judgeHealth, type MemberHealth } from "../../src/engine/observe/health.js";
 

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { compare } from "../../src/cli/verbs/rebuild.js";
+import { printHashes } from "../../src/cli/verbs/rebuild.js";
+import { compareHashes } from "../../src/engine/observe/hashes.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
@@ -14,7 +15,8 @@ it.each<[string, (world: FakeWorld) => void, number, RegExp]>([
   await attempt(world);
   change(world);
   const [terminal, session] = [fakeTerminal(), world.session()];
-  expect(await compare(terminal.session, world.spec, session)).toBe(code);
+  const compared = await compareHashes(world.spec, session.cluster, session.clock);
+  expect(printHashes(terminal.session, world.spec.name, compared)).toBe(code);
   expect(terminal.out()).toMatch(text);
   await session.close();
 });

@@ -1,11 +1,11 @@
 /** `quorate archive`. */
 import type { ArchiveEvent } from "../../data/archive/events.js";
+import { archive } from "../../library/backups/archive.js";
 import { archiveLine } from "../../render/archive-text.js";
-import { runArchive } from "../../use-cases/archive/archive.js";
 import { onInterrupt } from "../interrupt.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
-import { inBackups, inCluster } from "../world.js";
+import { contextOf } from "../world.js";
 
 /** Milliseconds between two lines about the lag in a log, and for storing the last segment after SIGTERM. */
 const [logEveryMs, graceMs] = [60_000, 30_000];
@@ -33,11 +33,8 @@ export async function run(
     } else if (event.type !== "archive-segment" || session.verbose) session.print(line);
   };
   const { signal, release } = onInterrupt(session, undefined, graceMs);
-  await inCluster(session, (spec, api) =>
-    inBackups(session, options, (vaults) =>
-      runArchive(spec, { ...api, ...vaults }, { signal, listen, once, intervalMs: interval && interval * 1000 }),
-    ),
-  ).finally(release);
+  const intervalMs = interval && interval * 1000;
+  await archive(contextOf(session, options), { signal, onEvent: listen, once, intervalMs }).finally(release);
   if (once && signal.aborted) return exit.interrupted;
   return once && troubled ? exit.degraded : exit.done;
 }

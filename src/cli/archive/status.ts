@@ -1,22 +1,18 @@
 /** `quorate archive status`. */
-import { asFailure } from "../../data/backup/failure.js";
+import { archiveStatus } from "../../library/backups/archive-status.js";
 import { chainLines } from "../../render/archive-text.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
 import { count } from "../../render/plan-text.js";
-import { archiveLag, archiveState } from "../../use-cases/archive/archive-state.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
-import { inBackups, inCluster } from "../world.js";
+import { contextOf } from "../world.js";
 
-export const run = (session: Session, _args: readonly string[], options: VaultOptions): Promise<number> =>
-  inBackups(session, options, async (world, spec) => {
-    const { chains, problems } = await archiveState(world);
-    const lag =
-      spec && (await inCluster(session, (_spec, api) => archiveLag(spec, { ...api, ...world })).catch(asFailure));
+export async function run(session: Session, _args: readonly string[], options: VaultOptions): Promise<number> {
+const { chains, problems, lag } = await archiveStatus(contextOf(session, options));
     session.answer({ chains, problems, lagRevisions: typeof lag === "number" ? lag : null });
     session.print(...chainLines(chains, session.layout.style));
     if (typeof lag === "number") session.print("", `The archive is ${count(lag, "revision")} behind the cluster.`);
     else if (lag !== undefined && chains.length > 0) session.note(`! The lag is unknown: ${lag.message}`);
     session.note(...vaultProblemLines(problems, session.layout));
     return problems.length > 0 || typeof lag === "object" ? exit.degraded : exit.done;
-  });
+}

@@ -1,20 +1,15 @@
 /** `quorate backup prune`. */
+import { prune } from "../../library/backups/prune.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
 import { size } from "../../render/size.js";
 import { table } from "../../render/table.js";
-import { pruneBackups } from "../../use-cases/backup/prune-backups.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
-import { inBackups } from "../world.js";
+import { contextOf } from "../world.js";
 
-export const run = (
-  session: Session,
-  _args: readonly string[],
-  options: VaultOptions & { readonly dryRun?: boolean },
-): Promise<number> =>
-  inBackups(session, options, async (world) => {
-    const { dryRun = false } = options;
-    const { decisions, problems } = await pruneBackups(world, { dryRun });
+export async function run(session: Session, _args: readonly string[], options: VaultOptions & { readonly dryRun?: boolean }): Promise<number> {
+const { dryRun = false } = options;
+const { decisions, problems } = await prune(contextOf(session, options), { dryRun });
     session.answer({ dryRun, decisions, problems });
     for (const url of new Set(decisions.map(({ vault }) => vault))) {
       const rows = decisions
@@ -33,4 +28,4 @@ export const run = (
     session.print(dryRun ? `Would remove ${amount}. Nothing was changed.` : `Removed ${amount}.`);
     session.note(...vaultProblemLines(problems, session.layout));
     return problems.length === 0 ? exit.done : exit.degraded;
-  });
+}

@@ -1,16 +1,14 @@
 /** `quorate backup`. */
-import { existsSync } from "node:fs";
 import { rowsOf } from "../../data/backup/rows.js";
-import { signingKeyPath } from "../../data/backup/signing-key.js";
+import { backup as takeBackup } from "../../library/backups/backup.js";
 import { backupWarnings, signedLines, vaultProblemLines } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
 import { size } from "../../render/size.js";
-import { backupRound, type Round } from "../../use-cases/backup/backup-round.js";
-import { openBackups } from "../../world/open.js";
+import type { Round } from "../../use-cases/backup/backup-round.js";
+import { followJob } from "../follow-job.js";
 import { exit, type Session } from "../session.js";
-import { storeOptionsOf, type VaultOptions } from "../vault-options.js";
-import { inCluster } from "../world.js";
-import { withProgress } from "./progress.js";
+import type { VaultOptions } from "../vault-options.js";
+import { contextOf } from "../world.js";
 import { provenLines } from "./verify.js";
 
 interface Options extends VaultOptions {
@@ -19,32 +17,26 @@ interface Options extends VaultOptions {
   readonly allowStale?: boolean;
 }
 
-export const run = (session: Session, _args: readonly string[], options: Options): Promise<number> =>
-  inCluster(session, async (spec, api) => {
-    const vaults = openBackups(storeOptionsOf(session, options), spec);
-    const key = signingKeyPath(spec.stateDir);
-    const hadKey = existsSync(key);
-    const asked = {
-      ifDue: options.ifDue,
-      allowStale: options.allowStale,
-      ...(options.verify === false && { verify: false }),
-    };
-    try {
-      const round = await withProgress(session, (transfer) =>
-        backupRound(spec, { ...api, ...vaults }, { ...asked, ...transfer }),
-      );
-      print(session, round, api.clock.now());
-      if (round.verified?.proven.length === 0) return exit.trouble;
-      const isWhole = round.problems.length === 0 && round.taken?.backup.manifest.v2Missing === undefined;
-      return isWhole ? exit.done : exit.degraded;
-    } finally {
-      await vaults.close();
-      const advice =
-        `A restore needs the new signing key ${key}. Keep a copy on another machine; ` +
-        "`quorate state export` includes it.";
-      if (!hadKey && existsSync(key)) session.note(...signedLines("!", advice, session.layout));
-    }
+export async function run(session: Session, _args: readonly string[], options: Options): Promise<number> {
+  let newKey: string | undefined;
+  const following = followJob(session, (event) => {
+    if (event.type === "signing-key-created") newKey = event.path;
   });
+  // The parser sets `verify` unless --no-verify is given, but by default the cluster file decides.
+  const verify = options.verify === false ? false : undefined;
+  try {
+    const round = await takeBackup(contextOf(session, options), { ...options, ...following, verify });
+    print(session, round, Date.now());
+    if (round.verified?.proven.length === 0) return exit.trouble;
+    const isWhole = round.problems.length === 0 && round.taken?.backup.manifest.v2Missing === undefined;
+    return isWhole ? exit.done : exit.degraded;
+  } finally {
+    if (newKey !== undefined) session.note(...signedLines("!", keyAdvice(newKey), session.layout));
+  }
+}
+
+const keyAdvice = (path: string): string =>
+  `A restore needs the new signing key ${path}. Keep a copy on another machine; \`quorate state export\` includes it.`;
 
 function print(session: Session, { taken, verified, pruned, problems }: Round, now: number): void {
   const { layout } = session;

@@ -1,29 +1,19 @@
 /** `quorate certs issue NAME`. */
-import { resolve } from "node:path";
-import { issueClient } from "../../adapters/pki/issue-client.js";
-import { secretsOf, type SecretOptions } from "../secrets.js";
+import { issueCertificate } from "../../library/certificates/issue.js";
+import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
-import { specOf } from "../world.js";
-import { demandTls } from "./demand-tls.js";
+import { contextOf } from "../world.js";
 
-interface IssueOptions extends SecretOptions {
+interface Options extends SecretOptions {
   readonly commonName?: string;
   readonly days?: number;
   readonly organization?: readonly string[];
   readonly out?: string;
 }
 
-export async function run(session: Session, [name = ""]: readonly string[], options: IssueOptions): Promise<number> {
-  const spec = await specOf(session);
-  demandTls(session, spec);
-  const request = {
-    commonName: options.commonName,
-    days: options.days,
-    organizations: options.organization,
-    out: options.out && resolve(session.terminal.cwd, options.out),
-  };
-  const { passphrase } = secretsOf(session, options);
-  const issued = await issueClient(spec, name, request, { passphrase, warn: (line) => session.warn(`! ${line}`) });
+export async function run(session: Session, [name = ""]: readonly string[], options: Options): Promise<number> {
+  const { commonName, days, organization: organizations, out } = options;
+  const issued = await issueCertificate(contextOf(session, options), { name, commonName, days, organizations, out });
   session.answer({ name, commonName: issued.commonName, files: issued.files });
   session.print(
     `Issued for ${issued.commonName}:`,

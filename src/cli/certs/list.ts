@@ -1,24 +1,20 @@
 /** `quorate certs`. */
+import { certificates } from "../../library/certificates/certificates.js";
 import { certsTable } from "../../render/certs-table.js";
-import { collectCertificates } from "../../use-cases/certificates/certificates.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
-interface ListOptions extends SecretOptions {
-  readonly output?: "wide";
-}
-
-export async function run(session: Session, _: readonly string[], options: ListOptions): Promise<number> {
-  return inWorld(session, options, async (spec, world) => {
-    if (spec.tls === undefined) {
-      session.answer({ cluster: spec.name, certificates: [], remarks: ["this cluster has no TLS"] });
-      session.print(`${spec.name} has no TLS, so it has no certificates.`);
-      return exit.done;
-    }
-    const found = await collectCertificates(spec, world);
-    session.answer({ cluster: spec.name, certificates: found.rows, remarks: found.remarks });
-    session.print(...certsTable(found, session.layout, options.output === "wide"));
-    return found.rows.some(({ daysLeft, chain }) => daysLeft < 0 || chain === undefined) ? exit.trouble : exit.done;
-  });
+export async function run(
+  session: Session,
+  _args: readonly string[],
+  options: SecretOptions & { readonly output?: "wide" },
+): Promise<number> {
+  const context = contextOf(session, options);
+  const found = await certificates(context);
+  const { name, tls } = await context.readSpec();
+  session.answer({ cluster: name, certificates: found.rows, remarks: found.remarks });
+  if (tls === undefined) session.print(`${name} has no TLS, so it has no certificates.`);
+  else session.print(...certsTable(found, session.layout, options.output === "wide"));
+  return found.rows.some(({ daysLeft, chain }) => daysLeft < 0 || chain === undefined) ? exit.trouble : exit.done;
 }

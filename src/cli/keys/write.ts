@@ -1,19 +1,23 @@
 /** Show, confirm and write the keys of a backup or an export. */
 import type { Command } from "commander";
-import { invariant } from "../../base/errors/errors.js";
+import type { KeyDifference } from "../../data/keys/differences.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { parseKey } from "../../data/keys/key-text.js";
 import { refused } from "../../engine/plan/plan.js";
+import type { ChangeResult } from "../../library/change/result.js";
+import type { Context } from "../../library/context.js";
+import type { RestoreKeysOptions } from "../../library/keys/restore-keys.js";
+import { writeKeys as write } from "../../library/keys/write-keys.js";
+import { reachedLines } from "../../render/archive-text.js";
 import { count, planLines } from "../../render/plan-text.js";
-import { settledPlan } from "../../use-cases/change/settled-plan.js";
-import type { Survey } from "../../use-cases/change/survey.js";
-import { applyKeys, surveyKeys, type KeyChoice, type KeySurvey } from "../../use-cases/keys/write-keys.js";
-import { demandConsent } from "../ask.js";
-import { planAndApply } from "../plan-and-apply.js";
+import type { KeyChoice } from "../../use-cases/keys/write-keys.js";
+import { followChange } from "../follow-change.js";
+import { codeOf } from "../print-result.js";
 import type { SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
+import type { VaultOptions } from "../vault-options.js";
 import type { ChangeOptions } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 import { printDifferences } from "./output.js";
 
 export interface WriteOptions extends KeyChoice, ChangeOptions, SecretOptions {
@@ -27,42 +31,38 @@ export const declareKeyChoice = (command: Command): Command =>
     .option("--delete-extra", "delete keys with the prefix that only the cluster has")
     .option("--drop-leases", "write keys without their leases, so that they do not expire");
 
-const goal = "keys-written";
-
 /** @returns the exit code */
-export const writeKeys = (session: Session, source: KeySet, options: WriteOptions): Promise<number> =>
-  inWorld(session, options, async (spec, world) => {
-    let shown: KeySurvey | undefined;
-    const closer = async (surveyed: Survey): Promise<Survey> => {
-      shown = await surveyKeys(surveyed, world, source, { ...options, prefix: parseKey(options.prefix ?? "") });
-      const { differences } = shown.writes;
-      const leased = differences.filter(({ after }) => (after?.lease ?? 0n) !== 0n).length;
-      if ((await printDifferences(session, differences)) > 0) session.print("");
-      if (shown.extra > 0)
-        session.note(`! ${count(shown.extra, "key")} that only the cluster has will stay; see --delete-extra.`);
-      if (leased > 0)
-        session.note(`! ${count(leased, "key")} will expire unless a client renews the lease; see --drop-leases.`);
-      return shown;
-    };
-    if (options.dryRun === true) {
-      const { surveyed, plan } = await settledPlan(spec, world, { goal }, closer);
-      session.print(...planLines(plan, { ...session.layout, versionSource: surveyed.versionSource }));
-      if (refused(plan)) session.event({ type: "refused", cluster: plan.cluster, problems: plan.problems });
-      return refused(plan) ? exit.trouble : exit.done;
-    }
-    const { code } = await planAndApply(session, spec, world, {
-      goal,
-      closer,
-      steal: options.stealLock,
-      consent: () =>
-        demandConsent(session, `Write these keys to ${spec.name}?`, {
-          ...options,
-          preview: `${session.command} --dry-run`,
-        }),
-      apply(run) {
-        invariant(shown !== undefined, "keys are compared before they are written");
-        return applyKeys({ ...run, survey: shown });
-      },
-    });
-    return code;
+export const writeKeys = (session: Session, keys: KeySet, options: WriteOptions): Promise<number> =>
+  followKeys(session, options, (context, chosen) => write(context, { ...chosen, keys }));
+
+/** Call a job that writes keys; show each difference, and ask. @returns the exit code */
+export async function followKeys(
+  session: Session,
+  options: WriteOptions & VaultOptions,
+  job: (context: Context, chosen: RestoreKeysOptions) => Promise<ChangeResult>,
+): Promise<number> {
+  const context = contextOf(session, options);
+  const { deleteExtra, dropLeases, prefix = "" } = options;
+  const following = followChange(session, context, {
+    ...options,
+    preview: `${session.command} --dry-run`,
+    onEvent(event) {
+      if (event.type === "moment-reached") session.note(...reachedLines(event.reached));
+      return event.type === "keys-compared" ? printComparison(session, event.differences, event.extra) : undefined;
+    },
   });
+  const result = await job(context, { ...following, deleteExtra, dropLeases, prefix: parseKey(prefix) });
+  if (options.dryRun !== true) return codeOf(result);
+  const { plan, survey } = result;
+  session.print(...planLines(plan, { ...session.layout, versionSource: survey.versionSource }));
+  if (refused(plan)) session.event({ type: "refused", cluster: plan.cluster, problems: plan.problems });
+  return refused(plan) ? exit.trouble : exit.done;
+}
+
+async function printComparison(session: Session, differences: readonly KeyDifference[], extra: number): Promise<void> {
+  const leased = differences.filter(({ after }) => (after?.lease ?? 0n) !== 0n).length;
+  if ((await printDifferences(session, differences)) > 0) session.print("");
+  if (extra > 0) session.note(`! ${count(extra, "key")} that only the cluster has will stay; see --delete-extra.`);
+  if (leased > 0)
+    session.note(`! ${count(leased, "key")} will expire unless a client renews the lease; see --drop-leases.`);
+}

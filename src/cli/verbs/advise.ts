@@ -1,11 +1,11 @@
 /** `quorate advise`: problems and risks of the cluster. */
 import { isPressing } from "../../diagnosis/advise/advise.js";
+import { advise } from "../../library/inspect/advise.js";
 import { adviceLines } from "../../render/advice-text.js";
-import { adviceOf } from "../../use-cases/inspect/advise.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -18,11 +18,10 @@ export const verb: Verb = {
   },
 
   async run(session, _args, options: SecretOptions) {
-    return inWorld(session, options, async (spec, world) => {
-      const all = await adviceOf(spec, world);
-      session.answer({ cluster: spec.name, advice: all });
-      session.print(...adviceLines(all, session.layout));
-      return isPressing(all) ? exit.degraded : exit.done;
-    });
+    const context = contextOf(session, options);
+    const all = await advise(context);
+    session.answer({ cluster: (await context.readSpec()).name, advice: all });
+    session.print(...adviceLines(all, session.layout));
+    return isPressing(all) ? exit.degraded : exit.done;
   },
 };

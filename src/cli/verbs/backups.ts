@@ -1,10 +1,10 @@
 /** `quorate backups`: the catalogue. */
+import { backups as listBackups } from "../../library/backups/backups.js";
 import { backupsTable, troubleLines } from "../../render/backup-text.js";
-import { backupState } from "../../use-cases/backup/backup-state.js";
 import { exit } from "../session.js";
 import { declareVault, type VaultOptions } from "../vault-options.js";
 import { examples, notes, type Verb } from "../verb.js";
-import { inBackups } from "../world.js";
+import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -22,13 +22,11 @@ export const verb: Verb = {
     );
   },
 
-  run: (session, _args, options: VaultOptions) =>
-    inBackups(session, options, async (world) => {
-      const { backups, due, overdue, problems } = await backupState(world);
-      const vaults = (await world.backups()).vaults.map(({ url }) => url);
-      session.answer({ vaults, backups, due, overdue, problems });
-      session.print(...backupsTable(backups, vaults, world.clock.now(), session.layout));
-      session.note(...troubleLines({ overdue, problems }, session.layout));
-      return overdue.length + problems.length === 0 ? exit.done : exit.degraded;
-    }),
+  async run(session, _args, options: VaultOptions) {
+    const { vaults, backups, due, overdue, problems } = await listBackups(contextOf(session, options));
+    session.answer({ vaults, backups, due, overdue, problems });
+    session.print(...backupsTable(backups, vaults, Date.now(), session.layout));
+    session.note(...troubleLines({ overdue, problems }, session.layout));
+    return overdue.length + problems.length === 0 ? exit.done : exit.degraded;
+  },
 };

@@ -3,8 +3,6 @@ import { reasons } from "../../adapters/pki/revocation-record.js";
 import { declareSecrets } from "../secrets.js";
 import { collect, examples, loading, numberOf, type Subcommand, type VerbGroup } from "../verb.js";
 
-const changes = (): Promise<typeof import("../certs/change.js")> => import("../certs/change.js");
-
 const list: Subcommand = {
   summary: "show all certificates, and when they expire",
   declare(command) {
@@ -44,7 +42,7 @@ const revoke: Subcommand = {
     declareSecrets(command, { ca: "make" });
     examples(command, [["quorate certs revoke backup --reason key-compromise", "rejected from its next handshake on"]]);
   },
-  run: async (session, [name = ""], options) => (await changes()).revokeCertificate(session, name, options),
+  run: loading(() => import("../certs/revoke.js")),
 };
 
 const renew: Subcommand = {
@@ -60,7 +58,7 @@ const renew: Subcommand = {
       ["quorate certs renew etcd2 --force", "those of one member, due or not"],
     ]);
   },
-  run: async (session, members, options) => (await changes()).renew(session, members, options),
+  run: loading(() => import("../certs/renew.js")),
 };
 
 const rotateCa: Subcommand = {
@@ -72,7 +70,7 @@ const rotateCa: Subcommand = {
     declareSecrets(command, { ca: "make" });
     examples(command, [["quorate certs rotate-ca", "also when the CA has expired"]]);
   },
-  run: async (session, _, options) => (await changes()).rotateCa(session, options),
+  run: loading(() => import("../certs/rotate-ca.js")),
 };
 
 const exportFiles: Subcommand = {

@@ -1,15 +1,15 @@
 /** `quorate compact`: remove superseded revisions. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
+import { compact, defaultKeep } from "../../library/upkeep/compact.js";
+import { followChange } from "../follow-change.js";
+import { codeOf } from "../print-result.js";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, notes, revision, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 interface CompactOptions extends UpkeepOptions {
   readonly keep?: bigint;
   readonly revision?: bigint;
 }
-
-/** Enough for watchers that were disconnected for a moment to resume. */
-const defaultKeep = 1000n;
 
 export const verb: Verb = {
   declare(command) {
@@ -25,13 +25,8 @@ export const verb: Verb = {
     notes(command, "Database files do not become smaller: etcd reuses the space, and `quorate defrag` frees it.");
   },
 
-  async run(session, _args, { keep, revision: upTo, ...options }: CompactOptions) {
-    if (keep !== undefined && upTo !== undefined)
-      throw new QuorateError("E_USAGE", "--keep and --revision exclude each other");
-    return runUpkeep(session, options, {
-      goal: "compacted",
-      question: upTo === undefined ? { keep: keep ?? defaultKeep } : { revision: upTo },
-      consent: (cluster) => `Compact the history of ${cluster}? It can no longer be read or watched.`,
-    });
+  async run(session, _args, options: CompactOptions) {
+    const context = contextOf(session, options);
+    return codeOf(await compact(context, { ...options, ...followChange(session, context, options) }));
   },
 };

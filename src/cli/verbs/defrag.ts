@@ -1,6 +1,10 @@
 /** `quorate defrag`: defragment the members' database files. */
-import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
+import { defrag } from "../../library/upkeep/defrag.js";
+import { followChange } from "../follow-change.js";
+import { codeOf } from "../print-result.js";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, notes, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 interface DefragOptions extends UpkeepOptions {
   readonly force?: boolean;
@@ -17,10 +21,8 @@ export const verb: Verb = {
     notes(command, "Much means: more than 45 % of a file that is larger than 100 MiB or near its quota.");
   },
 
-  run: (session, _args, options: DefragOptions) =>
-    runUpkeep(session, options, {
-      goal: "defragmented",
-      question: { force: options.force ?? false },
-      consent: (cluster) => `Defragment ${cluster}? Each member is unavailable for a moment, one after the other.`,
-    }),
+  async run(session, _args, options: DefragOptions) {
+    const context = contextOf(session, options);
+    return codeOf(await defrag(context, { ...options, ...followChange(session, context, options) }));
+  },
 };

@@ -1,15 +1,15 @@
 /** `quorate drill`: inflict one fault on one member while clients use the cluster, and judge what they got. */
 import { faults } from "../../cluster-file/drill.js";
-import type { DrillReport } from "../../adapters/records/drill-report.js";
+import { demandMembers } from "../../library/check-options.js";
+import { drill } from "../../library/upkeep/drill.js";
 import { drillLines } from "../../render/drill-text.js";
-import { applyDrill } from "../../use-cases/drill/drill.js";
-import { drillPlanning } from "../../use-cases/drill/plan-drill.js";
-import { planAndApply } from "../plan-and-apply.js";
+import { followChange } from "../follow-change.js";
+import { codeOf } from "../print-result.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
-import { declareName, demandName, demandTypedName, type NameOptions } from "../typed-name.js";
-import { demandMembers, examples, notes, type Verb } from "../verb.js";
-import { inWorld, specOf } from "../world.js";
+import { declareName, demandName, type NameOptions } from "../typed-name.js";
+import { examples, notes, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 interface DrillOptions extends SecretOptions, NameOptions {
   readonly member?: string;
@@ -34,26 +34,16 @@ export const verb: Verb = {
   },
 
   async run(session, [named], options: DrillOptions) {
-    const spec = await specOf(session);
-    const { member } = options;
-    demandMembers(spec, member === undefined ? [] : [member], "--member");
+    const context = contextOf(session, options);
+    const spec = await context.readSpec();
+    // A wrong member is reported before a missing name.
+    demandMembers(spec, options.member === undefined ? [] : [options.member], "--member");
     demandName(session, spec, options);
-    return inWorld(session, { ...options, spec }, async (_, world) => {
-      let drill: DrillReport | undefined;
-      const { code } = await planAndApply(session, spec, world, {
-        goal: "drilled",
-        planning: await drillPlanning(spec, world, { fault: faults.find((fault) => fault === named), member }),
-        consent: () => demandTypedName(session, spec, options, `This is a real fault in ${spec.name}.`),
-        async apply(request) {
-          const report = await applyDrill(request);
-          drill = report.drill;
-          return report;
-        },
-      });
-      if (drill === undefined) return code;
-      session.event({ type: "drill", ...drill });
-      session.print("", ...drillLines(drill, session.layout.width));
-      return code === exit.interrupted ? code : codes[drill.verdict];
-    });
+    const fault = faults.find((one) => one === named);
+    const result = await drill(context, { ...options, ...followChange(session, context, options), fault });
+    if (result.drill === undefined) return codeOf(result);
+    session.event({ type: "drill", ...result.drill });
+    session.print("", ...drillLines(result.drill, session.layout.width));
+    return result.outcome === "interrupted" ? exit.interrupted : codes[result.drill.verdict];
   },
 };

@@ -1,9 +1,10 @@
 /** `quorate drills`: the reports of past drills, from the operator's records. */
+import { drills } from "../../library/inspect/drills.js";
 import { drillLines, drillsTable } from "../../render/drill-text.js";
 import { runNamed } from "../../use-cases/inspect/log.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
-import { inCluster } from "../world.js";
+import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -14,13 +15,13 @@ export const verb: Verb = {
     ]);
   },
 
-  run: (session, [named]) =>
-    inCluster(session, async (spec, { ledger }) => {
-      const all = await ledger.drills();
-      const runs = all.map(({ run }) => run);
-      const one = named === undefined ? undefined : all[runs.indexOf(runNamed(runs, named))];
-      session.answer({ cluster: spec.name, drills: one === undefined ? all : [one] });
-      session.print(...(one === undefined ? drillsTable(all, session.layout) : drillLines(one, session.layout.width)));
-      return exit.done;
-    }),
+  async run(session, [named]) {
+    const context = contextOf(session);
+    const all = await drills(context);
+    const runs = all.map(({ run }) => run);
+    const one = named === undefined ? undefined : all[runs.indexOf(runNamed(runs, named))];
+    session.answer({ cluster: (await context.readSpec()).name, drills: one === undefined ? all : [one] });
+    session.print(...(one === undefined ? drillsTable(all, session.layout) : drillLines(one, session.layout.width)));
+    return exit.done;
+  },
 };

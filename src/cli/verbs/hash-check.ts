@@ -1,9 +1,9 @@
 /** `quorate hash-check`: compare the members' data. */
+import { hashCheck } from "../../library/inspect/health.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
-import { hashCheck as compareMembers } from "../../use-cases/inspect/health.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
-import { inCluster } from "../world.js";
+import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -15,11 +15,10 @@ export const verb: Verb = {
   },
 
   async run(session) {
-    return inCluster(session, async (spec, api) => {
-      const compared = await compareMembers(spec, api);
-      session.answer(hashJson(spec.name, compared));
-      session[compared.verdict === "equal" ? "print" : "note"](...hashLines(compared));
-      return { equal: exit.done, differ: exit.degraded, open: exit.trouble }[compared.verdict];
-    });
+    const context = contextOf(session);
+    const compared = await hashCheck(context);
+    session.answer(hashJson((await context.readSpec()).name, compared));
+    session[compared.verdict === "equal" ? "print" : "note"](...hashLines(compared));
+    return { equal: exit.done, differ: exit.degraded, open: exit.trouble }[compared.verdict];
   },
 };

@@ -1,11 +1,11 @@
 /** `quorate health`: check that every member can commit a proposal. */
 import type { Health } from "../../engine/observe/health.js";
-import { health as proveHealth } from "../../use-cases/inspect/health.js";
-import { exit, type Session } from "../session.js";
-import { printHealth } from "../prove.js";
-import { examples, notes, seconds, type Verb } from "../verb.js";
-import { inCluster } from "../world.js";
+import { health, watchHealth } from "../../library/inspect/health.js";
 import { healthJson } from "../../render/health-lines.js";
+import { printHealth } from "../print-health.js";
+import { exit } from "../session.js";
+import { examples, notes, seconds, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 interface HealthOptions {
   readonly watch?: number | true;
@@ -25,26 +25,28 @@ export const verb: Verb = {
     notes(command, "Exit codes: 0 every member is healthy and all agree on the leader, 1 otherwise.");
   },
 
-  async run(session, _args, options: HealthOptions) {
-    const { watch, timeout = 5 } = options;
-    const again = watch !== undefined;
-    const pauseMs = (watch === true || watch === undefined ? 2 : watch) * 1000;
-    let read = true;
-    session.terminal.out.once("error", () => (read = false));
-    return inCluster(session, async (spec, api) => {
-      for (;;) {
-        const code = print(session, spec.name, await proveHealth(spec, api, timeout * 1000), again);
-        if (!again || !read) return code;
-        await new Promise((resolve) => setTimeout(resolve, pauseMs));
-        session.print("");
-      }
-    });
+  async run(session, _args, { watch, timeout }: HealthOptions) {
+    const context = contextOf(session);
+    const { name } = await context.readSpec();
+    const timeoutMs = timeout && timeout * 1000;
+    if (watch === undefined) {
+      const found = await health(context, { timeoutMs });
+      session.answer(healthJson(name, found));
+      printHealth(session, found);
+      return codeFor(found);
+    }
+    const reader = new AbortController();
+    session.terminal.out.once("error", () => reader.abort());
+    let isFirst = true;
+    function onHealth(found: Health): void {
+      if (!isFirst) session.print("");
+      isFirst = false;
+      session.event(healthJson(name, found));
+      printHealth(session, found);
+    }
+    const everyMs = watch === true ? undefined : watch * 1000;
+    return codeFor(await watchHealth(context, { timeoutMs, everyMs, onHealth, signal: reader.signal }));
   },
 };
 
-/** @param again the check is repeated, so each JSON value takes one line */
-function print(session: Session, cluster: string, proved: Health, again: boolean): number {
-  session[again ? "event" : "answer"](healthJson(cluster, proved));
-  printHealth(session, proved);
-  return proved.healthy ? exit.done : exit.trouble;
-}
+const codeFor = ({ healthy }: Health): number => (healthy ? exit.done : exit.trouble);

@@ -1,13 +1,14 @@
 /** `quorate log`: past runs, from the operator's records or from the hosts'. */
-import { parseJournal } from "../../engine/apply/journal.js";
-import { runLines, runsTable, summarizeRun } from "../../render/log-text.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { parseJournal } from "../../engine/apply/journal.js";
+import { journals as readJournals } from "../../library/inspect/logs.js";
+import { runLines, runsTable, summarizeRun } from "../../render/log-text.js";
 import { eventJson } from "../../render/run-json.js";
-import { journalsOfHosts, journalsOfOperator, runNamed, type Journals } from "../../use-cases/inspect/log.js";
+import { runNamed, type Journals } from "../../use-cases/inspect/log.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { examples, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 interface LogOptions extends SecretOptions {
   readonly hosts?: boolean;
@@ -27,10 +28,9 @@ export const verb: Verb = {
   },
 
   async run(session, [runName], options: LogOptions) {
-    return inWorld(session, options, async (spec, world) => {
-      const journals = options.hosts === true ? await journalsOfHosts(spec, world) : await journalsOfOperator(world);
-      return runName === undefined ? printRuns(session, journals) : printRun(session, spec, journals, runName);
-    });
+    const context = contextOf(session, options);
+    const all = await readJournals(context, options);
+    return runName === undefined ? printRuns(session, all) : printRun(session, await context.readSpec(), all, runName);
   },
 };
 

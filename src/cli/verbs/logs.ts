@@ -1,9 +1,9 @@
 /** `quorate logs MEMBER`: the last lines of a member's log, from its host. */
-import { memberLog } from "../../use-cases/inspect/log.js";
+import { logs } from "../../library/inspect/logs.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
-import { demandMembers, examples, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { examples, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -12,12 +12,10 @@ export const verb: Verb = {
     examples(command, [["quorate logs etcd2", "the newest lines, at most 200"]]);
   },
 
-  run: (session, [name = ""], options: SecretOptions) =>
-    inWorld(session, options, async (spec, world) => {
-      demandMembers(spec, [name]);
-      const lines = await memberLog(spec, world, name);
-      session.answer({ member: name, lines });
-      session.print(...lines);
-      return exit.done;
-    }),
+  async run(session, [member = ""], options: SecretOptions) {
+    const lines = await logs(contextOf(session, options), { member });
+    session.answer({ member, lines });
+    session.print(...lines);
+    return exit.done;
+  },
 };

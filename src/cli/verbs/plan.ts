@@ -1,14 +1,13 @@
 /** `quorate plan`: what `up` would do. */
 import { isEmpty, refused } from "../../engine/plan/plan.js";
+import { plan } from "../../library/change/plan.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
 import { textOn } from "../../use-cases/change/observe-hosts.js";
-import { settledPlan } from "../../use-cases/change/settled-plan.js";
-import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";
-import { digestOf } from "../../engine/plan/digest.js";
+import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 interface PlanOptions extends PlanningFlags {
   readonly diff?: boolean;
@@ -26,16 +25,14 @@ export const verb: Verb = {
   },
 
   async run(session, _args, options: PlanOptions) {
-    return inWorld(session, { ...options, judge: true }, async (spec, world) => {
-      const { surveyed, plan: planned } = await settledPlan(spec, world, planningOf(spec, options));
-      const { versionSource, observation } = surveyed;
-      session.answer({ ...planJson(planned, surveyed), versionSource, digest: digestOf(planned) });
-      const textOf = (member: string, path: string): string | undefined => textOn(observation.hosts[member], path);
-      const shown = { ...session.layout, versionSource, textOf: options.diff === false ? undefined : textOf };
-      session[refused(planned) ? "note" : "print"](...planLines(planned, shown));
-      if (refused(planned)) return exit.trouble;
-      if (planned.problems.some(({ severity }) => severity === "degraded") && isEmpty(planned)) return exit.trouble;
-      return isEmpty(planned) ? exit.done : exit.changes;
-    });
+    const { survey, plan: planned, digest } = await plan(contextOf(session, options), options);
+    const { versionSource, observation } = survey;
+    session.answer({ ...planJson(planned, survey), versionSource, digest });
+    const textOf = (member: string, path: string): string | undefined => textOn(observation.hosts[member], path);
+    const shown = { ...session.layout, versionSource, textOf: options.diff === false ? undefined : textOf };
+    session[refused(planned) ? "note" : "print"](...planLines(planned, shown));
+    if (refused(planned)) return exit.trouble;
+    if (planned.problems.some(({ severity }) => severity === "degraded") && isEmpty(planned)) return exit.trouble;
+    return isEmpty(planned) ? exit.done : exit.changes;
   },
 };

@@ -1,11 +1,13 @@
 /** `quorate rebuild MEMBER`: replace wrong or broken data of a member by that of the others. */
-import { compareHashes } from "../../engine/observe/hashes.js";
+import type { HashComparison } from "../../engine/observe/hashes.js";
+import { rebuild } from "../../library/upkeep/rebuild.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
+import { followChange } from "../follow-change.js";
+import { codeOf } from "../print-result.js";
 import { exit, type Session } from "../session.js";
-import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, notes, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 interface RebuildOptions extends UpkeepOptions {
   readonly force?: boolean;
@@ -27,19 +29,16 @@ export const verb: Verb = {
     );
   },
 
-  run: (session, [member = ""], options: RebuildOptions) =>
-    runUpkeep(session, options, {
-      goal: "rebuilt",
-      question: { rebuild: member, force: options.force ?? false },
-      consent: (cluster) => `Remove ${member} from ${cluster} and add it again, empty?`,
-      ended: async (spec, world, { report }) => (report === undefined ? undefined : compare(session, spec, world)),
-    }),
+  async run(session, [member = ""], options: RebuildOptions) {
+    const context = contextOf(session, options);
+    const result = await rebuild(context, { ...options, ...followChange(session, context, options), member });
+    return result.hashes === undefined ? codeOf(result) : printHashes(session, result.plan.cluster, result.hashes);
+  },
 };
 
 /** @returns the exit code: 0 only when all members are known to have the same data */
-export async function compare(session: Session, spec: Spec, world: World): Promise<number> {
-  const compared = await compareHashes(spec, world.cluster, world.clock);
-  session.event({ type: "hashes", ...hashJson(spec.name, compared) });
+export function printHashes(session: Session, cluster: string, compared: HashComparison): number {
+  session.event({ type: "hashes", ...hashJson(cluster, compared) });
   session.print("", ...hashLines(compared));
   return compared.verdict === "equal" ? exit.done : exit.degraded;
 }

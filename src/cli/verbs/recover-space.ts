@@ -1,9 +1,11 @@
 /** `quorate recover-space`: compact, defragment, and only then disarm the NOSPACE alarm. */
-import { isNearlyFull } from "../../engine/observe/database.js";
-import { observeEndpoints } from "../../engine/observe/observe.js";
+import { recoverSpace } from "../../library/upkeep/recover-space.js";
+import { followChange } from "../follow-change.js";
+import { codeOf } from "../print-result.js";
 import { exit } from "../session.js";
-import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, notes, revision, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 interface RecoverOptions extends UpkeepOptions {
   readonly keep?: bigint;
@@ -26,25 +28,16 @@ export const verb: Verb = {
     );
   },
 
-  run: (session, _args, options: RecoverOptions) =>
-    runUpkeep(session, options, {
-      goal: "writable",
-      question: { keep: options.keep ?? 0n, force: options.force ?? false },
-      consent: (cluster) => `Compact the whole history of ${cluster} and defragment it?`,
-      async ended(spec, world, { report }) {
-        if (report === undefined) return exit.done;
-        session.print(`${spec.name} is writable again.`);
-        const etcd = await observeEndpoints(spec, world);
-        const close = spec.members.filter(({ name }) => {
-          const endpoint = etcd[name];
-          return endpoint?.state === "serving" && isNearlyFull(spec, endpoint.status);
-        });
-        if (close.length === 0) return exit.done;
-        const names = close.map(({ name }) => name).join(", ");
-        session.warn(
-          `! More than 80 % of the quota of ${names} is in use: delete keys, or raise quota-backend-bytes in the file.`,
-        );
-        return exit.degraded;
-      },
-    }),
+  async run(session, _args, options: RecoverOptions) {
+    const context = contextOf(session, options);
+    const result = await recoverSpace(context, { ...options, ...followChange(session, context, options) });
+    if (result.nearlyFull === undefined) return codeOf(result);
+    session.print(`${result.plan.cluster} is writable again.`);
+    if (result.nearlyFull.length === 0) return exit.done;
+    const names = result.nearlyFull.join(", ");
+    session.warn(
+      `! More than 80 % of the quota of ${names} is in use: delete keys, or raise quota-backend-bytes in the file.`,
+    );
+    return exit.degraded;
+  },
 };

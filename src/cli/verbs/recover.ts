@@ -1,24 +1,18 @@
 /** `quorate recover`: find out what is broken, and repair one case after the other. */
-import { memberNamed, type Spec } from "../../cluster-file/spec.js";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { isEmpty, refused } from "../../engine/plan/plan.js";
-import { keptOnDisk } from "../../engine/plan/rules/move-foreign-data.js";
-import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
+import type { JobEvent } from "../../library/events.js";
+import { recover, type RecoverResult } from "../../library/upkeep/recover.js";
 import { diagnosisJson } from "../../render/diagnosis-json.js";
 import { diagnosisLines } from "../../render/diagnosis-text.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
-import { planAgain } from "../../use-cases/change/plan-again.js";
-import { planRecovery } from "../../use-cases/recover/recover.js";
-import type { World } from "../../world/world.js";
-import { demandConsent } from "../ask.js";
-import { askAndApply } from "../plan-and-apply.js";
+import { followChange } from "../follow-change.js";
+import { codeOf, printResult } from "../print-result.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { demandName, demandTypedName, type NameOptions } from "../typed-name.js";
-import { collect, declareChange, demandMembers, examples, revision, type ChangeOptions, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import type { Session } from "../session.js";
+import { demandName, type NameOptions } from "../typed-name.js";
+import { collect, declareChange, examples, revision, type ChangeOptions, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 interface Options extends RecoveryOptions, SecretOptions, ChangeOptions, NameOptions {
   readonly dryRun?: boolean;
@@ -47,84 +41,42 @@ export const verb: Verb = {
   },
 
   async run(session, _args, options: Options) {
-    const repairWith = (behindFence: boolean): Promise<Outcome> =>
-      inWorld(session, { ...options, behindFence }, (spec, world) => repairAll(session, spec, world, options));
-    const outcome = await repairWith(false);
-    const code = outcome === "needs-fence" ? await repairWith(true) : outcome;
-    invariant(code !== "needs-fence", "the world reaches behind the fence");
-    return code;
+    const context = contextOf(session, options);
+    if (options.name !== undefined) demandName(session, await context.readSpec(), { ...options, yes: true });
+    const onEvent = (event: JobEvent): void => printDiagnosis(session, event);
+    const result = await recover(context, { ...options, ...followChange(session, context, { ...options, onEvent }) });
+    if (options.dryRun === true) printDryRun(session, result);
+    printSurvivor(session, result);
+    return codeOf(result);
   },
 };
 
-/** The exit code, or that the recovery of an earlier release has to be continued. */
-type Outcome = number | "needs-fence";
-
-/** Ends, because no case is repaired twice. */
-async function repairAll(session: Session, spec: Spec, world: World, options: Options): Promise<Outcome> {
-  demandMembers(spec, options.replaceData ?? [], "--replace-data");
-  if (options.name !== undefined) demandName(session, spec, { ...options, yes: true });
-  const repaired = new Set<string>();
-  for (;;) {
-    const now = { ...options, startOver: options.startOver === true && repaired.size === 0 };
-    const outcome = await planAgain(() => repairOne(session, spec, world, now, repaired));
-    if (outcome !== undefined) return outcome;
-  }
+function printDiagnosis(session: Session, event: JobEvent): void {
+  if (event.type !== "diagnosed") return;
+  const { recovery, repairs } = event;
+  session.event(diagnosisJson(recovery.plan.cluster, recovery));
+  session.print(...(repairs > 0 ? [""] : []), ...diagnosisLines(recovery, session.layout));
 }
 
-/** @returns undefined when there may be more to repair */
-async function repairOne(
-  session: Session,
-  spec: Spec,
-  world: World,
-  options: Options,
-  repaired: Set<string>,
-): Promise<Outcome | undefined> {
-  const planned = await planRecovery(spec, world, options);
-  const { diagnosis, plan, planning, surveyed } = planned;
-  if (diagnosis.needsFence === true) return "needs-fence";
-  const { record } = diagnosis;
-  const key = [diagnosis.case, ...diagnosis.members].join(" ");
-  session.event(diagnosisJson(spec.name, planned));
-  session.print(...(repaired.size > 0 ? [""] : []), ...diagnosisLines(planned, session.layout));
-  if (repaired.has(key))
-    throw new QuorateError("E_NO_EFFECT", "the same trouble is back after its repair", {
-      found: diagnosis.summary,
-      next: "see `quorate logs MEMBER`",
-    });
-  if (options.dryRun === true && !refused(plan) && !isEmpty(plan)) {
-    session.event({ type: "recovery-plan", ...planJson(plan) });
-    session.print(
-      ...planLines(plan, { ...session.layout, versionSource: surveyed.versionSource }),
-      "Dry run: nothing was changed.",
-    );
-    return exit.done;
-  }
-  const run = { planning, steal: options.stealLock, consent: () => consent(session, spec, diagnosis, options) };
-  const { report, code } = await askAndApply(session, spec, world, run, planned);
-  repaired.add(key);
-  if (report === undefined || (code !== exit.done && code !== exit.degraded)) return code;
-  if (record === undefined) return undefined;
-  if (report.deviations.length > 0) return code;
-  const away = spec.members.map(({ name }) => name).filter((name) => plan.after.members[name]?.listed === "absent");
-  const kept =
-    diagnosis.folders?.map(({ aside }) => aside) ??
-    keptOnDisk(memberNamed(spec, record.survivor), plan.before, record.copy).map(({ to }) => to);
+function printDryRun(session: Session, result: RecoverResult): void {
+  const { outcome, plan, survey } = result;
+  if (outcome !== "planned") return printResult(session, result);
+  session.event({ type: "recovery-plan", ...planJson(plan) });
   session.print(
-    `${spec.name} serves again. The earlier data of ${record.survivor} is kept on its host:`,
-    ...kept.map((path) => `  ${path}`),
-    ...(away.length === 0
-      ? []
-      : [
-          `Not members yet: ${away.join(", ")}.`,
-          "When their hosts are back, or replaced in the file, run `quorate recover` again.",
-        ]),
+    ...planLines(plan, { ...session.layout, versionSource: survey.versionSource }),
+    "Dry run: nothing was changed.",
   );
-  return code;
 }
 
-function consent(session: Session, spec: Spec, diagnosis: Diagnosis, options: Options): Promise<void> {
-  if (diagnosis.case !== "quorum-lost" && diagnosis.case !== "old-members")
-    return demandConsent(session, `Repair ${spec.name}?`, options);
-  demandName(session, spec, options);
-  return demandTypedName(session, spec, options, `This may lose writes of ${spec.name}.`);
+function printSurvivor(session: Session, { plan, survivor }: RecoverResult): void {
+  if (survivor === undefined) return;
+  session.print(
+    `${plan.cluster} serves again. The earlier data of ${survivor.name} is kept on its host:`,
+    ...survivor.kept.map((path) => `  ${path}`),
+  );
+  if (survivor.missing.length === 0) return;
+  session.print(
+    `Not members yet: ${survivor.missing.join(", ")}.`,
+    "When their hosts are back, or replaced in the file, run `quorate recover` again.",
+  );
 }

@@ -1,6 +1,10 @@
 /** `quorate restart MEMBER…`: restart members that run, without any change. */
-import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
+import { restart } from "../../library/change/restart.js";
+import { followChange } from "../follow-change.js";
+import { codeOf } from "../print-result.js";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -11,6 +15,8 @@ export const verb: Verb = {
     ]);
   },
 
-  run: (session, only, options: UpkeepOptions) =>
-    runUpkeep(session, options, { goal: "restarted", only, consent: () => `Restart ${only.join(", ")}?` }),
+  async run(session, members, options: UpkeepOptions) {
+    const context = contextOf(session, options);
+    return codeOf(await restart(context, { ...options, ...followChange(session, context, options), members }));
+  },
 };

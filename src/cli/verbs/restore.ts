@@ -1,7 +1,6 @@
 /** `quorate restore`: replace the whole cluster by one with the data of a backup. */
 import { Option } from "commander";
 import { restoreCluster, type RestoreOptions } from "../restore-cluster.js";
-import { inheritRecords } from "../restore-from.js";
 import { choosesKeys, declareIntoLiving, intoLiving, type IntoLivingOptions } from "../restore-into-living.js";
 import { undoRestore } from "../restore-undo.js";
 import { declareMoment } from "../moment-options.js";
@@ -59,7 +58,6 @@ export const verb: Verb = {
     const options = { ...flags, vault: flags.from === undefined ? undefined : [flags.from] };
     if (options.undo === true) return undoRestore(session, name, options);
     if (choosesKeys(options)) return intoLiving(session, name, options);
-    if (options.from !== undefined) await inheritRecords(session, name, options);
     return restoreCluster(session, name, options);
   },
 };

@@ -1,15 +1,13 @@
 /** `quorate status`: the verdict with the next step, then one line per member. */
-import { observe } from "../../engine/observe/observe.js";
-import { observeVerdict } from "../../engine/observe/verdict/observe-answers.js";
+import { status } from "../../library/inspect/status.js";
 import { latestLine, troubleLines } from "../../render/backup-text.js";
-import { backupSummary } from "../../use-cases/backup/backup-summary.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
 import { statusJson, statusTable, unexpectedLines } from "../../render/status-table.js";
 import { verdictLines } from "../../render/verdict-text.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -28,15 +26,15 @@ export const verb: Verb = {
   },
 
   async run(session, _args, options: SecretOptions & { readonly output?: "wide" }) {
-    return inWorld(session, options, async (spec, world) => {
-      const [observation, backup] = await Promise.all([observe(spec, world, []), backupSummary(spec, world)]);
-      const verdict = await observeVerdict(spec, world, observation);
+    const context = contextOf(session, options);
+    const { verdict, observation, backup } = await status(context);
+    const spec = await context.readSpec();
       const rows = statusRows(spec, observation);
       const unexpected = unexpectedRows(spec, observation);
       const serving = Object.values(observation.etcd).find((endpoint) => endpoint.state === "serving");
       session.answer({ ...statusJson(spec.name, serving?.status.clusterId, rows, unexpected), backup, verdict });
       session.print(...verdictLines(spec.name, verdict, session.layout), "");
-      session.print(...statusTable(rows, world.clock.now(), session.layout, options.output === "wide"));
+      session.print(...statusTable(rows, Date.now(), session.layout, options.output === "wide"));
       session.print(...unexpectedLines(unexpected));
       const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
       if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
@@ -44,6 +42,5 @@ export const verb: Verb = {
       const all = rows.every(({ role }) => role !== "silent" && role !== "unknown");
       if (!led || !all) return exit.trouble;
       return trouble.length === 0 ? exit.done : exit.degraded;
-    });
   },
 };

@@ -1,6 +1,10 @@
 /** `quorate stop`: end every process; the data is kept. */
-import { declareUpkeep, runUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
+import { stop } from "../../library/change/stop.js";
+import { followChange } from "../follow-change.js";
+import { codeOf } from "../print-result.js";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, type Verb } from "../verb.js";
+import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
@@ -11,14 +15,12 @@ export const verb: Verb = {
     ]);
   },
 
-  run: (session, _args, options: UpkeepOptions) =>
-    runUpkeep(session, options, {
-      goal: "stopped",
-      consent: (cluster) => `Stop cluster "${cluster}"? It is unavailable until the next \`quorate up\`.`,
-      async ended({ name }, _world, { report }) {
-        if (report !== undefined)
-          session.print(`Every member of ${name} is stopped. Its data is kept; \`quorate up\` starts it again.`);
-        return undefined;
-      },
-    }),
+  async run(session, _args, options: UpkeepOptions) {
+    const context = contextOf(session, options);
+    const result = await stop(context, followChange(session, context, options));
+    const { cluster } = result.plan;
+    if (result.report?.outcome === "done")
+      session.print(`Every member of ${cluster} is stopped. Its data is kept; \`quorate up\` starts it again.`);
+    return codeOf(result);
+  },
 };

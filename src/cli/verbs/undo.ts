@@ -1,14 +1,13 @@
 /** `quorate undo`: apply the cluster file from before a run, as a plan like any other. */
-import { readFile } from "node:fs/promises";
-import { readSpec } from "../../cluster-file/load.js";
+import { undo } from "../../library/change/undo.js";
+import type { JobEvent } from "../../library/events.js";
 import { unifiedDiff } from "../../render/diff.js";
-import { wayBack } from "../../use-cases/change/undo.js";
-import { demandConsent } from "../ask.js";
-import { planAndApply } from "../plan-and-apply.js";
-import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";
-import { prove } from "../prove.js";
+import { followChange } from "../follow-change.js";
+import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
+import { printProof } from "../prove.js";
+import type { Session } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 interface UndoOptions extends PlanningFlags {
   readonly yes?: boolean;
@@ -31,25 +30,19 @@ export const verb: Verb = {
     notes(command, "The plan keeps quorum as every plan does. What cannot be undone is reported first.");
   },
 
-  async run(session, [runName = ""], options: UndoOptions) {
-    const { current, past, undone } = await inWorld(session, options, async (now, world) => ({
-      current: now,
-      ...(await wayBack(world, runName)),
-    }));
-    const { cwd, env } = session.terminal;
-    const { spec } = readSpec(past.file, { file: current.file, cwd, env });
-    session.print("Undoes:", ...undone.map(({ run, command }) => `  ${run}  ${command}`), "");
-    session.print(...unifiedDiff(await readFile(current.file, "utf8"), past.file).map((line) => `  ${line}`), "");
-    if (current.auth !== undefined && spec.auth === undefined) session.warn(...usersStay);
-    return inWorld(session, { ...options, judge: true, spec }, async (_spec, world) => {
-      const { code } = await planAndApply(session, spec, world, {
-        ...{ goal: "running", planning: planningOf(spec, options), file: past.file },
-        consent: ({ cluster }) => demandConsent(session, `Apply this plan to cluster "${cluster}"?`, options),
-      });
-      return prove(session, spec, world, code);
-    });
+  async run(session, [run], options: UndoOptions) {
+    const context = contextOf(session, options);
+    const following = followChange(session, context, { ...options, onEvent: (event) => printUndone(session, event) });
+    return printProof(session, await undo(context, { ...options, ...following, run }));
   },
 };
+
+function printUndone(session: Session, event: JobEvent): void {
+  if (event.type !== "undoing") return;
+  session.print("Undoes:", ...event.undone.map(({ run, command }) => `  ${run}  ${command}`), "");
+  session.print(...unifiedDiff(event.present, event.earlier).map((line) => `  ${line}`), "");
+  if (event.usersStay) session.warn(...usersStay);
+}
 
 const usersStay = [
   "! The earlier file has no `auth`, so users, roles and authentication stay as they are.",

@@ -1,10 +1,11 @@
 /** `quorate unlock`: show who holds the cluster's lock, and release it. */
-import { lockHolders, stealLock, type HeldLock } from "../../use-cases/change/locking.js";
+import { lockHolders, unlock } from "../../library/change/unlock.js";
+import type { HeldLock } from "../../use-cases/change/locking.js";
 import { demandConsent } from "../ask.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 interface UnlockOptions extends SecretOptions {
   readonly steal?: boolean;
@@ -25,17 +26,23 @@ export const verb: Verb = {
   },
 
   async run(session, _args, options: UnlockOptions) {
-    return inWorld(session, options, async (spec, world) => {
-      const held = await lockHolders(spec, world);
-      if (options.steal !== true) session.answer({ locked: held.length > 0, holders: held });
+    const context = contextOf(session, options);
+    const print = (held: readonly HeldLock[]): void =>
       session.print(...(held.length === 0 ? ["No run holds the lock."] : held.map(formatHolder)));
-      if (held.length === 0 || options.steal !== true) return exit.done;
-      await demandConsent(session, "Abort this run and release the lock?", options);
-      await stealLock(world, held);
-      session.answer({ locked: false, ended: held });
-      session.print("The lock is free. `quorate plan` shows what the aborted run left to do.");
+    if (options.steal !== true) {
+      const holders = await lockHolders(context);
+      session.answer({ locked: holders.length > 0, holders });
+      print(holders);
       return exit.done;
+    }
+    const ended = await unlock(context, {
+      onEvent: (event) => event.type === "lock-holders" && print(event.holders),
+      confirm: ({ text }) => demandConsent(session, text, options).then(() => true),
     });
+    if (ended.length === 0) return exit.done;
+    session.answer({ locked: false, ended });
+    session.print("The lock is free. `quorate plan` shows what the aborted run left to do.");
+    return exit.done;
   },
 };
 

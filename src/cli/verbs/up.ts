@@ -1,11 +1,13 @@
 /** `quorate up`: create or change the cluster as the file says, and check that it is healthy. */
-import { demandConsent } from "../ask.js";
-import { planAndApply } from "../plan-and-apply.js";
-import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";
-import { prove } from "../prove.js";
+import { invariant } from "../../base/errors/errors.js";
+import { up } from "../../library/change/up.js";
+import type { Question } from "../../library/consent.js";
+import { followChange } from "../follow-change.js";
+import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
+import { printProof } from "../prove.js";
 import { demandSavedPlan } from "../saved-plan.js";
 import { declareChange, examples, notes, type ChangeOptions, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 interface UpOptions extends PlanningFlags, ChangeOptions {
   readonly plan?: string;
@@ -31,15 +33,16 @@ export const verb: Verb = {
     );
   },
 
-  run: (session, _args, options: UpOptions) =>
-    inWorld(session, { ...options, judge: true }, async (spec, world) => {
-      const { code } = await planAndApply(session, spec, world, {
-        ...{ goal: "running", planning: planningOf(spec, options), steal: options.stealLock },
-        consent: (plan) =>
-          options.plan === undefined
-            ? demandConsent(session, `Apply this plan to cluster "${plan.cluster}"?`, options)
-            : demandSavedPlan(session, options.plan, plan),
-      });
-      return prove(session, spec, world, code);
-    }),
+  async run(session, _args, options: UpOptions) {
+    const context = contextOf(session, options);
+    const saved = options.plan;
+    const following = followChange(session, context, options);
+    async function confirmSaved(path: string, { plan }: Question): Promise<boolean> {
+      invariant(plan !== undefined, "up asks only about plans");
+      await demandSavedPlan(session, path, plan);
+      return true;
+    }
+    const confirm = saved === undefined ? following.confirm : (question: Question) => confirmSaved(saved, question);
+    return printProof(session, await up(context, { ...options, ...following, confirm }));
+  },
 };

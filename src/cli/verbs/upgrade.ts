@@ -1,12 +1,10 @@
 /** `quorate upgrade`: change the version of etcd by a safe path, and write it into the cluster file. */
-import { readFile } from "node:fs/promises";
-import { upgradeTarget, withVersion } from "../../use-cases/change/upgrade.js";
-import { demandConsent } from "../ask.js";
-import { planAndApply } from "../plan-and-apply.js";
-import { declarePlanning, planningOf, type PlanningFlags } from "../planning-flags.js";
-import { prove } from "../prove.js";
+import { upgrade } from "../../library/change/upgrade.js";
+import { followChange } from "../follow-change.js";
+import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
+import { printProof } from "../prove.js";
 import { examples, type Verb } from "../verb.js";
-import { inWorld } from "../world.js";
+import { contextOf } from "../world.js";
 
 interface UpgradeOptions extends PlanningFlags {
   readonly to?: string;
@@ -26,14 +24,9 @@ export const verb: Verb = {
     ]);
   },
 
-  run: (session, _args, options: UpgradeOptions) =>
-    inWorld(session, { ...options, judge: true }, async (spec, world) => {
-      const version = await upgradeTarget(options.to ?? "", spec, world);
-      const file = withVersion(await readFile(spec.file, "utf8"), version);
-      const { code } = await planAndApply(session, { ...spec, etcd: { ...spec.etcd, version } }, world, {
-        ...{ goal: "running", planning: { ...planningOf(spec, options), versionGiven: true }, file },
-        consent: ({ cluster }) => demandConsent(session, `Change cluster "${cluster}" to etcd ${version}?`, options),
-      });
-      return prove(session, spec, world, code);
-    }),
+  async run(session, _args, options: UpgradeOptions) {
+    const context = contextOf(session, options);
+    const to = options.to ?? "";
+    return printProof(session, await upgrade(context, { ...options, ...followChange(session, context, options), to }));
+  },
 };

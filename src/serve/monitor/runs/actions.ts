@@ -17,7 +17,7 @@ const actions: Readonly<Record<Action, { readonly command: string; readonly task
 
 export async function prepare(watched: Watched, action: Action): Promise<Prepared> {
   const { spec } = watched.demandFile();
-  const { plan, digest } = await inOwnWorld(watched, spec, (world) => actions[action].task(spec, world));
+  const { plan, digest } = await inOwnWorld(watched, spec, (world) => actions[action].task.plan(spec, world));
   return { action, plan, digest };
 }
 

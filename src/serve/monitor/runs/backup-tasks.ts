@@ -1,45 +1,49 @@
 /** The tasks of `quorate backup`: a backup with its proof and retention, or a proof alone. */
-import { readCatalogue } from "../../../data/backup/catalogue.js";
-import { chooseBackup } from "../../../data/backup/choose.js";
-import { errorOf } from "../../../data/backup/failure.js";
-import type { Transfer } from "../../../data/backup/fetch.js";
-import { backupOf, type BackupSpec } from "../../../cluster-file/backup-spec.js";
-import type { Spec } from "../../../cluster-file/spec.js";
 import { sha256Of } from "../../../base/files/digest.js";
+import { backupOf, type BackupSpec } from "../../../cluster-file/backup-spec.js";
+import { errorOf } from "../../../data/backup/failure.js";
+import { backup as takeBackup } from "../../../library/backups/backup.js";
+import { verify } from "../../../library/backups/verify.js";
+import type { Context } from "../../../library/context.js";
+import type { JobOptions } from "../../../library/job.js";
+import { worldContext } from "../../../library/world-context.js";
 import { backupWarnings } from "../../../render/backup-text.js";
 import { elapsed } from "../../../render/duration.js";
-import { backupRound, type Round } from "../../../use-cases/backup/backup-round.js";
+import type { Round } from "../../../use-cases/backup/backup-round.js";
 import { backupState } from "../../../use-cases/backup/backup-state.js";
-import { verifyBackup } from "../../../use-cases/backup/verify-backup.js";
-import type { World } from "../../../world/world.js";
 import type { PlanView, StepView } from "../state.js";
 import { journalled } from "./journalled.js";
 import type { Task } from "./task.js";
 
-const taskOf =
-  (round: (spec: Spec, world: World, transfer: Transfer) => Promise<Round>, onlyIfDue?: "backup" | "proof"): Task =>
-  async (spec, world) => {
+function taskOf(job: (context: Context, options: JobOptions) => Promise<Round>, onlyIfDue?: "backup" | "proof"): Task {
+  const plan: Task["plan"] = async (spec, world) => {
     // A timer or an operator may have done it since the vaults were last read.
     const isDone = onlyIfDue !== undefined && (await backupState(world, { recent: true })).due !== onlyIfDue;
-    const plan = planOf(spec.name, backupOf(spec));
+    const view = planOf(spec.name, backupOf(spec));
     return {
-      plan: isDone ? { ...plan, stages: [], summary: "Nothing to do: it is not due." } : plan,
+      plan: isDone ? { ...view, stages: [], summary: "Nothing to do: it is not due." } : view,
       digest: sha256Of(JSON.stringify(backupOf(spec))),
-      start: (context) =>
-        journalled(spec, world, context, async (note) => {
-          const done = await round(spec, world, { signal: context.signal });
-          for (const line of linesOf(done)) note(line);
-          return done.problems[0] && errorOf(done.problems[0]);
-        }),
     };
   };
+  return {
+    plan,
+    async run(spec, world, context, admit) {
+      if (!admit(await plan(spec, world))) return undefined;
+      return journalled(spec, world, context, async (note) => {
+        const done = await job(worldContext(spec, world, context), { signal: context.signal });
+        for (const line of linesOf(done)) note(line);
+        return done.problems[0] && errorOf(done.problems[0]);
+      });
+    },
+  };
+}
 
-export const backup = taskOf(backupRound);
-export const dueBackup = taskOf(backupRound, "backup");
-export const dueProof = taskOf(async (spec, world, transfer) => {
-  if (spec.backup?.everyMs !== undefined) return backupRound(spec, world, { ...transfer, ifDue: true });
-  const latest = chooseBackup(await readCatalogue(await world.backups(), { recent: true }), "latest");
-  const verified = await verifyBackup(world, latest, transfer);
+export const backup = taskOf(takeBackup);
+export const dueBackup = taskOf(takeBackup, "backup");
+export const dueProof = taskOf(async (context, options) => {
+  const spec = await context.readSpec();
+  if (spec.backup?.everyMs !== undefined) return takeBackup(context, { ...options, ifDue: true });
+  const { verified } = await verify(context, { ...options, recent: true });
   return { verified, problems: verified.problems };
 }, "proof");
 

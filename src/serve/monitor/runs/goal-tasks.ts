@@ -1,46 +1,55 @@
-/** The tasks that change a cluster: the plans of `quorate up`, `defrag`, `certs renew` and `drill`. */
+/** The tasks that change a cluster: the library's `up`, `defrag`, `renewCertificates` and `drill`. */
 import { digestOf } from "../../../engine/plan/digest.js";
-import type { Goal, Plan } from "../../../engine/plan/plan.js";
-import { applyPlan } from "../../../use-cases/change/apply-plan.js";
-import { applyDrill, planDrill } from "../../../use-cases/drill/drill.js";
-import { settledPlan } from "../../../use-cases/change/settled-plan.js";
-import { surveyDatabase } from "../../../use-cases/change/survey-database.js";
+import type { Plan } from "../../../engine/plan/plan.js";
+import { renewCertificates } from "../../../library/certificates/renew.js";
+import type { ChangeOptions } from "../../../library/change/options.js";
+import type { ChangeResult } from "../../../library/change/result.js";
+import { up } from "../../../library/change/up.js";
+import type { Context } from "../../../library/context.js";
+import { defrag } from "../../../library/upkeep/defrag.js";
+import { drill as runDrill } from "../../../library/upkeep/drill.js";
+import { worldContext } from "../../../library/world-context.js";
 import type { Survey } from "../../../use-cases/change/survey.js";
-import type { World } from "../../../world/world.js";
 import { planView } from "./plan-view.js";
-import { endOf, type Task } from "./task.js";
+import { endOf, type PlannedTask, type Task } from "./task.js";
 
-const shown = (plan: Plan, { observation }: Survey) => ({
-  ...{ plan: planView(plan, observation.hosts), digest: digestOf(plan) },
+const shown = (plan: Plan, { observation }: Survey): PlannedTask => ({
+  plan: planView(plan, observation.hosts),
+  digest: digestOf(plan),
 });
 
-const toGoal =
-  (goal: Goal, closer?: (surveyed: Survey, world: World) => Promise<Survey>): Task =>
-  async (spec, world) => {
-    const { surveyed: survey, plan } = await settledPlan(
-      spec,
-      world,
-      { goal },
-      closer && ((one) => closer(one, world)),
-    );
-    return {
-      ...shown(plan, survey),
-      start: async (context) => endOf(await applyPlan({ spec, world, survey, plan, ...context })),
-    };
-  };
+/** Consent is bound to one plan, and the monitor observes the health itself. */
+const asMonitor: ChangeOptions = { planAgain: false, checkHealth: false };
 
-export const apply = toGoal("running");
-export const renewal = toGoal("renewed");
-export const defragment = toGoal("defragmented", (surveyed, world) => surveyDatabase(surveyed, world, {}));
-
-export const drill: Task = async (spec, world) => {
-  const { surveyed: survey, plan, planning } = await planDrill(spec, world);
+/** @param remark is appended to the message of a run */
+function taskOf<Result extends ChangeResult>(
+  job: (context: Context, options: ChangeOptions) => Promise<Result>,
+  remark: (result: Result) => string = () => "",
+): Task {
   return {
-    ...shown(plan, survey),
-    async start(context) {
-      const report = await applyDrill({ spec, world, survey, plan, ...planning, ...context });
-      const end = endOf(report);
-      return { ...end, message: `${end.message}; verdict: ${report.drill.verdict}` };
+    async plan(spec, world) {
+      const context = worldContext(spec, world, { command: "quorate serve" });
+      const { plan, survey } = await job(context, { ...asMonitor, dryRun: true });
+      return shown(plan, survey);
+    },
+    async run(spec, world, { command, file, listen, signal }, admit) {
+      let isAdmitted = false;
+      const result = await job(worldContext(spec, world, { command, text: file }), {
+        ...asMonitor,
+        signal,
+        confirm: () => isAdmitted,
+        onEvent(event) {
+          if (event.type === "planned") isAdmitted = admit(shown(event.plan, event.survey));
+          if (event.type === "run") listen(event.event);
+        },
+      });
+      const end = result.report && endOf(result.report);
+      return end && { ...end, message: `${end.message}${remark(result)}` };
     },
   };
-};
+}
+
+export const apply = taskOf(up);
+export const renewal = taskOf(renewCertificates);
+export const defragment = taskOf(defrag);
+export const drill = taskOf(runDrill, (result) => `; verdict: ${result.drill?.verdict}`);

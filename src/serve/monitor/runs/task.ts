@@ -2,18 +2,24 @@
 import type { Report } from "../../../engine/apply/apply.js";
 import type { Listener } from "../../../engine/apply/events.js";
 import type { Spec } from "../../../cluster-file/spec.js";
-import { QuorateError } from "../../../base/errors/errors.js";
+import { invariant, QuorateError } from "../../../base/errors/errors.js";
 import type { World } from "../../../world/world.js";
 import type { JobResult, PlanView } from "../state.js";
 import type { Watched } from "../watched.js";
 
-/** Plans, and changes nothing. */
-export type Task = (spec: Spec, world: World) => Promise<PlannedTask>;
+export interface Task {
+  /** Changes nothing. */
+  plan(spec: Spec, world: World): Promise<PlannedTask>;
+  /** Plans, and runs the plan if it is admitted. @returns undefined when nothing was run */
+  run(spec: Spec, world: World, context: RunContext, admit: Admit): Promise<Ended | undefined>;
+}
+
+/** @returns false when the plan has nothing to do @throws QuorateError when it must not be run */
+export type Admit = (planned: PlannedTask) => boolean;
 
 export interface PlannedTask {
   readonly plan: PlanView;
   readonly digest: string;
-  start(context: RunContext): Promise<Ended>;
 }
 
 export interface RunContext {
@@ -63,15 +69,20 @@ export async function runTask(
     watched.log("info", `run ${run} started: ${command}`);
     hooks.started?.(run);
   };
-  const ended = inOwnWorld(watched, spec, async (world): Promise<Ended> => {
-    const planned = await task(spec, world);
+  let withoutRun: Ended | undefined;
+  const admit: Admit = (planned) => {
     signal.throwIfAborted();
     hooks.consent?.(planned);
     const { problems, stages, summary } = planned.plan;
     const [refusal, rest] = ["refuse", "degraded"].map((kind) => problems.find(({ severity }) => severity === kind));
     if (refusal !== undefined) throw new QuorateError("E_REFUSED", refusal.message, { next: refusal.next });
-    if (stages.length === 0) return { ok: rest === undefined, message: rest?.message ?? summary };
-    const end = await planned.start({ command, file, listen, signal });
+    withoutRun = { ok: rest === undefined, message: rest?.message ?? summary };
+    return stages.length > 0;
+  };
+  const ended = inOwnWorld(watched, spec, async (world): Promise<Ended> => {
+    const end = await task.run(spec, world, { command, file, listen, signal }, admit);
+    invariant(withoutRun !== undefined, "a task has its plan admitted");
+    if (end === undefined) return withoutRun;
     watched.log(end.ok ? "info" : "error", `run ${end.run} ended: ${end.message}`);
     return end;
   }).finally(() => {

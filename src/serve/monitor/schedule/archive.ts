@@ -1,8 +1,9 @@
 /** Keeps the archive's writer running while the cluster file asks for it and no other `quorate serve` is active. */
-import type { ArchiveEvent } from "../../../data/archive/events.js";
-import type { Spec } from "../../../cluster-file/spec.js";
 import { QuorateError } from "../../../base/errors/errors.js";
-import { runArchive } from "../../../use-cases/archive/archive.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import type { ArchiveEvent } from "../../../data/archive/events.js";
+import { archive } from "../../../library/backups/archive.js";
+import { worldContext } from "../../../library/world-context.js";
 import { messageOf } from "../problems.js";
 import { journalled } from "../runs/journalled.js";
 import type { ArchiveState } from "../state.js";
@@ -64,7 +65,8 @@ export class Archiver {
       following = event.backup;
       record(`the archive continues backup ${event.backup} after revision ${event.revision}`);
     };
-    await runArchive(spec, world, { signal, listen }).finally(() => recorded.then(() => world.close()));
+    const written = archive(worldContext(spec, world, context), { signal, onEvent: listen });
+    await written.finally(() => recorded.then(() => world.close()));
   }
 
   #fail(error: unknown): void {

@@ -1,0 +1,32 @@
+/** `quorate certs revoke NAME|SERIAL`. */
+import type { Reason } from "../../adapters/pki/revocation-record.js";
+import type { JobEvent } from "../../library/events.js";
+import { revokeCertificate } from "../../library/certificates/revoke.js";
+import { followChange } from "../follow-change.js";
+import type { SecretOptions } from "../secrets.js";
+import type { Session } from "../session.js";
+import type { ChangeOptions } from "../verb.js";
+import { contextOf } from "../world.js";
+import { printTrustProblems } from "./trust-problems.js";
+
+export async function run(
+  session: Session,
+  [certificate = ""]: readonly string[],
+  options: SecretOptions & ChangeOptions & { readonly reason?: Reason },
+): Promise<number> {
+  const context = contextOf(session, options);
+  const following = followChange(session, context, { ...options, onEvent: (event) => print(session, event) });
+  const result = await revokeCertificate(context, { ...following, certificate, reason: options.reason });
+  return printTrustProblems(session, result);
+}
+
+function print(session: Session, event: JobEvent): void {
+  if (event.type !== "revoked") return;
+  const { added, already, unknown } = event.revocation;
+  if (unknown) session.warn("! no certificate with this serial is in the records; it is added to the CRL anyway");
+  session.print(
+    ...added.map(({ name, serial }) => `Revoked: ${name}, serial ${serial}.`),
+    ...already.map(({ name, serial, at }) => `Revoked before, on ${at.slice(0, 10)}: ${name}, serial ${serial}.`),
+    "",
+  );
+}

@@ -1,0 +1,11 @@
+import type { ChangeResult } from "../../library/change/result.js";
+import { problemLines } from "../../render/error-text.js";
+import { codeOf } from "../print-result.js";
+import type { Session } from "../session.js";
+
+/** After a change of CAs or revocations that was done in part. @returns the exit code */
+export function printTrustProblems(session: Session, result: ChangeResult): number {
+  if (result.outcome === "degraded")
+    session.note(...result.plan.problems.flatMap((problem) => problemLines(problem, session.layout)));
+  return codeOf(result);
+}

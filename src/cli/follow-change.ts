@@ -1,0 +1,62 @@
+/** Prints the plans, runs and results of a job that changes a cluster, and puts its questions to the operator. */
+import type { ChangeOptions } from "../library/change/options.js";
+import type { Question } from "../library/consent.js";
+import type { Context } from "../library/context.js";
+import type { JobEvent } from "../library/events.js";
+import { isEmpty, refused } from "../engine/plan/plan.js";
+import { planLines } from "../render/plan-text.js";
+import type { Survey } from "../use-cases/change/survey.js";
+import { demandConsent } from "./ask.js";
+import { followJob, type OnEvent } from "./follow-job.js";
+import { viewOf, type View } from "./live-view.js";
+import { printResult } from "./print-result.js";
+import type { Session } from "./session.js";
+import { demandName, demandTypedName, type NameOptions } from "./typed-name.js";
+
+export interface Following extends NameOptions {
+  /** The verb prints the plan itself. */
+  readonly dryRun?: boolean | undefined;
+  readonly stealLock?: boolean | undefined;
+  /** The command that shows the plan, for the advice when there is no terminal. */
+  readonly preview?: string;
+  /** Gets every event after it was printed. */
+  readonly onEvent?: OnEvent;
+}
+
+/** @returns options for the job */
+export function followChange(session: Session, context: Context, flags: Following): ChangeOptions {
+  const { dryRun, stealLock } = flags;
+  const print = dryRun === true ? undefined : changeView(session);
+  const job = followJob(session, (event) => {
+    print?.(event);
+    return flags.onEvent?.(event);
+  });
+  async function confirm({ text, needsName }: Question): Promise<true> {
+    if (needsName) {
+      const spec = await context.readSpec();
+      demandName(session, spec, flags);
+      await demandTypedName(session, spec, flags, text);
+    } else await demandConsent(session, text, flags);
+    return true;
+  }
+  return { ...job, confirm, dryRun, stealLock };
+}
+
+function changeView(session: Session): (event: JobEvent) => void {
+  let surveyed: Survey | undefined;
+  let view: View | undefined;
+  return (event) => {
+    if (event.type === "planned") {
+      const { plan, survey } = event;
+      surveyed = survey;
+      if (!refused(plan) && !isEmpty(plan))
+        session.print(...planLines(plan, { ...session.layout, versionSource: survey.versionSource }));
+    }
+    if (event.type === "planning-again")
+      session.note("The cluster changed between planning and applying; this is the new plan.");
+    if (event.type === "phase-started" && event.phase === "apply") view = viewOf(session, surveyed);
+    if (event.type === "run") view?.show(event.event);
+    if (event.type === "phase-ended" && event.phase === "apply") view?.end();
+    if (event.type === "result") printResult(session, event.result, view);
+  };
+}

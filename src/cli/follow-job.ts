@@ -1,0 +1,39 @@
+/** Shows the progress of a job's transfers, and lets Ctrl-C abort the job while it transfers or applies. */
+import { milliseconds } from "../base/time/monotonic.js";
+import type { JobEvent } from "../library/events.js";
+import type { JobOptions } from "../library/job.js";
+import { movedText, transferLine } from "../render/progress.js";
+import { onInterrupt, type Interrupt } from "./interrupt.js";
+import type { Session } from "./session.js";
+
+export type OnEvent = NonNullable<JobOptions["onEvent"]>;
+
+/** At other times nothing is half done, so Ctrl-C keeps its usual meaning. */
+export function followJob(session: Session, onEvent?: OnEvent): JobOptions {
+  const stop = new AbortController();
+  const showProgress = progressView(session);
+  let interrupt: Interrupt | undefined;
+  return {
+    signal: stop.signal,
+    onEvent(event) {
+      if (event.type === "progress") showProgress(event);
+      if (event.type === "phase-started" && event.phase !== "prepare") {
+        interrupt = onInterrupt(session);
+        interrupt.signal.addEventListener("abort", () => stop.abort());
+      }
+      if (event.type === "phase-ended") interrupt?.release();
+      if (event.type === "phase-ended" && event.phase === "transfer") session.live([]);
+      return onEvent?.(event);
+    },
+  };
+}
+
+function progressView(session: Session): (event: Extract<JobEvent, { type: "progress" }>) => void {
+  let last = { what: "", at: 0 };
+  return ({ what, done, total }) => {
+    if (!session.terminal.interactive || session.json) return;
+    if (what === last.what && milliseconds() - last.at < 100) return;
+    last = { what, at: milliseconds() };
+    session.live([transferLine(what, done === 0 ? "" : movedText({ done, total }), session.layout.width - 1)]);
+  };
+}

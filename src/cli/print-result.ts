@@ -1,0 +1,49 @@
+/** The end of a job that changes a cluster: what is printed, and the exit code. */
+import type { ChangeResult } from "../library/change/result.js";
+import { failureLines, problemLines } from "../render/error-text.js";
+import { healthSummary } from "../render/health-lines.js";
+import { nothingToDo, planLines } from "../render/plan-text.js";
+import type { View } from "./live-view.js";
+import { exit, type Session } from "./session.js";
+
+const codes: Readonly<Record<ChangeResult["outcome"], number>> = {
+  done: exit.done,
+  planned: exit.done,
+  degraded: exit.degraded,
+  interrupted: exit.interrupted,
+  refused: exit.trouble,
+  failed: exit.trouble,
+};
+
+export const codeOf = ({ outcome }: ChangeResult): number => codes[outcome];
+
+/** @param view has followed the run, and knows the steps that failed */
+export function printResult(session: Session, result: ChangeResult, view?: View): void {
+  const { outcome, report, problems } = result;
+  if (report === undefined) printNoRun(session, result);
+  else if (outcome === "degraded") session.note(...problems.flatMap((one) => problemLines(one, session.layout)));
+  else if (outcome === "interrupted")
+    session.note("Stopped after the current stage. Run the same command again to continue.");
+  else if (outcome === "failed" && !session.json) printFailedSteps(session, result, view);
+}
+
+function printNoRun(session: Session, { plan, outcome }: ChangeResult): void {
+  const isRefused = outcome === "refused";
+  session.event({ type: isRefused ? "refused" : "nothing-to-do", cluster: plan.cluster, problems: plan.problems });
+  if (isRefused) session.note(...planLines(plan, { ...session.layout, versionSource: "" }));
+  else {
+    session.note(...plan.problems.flatMap((problem) => problemLines(problem, session.layout)));
+    session.print(nothingToDo(plan));
+  }
+}
+
+function printFailedSteps(session: Session, { report, health }: ChangeResult, view: View | undefined): void {
+  const failure = report?.failure;
+  if (failure === undefined) return;
+  const cluster = [...(health === undefined ? [] : healthSummary(health)), "later stages were not started"].join("; ");
+  const failed = Object.entries(view?.progress.members ?? {}).flatMap(([member, { title, failure: own }]) =>
+    own === undefined ? [] : [{ member, title, failure: own }],
+  );
+  const failures = failed.length > 0 ? failed : [{ member: undefined, title: "the run", failure }];
+  session.warn(...failures.flatMap((one) => failureLines({ ...one, cluster }, session.layout)));
+}

@@ -1,0 +1,52 @@
+/** Prints what the restore of a whole cluster reports besides its plan and its run. */
+import type { Spec } from "../cluster-file/spec.js";
+import { longestSilenceMs } from "../engine/apply/silence.js";
+import type { RestoreRecord } from "../engine/observe/restore-record.js";
+import { reachedLines } from "../render/archive-text.js";
+import { elapsed } from "../render/duration.js";
+import { restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
+import { wrap } from "../render/wrap.js";
+import type { OnEvent } from "./follow-job.js";
+import type { Session } from "./session.js";
+
+export function restoreView(session: Session, { dryRun = false }): OnEvent {
+  let record: RestoreRecord | undefined;
+  let waiting: NodeJS.Timeout | undefined;
+  return (event) => {
+    if (event.type === "file-inherited")
+      session.note(
+        `Wrote ${session.file} from backup ${event.backup}.`,
+        "To restore onto other hosts, name them there and run the same command again.",
+      );
+    if (event.type === "ca-inherited") printCa(session, event.spec, event.folder);
+    if (event.type === "phase-started" && event.phase === "prepare") waiting = reportWait(session);
+    if (event.type === "phase-ended" && event.phase === "prepare") clearInterval(waiting);
+    if (event.type === "moment-reached") session.note(...reachedLines(event.reached));
+    if (event.type === "snapshot-notes") session.warn(...event.notes.flatMap((note) => noteLines(session, note)));
+    if (event.type === "restore-chosen") {
+      ({ record } = event.restore);
+      session.event({ type: "restore", ...restoreJson(event.spec, event.restore) });
+      session.print(...restoreLines(event.spec, event.restore));
+    }
+    if (event.type === "result" && event.result.outcome === "done" && record !== undefined && !dryRun)
+      session.print(...restoredLines(record));
+  };
+}
+
+function printCa(session: Session, { tls }: Spec, folder: string | undefined): void {
+  if (folder !== undefined) session.note(`Wrote the CA of the backup to ${folder}.`);
+  if (folder !== undefined && tls?.ca.kind === "given")
+    session.note("`tls.ca` can name supplied-ca.pem and supplied-ca-key.pem in that folder.");
+  if (folder === undefined && tls?.ca.kind === "own")
+    session.warn("! the backup has no key of the CA: clients will need certificates of a new one");
+}
+
+/** Reports that the work goes on, until the timer is cleared. */
+function reportWait(session: Session): NodeJS.Timeout {
+  const begun = Date.now();
+  const what = "the snapshot is fetched, and tried in a throw-away etcd";
+  return setInterval(() => session.note(`${what} (${elapsed(Date.now() - begun)})`), longestSilenceMs);
+}
+
+const noteLines = ({ layout }: Session, note: string): string[] =>
+  wrap(note, layout.width - 2).map((line, at) => `${at === 0 ? "!" : " "} ${line}`);

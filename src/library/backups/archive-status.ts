@@ -1,0 +1,21 @@
+import type { QuorateError } from "../../base/errors/errors.js";
+import type { ChainRow } from "../../data/archive/events.js";
+import { asFailure, type VaultProblem } from "../../data/backup/failure.js";
+import { archiveLag, archiveState } from "../../use-cases/archive/archive-state.js";
+import type { Context } from "../context.js";
+
+export interface ArchiveStatus {
+  readonly chains: readonly ChainRow[];
+  readonly problems: readonly VaultProblem[];
+  /** Revisions that the archive is behind the cluster, or why that is unknown; undefined without a cluster file. */
+  readonly lag: number | QuorateError | undefined;
+}
+
+/** The revisions that can be restored, and the lag. */
+export const archiveStatus = (context: Context): Promise<ArchiveStatus> =>
+  context.inVaults(async (vaults, spec) => {
+    const state = await archiveState(vaults);
+    if (spec === undefined) return { ...state, lag: undefined };
+    const asked = context.inApi((_spec, api) => archiveLag(spec, { ...api, backups: () => vaults.backups() }));
+    return { ...state, lag: await asked.catch(asFailure) };
+  });

@@ -1,0 +1,27 @@
+import { existsSync } from "node:fs";
+import { signingKeyPath } from "../../data/backup/signing-key.js";
+import { backupRound, type Round } from "../../use-cases/backup/backup-round.js";
+import type { Context } from "../context.js";
+import { inTransfer, type JobOptions } from "../job.js";
+
+export interface BackupOptions extends JobOptions {
+  /** Do only what the schedule asks for now, which may be nothing, or a proof alone. */
+  readonly ifDue?: boolean | undefined;
+  /** Whether to prove the backup. Default: as the cluster file says. */
+  readonly verify?: boolean | undefined;
+  /** When no member is known to have the cluster's data, copy one anyway. */
+  readonly allowStale?: boolean | undefined;
+}
+
+/** Store a backup in every vault, prove it, and prune. */
+export const backup = (context: Context, options: BackupOptions = {}): Promise<Round> =>
+  context.inApi(async (spec, api) => {
+    const { ifDue, verify, allowStale } = options;
+    const path = signingKeyPath(spec.stateDir);
+    const hadKey = existsSync(path);
+    try {
+      return await inTransfer(options, (transfer) => backupRound(spec, api, { ...transfer, ifDue, verify, allowStale }));
+    } finally {
+      if (!hadKey && existsSync(path)) options.onEvent?.({ type: "signing-key-created", path });
+    }
+  });

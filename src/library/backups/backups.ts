@@ -1,0 +1,16 @@
+import type { BackupState } from "../../data/backup/state.js";
+import { backupState } from "../../use-cases/backup/backup-state.js";
+import type { Context } from "../context.js";
+
+export interface Backups extends BackupState {
+  /** The URLs of the vaults that were read. */
+  readonly vaults: readonly string[];
+}
+
+/** The catalogue, newest first, and what is due. */
+export const backups = (context: Context): Promise<Backups> =>
+  context.inVaults(async (world) => {
+    const state = await backupState(world);
+    const { vaults } = await world.backups();
+    return { ...state, vaults: vaults.map(({ url }) => url) };
+  });

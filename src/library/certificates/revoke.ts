@@ -1,0 +1,28 @@
+import type { Reason } from "../../adapters/pki/revocation-record.js";
+import { revoke } from "../../use-cases/certificates/revoke.js";
+import { applyQuestion, demandNotAborted, makeChange } from "../change/change.js";
+import type { ChangeResult } from "../change/result.js";
+import { demandTls } from "../check-options.js";
+import { obtainConsent } from "../consent.js";
+import type { Context } from "../context.js";
+import { demandRealRun, type TrustOptions } from "./trust-options.js";
+
+export interface RevokeOptions extends TrustOptions {
+  /** The name of a client or member, "root", or a serial. */
+  readonly certificate: string;
+  readonly reason?: Reason | undefined;
+}
+
+/** Revoke a certificate, and update every member's CRL. Each of the two is confirmed. */
+export const revokeCertificate = (context: Context, options: RevokeOptions): Promise<ChangeResult> =>
+  context.inWorld({ check: true }, async (spec, world) => {
+    const { certificate, reason } = options;
+    demandRealRun(options);
+    demandTls(spec, context.file);
+    const text = `Revoke ${certificate}? This cannot be undone.`;
+    await obtainConsent(options, { cluster: spec.name, text, plan: undefined, needsName: false });
+    demandNotAborted(options);
+    const revocation = await revoke(spec, world, certificate, { reason, passphrase: context.options.passphrase });
+    options.onEvent?.({ type: "revoked", revocation });
+    return makeChange(context, { spec, world, planning: {}, question: applyQuestion(spec) }, options);
+  });

@@ -1,0 +1,47 @@
+import { QuorateError } from "../../base/errors/errors.js";
+import { isEmpty, type Plan } from "../../engine/plan/plan.js";
+import { whileLocked } from "../../use-cases/change/locking.js";
+import { planOf, survey } from "../../use-cases/change/survey.js";
+import { demandSameName, obtainConsent, type NameOptions } from "../consent.js";
+import type { Context } from "../context.js";
+import { demandNotAborted, makeChange, type Change } from "./change.js";
+import type { ChangeOptions } from "./options.js";
+import type { ChangeResult } from "./result.js";
+
+export interface DestroyOptions extends ChangeOptions, NameOptions {
+  /** Members whose hosts are gone for good. */
+  readonly remove?: readonly string[] | undefined;
+}
+
+/** Remove everything of the cluster except journals, snapshots, backups and their keys. */
+export const destroy = (context: Context, options: DestroyOptions): Promise<ChangeResult> =>
+  context.inWorld({}, async (spec, world) => {
+    demandSameName(spec.name, options);
+    const change: Change = {
+      spec,
+      world,
+      planning: { goal: "absent", remove: options.remove ?? [] },
+      question: `This removes ${spec.name} with all its data.`,
+      needsName: true,
+    };
+    const result = await makeChange(context, change, options);
+    if (result.outcome !== "done" || result.report !== undefined || options.dryRun === true) return result;
+    await obtainConsent(options, { cluster: spec.name, text: change.question, plan: undefined, needsName: true });
+    demandNotAborted(options);
+    await whileLocked(spec, world, context.command, () => forget(change, result.plan));
+    return result;
+  });
+
+/** Delete the records, unless the hosts have changed since the plan. @throws QuorateError E_CHANGED */
+async function forget({ spec, world, planning }: Change, { before }: Plan): Promise<void> {
+  const now = planOf(await survey(spec, world, "absent"), planning);
+  if (!isEmpty(now) || now.problems.some(({ severity }) => severity !== "warn"))
+    throw new QuorateError("E_CHANGED", "hosts or members have changed since the plan was made; nothing was removed");
+  for (const { name, paths } of spec.members) {
+    const had = before.members[name]?.directories[paths.state];
+    const has = now.before.members[name]?.directories[paths.state];
+    const remove = [{ do: "remove", path: paths.state, data: false }] as const;
+    if (had === undefined && has !== undefined) await world.host(name).act(remove); // Taking the lock has created it.
+  }
+  await world.ledger.forget();
+}

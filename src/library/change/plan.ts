@@ -1,0 +1,20 @@
+import type { Plan } from "../../engine/plan/plan.js";
+import { digestOf } from "../../engine/plan/digest.js";
+import { settledPlan } from "../../use-cases/change/settled-plan.js";
+import type { Survey } from "../../use-cases/change/survey.js";
+import type { Context } from "../context.js";
+import { planningOf, type Allowances } from "./options.js";
+
+export interface Planned {
+  readonly plan: Plan;
+  readonly survey: Survey;
+  /** The same for plans that do the same. */
+  readonly digest: string;
+}
+
+/** What `up` would do. */
+export const plan = (context: Context, options: Allowances = {}): Promise<Planned> =>
+  context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
+    const planned = await settledPlan(spec, world, planningOf(spec, options));
+    return { plan: planned.plan, survey: planned.surveyed, digest: digestOf(planned.plan) };
+  });

@@ -1,0 +1,51 @@
+/** How a job that changes a cluster has ended. */
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import type { Report } from "../../engine/apply/apply.js";
+import type { Outcome } from "../../engine/apply/events.js";
+import type { Health } from "../../engine/observe/health.js";
+import type { Plan, Problem } from "../../engine/plan/plan.js";
+import type { Survey } from "../../use-cases/change/survey.js";
+
+export interface ChangeResult {
+  /** "done" also when there was nothing to do. "degraded": done in part. "planned": a dry run found work. */
+  readonly outcome: Outcome | "refused" | "planned";
+  readonly plan: Plan;
+  /** What the plan was made from. */
+  readonly survey: Survey;
+  /** undefined when no plan was applied. */
+  readonly report: Report | undefined;
+  /** Those of the plan; after a run that was done in part, what is left. */
+  readonly problems: readonly Problem[];
+  /** The members' health after a failed run, and at the end of up, upgrade, undo and restore. */
+  readonly health?: Health | undefined;
+}
+
+/** Whether all was done that could be done. */
+export const hasEnded = ({ outcome }: ChangeResult): boolean => outcome === "done" || outcome === "degraded";
+
+/** A plan was refused, a run failed or was interrupted, or the cluster is not healthy after it. */
+export class ChangeError<Result extends ChangeResult = ChangeResult> extends QuorateError {
+  readonly result: Result;
+
+  constructor(cause: { readonly code: ErrorCode; readonly message: string; readonly next?: string }, result: Result) {
+    super(cause.code, cause.message, { next: cause.next });
+    this.result = result;
+  }
+}
+
+/** @throws ChangeError */
+export function demandSuccess(result: ChangeResult): void {
+  const { outcome, problems, report, health, plan } = result;
+  const refusal = outcome === "refused" ? problems.find(({ severity }) => severity === "refuse") : undefined;
+  if (refusal !== undefined) throw new ChangeError(refusal, result);
+  if (outcome === "interrupted") {
+    const message = "stopped after the current stage";
+    throw new ChangeError({ code: "E_INTERRUPTED", message, next: "make the same call again to continue" }, result);
+  }
+  if (outcome === "failed")
+    throw new ChangeError(report?.failure ?? { code: "E_NO_EFFECT", message: "the run failed" }, result);
+  if (outcome === "done" && health?.healthy === false) {
+    const message = `nothing is left to do, but ${plan.cluster} is not healthy`;
+    throw new ChangeError({ code: "E_NOT_SERVING", message, next: "see `quorate status`" }, result);
+  }
+}

@@ -1,0 +1,27 @@
+import { readFile } from "node:fs/promises";
+import { parseSpec } from "../../cluster-file/load.js";
+import { wayBack } from "../../use-cases/change/undo.js";
+import type { Context } from "../context.js";
+import { applyQuestion, changeAndCheck } from "./change.js";
+import { planningOf, type Allowances, type ChangeOptions } from "./options.js";
+import type { ChangeResult } from "./result.js";
+
+export interface UndoOptions extends ChangeOptions, Allowances {
+  /** The name of a run, or its beginning. Default: the last run that changed the cluster file. */
+  readonly run?: string | undefined;
+}
+
+/** Apply the cluster file from before a run, and write it back. */
+export async function undo(context: Context, options: UndoOptions = {}): Promise<ChangeResult> {
+  const current = await context.readSpec();
+  const { past, undone } = await context.inWorld({}, (_spec, world) => wayBack(world, options.run ?? ""));
+  const spec = parseSpec(past.file, { file: current.file, cwd: context.cwd, env: context.options.env });
+  const present = await readFile(current.file, "utf8");
+  const usersStay = current.auth !== undefined && spec.auth === undefined;
+  options.onEvent?.({ type: "undoing", undone, present, earlier: past.file, usersStay });
+  return context.inWorld({ spec, check: true, newPasswords: options.newPassword }, (_spec, world) => {
+    const planning = planningOf(spec, options);
+    const change = { spec, world, planning, rewrite: past.file, question: applyQuestion(spec) };
+    return changeAndCheck(context, change, options);
+  });
+}

@@ -1,0 +1,13 @@
+import type { Context } from "../context.js";
+import { applyQuestion, changeAndCheck } from "./change.js";
+import { planningOf, type Allowances, type ChangeOptions } from "./options.js";
+import type { ChangeResult } from "./result.js";
+
+export interface UpOptions extends ChangeOptions, Allowances {}
+
+/** Create or change the cluster as its file says, and check its health. */
+export const up = (context: Context, options: UpOptions = {}): Promise<ChangeResult> =>
+  context.inWorld({ check: true, newPasswords: options.newPassword }, (spec, world) => {
+    const planning = planningOf(spec, options);
+    return changeAndCheck(context, { spec, world, planning, question: applyQuestion(spec) }, options);
+  });

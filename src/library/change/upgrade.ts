@@ -1,0 +1,25 @@
+import { readFile } from "node:fs/promises";
+import { upgradeTarget, withVersion } from "../../use-cases/change/upgrade.js";
+import type { Context } from "../context.js";
+import { changeAndCheck, type Change } from "./change.js";
+import { planningOf, type Allowances, type ChangeOptions } from "./options.js";
+import type { ChangeResult } from "./result.js";
+
+export interface UpgradeOptions extends ChangeOptions, Allowances {
+  /** An exact version, or a line such as "3.6" for its newest acceptable patch. */
+  readonly to: string;
+}
+
+/** Change the version of etcd by a safe path, and write it into the cluster file. */
+export const upgrade = (context: Context, options: UpgradeOptions): Promise<ChangeResult> =>
+  context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
+    const version = await upgradeTarget(options.to, spec, world);
+    const change: Change = {
+      spec: { ...spec, etcd: { ...spec.etcd, version } },
+      world,
+      planning: { ...planningOf(spec, options), versionGiven: true },
+      rewrite: withVersion(await readFile(spec.file, "utf8"), version),
+      question: `Change cluster "${spec.name}" to etcd ${version}?`,
+    };
+    return changeAndCheck(context, change, options);
+  });

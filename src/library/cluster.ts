@@ -1,0 +1,114 @@
+/** The calls of a cluster that `open` returns. */
+import type { IssuedClient } from "../adapters/pki/issue-client.js";
+import type { DrillReport } from "../adapters/records/drill-report.js";
+import type { KeySet } from "../data/keys/key-set.js";
+import type { Advice } from "../diagnosis/advise/advise.js";
+import type { HashComparison } from "../engine/observe/hashes.js";
+import type { Health } from "../engine/observe/health.js";
+import type { MergedArchive } from "../use-cases/archive/archive-merge.js";
+import type { Round } from "../use-cases/backup/backup-round.js";
+import type { Pruned } from "../use-cases/backup/prune-backups.js";
+import type { Certificates } from "../use-cases/certificates/certificate-rows.js";
+import type { HeldLock } from "../use-cases/change/locking.js";
+import type { Journals } from "../use-cases/inspect/log.js";
+import type * as job from "./types.js";
+
+/**
+ * Each call reads the cluster file, and opens and closes its own connections. Calls throw QuorateError, or
+ * QuorateErrors with every problem of the file. Those that return a ChangeResult throw a ChangeError, which has that
+ * result, when the plan is refused, the run fails or is interrupted, or the cluster is not healthy after it.
+ */
+export interface Cluster {
+  /** What `up` would do. A refused plan is returned too. */
+  plan(options?: job.Allowances): Promise<job.Planned>;
+  /** Create or change the cluster as its file says, and check its health. */
+  up(options?: job.UpOptions): Promise<job.ChangeResult>;
+  /** End every member's process; the data is kept. */
+  stop(options?: job.ChangeOptions): Promise<job.ChangeResult>;
+  /** Remove everything except journals, snapshots, backups and their keys. Needs `name` or `confirm`. */
+  destroy(options: job.DestroyOptions): Promise<job.ChangeResult>;
+  /** Restart members one after the other, with the units that they have. */
+  restart(options: job.RestartOptions): Promise<job.ChangeResult>;
+  /** Change the version of etcd by a safe path, and write it into the cluster file. */
+  upgrade(options: job.UpgradeOptions): Promise<job.ChangeResult>;
+  /** Apply the cluster file from before a run, and write it back. */
+  undo(options?: job.UndoOptions): Promise<job.ChangeResult>;
+
+  /** Check that every member can commit a proposal. An unhealthy cluster is a result, not an error. */
+  health(options?: job.HealthOptions): Promise<Health>;
+  /** Repeat that check until the signal is aborted. @returns the last result */
+  watchHealth(options: job.WatchHealthOptions): Promise<Health>;
+  /** The verdict on the cluster, what each host and member reports, and the state of the backups. */
+  status(): Promise<job.Status>;
+  /** Problems and risks, each with what to do. */
+  advise(): Promise<readonly Advice[]>;
+  /** Compare the hash of every member's keys at one revision. */
+  hashCheck(): Promise<HashComparison>;
+  /** The newest lines of a member's log, at most 200. */
+  logs(options: job.LogsOptions): Promise<readonly string[]>;
+  /** The text of each run's journal, for `parseJournal`. */
+  journals(options?: job.JournalsOptions): Promise<Journals>;
+  /** Who holds the cluster's lock, by host. */
+  lockHolders(): Promise<readonly HeldLock[]>;
+  /** Abort the run that holds the lock, and release the lock. @returns who held it */
+  unlock(options?: job.UnlockOptions): Promise<readonly HeldLock[]>;
+
+  /** Store a backup in every vault, prove it, and prune. Failures of single vaults and proofs are in `problems`. */
+  backup(options?: job.BackupOptions): Promise<Round>;
+  /** The catalogue, newest first, and what is due. */
+  backups(): Promise<job.Backups>;
+  /** Restore each copy of a backup into a throw-away etcd, and compare it with the manifest. */
+  verify(options?: job.VerifyOptions): Promise<job.VerifyResult>;
+  /** Remove the backups that no rule of `backup.keep` keeps. */
+  prune(options?: job.PruneOptions): Promise<Pruned>;
+  /** Store every change, until the signal is aborted or, with `once`, the archive has caught up. */
+  archive(options?: job.FollowOptions): Promise<void>;
+  /** The revisions that can be restored, and the lag of the archive. */
+  archiveStatus(): Promise<job.ArchiveStatus>;
+  /** Replay the archive up to a moment, and check the result in a throw-away etcd. */
+  verifyArchive(options?: job.VerifyArchiveOptions): Promise<job.Replayed>;
+  /** Merge the small segments of the archive. */
+  mergeArchive(options?: job.JobOptions): Promise<MergedArchive>;
+
+  /** Replace the cluster's data by that of a backup, or continue doing so. The old data is kept on the hosts. */
+  restore(options?: job.RestoreOptions): Promise<job.RestoreResult>;
+  /** Give up an unfinished restore, and return to the old data and units. */
+  undoRestore(options?: job.ChangeOptions): Promise<job.ChangeResult>;
+  /** Put the keys with a prefix back into the running cluster. */
+  restoreKeys(options: job.RestoreKeysOptions): Promise<job.ChangeResult>;
+  /** Call `work` with the keys of a backup or of the running cluster. They can be read only until it ends. */
+  readKeys<T>(options: job.ReadKeysOptions, work: (keys: KeySet) => Promise<T>): Promise<T>;
+  /** Write keys into the running cluster, where they differ. */
+  writeKeys(options: job.WriteKeysOptions): Promise<job.ChangeResult>;
+
+  /** Find out what is broken, and repair it. Needs `name` or `confirm` where writes may be lost. */
+  recover(options?: job.RecoverOptions): Promise<job.RecoverResult>;
+  /** Replace wrong or broken data of a member by that of the others, and compare the members' data. */
+  rebuild(options: job.RebuildOptions): Promise<job.RebuildResult>;
+  /** Remove superseded revisions. */
+  compact(options?: job.CompactOptions): Promise<job.ChangeResult>;
+  /** Defragment the members with much free space, one at a time. */
+  defrag(options?: job.DefragOptions): Promise<job.ChangeResult>;
+  /** Compact, defragment, and disarm the NOSPACE alarm. */
+  recoverSpace(options?: job.RecoverSpaceOptions): Promise<job.RecoverSpaceResult>;
+  /** Inflict one real fault while clients use the cluster, and judge what they got. Needs `name` or `confirm`. */
+  drill(options: job.RunDrillOptions): Promise<job.DrillResult>;
+  /** The reports of this operator's drills, newest first. */
+  drills(): Promise<readonly DrillReport[]>;
+
+  /** The certificates on this machine, on the hosts, and as served. */
+  certificates(): Promise<Certificates>;
+  /** Issue a client certificate. */
+  issueCertificate(options: job.IssueOptions): Promise<IssuedClient>;
+  /** Renew the members' certificates that are due. Nothing is restarted. */
+  renewCertificates(options?: job.RenewOptions): Promise<job.ChangeResult>;
+  /** Revoke a certificate, and update every member's CRL. */
+  revokeCertificate(options: job.RevokeOptions): Promise<job.ChangeResult>;
+  /** Create a new CA, and change the members to it. */
+  rotateCa(options?: job.RotateCaOptions): Promise<job.ChangeResult>;
+  /** Write the CA and the members' certificates into the folder `out`, under cfssl's names. @returns their paths */
+  exportCertificates(options: { readonly out: string }): Promise<readonly string[]>;
+
+  /** Abort the calls that are going on, as their signals would, and wait for them. Later calls throw E_USAGE. */
+  close(): Promise<void>;
+}

@@ -1,0 +1,48 @@
+/** What every job gets: the cluster file, and the outside things, which are open only while the job needs them. */
+import type { Spec } from "../cluster-file/spec.js";
+import type { StoreOptions } from "../data/backup/store.js";
+import type { QuorateError } from "../base/errors/errors.js";
+import type { ClusterApi, OpenOptions } from "../world/open.js";
+import type { BackupWorld, World } from "../world/world.js";
+
+/** What all calls on one cluster share. */
+export interface ClusterOptions extends Pick<
+  OpenOptions,
+  "sudoPassword" | "passphrase" | "userPassword" | "warn" | "notice"
+> {
+  /** Where relative paths start. Default: the current directory. */
+  readonly cwd?: string | undefined;
+  /** The variables that the cluster file may name. Default: those of this process. */
+  readonly env?: NodeJS.ProcessEnv | undefined;
+  /** Other vaults or keys for backups than those of the cluster file. With `from`, the file need not exist. */
+  readonly vaults?: StoreOptions | undefined;
+  /** Called by the jobs that apply the file, with its problems that do not prevent its use. */
+  readonly onFileWarnings?: ((warnings: readonly QuorateError[]) => void) | undefined;
+  /** Names the caller in the lock and the journal. It must contain no secret. Default: "library: " and the call. */
+  readonly command?: string | undefined;
+}
+
+export interface WorldNeeds extends Pick<OpenOptions, "renew" | "behindFence" | "newPasswords"> {
+  /** Replaces the spec of the cluster file. */
+  readonly spec?: Spec | undefined;
+  /** Report the file's warnings, and check the supplied certificates before they are used. */
+  readonly check?: boolean | undefined;
+}
+
+export interface Context {
+  /** Path of the cluster file, as the caller wrote it. */
+  readonly file: string;
+  readonly cwd: string;
+  readonly command: string;
+  readonly options: ClusterOptions;
+  /** The file is read once. @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file */
+  readSpec(how?: { readonly warn: boolean }): Promise<Spec>;
+  /** The text of the cluster file, for the journal; undefined when it cannot be read. */
+  readText(): Promise<string | undefined>;
+  /** Call `work` with the hosts, the members and the vaults. */
+  inWorld<T>(needs: WorldNeeds, work: (spec: Spec, world: World) => Promise<T>): Promise<T>;
+  /** Call `work` with the members' API and the vaults. No certificate is issued. */
+  inApi<T>(work: (spec: Spec, api: ClusterApi & BackupWorld) => Promise<T>): Promise<T>;
+  /** Call `work` with the vaults. There is no spec when the options name vaults and the file does not exist. */
+  inVaults<T>(work: (world: BackupWorld, spec: Spec | undefined) => Promise<T>): Promise<T>;
+}

@@ -1,0 +1,57 @@
+/** What jobs report while they work. */
+import type { Spec } from "../cluster-file/spec.js";
+import type { Reached } from "../data/archive/events.js";
+import type { KeyDifference } from "../data/keys/differences.js";
+import type { RunEvent } from "../engine/apply/events.js";
+import type { Plan } from "../engine/plan/plan.js";
+import type { PreparedRestore } from "../engine/plan/restoration.js";
+import type { Revocation } from "../adapters/pki/revoke.js";
+import type { HeldLock } from "../use-cases/change/locking.js";
+import type { Survey } from "../use-cases/change/survey.js";
+import type { PastRun } from "../use-cases/change/undo.js";
+import type { PlannedRecovery } from "../use-cases/recover/recover.js";
+import type { ChangeResult } from "./change/result.js";
+
+/** prepare: the snapshot of a restore is fetched and tried. transfer: a backup is read or written. apply: a run. */
+export type Phase = "prepare" | "transfer" | "apply";
+
+/** Later releases may add types. */
+export type JobEvent =
+  /** A plan was made. It may be empty or refused. */
+  | { readonly type: "planned"; readonly plan: Plan; readonly survey: Survey }
+  /** The cluster changed between planning and applying. Nothing was done, and a new plan follows. */
+  | { readonly type: "planning-again" }
+  /** An event of the run, as the journal has it. */
+  | { readonly type: "run"; readonly event: RunEvent }
+  /** What became of the last plan. */
+  | { readonly type: "result"; readonly result: ChangeResult }
+  | { readonly type: "phase-started" | "phase-ended"; readonly phase: Phase }
+  /** `done` and `total` are bytes. */
+  | { readonly type: "progress"; readonly what: string; readonly done: number; readonly total: number | undefined }
+  /** undo: the runs that are undone, and the texts of the cluster file. usersStay: the earlier one has no `auth`. */
+  | {
+      readonly type: "undoing";
+      readonly undone: readonly PastRun[];
+      readonly present: string;
+      readonly earlier: string;
+      readonly usersStay: boolean;
+    }
+  /** restore on a machine without records: the cluster file was written from this backup. */
+  | { readonly type: "file-inherited"; readonly backup: string }
+  /** restore on a machine without records: the CA was written to this folder; undefined when the backup has none. */
+  | { readonly type: "ca-inherited"; readonly spec: Spec; readonly folder: string | undefined }
+  /** What the operator has to know about a snapshot file, such as writes that only its log has. */
+  | { readonly type: "snapshot-notes"; readonly notes: readonly string[] }
+  /** A backup was read, with its archive up to the requested moment. */
+  | { readonly type: "moment-reached"; readonly reached: Reached }
+  | { readonly type: "restore-chosen"; readonly spec: Spec; readonly restore: PreparedRestore }
+  /** extra: the number of keys that only the cluster has, and that stay. */
+  | { readonly type: "keys-compared"; readonly differences: readonly KeyDifference[]; readonly extra: number }
+  /** recover: one case. repairs: the number of cases that this call has repaired before. */
+  | { readonly type: "diagnosed"; readonly recovery: PlannedRecovery; readonly repairs: number }
+  /** A restore needs this key, so a copy belongs on another machine. */
+  | { readonly type: "signing-key-created"; readonly path: string }
+  /** isNew: false when an earlier rotation is continued. */
+  | { readonly type: "next-ca"; readonly isNew: boolean }
+  | { readonly type: "revoked"; readonly revocation: Revocation }
+  | { readonly type: "lock-holders"; readonly holders: readonly HeldLock[] };

@@ -1,0 +1,27 @@
+/** What all jobs that take a while share: events and a signal. */
+import type { Transfer } from "../data/backup/fetch.js";
+import type { JobEvent, Phase } from "./events.js";
+
+export interface JobOptions {
+  /** Throwing at "planned" ends the job before any change. A returned promise is awaited only at "keys-compared". */
+  readonly onEvent?: ((event: JobEvent) => unknown) | undefined;
+  /** Aborting ends a transfer at once, and a run after its current stage. The same call continues from there. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Report the start of `work`, and its end in any case. */
+export async function inPhase<T>({ onEvent }: JobOptions, phase: Phase, work: () => Promise<T>): Promise<T> {
+  onEvent?.({ type: "phase-started", phase });
+  try {
+    return await work();
+  } finally {
+    onEvent?.({ type: "phase-ended", phase });
+  }
+}
+
+/** Call `work`, which reads or writes a backup, and report its progress. */
+export function inTransfer<T>(options: JobOptions, work: (transfer: Transfer) => Promise<T>): Promise<T> {
+  const { onEvent, signal } = options;
+  const progress: Transfer["progress"] = (done, total, what) => void onEvent?.({ type: "progress", what, done, total });
+  return inPhase(options, "transfer", () => work({ signal, progress }));
+}

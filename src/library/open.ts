@@ -1,0 +1,120 @@
+/** The library's entry. The command line and `serve` call the same jobs, each with a context of its own. */
+import { resolve } from "node:path";
+import { archive } from "./backups/archive.js";
+import { archiveStatus } from "./backups/archive-status.js";
+import { backup } from "./backups/backup.js";
+import { backups } from "./backups/backups.js";
+import { mergeArchive } from "./backups/merge-archive.js";
+import { prune } from "./backups/prune.js";
+import { verify } from "./backups/verify.js";
+import { verifyArchive } from "./backups/verify-archive.js";
+import { Calls } from "./calls.js";
+import { certificates } from "./certificates/certificates.js";
+import { exportCertificates } from "./certificates/export.js";
+import { issueCertificate } from "./certificates/issue.js";
+import { renewCertificates } from "./certificates/renew.js";
+import { revokeCertificate } from "./certificates/revoke.js";
+import { rotateCa } from "./certificates/rotate-ca.js";
+import { destroy } from "./change/destroy.js";
+import { plan } from "./change/plan.js";
+import { restart } from "./change/restart.js";
+import { demandSuccess, type ChangeResult } from "./change/result.js";
+import { stop } from "./change/stop.js";
+import { undo } from "./change/undo.js";
+import { lockHolders, unlock } from "./change/unlock.js";
+import { up } from "./change/up.js";
+import { upgrade } from "./change/upgrade.js";
+import type { Cluster } from "./cluster.js";
+import type { ClusterOptions, Context } from "./context.js";
+import { fileContext } from "./file-context.js";
+import { advise } from "./inspect/advise.js";
+import { drills } from "./inspect/drills.js";
+import { hashCheck, health, watchHealth } from "./inspect/health.js";
+import { journals, logs } from "./inspect/logs.js";
+import { status } from "./inspect/status.js";
+import type { JobOptions } from "./job.js";
+import { readKeys } from "./keys/read-keys.js";
+import { restoreKeys } from "./keys/restore-keys.js";
+import { writeKeys } from "./keys/write-keys.js";
+import { restore } from "./restore/restore.js";
+import { undoRestore } from "./restore/undo-restore.js";
+import { compact } from "./upkeep/compact.js";
+import { defrag } from "./upkeep/defrag.js";
+import { drill } from "./upkeep/drill.js";
+import { rebuild } from "./upkeep/rebuild.js";
+import { recover } from "./upkeep/recover.js";
+import { recoverSpace } from "./upkeep/recover-space.js";
+
+/**
+ * Check a cluster file, and return the calls for its cluster. Nothing is connected yet.
+ * @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file
+ */
+export async function open(file = "cluster.yaml", options: ClusterOptions = {}): Promise<Cluster> {
+  const cwd = resolve(options.cwd ?? ".");
+  const contextFor = (call: string): Context =>
+    fileContext(file, { ...options, cwd, command: options.command ?? `library: ${call}` });
+  // A restore may bring the file, or the files that it names, from these vaults.
+  if (options.vaults?.from === undefined) await contextFor("open").readSpec();
+  return clusterOf(new Calls(contextFor));
+}
+
+type Job<Options, Result> = (context: Context, options: Options) => Promise<Result>;
+
+export function clusterOf(calls: Calls): Cluster {
+  const bind =
+    <Options extends object, Result>(name: string, job: Job<Options, Result>) =>
+    (options?: Options & Pick<JobOptions, "signal">): Promise<Result> =>
+      // The interface demands the options that have required fields.
+      calls.run(name, options?.signal, (context, signal) => job(context, { ...(options as Options), signal }));
+  const bindChange = <Options extends object, Result extends ChangeResult>(name: string, job: Job<Options, Result>) =>
+    bind(name, async (context, options: Options) => {
+      const result = await job(context, options);
+      demandSuccess(result);
+      return result;
+    });
+  return {
+    plan: bind("plan", plan),
+    up: bindChange("up", up),
+    stop: bindChange("stop", stop),
+    destroy: bindChange("destroy", destroy),
+    restart: bindChange("restart", restart),
+    upgrade: bindChange("upgrade", upgrade),
+    undo: bindChange("undo", undo),
+    health: bind("health", health),
+    watchHealth: bind("watchHealth", watchHealth),
+    status: bind("status", status),
+    advise: bind("advise", advise),
+    hashCheck: bind("hashCheck", hashCheck),
+    logs: bind("logs", logs),
+    journals: bind("journals", journals),
+    lockHolders: bind("lockHolders", lockHolders),
+    unlock: bind("unlock", unlock),
+    backup: bind("backup", backup),
+    backups: bind("backups", backups),
+    verify: bind("verify", verify),
+    prune: bind("prune", prune),
+    archive: bind("archive", archive),
+    archiveStatus: bind("archiveStatus", archiveStatus),
+    verifyArchive: bind("verifyArchive", verifyArchive),
+    mergeArchive: bind("mergeArchive", mergeArchive),
+    restore: bindChange("restore", restore),
+    undoRestore: bindChange("undoRestore", undoRestore),
+    restoreKeys: bindChange("restoreKeys", restoreKeys),
+    readKeys: (options, work) => calls.run("readKeys", undefined, (context) => readKeys(context, options, work)),
+    writeKeys: bindChange("writeKeys", writeKeys),
+    recover: bindChange("recover", recover),
+    rebuild: bindChange("rebuild", rebuild),
+    compact: bindChange("compact", compact),
+    defrag: bindChange("defrag", defrag),
+    recoverSpace: bindChange("recoverSpace", recoverSpace),
+    drill: bindChange("drill", drill),
+    drills: bind("drills", drills),
+    certificates: bind("certificates", certificates),
+    issueCertificate: bind("issueCertificate", issueCertificate),
+    renewCertificates: bindChange("renewCertificates", renewCertificates),
+    revokeCertificate: bindChange("revokeCertificate", revokeCertificate),
+    rotateCa: bindChange("rotateCa", rotateCa),
+    exportCertificates: bind("exportCertificates", exportCertificates),
+    close: () => calls.close(),
+  };
+}

@@ -1,0 +1,69 @@
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { RestoreRecord } from "../../engine/observe/restore-record.js";
+import type { RestoreChoices } from "../../use-cases/restore/prepare-restore.js";
+import type { RestoreSource } from "../../use-cases/restore/restore-source.js";
+import { restoreSurveyor } from "../../use-cases/restore/survey-restore.js";
+import type { World } from "../../world/world.js";
+import { changeAndCheck, type Change } from "../change/change.js";
+import { planningOf, type Allowances, type ChangeOptions } from "../change/options.js";
+import { hasEnded, type ChangeResult } from "../change/result.js";
+import type { Context } from "../context.js";
+import { inPhase, inTransfer } from "../job.js";
+import { inheritRecords } from "./inherit-records.js";
+import { sourceOf, type SourceChoice } from "./source.js";
+import { canUndoRestore } from "./undo-restore.js";
+
+export interface RestoreOptions
+  extends ChangeOptions, SourceChoice, Pick<Allowances, "moveAside">, Omit<RestoreChoices, "source" | "folder"> {}
+
+export interface RestoreResult extends ChangeResult {
+  /** What is restored, and the cluster ID and revision that result. */
+  readonly record: RestoreRecord | undefined;
+  /** The run has failed, and `undoRestore` can return to the old data. */
+  readonly undoable: boolean;
+}
+
+/** The restore that is continued has fenced members, which this world does not reach. */
+class FenceNeeded extends Error {}
+
+/** Replace the cluster by one with the data of a backup, or continue doing so. The old data is kept on the hosts. */
+export async function restore(context: Context, options: RestoreOptions = {}): Promise<RestoreResult> {
+  if (context.options.vaults?.from !== undefined) await inheritRecords(context, options);
+  const attempt = (fence: boolean | undefined): Promise<RestoreResult> =>
+    inWorkFolder((folder) =>
+      context.inWorld({ check: true, behindFence: fence === true }, (spec, world) =>
+        restoreIn(context, spec, world, { ...options, fence, folder }),
+      ),
+    );
+  return attempt(options.fence).catch((error: unknown) => {
+    if (error instanceof FenceNeeded) return attempt(true);
+    throw error;
+  });
+}
+
+async function restoreIn(
+  context: Context,
+  spec: Spec,
+  world: World,
+  options: RestoreOptions & Pick<RestoreChoices, "folder">,
+): Promise<RestoreResult> {
+  let record: RestoreRecord | undefined;
+  const { asked, fetch } = sourceOf(world, context.cwd, options);
+  const source: RestoreSource = { asked, fetch: (folder) => inTransfer(options, (transfer) => fetch(folder, transfer)) };
+  const surveyor = restoreSurveyor(world, { ...options, source }, (prepared) => {
+    if (prepared.fence === true && options.fence !== true) throw new FenceNeeded();
+    ({ record } = prepared);
+    options.onEvent?.({ type: "restore-chosen", spec, restore: prepared });
+  });
+  const change: Change = {
+    spec,
+    world,
+    planning: { ...planningOf(spec, options), goal: "restored" },
+    closer: (surveyed) => inPhase(options, "prepare", () => surveyor.closer(surveyed)),
+    question: `Replace the data of cluster "${spec.name}"?`,
+  };
+  const result = await changeAndCheck(context, change, options);
+  if (hasEnded(result) && options.dryRun !== true) await surveyor.conclude();
+  return { ...result, record, undoable: result.outcome === "failed" && (await canUndoRestore(spec, world)) };
+}

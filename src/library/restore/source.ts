@@ -1,0 +1,39 @@
+/** The choice of what is restored. */
+import { resolve } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Moment } from "../../data/archive/moment.js";
+import { backupSource, momentSource, snapshotSource, type RestoreSource } from "../../use-cases/restore/restore-source.js";
+import type { BackupWorld } from "../../world/world.js";
+import type { JobOptions } from "../job.js";
+
+/** A backup, or with `revision` or `time` a moment in its archive. */
+export interface BackupChoice extends Pick<Moment, "revision" | "time"> {
+  /** A backup's name or number, "latest" or "proven". */
+  readonly backup?: string | undefined;
+}
+
+/** By default the latest proven backup, or the restore that is unfinished. */
+export interface SourceChoice extends BackupChoice {
+  /** In place of a backup: the path of a snapshot, a database or a data folder, also in a gz, zip or tar. */
+  readonly snapshot?: string | undefined;
+  /** With `snapshot`: accept a database without etcd's digest. */
+  readonly skipHashCheck?: boolean | undefined;
+}
+
+/** @throws QuorateError E_USAGE for choices that exclude each other */
+export function sourceOf(world: BackupWorld, cwd: string, options: SourceChoice & JobOptions): RestoreSource {
+  const { backup, revision, time, snapshot, skipHashCheck, onEvent } = options;
+  const isMoment = (revision ?? time) !== undefined;
+  if (revision !== undefined && time !== undefined)
+    throw new QuorateError("E_USAGE", "--revision and --time exclude each other");
+  if (snapshot !== undefined) {
+    if (backup !== undefined || isMoment)
+      throw new QuorateError("E_USAGE", "name either a backup or a file with --snapshot");
+    const path = resolve(cwd, snapshot);
+    return snapshotSource(path, { skipHashCheck }, (notes) => void onEvent?.({ type: "snapshot-notes", notes }));
+  }
+  if (skipHashCheck === true) throw new QuorateError("E_USAGE", "--skip-hash-check is only for --snapshot");
+  if (!isMoment) return backupSource(world, backup);
+  const moment = { name: backup, revision, time };
+  return momentSource(world, moment, (reached) => void onEvent?.({ type: "moment-reached", reached }));
+}

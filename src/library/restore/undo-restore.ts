@@ -1,0 +1,33 @@
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { refused } from "../../engine/plan/plan.js";
+import { settledPlan } from "../../use-cases/change/settled-plan.js";
+import { withWayBack } from "../../use-cases/restore/undo-restore.js";
+import type { World } from "../../world/world.js";
+import { makeChange, type Change } from "../change/change.js";
+import type { ChangeOptions } from "../change/options.js";
+import type { ChangeResult } from "../change/result.js";
+import type { Context } from "../context.js";
+
+const changeOf = (spec: Spec, world: World): Change => ({
+  spec,
+  world,
+  planning: { goal: "restore-undone" },
+  closer: (surveyed) => withWayBack(surveyed, world),
+  question: `Return cluster "${spec.name}" to its old data?`,
+});
+
+/** Give up an unfinished restore, and return to the old data and units. */
+export const undoRestore = (context: Context, options: ChangeOptions = {}): Promise<ChangeResult> =>
+  context.inWorld({}, (spec, world) => makeChange(context, changeOf(spec, world), options));
+
+/** Whether the way back can be planned now. */
+export async function canUndoRestore(spec: Spec, world: World): Promise<boolean> {
+  const { planning, closer } = changeOf(spec, world);
+  try {
+    return !refused((await settledPlan(spec, world, planning, closer)).plan);
+  } catch (error) {
+    if (error instanceof QuorateError) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,34 @@
+import { QuorateError } from "../../base/errors/errors.js";
+import { surveyDatabase } from "../../use-cases/change/survey-database.js";
+import { makeChange, type Change } from "../change/change.js";
+import type { ChangeOptions } from "../change/options.js";
+import type { ChangeResult } from "../change/result.js";
+import type { Context } from "../context.js";
+
+export interface CompactOptions extends ChangeOptions {
+  /** Number of the newest revisions to keep. Default: 1000. */
+  readonly keep?: bigint | undefined;
+  /** In place of `keep`: compact up to this revision, which can still be read. */
+  readonly revision?: bigint | undefined;
+}
+
+/** Enough for watchers that were disconnected for a moment to resume. */
+export const defaultKeep = 1000n;
+
+/** Remove superseded revisions. */
+export async function compact(context: Context, options: CompactOptions = {}): Promise<ChangeResult> {
+  const { keep, revision } = options;
+  if (keep !== undefined && revision !== undefined)
+    throw new QuorateError("E_USAGE", "--keep and --revision exclude each other");
+  const history = revision === undefined ? { keep: keep ?? defaultKeep } : { revision };
+  return context.inWorld({}, (spec, world) => {
+    const change: Change = {
+      spec,
+      world,
+      planning: { goal: "compacted" },
+      closer: (surveyed) => surveyDatabase(surveyed, world, history),
+      question: `Compact the history of ${spec.name}? It can no longer be read or watched.`,
+    };
+    return makeChange(context, change, options);
+  });
+}
