@@ -1,0 +1,60 @@
+/** The TypeScript examples of the README and the docs, against the built package and a real cluster. */
+import { execFile } from "node:child_process";
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { LocalOperator } from "../cli/quorate.js";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+const docs = readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" }).map((path) => join("docs", path));
+const pages = ["README.md", ...docs.filter((path) => path.endsWith(".md")).sort()];
+
+/** They share one cluster, in the order in which they are read. */
+const examples = pages.flatMap((page) =>
+  [...readFileSync(join(root, page), "utf8").matchAll(/^```(?:ts|typescript)\n(.*?)^```$/gms)].map(
+    ([, text = ""], index) => ({ name: `${page.replaceAll(/\W/g, "-")}-${index + 1}`, text }),
+  ),
+);
+
+const operator = new LocalOperator();
+const { folder, env } = operator;
+
+async function runNode(...args: readonly string[]): Promise<string> {
+  const ended = await promisify(execFile)(process.execPath, args, { cwd: folder, env }).catch(
+    ({ message, stdout }: Error & { stdout: string }) => Promise.reject(new Error(`${message}\n${stdout}`)),
+  );
+  return ended.stdout;
+}
+
+beforeAll(async () => {
+  await operator.init();
+  const file = join(folder, "cluster.yaml");
+  writeFileSync(file, readFileSync(file, "utf8").replace(/^name: trial/m, "name: etcd-cluster"));
+  mkdirSync(join(folder, "node_modules"));
+  symlinkSync(root, join(folder, "node_modules", "quorate"));
+  symlinkSync(join(root, "node_modules", "@types"), join(folder, "node_modules", "@types"));
+  for (const { name, text } of examples) writeFileSync(join(folder, `${name}.mts`), text);
+});
+afterAll(() => operator.leave());
+
+it("the examples compile in strict mode", async () => {
+  const compilerOptions = { strict: true, module: "nodenext", target: "es2023", skipLibCheck: true, types: ["node"] };
+  const files = examples.map(({ name }) => `${name}.mts`);
+  writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions, files }));
+  expect(await runNode(join(root, "node_modules", "typescript-7", "bin", "tsc"), "-p", ".")).toBe("");
+});
+
+it("the examples run, end by themselves, and create, restore and destroy a cluster", async () => {
+  const printed: string[] = [];
+  for (const { name } of examples) printed.push(await runNode(`${name}.mjs`));
+  expect(printed.join("")).toMatch(/^true etcd-\d$/m);
+  expect(printed.join("")).toMatch(/^planned [1-9]/m);
+  const { runs } = await operator.json<{ runs: { command: string; outcome: string }[] }>("log");
+  expect(runs.map(({ command, outcome }) => `${command}: ${outcome}`).sort()).toEqual([
+    "library: destroy: done",
+    "library: restore: done",
+    "library: up: done",
+  ]);
+});
