@@ -33,7 +33,9 @@ export { apply } from "./library/deprecated/apply.js";
 export type * from "./library/deprecated/types.js";
 
 export { init, type InitRequest } from "./use-cases/set-up/init.js";
-export { openClusterApi, type ClusterApi, type OpenOptions } from "./world/open.js";
+export { connectionTo, type ConnectionRequest } from "./cluster-file/connection-to.js";
+export type { Connection, Login } from "./cluster-file/connection.js";
+export { openClusterApi, type ClusterApi, type ConnectionApi, type OpenOptions } from "./world/open.js";
 export { settledPlan } from "./use-cases/change/settled-plan.js";
 export { planAgain } from "./use-cases/change/plan-again.js";
 export { surveyDatabase, type DatabaseSurveyOptions } from "./use-cases/change/survey-database.js";
@@ -112,6 +114,7 @@ export type { KeySet } from "./data/keys/key-set.js";
 export { keyDifferences, type KeyDifference } from "./data/keys/differences.js";
 export { exportKeys } from "./data/keys/export-keys.js";
 export { withExportedKeys } from "./data/keys/read-export.js";
+export { compareKeys } from "./use-cases/keys/compare-keys.js";
 export { clusterKeys } from "./use-cases/keys/cluster-keys.js";
 export { applyKeys, surveyKeys, type KeyChoice, type KeySurvey } from "./use-cases/keys/write-keys.js";
 export { readConfigFile } from "./serve/web/config-file.js";

@@ -26,7 +26,10 @@ export interface NameOptions {
 }
 
 /** @throws QuorateError E_NOT_CONFIRMED */
-export async function obtainConsent({ confirm, name }: ConsentOptions & NameOptions, question: Question): Promise<void> {
+export async function obtainConsent(
+  { confirm, name }: ConsentOptions & NameOptions,
+  question: Question,
+): Promise<void> {
   if (confirm !== undefined) {
     // A program without types may return a typed "no".
     const answer: unknown = await confirm(question);

@@ -6,7 +6,7 @@ import { checkSupplied } from "../adapters/pki/supplied.js";
 import { QuorateErrors } from "../base/errors/errors.js";
 import { readSpecFile, type Reading } from "../cluster-file/load.js";
 import type { Spec } from "../cluster-file/spec.js";
-import { explainExpiry } from "../use-cases/inspect/explain-expiry.js";
+import { explainExpiry } from "../use-cases/inspect/explain-no-quorum.js";
 import { openBackups, openClusterApi, openWorld, type ClusterApi } from "../world/open.js";
 import type { ClusterOptions, Context } from "./context.js";
 

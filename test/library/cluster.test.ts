@@ -76,6 +76,11 @@ it("keeps the records in a dry run of destroy", async () => {
   expect(await fake.operator.ledger.formed()).toBeDefined();
 });
 
+it("does not restore the whole cluster for a request that names a prefix", async () => {
+  const options = { backup: "latest", prefix: "/a" };
+  await expect(cluster.restore(options)).rejects.toMatchObject({ code: "E_USAGE", next: "use `restoreKeys`" });
+});
+
 it("asks again for the new plan when the cluster has changed", async () => {
   const asked: Question[] = [];
   fake.machine("c").powerOff();
@@ -109,7 +114,8 @@ it("ends a run after its stage when it is closed, and takes no more calls", asyn
   const seen: string[] = [];
   function onEvent(event: JobEvent): void {
     seen.push(event.type);
-    if (event.type === "run" && event.event.type === "stage-done") closed ??= cluster.close().then(() => void seen.push("closed"));
+    if (event.type === "run" && event.event.type === "stage-done")
+      closed ??= cluster.close().then(() => void seen.push("closed"));
   }
   await expect(cluster.up({ onEvent })).rejects.toMatchObject({ code: "E_INTERRUPTED" });
   await closed;

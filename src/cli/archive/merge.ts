@@ -8,9 +8,9 @@ import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
 
 export async function run(session: Session, _args: readonly string[], options: VaultOptions): Promise<number> {
-const { chains, problems } = await mergeArchive(contextOf(session, options), followJob(session));
-    session.answer({ chains, problems });
-    if (chains.length > 0 || problems.length === 0) session.print(...mergedLines(chains));
-    session.note(...vaultProblemLines(problems, session.layout));
-    return problems.length === 0 ? exit.done : exit.degraded;
+  const { chains, problems } = await mergeArchive(contextOf(session, options), followJob(session));
+  session.answer({ chains, problems });
+  if (chains.length > 0 || problems.length === 0) session.print(...mergedLines(chains));
+  session.note(...vaultProblemLines(problems, session.layout));
+  return problems.length === 0 ? exit.done : exit.degraded;
 }

@@ -8,14 +8,18 @@ import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
 
-export async function run(session: Session, _args: readonly string[], options: VaultOptions & MomentOptions): Promise<number> {
-const { revision, time } = options;
-const reached = await verifyArchive(contextOf(session, options), { ...followJob(session), revision, time });
-    const { keys } = reached.manifest.source;
-    session.answer({ backup: reached.backup.name, revision: `${reached.revision}`, replayed: reached.replayed, keys });
-    session.print(
-      ...reachedLines(reached),
-      `${session.layout.style.green("✓")} a throw-away etcd serves this revision with ${count(keys, "key")}`,
-    );
-    return exit.done;
+export async function run(
+  session: Session,
+  _args: readonly string[],
+  options: VaultOptions & MomentOptions,
+): Promise<number> {
+  const { revision, time } = options;
+  const reached = await verifyArchive(contextOf(session, options), { ...followJob(session), revision, time });
+  const { keys } = reached.manifest.source;
+  session.answer({ backup: reached.backup.name, revision: `${reached.revision}`, replayed: reached.replayed, keys });
+  session.print(
+    ...reachedLines(reached),
+    `${session.layout.style.green("✓")} a throw-away etcd serves this revision with ${count(keys, "key")}`,
+  );
+  return exit.done;
 }

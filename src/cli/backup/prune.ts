@@ -7,25 +7,29 @@ import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
 
-export async function run(session: Session, _args: readonly string[], options: VaultOptions & { readonly dryRun?: boolean }): Promise<number> {
-const { dryRun = false } = options;
-const { decisions, problems } = await prune(contextOf(session, options), { dryRun });
-    session.answer({ dryRun, decisions, problems });
-    for (const url of new Set(decisions.map(({ vault }) => vault))) {
-      const rows = decisions
-        .filter(({ vault }) => vault === url)
-        .map(({ kind, name, bytes, keptFor }) => [
-          keptFor.length > 0 ? "  keep" : "- remove",
-          kind,
-          name,
-          size(bytes),
-          keptFor.join(", "),
-        ]);
-      session.print(url, ...table(rows), "");
-    }
-    const gone = decisions.filter(({ keptFor }) => keptFor.length === 0);
-    const amount = `${gone.length} of ${decisions.length}, ${size(gone.reduce((sum, { bytes }) => sum + bytes, 0))}`;
-    session.print(dryRun ? `Would remove ${amount}. Nothing was changed.` : `Removed ${amount}.`);
-    session.note(...vaultProblemLines(problems, session.layout));
-    return problems.length === 0 ? exit.done : exit.degraded;
+export async function run(
+  session: Session,
+  _args: readonly string[],
+  options: VaultOptions & { readonly dryRun?: boolean },
+): Promise<number> {
+  const { dryRun = false } = options;
+  const { decisions, problems } = await prune(contextOf(session, options), { dryRun });
+  session.answer({ dryRun, decisions, problems });
+  for (const url of new Set(decisions.map(({ vault }) => vault))) {
+    const rows = decisions
+      .filter(({ vault }) => vault === url)
+      .map(({ kind, name, bytes, keptFor }) => [
+        keptFor.length > 0 ? "  keep" : "- remove",
+        kind,
+        name,
+        size(bytes),
+        keptFor.join(", "),
+      ]);
+    session.print(url, ...table(rows), "");
+  }
+  const gone = decisions.filter(({ keptFor }) => keptFor.length === 0);
+  const amount = `${gone.length} of ${decisions.length}, ${size(gone.reduce((sum, { bytes }) => sum + bytes, 0))}`;
+  session.print(dryRun ? `Would remove ${amount}. Nothing was changed.` : `Removed ${amount}.`);
+  session.note(...vaultProblemLines(problems, session.layout));
+  return problems.length === 0 ? exit.done : exit.degraded;
 }

@@ -13,16 +13,16 @@ import { contextOf } from "../world.js";
 export async function run(session: Session, [which]: readonly string[], options: VaultOptions): Promise<number> {
   const context = contextOf(session, options);
   const { backup, verified, problems } = await verify(context, { ...followJob(session), backup: which });
-    const { revision, source } = backup.manifest;
-    session.answer({ ...verified, problems });
-    session.print(
-      `${isStale(backup) ? "Stale copy" : "Backup"} ${backup.name}: revision ${revision}, ${source.keys} keys`,
-      ...provenLines(verified, session.layout, isStale(backup)),
-    );
-    if (!backup.signed) session.warn("! Its manifest has no trusted signature, so the result is not recorded.");
-    session.note(...vaultProblemLines(problems, session.layout));
-    if (verified.proven.length === 0) return exit.trouble;
-    return problems.length === 0 ? exit.done : exit.degraded;
+  const { revision, source } = backup.manifest;
+  session.answer({ ...verified, problems });
+  session.print(
+    `${isStale(backup) ? "Stale copy" : "Backup"} ${backup.name}: revision ${revision}, ${source.keys} keys`,
+    ...provenLines(verified, session.layout, isStale(backup)),
+  );
+  if (!backup.signed) session.warn("! Its manifest has no trusted signature, so the result is not recorded.");
+  session.note(...vaultProblemLines(problems, session.layout));
+  if (verified.proven.length === 0) return exit.trouble;
+  return problems.length === 0 ? exit.done : exit.degraded;
 }
 
 /** @param stale such a copy is only shown to be equal to its source, which proves nothing about the cluster */

@@ -20,7 +20,9 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
     const path = signingKeyPath(spec.stateDir);
     const hadKey = existsSync(path);
     try {
-      return await inTransfer(options, (transfer) => backupRound(spec, api, { ...transfer, ifDue, verify, allowStale }));
+      return await inTransfer(options, (transfer) =>
+        backupRound(spec, api, { ...transfer, ifDue, verify, allowStale }),
+      );
     } finally {
       if (!hadKey && existsSync(path)) options.onEvent?.({ type: "signing-key-created", path });
     }

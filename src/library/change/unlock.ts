@@ -9,10 +9,7 @@ export interface UnlockOptions extends ConsentOptions, Pick<JobOptions, "onEvent
 export const lockHolders = (context: Context): Promise<HeldLock[]> => context.inWorld({}, readHolders);
 
 /** Abort the run that holds the lock, and release the lock. @returns who held it */
-export const unlock = (
-  context: Context,
-  options: UnlockOptions = {},
-): Promise<HeldLock[]> =>
+export const unlock = (context: Context, options: UnlockOptions = {}): Promise<HeldLock[]> =>
   context.inWorld({}, async (spec, world) => {
     const holders = await readHolders(spec, world);
     options.onEvent?.({ type: "lock-holders", holders });

@@ -14,7 +14,11 @@ export interface ReadKeysOptions extends BackupChoice, Pick<JobOptions, "onEvent
 }
 
 /** Call `work` with the keys at one revision. They can be read only until it ends. */
-export function readKeys<T>(context: Context, options: ReadKeysOptions, work: (keys: KeySet) => Promise<T>): Promise<T> {
+export function readKeys<T>(
+  context: Context,
+  options: ReadKeysOptions,
+  work: (keys: KeySet) => Promise<T>,
+): Promise<T> {
   const { backup, revision, time } = options;
   if (options.living !== true)
     return context.inVaults(async (world) =>

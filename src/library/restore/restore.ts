@@ -1,3 +1,4 @@
+import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { RestoreRecord } from "../../engine/observe/restore-record.js";
@@ -29,6 +30,11 @@ class FenceNeeded extends Error {}
 
 /** Replace the cluster by one with the data of a backup, or continue doing so. The old data is kept on the hosts. */
 export async function restore(context: Context, options: RestoreOptions = {}): Promise<RestoreResult> {
+  // Without types, nothing else keeps a request for some keys from replacing all of them.
+  if ("prefix" in options && options.prefix !== undefined)
+    throw new QuorateError("E_USAGE", "`restore` replaces all keys, so it takes no prefix", {
+      next: "use `restoreKeys`",
+    });
   if (context.options.vaults?.from !== undefined) await inheritRecords(context, options);
   const attempt = (fence: boolean | undefined): Promise<RestoreResult> =>
     inWorkFolder((folder) =>
@@ -50,7 +56,10 @@ async function restoreIn(
 ): Promise<RestoreResult> {
   let record: RestoreRecord | undefined;
   const { asked, fetch } = sourceOf(world, context.cwd, options);
-  const source: RestoreSource = { asked, fetch: (folder) => inTransfer(options, (transfer) => fetch(folder, transfer)) };
+  const source: RestoreSource = {
+    asked,
+    fetch: (folder) => inTransfer(options, (transfer) => fetch(folder, transfer)),
+  };
   const surveyor = restoreSurveyor(world, { ...options, source }, (prepared) => {
     if (prepared.fence === true && options.fence !== true) throw new FenceNeeded();
     ({ record } = prepared);

@@ -2,7 +2,12 @@
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Moment } from "../../data/archive/moment.js";
-import { backupSource, momentSource, snapshotSource, type RestoreSource } from "../../use-cases/restore/restore-source.js";
+import {
+  backupSource,
+  momentSource,
+  snapshotSource,
+  type RestoreSource,
+} from "../../use-cases/restore/restore-source.js";
 import type { BackupWorld } from "../../world/world.js";
 import type { JobOptions } from "../job.js";
 

@@ -35,7 +35,9 @@ type Ending = RecoverResult | "needs-fence";
 /** Find out what is broken, and repair one case after the other. */
 export async function recover(context: Context, options: RecoverOptions = {}): Promise<RecoverResult> {
   const repairWith = (behindFence: boolean): Promise<Ending> =>
-    context.inWorld({ behindFence }, (spec, world) => repairAll({ context, spec, world, repaired: new Set() }, options));
+    context.inWorld({ behindFence }, (spec, world) =>
+      repairAll({ context, spec, world, repaired: new Set() }, options),
+    );
   const first = await repairWith(false);
   const result = first === "needs-fence" ? await repairWith(true) : first;
   invariant(result !== "needs-fence", "the world reaches behind the fence");
