@@ -12,6 +12,7 @@ const floors = [
   "base/(errors|time)",
   "base/(files|versions)",
   "cluster-file",
+  "adapters/http",
   "adapters/(release|pki|host|etcd)",
   "adapters/(vault|schedule)",
   "adapters/records",

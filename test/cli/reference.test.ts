@@ -25,14 +25,16 @@ when it is given twice with different values.
 | \`QUORATE_SIGNING_KEY_FILE\` | file with the Ed25519 key that signs backups |
 | \`QUORATE_BACKUP_PASSPHRASE_FILE\` | file with the passphrase of backups |
 | \`QUORATE_SSH_CONFIG\` | an OpenSSH configuration file to use instead of \`~/.ssh/config\` |
+| \`HTTP_PROXY\`, \`HTTPS_PROXY\`, \`NO_PROXY\` | a proxy for downloads and webhooks, and the hosts to reach without it; also in lower case |
+| \`COLUMNS\` | the width of output that goes to no terminal; default: 80 |
 | \`NO_COLOR\`, \`FORCE_COLOR\` | never, or always, use colour; without them it is used on terminals |
 
 | exit code | meaning |
 |---|---|
 | 0 | done, or nothing to do |
 | 1 | failed; the reason is on standard error, or on standard output with \`--json\` |
-| 2 | \`plan\`: there are changes; \`backup diff\`: keys differ |
-| 3 | \`up\`, \`upgrade\`, \`undo\`, \`restart\`, \`stop\`, \`destroy\`, \`compact\`, \`defrag\`, \`recover-space\`, \`rebuild\` and \`certs\`: done in part, for example because a host was unreachable; \`hash-check\`: the members' data differs; \`state rebuild\`: a host could not be read; \`advise\`: there is something to do; \`backup\`: not in every vault; \`status\`, \`backups\`: a backup is overdue or a vault has a problem |
+| 2 | there are differences: \`plan\` has changes, or \`backup diff\` found keys that differ |
+| 3 | done in part, or something needs attention: a host was unreachable, a backup is not in every vault or is overdue, hashes differ, there is advice to follow, a drill is inconclusive; the help of a verb has its own cases |
 | 130 | interrupted by Ctrl-C; the next run continues |
 
 Programs read standard output. With \`--json\`, a verb prints one JSON value. Verbs that change the cluster (\`up\`,
