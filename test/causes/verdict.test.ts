@@ -1,5 +1,5 @@
 /** The state of a cluster from the answers of its members. */
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { endpointAfter } from "../../src/engine/observe/failed-request.js";
@@ -115,4 +115,47 @@ test("without evidence, the text says that the cause is not known", () => {
     "  cause    not known",
     "  next     read the log with `quorate logs c`",
   ]);
+});
+
+describe("members that were stopped on purpose", () => {
+  const restore = {
+    token: "t",
+    number: 1,
+    clusterId: "c2",
+    replaces: "c1",
+    asked: "",
+    source: "backup 1",
+    revision: "5",
+    bumpedTo: "9",
+    keys: 1,
+    version: "3.5.30",
+    at: 1,
+  };
+  const recovery = {
+    clusterId: "c1",
+    serial: 1,
+    survivor: "a",
+    copy: "before",
+    removes: ["2", "3"],
+    removedBefore: [],
+    revision: "5",
+    hash: "",
+    bumpTo: "0",
+  };
+
+  function verdictWith(file: string, record: object) {
+    const texts = { [`${spec.members[0]!.paths.state}/${file}`]: JSON.stringify(record) };
+    const a = hostWith("1", { state: "stopped" }, { texts });
+    return verdictOn([refusing, refusing, refusing], { a, b: stopped, c: stopped });
+  }
+
+  test.each([
+    ["restore", restore, "quorate restore"],
+    ["recovery", recovery, "quorate recover"],
+  ])("are explained by an unfinished %s, and not by one that is done", (kind, record, command) => {
+    const begun = verdictWith(`${kind}.json`, { ...record, phase: "begun" });
+    expect(begun.causes[0]).toMatchObject({ id: `unfinished-${kind}`, members: ["a", "b", "c"] });
+    expect(begun.next).toContain(`\`${command}\``);
+    expect(verdictWith(`${kind}.json`, { ...record, phase: "done" }).causes).toMatchObject([{ id: "not-running" }]);
+  });
 });

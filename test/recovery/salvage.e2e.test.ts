@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { metaChecksum } from "../../src/adapters/etcd/database/bolt-meta.js";
 import { said } from "../cli/quorate.js";
 import { AlarmType, compare, op } from "../etcd-client/client.js";
 import { etcdVersionsHere } from "../support/etcd-binaries.js";
@@ -63,6 +64,26 @@ test.concurrent("a promoted member counts as a voter, although the database of 3
   expect(await cluster.diagnosis()).toMatchObject({ case: "stopped", members: ["etcd-0", "etcd-2"] });
   await cluster.must("recover", "--yes");
   expect(await cluster.content()).toEqual(before);
+});
+
+test.concurrent("data in an unknown format is given up only on request", async () => {
+  const cluster = await started("3.5.30");
+  await putKeys(cluster, "key", 3);
+  const before = await cluster.content();
+  for (const name of all) await cluster.stopMember(name);
+  const bytes = readFileSync(snapOf(cluster, "etcd-2"));
+  for (const meta of [bytes.subarray(0), bytes.subarray(4096)]) {
+    meta.writeUInt32LE(3, 20);
+    meta.writeBigUInt64LE(metaChecksum(meta), 72);
+  }
+  writeFileSync(snapOf(cluster, "etcd-2"), bytes);
+
+  const refused = await cluster.quorate(...recover);
+  expect([refused.code, said(refused)]).toEqual([1, expect.stringMatching(/E_DATA_FORMAT[^]*--replace-data etcd-2/)]);
+  expect(readFileSync(snapOf(cluster, "etcd-2")).equals(bytes)).toBe(true);
+  await cluster.must(...recover, "--replace-data", "etcd-2");
+  expect(await cluster.content()).toEqual(before);
+  await cluster.must("hash-check");
 });
 
 describe.concurrent.each(sampled("recovery/salvage", versions))("with etcd %s", (version) => {
