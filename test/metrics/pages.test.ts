@@ -1,6 +1,5 @@
 /** The pages that are generated from the alert rules and the metrics. */
 import { expect, test } from "vitest";
-import { verbs } from "../../src/cli/verbs.js";
 import { alertRules, annotationsOf } from "../../src/use-cases/export/formats/prometheus/rules.js";
 import { metrics } from "../../src/serve/monitor/metrics/text.js";
 import { wrap } from "../../src/render/wrap.js";
@@ -21,10 +20,8 @@ test("the runbook has a section for every rule", async () => {
   await expect(page).toMatchFileSnapshot("../../docs/reference/runbook.md");
 });
 
-test("every section names a command, and quorate has the verbs in them", () => {
+test("every section names a command", () => {
   expect(alertRules.filter(({ runbook }) => !runbook.includes("`"))).toEqual([]);
-  const named = alertRules.flatMap(({ runbook }) => runbook.match(/(?<=`quorate )[a-z-]+/g) ?? []);
-  expect([...new Set(named)].filter((verb) => !verbs.some(({ name }) => name === verb))).toEqual([]);
 });
 
 test("the reference has every metric", async () => {

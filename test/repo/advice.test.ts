@@ -29,7 +29,11 @@ function valuesInCommands(source: string): string[] {
   );
 }
 
-const isQuoted = (value: string): boolean => /\b(adviceWord|quote)\b/.test(value) || plain.test(value);
+/** A choice between two strings of the source. */
+const fixed = /\? "[^"]*" : "[^"]*"\)$/;
+
+const isQuoted = (value: string): boolean =>
+  /\b(adviceWord|quote)\b/.test(value) || plain.test(value) || fixed.test(value);
 
 test("finds the values in the commands of a message", () => {
   const source =

@@ -22,7 +22,7 @@ export function obstacles(situation: Situation): Objection[] {
     return [{ ...all, code: "E_NO_SURVIVOR", message: "neither a host nor this machine has a record of the cluster" }];
   if (Object.values(observation.etcd).some(({ state }) => state === "not-asked")) {
     const message = "this machine has no client certificate, so it cannot ask whether the members serve";
-    return [{ ...all, code: "E_MAY_SERVE", message, next: "run `quorate state import` first" }];
+    return [{ ...all, code: "E_MAY_SERVE", message, next: "run `quorate state import FILE` first" }];
   }
   return everyone(spec).flatMap(({ name, paths }) => (facts.members[name] ? onHost(situation, name, paths.data) : []));
 }

@@ -1,0 +1,97 @@
+/** The parser accepts every command that a page, an alert or a message names. Nothing is run. */
+import { readFileSync } from "node:fs";
+import { CommanderError } from "commander";
+import { describe, expect, test } from "vitest";
+import { parse } from "../cli/memory-terminal.js";
+import { commandsInPage, commandsInSource, type FoundCommand } from "./find-commands.js";
+import { root, trackedFiles } from "./source-texts.js";
+
+/** What the parser says of a command that is right as far as it goes. */
+const incomplete: readonly string[] = [
+  "commander.missingArgument",
+  "commander.missingMandatoryOptionValue",
+  "commander.optionMissingArgument",
+  "commander.help",
+];
+
+/** @returns undefined when the parser accepts the command */
+async function refusalOf({ words, isMention }: FoundCommand): Promise<string | undefined> {
+  try {
+    await parse(words);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    const hasOnlyNames = words.every((word) => /^[a-z-]+$/.test(word));
+    return isMention && hasOnlyNames && incomplete.includes(error.code) ? undefined : error.message;
+  }
+}
+
+async function refusedIn(paths: readonly string[], find: (text: string) => FoundCommand[]): Promise<string[]> {
+  const refusals = new Map<string, string | undefined>();
+  const refused: string[] = [];
+  for (const path of paths) {
+    const text = readFileSync(`${root}${path}`, "utf8");
+    for (const command of text.includes("quorate ") ? find(text) : []) {
+      const key = JSON.stringify(command);
+      if (!refusals.has(key)) refusals.set(key, await refusalOf(command));
+      const refusal = refusals.get(key);
+      if (refusal !== undefined) refused.push(`${path}: quorate ${command.words.join(" ")}: ${refusal}`);
+    }
+  }
+  expect(refusals.size).toBeGreaterThan(50);
+  return refused;
+}
+
+const linesOf = (commands: readonly FoundCommand[]): string[] => commands.map(({ words }) => words.join(" "));
+
+describe("the check", () => {
+  test("finds commands in blocks and sentences of a page", () => {
+    const page = [
+      "```sh\nsudo quorate serve --install   # as a unit\nquorate plan >/dev/null; npx quorate up\n```",
+      "```console\n$ quorate backups\nquorate prints this\n```",
+      'Run `quorate compact\n--keep N`, or `eval "$(quorate export etcdctl)"`. quorate asks first.',
+    ].join("\n");
+    expect(linesOf(commandsInPage(page))).toEqual([
+      "serve --install",
+      "plan",
+      "up",
+      "backups",
+      "compact --keep 1",
+      "export etcdctl",
+    ]);
+  });
+
+  test("finds commands in templates, joined strings and whole strings of a source", () => {
+    const source = [
+      'f(`run \\`quorate ${all ? "restore" : "recover"} --from ${name}\\``);',
+      'f("see `quorate certs " + "renew`", "quorate backup verify", "quorate cannot ask");',
+    ].join("\n");
+    expect(linesOf(commandsInSource(source))).toEqual([
+      "restore --from 1",
+      "recover --from 1",
+      "certs renew",
+      "backup verify",
+    ]);
+  });
+
+  test.each([
+    "`quorate upgrade VERSION`",
+    "`quorate defragment`",
+    "`quorate backup list`",
+    "`quorate up --force`",
+    "`quorate backup ls --dry-run`",
+    "Run `quorate rebuild`",
+    "```\nquorate rebuild\n```",
+  ])("refuses %j", async (page) => {
+    expect(await Promise.all(commandsInPage(page).map(refusalOf))).toEqual([expect.any(String)]);
+  });
+});
+
+test("the parser accepts every command in the READMEs, the docs and the runbook", async () => {
+  expect(await refusedIn(trackedFiles("*.md"), commandsInPage)).toEqual([]);
+});
+
+test("the parser accepts every command in alerts, advice, errors and examples", async () => {
+  const paths = trackedFiles("src/*.ts", "src/*.tsx");
+  expect(await refusedIn(paths, commandsInSource)).toEqual([]);
+});
