@@ -10,7 +10,7 @@
 import { catalogue } from "../base/errors/catalogue.js";
 import { QuorateError, QuorateErrors, type ErrorCode } from "../base/errors/errors.js";
 import { worstLines } from "../engine/observe/etcd-log.js";
-import type { Problem } from "../engine/plan/plan.js";
+import type { Plan, Problem } from "../engine/plan/plan.js";
 import type { Failure } from "../engine/apply/events.js";
 import type { Style } from "./style.js";
 import { spreadLines } from "./table.js";
@@ -20,8 +20,8 @@ export interface TextLayout {
   readonly style: Style;
   /** Columns per line. */
   readonly width: number;
-  /** Print in full what is otherwise summarized in one line. */
-  readonly verbose?: boolean;
+  /** The known risks of a version take one line, which advises --verbose. */
+  readonly brief?: boolean;
 }
 
 interface Message {
@@ -50,7 +50,24 @@ export function errorLines(error: QuorateError | QuorateErrors, layout: TextLayo
 
 /** The same for warnings. */
 export const warningLines = (warnings: readonly QuorateError[], layout: TextLayout): string[] =>
-  warnings.flatMap((warning) => messageLines({ sign: "!", ...messageOf(warning) }, layout));
+  warnings.flatMap((warning) =>
+    layout.brief === true && warning.code === "E_VERSION_RISKY"
+      ? riskyVersionLines(warning.details.found?.replaceAll(/["`]/g, "") ?? "", layout)
+      : messageLines({ sign: "!", ...messageOf(warning) }, layout),
+  );
+
+const riskyVersionLines = (version: string, { style, width }: TextLayout): string[] =>
+  hanging(`${style.yellow("!")} `, `etcd ${version} has known risks (E_VERSION_RISKY); see \`quorate plan --verbose\``, width);
+
+/** One block for each problem of a plan. Risks of an upgrade have a next step of their own, and are never shortened. */
+export function problemBlocks({ problems, version }: Pick<Plan, "problems" | "version">, layout: TextLayout): string[][] {
+  const isShortened = ({ code, next }: Problem): boolean =>
+    layout.brief === true && code === "E_VERSION_RISKY" && next === undefined;
+  return [
+    ...(problems.some(isShortened) ? [riskyVersionLines(version, layout)] : []),
+    ...problems.filter((problem) => !isShortened(problem)).map((problem) => problemLines(problem, layout)),
+  ];
+}
 
 function messageOf(error: QuorateError): Omit<Message, "sign"> {
   const { where, expected, found, path } = error.details;

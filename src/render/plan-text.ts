@@ -6,7 +6,7 @@ import { kindOf, type Step } from "../engine/steps/kinds.js";
 import type { Risk } from "../engine/steps/step.js";
 import { unifiedDiff } from "./diff.js";
 import { memberDiffs, type MemberDiffs } from "./diff-text.js";
-import { problemLines, type TextLayout } from "./error-text.js";
+import { problemBlocks, type TextLayout } from "./error-text.js";
 import { spreadLines } from "./table.js";
 import { hanging, wrap } from "./wrap.js";
 
@@ -31,7 +31,7 @@ const risks: Readonly<Record<Risk, string>> = {
 
 export function planLines(plan: Plan, layout: PlanLayout): string[] {
   const { style, width } = layout;
-  const problems = plan.problems.flatMap((problem) => [...problemLines(problem, layout), ""]);
+  const problems = problemBlocks(plan, layout).flatMap((block) => [...block, ""]);
   if (refused(plan))
     return [
       ...problems,

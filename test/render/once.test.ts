@@ -1,9 +1,37 @@
 import { describe, expect, it } from "vitest";
+import { QuorateError } from "../../src/base/errors/errors.js";
+import { quoted } from "../../src/cluster-file/problem.js";
+import type { Problem } from "../../src/engine/plan/plan.js";
 import { memberDiffs } from "../../src/render/diff-text.js";
 import { unifiedDiff } from "../../src/render/diff.js";
+import { problemBlocks, warningLines } from "../../src/render/error-text.js";
 import { plain } from "../../src/render/style.js";
 
 const layout = { style: plain, width: 80 };
+
+describe("a warning about the version", () => {
+  const brief = { ...layout, brief: true };
+  const line = "! etcd 3.5.30 has known risks (E_VERSION_RISKY); see `quorate plan --verbose`";
+  const ofFile = new QuorateError("E_VERSION_RISKY", "below 3.5.33", { found: quoted("3.5.30") });
+  const ofPlan: Problem = { code: "E_VERSION_RISKY", member: undefined, message: "below 3.5.33", severity: "warn" };
+
+  it("in the cluster file is one line", () => expect(warningLines([ofFile], brief)).toEqual([line]));
+
+  it("that quorate chose is one line for all its reasons", () => {
+    const problems = [ofPlan, { ...ofPlan, message: "the line has ended" }];
+    expect(problemBlocks({ problems, version: "3.5.30" }, brief)).toEqual([[line]]);
+  });
+
+  it("has its reasons when the layout is not brief", () => {
+    expect(warningLines([ofFile], layout)).toContain("  saw      below 3.5.33");
+    expect(problemBlocks({ problems: [ofPlan], version: "3.5.30" }, layout)[0]).toContain("  saw      below 3.5.33");
+  });
+
+  it("keeps the next step of an upgrade", () => {
+    const problems = [{ ...ofPlan, next: "take a backup" }];
+    expect(problemBlocks({ problems, version: "3.5.30" }, brief)[0]).toContain("  next     take a backup");
+  });
+});
 
 describe("the diffs of members", () => {
   const diffOf = (name: string, quota: number): string[] =>
