@@ -57,10 +57,17 @@ export const warningLines = (warnings: readonly QuorateError[], layout: TextLayo
   );
 
 const riskyVersionLines = (version: string, { style, width }: TextLayout): string[] =>
-  hanging(`${style.yellow("!")} `, `etcd ${version} has known risks (E_VERSION_RISKY); see \`quorate plan --verbose\``, width);
+  hanging(
+    `${style.yellow("!")} `,
+    `etcd ${version} has known risks (E_VERSION_RISKY); see \`quorate plan --verbose\``,
+    width,
+  );
 
 /** One block for each problem of a plan. Risks of an upgrade have a next step of their own, and are never shortened. */
-export function problemBlocks({ problems, version }: Pick<Plan, "problems" | "version">, layout: TextLayout): string[][] {
+export function problemBlocks(
+  { problems, version }: Pick<Plan, "problems" | "version">,
+  layout: TextLayout,
+): string[][] {
   const isShortened = ({ code, next }: Problem): boolean =>
     layout.brief === true && code === "E_VERSION_RISKY" && next === undefined;
   return [

@@ -1,10 +1,20 @@
 /** Health in the words of etcdctl (etcdctl/ctlv3/command/printer_simple.go, 3.5 and newer), with a summary. */
 import type { Health, MemberHealth } from "../engine/observe/health.js";
 import { goDuration } from "./duration.js";
+import { widthOf } from "./width.js";
+import { hanging } from "./wrap.js";
 
 export function healthLine({ url, healthy, tookMilliseconds, error }: MemberHealth): string {
   if (healthy) return `${url} is healthy: successfully committed proposal: took = ${goDuration(tookMilliseconds)}`;
   return `${url} is unhealthy: failed to commit proposal: ${error ?? ""}`;
+}
+
+/** The same within a width. The break at a fixed place spares a healthy cluster the loading of wrap-ansi. */
+export function healthLines(member: MemberHealth, width: number): string[] {
+  const line = healthLine(member);
+  if (widthOf(line) <= width) return [line];
+  const end = line.indexOf(": ", member.url.length) + 1;
+  return [line.slice(0, end), ...hanging("  ", line.slice(end + 1), width)];
 }
 
 /** The summary: how many members are healthy, the leader, and remarks. */

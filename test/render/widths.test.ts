@@ -6,6 +6,7 @@ import { QuorateError } from "../../src/base/errors/errors.js";
 import type { BackupRow } from "../../src/data/backup/rows.js";
 import type { RunEvent } from "../../src/engine/apply/events.js";
 import type { HashComparison } from "../../src/engine/observe/hashes.js";
+import type { MemberHealth } from "../../src/engine/observe/health.js";
 import type { ClusterVerdict } from "../../src/engine/observe/verdict/verdict.js";
 import type { PreparedRestore } from "../../src/engine/plan/restoration.js";
 import type { Diagnosed } from "../../src/engine/recovery/diagnosis.js";
@@ -19,6 +20,7 @@ import { diffLines } from "../../src/render/diff-text.js";
 import { drillLines, drillsTable } from "../../src/render/drill-text.js";
 import { errorLines, type TextLayout } from "../../src/render/error-text.js";
 import { hashLines } from "../../src/render/hash-lines.js";
+import { healthLines } from "../../src/render/health-lines.js";
 import { runLines, runsTable } from "../../src/render/log-text.js";
 import { planLines } from "../../src/render/plan-text.js";
 import { printable } from "../../src/render/printable.js";
@@ -151,6 +153,7 @@ const plan = { ...first, cluster: member, stages: first.stages.map((stage) => ({
 const texts: Readonly<Record<string, (layout: TextLayout) => string[]>> = {
   status: (layout) => statusTable([status], Date.parse(at), layout),
   "wide status": (layout) => statusTable([status], Date.parse(at), layout, true),
+  health: ({ width }) => healthLines(shown<MemberHealth>({ url: "https://10.64.3.7:2379", error: sentence }), width),
   verdict: (layout) => verdictLines(member, verdict, layout),
   certs: (layout) => certsTable({ rows: [certificate], remarks: [sentence] }, layout),
   "wide certs": (layout) => certsTable({ rows: [certificate], remarks: [] }, layout, true),
