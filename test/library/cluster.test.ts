@@ -5,6 +5,7 @@ import { ChangeError, open, type Cluster, type JobEvent, type Question } from ".
 import { Calls } from "../../src/library/calls.js";
 import { clusterOf } from "../../src/library/open.js";
 import { worldContext } from "../../src/library/world-context.js";
+import { attempt } from "../fake/attempt.js";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 
@@ -83,13 +84,16 @@ it("does not restore the whole cluster for a request that names a prefix", async
 
 it("asks again for the new plan when the cluster has changed", async () => {
   const asked: Question[] = [];
-  fake.machine("c").powerOff();
-  function confirm(question: Question): boolean {
-    if (asked.push(question) === 1) fake.machine("c").powerOn();
+  async function confirm(question: Question): Promise<boolean> {
+    if (asked.push(question) > 1) return true;
+    // Meanwhile another run starts two of the three members.
+    fake.machine("c").powerOff();
+    await attempt(fake);
+    fake.machine("c").powerOn();
     return true;
   }
   expect((await cluster.up({ confirm })).outcome).toBe("done");
-  expect(asked.map(({ plan }) => plan?.before.members["c"]?.reachable === "yes")).toEqual([false, true]);
+  expect(asked.map(({ plan }) => plan?.before.members["a"]?.serving === "yes")).toEqual([false, true]);
 });
 
 it("returns what is left of a run that was done in part", async () => {
