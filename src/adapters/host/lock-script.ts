@@ -3,24 +3,8 @@ import { quote, quotePath } from "./quote.js";
 import type { LockHolder } from "./host.js";
 import { shellScript } from "./shell-script.js";
 
-/** Sets $n to the highest number or 0, and $h, $g, $o to its holder. If that runs, $a is "alive", $e its session. */
-const find = (lock: string): string =>
-  [
-    `n=0; for f in ${lock}/*; do f=\${f##*/}; case $f in *[!0-9]*) ;; *) [ "$f" -gt "$n" ] && n=$f;; esac; done`,
-    `a=; h=; g=; o=; [ "$n" = 0 ] || { read -r h g o <${lock}/$n; } 2>/dev/null`,
-    'case $h in ""|free) ;; *) l=; { read -r l <"/proc/$h/stat"; } 2>/dev/null; q=; { read -r q </proc/sys/kernel/random/boot_id; } 2>/dev/null',
-    '  case $l in *") Z "*|"") ;; *) if [ "$q" = "$o" ]; then set -- ${l##*) }; [ "${20-}" = "$g" ] && a=alive && e=$4; fi;; esac;;',
-    "esac",
-  ].join("\n");
-
 /** The part of the observe script that prints the holder as JSON in the section "lock". */
-export function lockSight(state: string): string[] {
-  const folder = quotePath(state);
-  return [
-    find(`${folder}/lock`),
-    `if [ "$a" = alive ]; then s lock; tail -n +2 -- ${folder}/lock/$n | head -c 8192; fi`,
-  ];
-}
+export const lockSight = (state: string): string[] => [shellScript("host/scripts/observe-lock.sh", [quotePath(state)])];
 
 /**
  * Prints "ours", or "held" and the holder as JSON. A shell that already holds the lock keeps it.
