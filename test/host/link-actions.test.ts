@@ -116,6 +116,17 @@ describe("an action that runs as root", () => {
     expect(await victims()).toEqual([["file", "sub"], ["file"], "the victim's\n"]);
   });
 
+  test("leaves the target of a link unchanged that replaces an emptied folder at the last moment", async () => {
+    const data = join(base, "data");
+    await mkdir(data);
+    chmodSync(join(base, "victim"), 0o700);
+    const [command] = commandsFor([{ do: "remove", path: data, data: true }]);
+    const swapping = `rm() { return 1; }; ls() { rmdir ${data}; ln -s victim ${data}; }`;
+    const ran = sh(`${swapping}\n${command?.script}`);
+    expect((await lstat(join(base, "victim"))).mode & 0o777).toBe(0o700);
+    expect(ran).toMatchObject(refusal(data));
+  });
+
   if (root) {
     test("follows a link that only root could have created, also a relative one", async () => {
       await mkdir(join(base, "lib"));

@@ -43,7 +43,11 @@ fi
 complaint=$(rm -rf --one-file-system -- "$entry" 2>&1) && exit 0
 if is_empty_folder && may_stay; then
   set -e
-  reset_emptied_folder "$entry"
+  # The owner of the parent folder may have replaced the entry with a link since the check.
+  expected_folder=${PWD%/}/${path##*/}
+  cd -P -- "$entry" || exit
+  [ "$PWD" = "$expected_folder" ] || fail_untrusted_link "$path"
+  reset_emptied_folder .
   exit 0
 fi
 fail "$complaint"
