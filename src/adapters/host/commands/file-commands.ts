@@ -1,11 +1,9 @@
 /** Commands that change files. Every replacement renames a complete, verified, synced file from a private folder. */
 import { posix } from "node:path";
 import type { Command } from "./command.js";
-import { enterFolder, removeLeftovers } from "./enter-folder.js";
 import type { HostAction } from "../host.js";
 import {
   quote,
-  quoteAccount,
   quoteMode,
   quoteOptionalPath,
   quoteOwnership,
@@ -16,38 +14,6 @@ import {
 import { shellScript } from "../shell-script.js";
 
 type Action<K extends HostAction["do"]> = Extract<HostAction, { do: K }>;
-
-/**
- * Enter a folder, create a private folder with an unpredictable name in it, and enter that. The private folder is
- * removed when the script ends; if the shell is killed, the next command in the same folder removes it.
- * The check after `cd` detects that the owner of the parent folder has swapped names. `..` stays the folder that was
- * entered, since only root can move one of root's folders.
- */
-export const stage = (folder: string): string =>
-  [
-    "set -eu",
-    enterFolder,
-    `p=${quotePath(folder)}; [ -d "$p" ] || { echo "$p is not a folder" >&2; exit 1; }`,
-    'e "$p"',
-    removeLeftovers,
-    'd=$(mktemp -d ./.quorate-$$-XXXXXXXXXX) || o "$PWD"; cd -P -- "$d"; trap \'cd -P ..; rm -rf -- "$d"\' EXIT',
-    '[ "$(stat -c %u:%a .)" = "$u:700" ] || { echo "$d was replaced by another user" >&2; exit 1; }',
-  ].join("\n");
-
-/** Only root can set owners. Otherwise files belong to the user who runs quorate. */
-export const own = (path: string, { owner, group, mode }: { owner: string; group: string; mode: string }): string =>
-  [
-    `[ "$u" != 0 ] || chown -- ${quoteAccount(owner)}:${quoteAccount(group)} ${path}`,
-    `chmod -- ${quoteMode(mode)} ${path}`,
-  ].join("\n");
-
-/**
- * A script line that sets the labels of the host's policy on these paths and everything in them. It does nothing where
- * SELinux is off or its tools are missing. A label that cannot be set does not make the script fail.
- * @param paths already quoted
- */
-export const restoreLabels = (...paths: readonly string[]): string =>
-  `! selinuxenabled 2>/dev/null || restorecon -R -- ${paths.join(" ")} >/dev/null 2>&1 || :`;
 
 /**
  * Write files of one folder and one owner, or one binary.
