@@ -1,1 +1,0 @@
-export { explainExpiry } from "./explain-no-quorum.js";
