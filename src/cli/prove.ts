@@ -36,8 +36,8 @@ function howToGoOn(session: Session, spec: Spec): string[] {
 }
 
 /** A local cluster has etcdctl beside its etcd. For remote hosts, etcdctl is assumed to be on the PATH. */
-function etcdctlOf({ service, members }: Spec, cwd: string): string {
+function etcdctlOf({ members }: Spec, cwd: string): string {
   const [first] = members;
-  if (service.kind !== "process" || first === undefined) return "etcdctl";
+  if (first?.host.kind !== "local") return "etcdctl";
   return adviceWord(relative(cwd, join(currentLink(first), "etcdctl")));
 }

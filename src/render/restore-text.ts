@@ -6,15 +6,16 @@ import { elapsed } from "./duration.js";
 import { count } from "./plan-text.js";
 import { size } from "./size.js";
 import { fitted, hanging } from "./wrap.js";
+import { isLocalCluster } from "../cluster-file/local-cluster.js";
 
 /** The assumed speed of this machine's network, in bytes per millisecond: 1 Gbit/s. */
 const uploadSpeed = 110_000;
 
 /** Milliseconds. Each member restores once and starts once; the constants are trials, elections and the final check. */
-export function expectedMs({ members, service }: Spec, prepared: PreparedRestore): number | undefined {
+export function expectedMs({ members }: Spec, prepared: PreparedRestore): number | undefined {
   const { snapshot, measuredMs, fence } = prepared;
   if (snapshot === undefined || measuredMs === undefined) return undefined;
-  if (service.kind === "process") return 3_000 + members.length * measuredMs;
+  if (isLocalCluster({ members })) return 3_000 + members.length * measuredMs;
   return 15_000 + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
 }
 
@@ -22,7 +23,7 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
   const { record, snapshot, measuredMs, oldRevision } = prepared;
   const { revision, bumpedTo } = record;
   const expected = expectedMs(spec, prepared);
-  const network = spec.service.kind === "process" ? "" : ", with 1 Gbit/s to the hosts";
+  const network = isLocalCluster(spec) ? "" : ", with 1 Gbit/s to the hosts";
   const rows = {
     data: `revision ${revision}, ${count(record.keys, "key")}${snapshot ? `, ${size(snapshot.length)}` : ""}`,
     ...(prepared.v2Outcome !== undefined && { "v2 keys": prepared.v2Outcome }),

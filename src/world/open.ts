@@ -99,8 +99,9 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   const vaults = openBackups(options.backup ?? {}, spec);
   const hosts = new Map<string, Host>();
   const openHost = ({ name, paths, host }: MemberSpec): Host => {
-    const common = { state: paths.state, readIdentity: readWalIdentity };
-    if (host.kind === "local") return openLocalHost(name, { ...common, unitPath: paths.unit });
+    const service = { kind: spec.service.kind, unitPath: paths.unit };
+    const common = { state: paths.state, service, readIdentity: readWalIdentity };
+    if (host.kind === "local") return openLocalHost(name, common);
     const { sudoPassword } = options;
     const asked = sudoPassword !== undefined && { sudoPassword: () => sudoPassword(name) };
     return openSshHost(name, host, { ...common, ...asked });

@@ -86,7 +86,6 @@ describe("on a disk that fills up", () => {
   test("a host keeps the old file and reports the full disk", async () => {
     const host = openLocalHost("a", {
       state: join(disk.path, "state"),
-      unitPath: join(disk.path, "run"),
       readIdentity: () => undefined,
     });
     const me = { owner: userInfo().username, group: execFileSync("id", ["-gn"], { encoding: "utf8" }).trim() };

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
-import { startProcess } from "../../src/adapters/host/process-commands.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.js";
 import { said } from "../cli/quorate.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { until } from "../support/until.js";
@@ -22,7 +22,9 @@ it("a replaced binary is reported with both versions, and `upgrade --to` restore
   copyFileSync(join(etcdFolder(after), "etcd"), `${etcd}.new`);
   renameSync(`${etcd}.new`, etcd);
   const member = join(home, "members", "m1");
-  execFileSync("sh", ["-c", startProcess(join(member, "run"), join(member, "state")).script]);
+  const service = { kind: "process", unitPath: join(member, "run") } as const;
+  const [start] = commandsFor([{ do: "start", unit: "etcd" }], { service, state: join(member, "state") });
+  execFileSync("sh", ["-c", start?.script ?? "false"]);
   await until(async () => (await site?.quorate("health"))?.code === 0);
 
   const refused = await site.quorate("up", "--yes");

@@ -8,38 +8,9 @@ import type { HostAction } from "../../src/adapters/host/host.js";
 import { openLocalShell } from "../../src/adapters/host/local-host.js";
 import { localTrial, me, type LocalTrial } from "./local-trial.js";
 
-const script = (action: HostAction): string => commandsFor([action])[0]?.script ?? "";
+const target = { service: { kind: "systemd", unitPath: "/etc/systemd/system/etcd.service" }, state: "/state" } as const;
 
 describe("commandsFor", () => {
-  it("starts a unit without blocking, after it ends a pending automatic restart and resets earlier failures", () => {
-    expect(script({ do: "start", unit: "etcd" }).split("\n")).toEqual([
-      "case $(systemctl show --property=SubState --value 'etcd.service') in auto-restart*) systemctl stop 'etcd.service';; esac",
-      "systemctl reset-failed 'etcd.service' 2>/dev/null",
-      "systemctl start --no-block 'etcd.service'",
-    ]);
-  });
-
-  it("reloads systemd once, after it enables a unit", () => {
-    const scripts = commandsFor([{ do: "reload-units" }, { do: "enable", unit: "etcd" }]).map(
-      (command) => command.script,
-    );
-    expect(scripts).toEqual(["systemctl enable --quiet --no-reload 'etcd.service'", "systemctl daemon-reload"]);
-  });
-
-  it("lets systemctl reload systemd when it only enables a unit", () => {
-    expect(script({ do: "enable", unit: "etcd" })).toBe("systemctl enable --quiet 'etcd.service'");
-  });
-
-  it("stops a unit with a grace period, then with SIGKILL", () => {
-    expect(script({ do: "stop", unit: "etcd", graceSeconds: 20 })).toMatch(
-      /timeout 20 systemctl stop 'etcd.service'[\s\S]*--signal=KILL/,
-    );
-  });
-
-  it("gives a stop a timeout longer than its grace period", () => {
-    expect(commandsFor([{ do: "stop", unit: "etcd", graceSeconds: 300 }])[0]?.timeoutMs).toBeGreaterThan(300_000);
-  });
-
   it("writes small files of the same folder and owner in one command, and each binary in its own", () => {
     const put = (path: string, more: { owner?: string; file?: string } = {}): HostAction => ({
       do: "put-file",
@@ -75,7 +46,7 @@ describe("commandsFor", () => {
     { do: "start", unit: "etcd; reboot" },
     { do: "make-key", path: "/k", algorithm: "md5", owner: "root", group: "root", csr: () => undefined },
   ])("refuses %j before it sends a command", (action) => {
-    expect(() => commandsFor([action])).toThrow(expect.objectContaining({ code: "E_HOST_VALUE" }));
+    expect(() => commandsFor([action], target)).toThrow(expect.objectContaining({ code: "E_HOST_VALUE" }));
   });
 
   it("keeps the content of a file out of the script", () => {

@@ -8,7 +8,8 @@ import { hostContract } from "./host-contract.js";
 hostContract("this machine", async () => {
   const folder = await mkdtemp(join(tmpdir(), "quorate-host-"));
   const unitPath = join(folder, "run-etcd");
-  const options = { state: join(folder, "state"), unitPath, readIdentity: () => undefined };
+  const service = { kind: "process", unitPath } as const;
+  const options = { state: join(folder, "state"), service, readIdentity: () => undefined };
   const host = openLocalHost("a", options);
   const rival = openLocalHost("a", options);
   return {

@@ -31,7 +31,7 @@ export async function localTrial(): Promise<LocalTrial> {
     open() {
       const host = openLocalHost("a", {
         state,
-        unitPath,
+        service: { kind: "process", unitPath },
         readIdentity: (bytes) => (bytes[0] === 0x57 ? { clusterId: "c1", memberId: "a1" } : undefined),
       });
       opened.push(host);

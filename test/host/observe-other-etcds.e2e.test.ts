@@ -24,7 +24,6 @@ describe("an etcd that quorate did not start", () => {
   const observe = async (question: Partial<HostQuestion>): Promise<Reachable> => {
     const host = openLocalHost("a", {
       state: join(folder, "state"),
-      unitPath: join(folder, "run"),
       readIdentity: () => undefined,
     });
     const nothing = { texts: [], stats: [], digests: [], releases: [], ports: [], wal: undefined };

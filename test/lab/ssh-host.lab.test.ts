@@ -64,7 +64,8 @@ const usual: SshTarget = {
 const state = "/var/lib/trial/state";
 
 function open(change: Partial<SshTarget> = {}, more: Partial<SshOptions> & { state?: string } = {}): Host {
-  const host = openSshHost("a", { ...usual, ...change }, { state, readIdentity: () => undefined, ...options, ...more });
+  const common = { state, service: question.service, readIdentity: () => undefined };
+  const host = openSshHost("a", { ...usual, ...change }, { ...common, ...options, ...more });
   opened.push(host);
   return host;
 }

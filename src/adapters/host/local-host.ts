@@ -1,7 +1,4 @@
-/**
- * This machine as a host. Members run as plain processes here, without systemd. The shell has the same loop and frames as
- * on a remote host, without ssh.
- */
+/** This machine as a host. The shell has the same loop and frames as on a remote host, without ssh. */
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -11,13 +8,9 @@ import { ShellHost, type ShellHostOptions } from "./shell-host.js";
 import { shellProgram } from "./shell-loop.js";
 import { Shell, type Ending } from "./shell.js";
 
-/**
- * @param name the member's name, which stands for the host in messages
- * @param unitPath absolute path of the run script, which replaces a systemd unit
- */
-export function openLocalHost(name: string, { unitPath, ...options }: ShellHostOptions & { unitPath: string }): Host {
-  const machine = { script: unitPath, state: options.state };
-  return new ShellHost(name, () => openLocalShell(name), options, machine);
+/** @param name the member's name, which stands for the host in messages */
+export function openLocalHost(name: string, options: ShellHostOptions): Host {
+  return new ShellHost(name, () => openLocalShell(name), options, true);
 }
 
 /** @param name the host's name, for messages */

@@ -2,8 +2,9 @@
 import { randomBytes } from "node:crypto";
 import { QuorateError } from "../../base/errors/errors.js";
 import { failureOf } from "./commands/command-failure.js";
-import { commandsFor, type LocalMember } from "./commands/commands.js";
+import { commandsFor } from "./commands/commands.js";
 import type { Command } from "./commands/command.js";
+import type { SupervisedMember } from "./commands/supervisor-commands.js";
 import type { Host, HostAction, HostObservation, HostQuestion, LockHolder } from "./host.js";
 import { lockScript, unlockScript } from "./lock-script.js";
 import { observeScript } from "./observe/observe-script.js";
@@ -13,6 +14,8 @@ import type { Answer, Request, Shell } from "./shell.js";
 export interface ShellHostOptions {
   /** quorate's own folder on the host, which holds the lock. Absolute. */
   readonly state: string;
+  /** The supervisor of the host's member. Without it, the host can do every action except those of a supervisor. */
+  readonly service?: SupervisedMember["service"];
   /** Reads cluster and member ID from the first 512 bytes of a write-ahead log. */
   readonly readIdentity: ReadIdentity;
 }
@@ -25,13 +28,13 @@ export class ShellHost implements Host {
 
   /**
    * @param open starts a shell. It must return at once; if the start fails, the shell rejects all requests
-   * @param local set when the host is this machine, where a member is a plain process
+   * @param isLocal whether the host is this machine
    */
   constructor(
     readonly name: string,
     private readonly open: () => Shell,
     private readonly options: ShellHostOptions,
-    private readonly local?: LocalMember,
+    private readonly isLocal: boolean = false,
   ) {}
 
   observe(question: HostQuestion): Promise<HostObservation> {
@@ -96,7 +99,7 @@ export class ShellHost implements Host {
 
   private async runAll(actions: readonly HostAction[], progress: Request["progress"]): Promise<void> {
     if (actions.length === 0) return;
-    const commands = commandsFor(actions, this.local);
+    const commands = commandsFor(actions, { ...this.options, isLocal: this.isLocal });
     this.mayChange();
     const answers = this.connected().chain(
       commands.map(({ script, payload, timeoutMs }) => ({

@@ -4,6 +4,7 @@ import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js
 import { seriousLines } from "./etcd-log.js";
 import { dataFolders } from "./question.js";
 import { quorumOf } from "./quorum.js";
+import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
 
 export interface EtcdFailure {
   /** A clause that continues a message about the member, such as "its disk is full". */
@@ -34,9 +35,9 @@ const causes: readonly (readonly [RegExp, Explain])[] = [
   ],
   [
     /conflicting environment variable.*\b(ETCD_[A-Z_]+)/,
-    (_spec, { unit }, name) => ({
+    (spec, member, name) => ({
       cause: `${name} is set in its environment and also on its command line`,
-      next: `\`systemctl cat ${adviceWord(unit)}\` shows where the environment comes from: remove ${name} there, ${again}`,
+      next: `\`${supervisorOf(spec).advice.show(member)}\` shows where the environment comes from: remove ${name} there, ${again}`,
     }),
   ],
   [

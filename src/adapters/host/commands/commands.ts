@@ -14,53 +14,39 @@ import {
   sealRelease,
   syncFolders,
 } from "./file-commands.js";
-import { killProcess, killUnit } from "./kill-commands.js";
 import { lease } from "./lease-command.js";
-import { startProcess, stopProcess } from "../process-commands.js";
 import { receiveFile } from "../receive-file.js";
 import { exchangeData, returnData, unpackSnapshot } from "./restore-commands.js";
 import { probeRoutes, resolveNames } from "./route-commands.js";
-import { disableUnit, enableUnit, reloadUnits, startUnit, stopUnit } from "../systemd-commands.js";
-import { tryRunScript, tryUnit } from "./trial-commands.js";
 import { makeKey } from "./key-command.js";
 import { makeUser } from "./user-command.js";
 import { checkV2Store, replaceRaftSnapshot } from "./v2-commands.js";
+import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.js";
+import { supervisorOf } from "../supervisors/supervisors.js";
+import { invariant } from "../../../base/errors/errors.js";
 
-/** A member that is a plain process on this machine: the paths of its run script and of quorate's own folder. */
-export interface LocalMember {
-  readonly script: string;
-  readonly state: string;
+/** The host that the commands are for. */
+export interface CommandTarget extends Partial<SupervisedMember> {
+  /** The host is this machine, so files are linked or copied instead of sent. */
+  readonly isLocal?: boolean;
 }
 
 /**
  * The commands for these actions, in order, followed by one that syncs the changed folders.
- * @param local set when the host is this machine; otherwise the member is a systemd service
  * @throws QuorateError E_HOST_VALUE when an action contains a value that must not be sent to a host
  */
-export function commandsFor(actions: readonly HostAction[], local?: LocalMember): Command[] {
-  const ordered = local === undefined ? reloadLast(actions) : actions.filter((action) => !forSystemd.has(action.do));
+export function commandsFor(actions: readonly HostAction[], target: CommandTarget = {}): Command[] {
+  const { service } = target;
+  const ordered = service === undefined ? actions : supervisorOf({ service }).controls.arrange(actions);
   const commands: Command[] = [];
   for (let index = 0; index < ordered.length;) {
     const group = together(ordered.slice(index));
-    commands.push(commandFor(group, ordered, index, local));
+    const command = commandFor(group, ordered, index, target);
+    if (command !== undefined) commands.push(command);
     index += group.length;
   }
   const folders = [...new Set(actions.flatMap((action) => changedFolder(action)))];
   return folders.length === 0 ? commands : [...commands, syncFolders(folders)];
-}
-
-/** Actions that do nothing without systemd. */
-const forSystemd = new Set<HostAction["do"]>(["enable", "disable", "reload-units"]);
-
-/** systemctl enables a unit from its file on disk, so enabling can come first: one reload then serves both. */
-function reloadLast(actions: readonly HostAction[]): HostAction[] {
-  const ordered = [...actions];
-  for (let index = 1; index < ordered.length; index += 1) {
-    const [before, action] = [ordered[index - 1] as HostAction, ordered[index] as HostAction];
-    if (before.do === "reload-units" && (action.do === "enable" || action.do === "disable"))
-      ordered.splice(index - 1, 2, action, before);
-  }
-  return ordered;
 }
 
 /** The first of these actions, and those right after it that the same command can do. */
@@ -83,17 +69,16 @@ function commandFor(
   group: readonly HostAction[],
   actions: readonly HostAction[],
   index: number,
-  local: LocalMember | undefined,
-): Command {
+  { isLocal = false, service, state }: CommandTarget,
+): Command | undefined {
   const action = group[0] as HostAction;
-  const reload = !actions.slice(index + 1).some((each) => each.do === "reload-units");
   switch (action.do) {
     case "make-user":
       return makeUser(action);
     case "make-directory":
       return makeDirectories(group as (typeof action)[]);
     case "put-file":
-      return putFiles(group as [typeof action], local !== undefined);
+      return putFiles(group as [typeof action], isLocal);
     case "seal-release":
       return sealRelease(action.path, { ...action.verified, ...digestsPutIn(action.path, actions.slice(0, index)) });
     case "link":
@@ -109,39 +94,30 @@ function commandFor(
     case "copy-folder":
       return copyFolder(action);
     case "receive-file":
-      return receiveFile(action, local !== undefined);
+      return receiveFile(action, isLocal);
     case "replace-end":
       return replaceEnd(action);
     case "unpack-snapshot":
-      return unpackSnapshot(action, local !== undefined);
+      return unpackSnapshot(action, isLocal);
     case "replace-raft-snapshot":
       return replaceRaftSnapshot(action);
     case "exchange-data":
       return exchangeData(action);
     case "return-data":
       return returnData(action);
-    case "try-unit":
-      return local === undefined ? tryUnit(action) : tryRunScript(action);
     case "probe-routes":
       return probeRoutes(action);
     case "resolve":
       return resolveNames(action);
     case "reload-units":
-      return reloadUnits();
     case "enable":
-      return enableUnit(action.unit, reload);
     case "disable":
-      return disableUnit(action.unit, reload);
     case "start":
-      return local === undefined ? startUnit(action.unit) : startProcess(local.script, local.state);
     case "stop":
-      return local === undefined
-        ? stopUnit(action.unit, action.graceSeconds)
-        : stopProcess(local.script, local.state, action.graceSeconds);
     case "kill":
-      return local === undefined
-        ? killUnit(action.unit, action.downSeconds)
-        : killProcess(local.script, local.state, action.downSeconds);
+    case "try-unit":
+      invariant(service !== undefined && state !== undefined, `"${action.do}" needs a host with a supervisor`);
+      return supervisorCommand(action, { service, state }, actions.slice(index + 1));
     case "append":
       return appendText(action.path, action.text);
     case "lease":

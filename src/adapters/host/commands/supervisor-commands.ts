@@ -1,0 +1,56 @@
+/** Turns the actions that concern a member's supervisor into commands. */
+import type { HostAction, HostQuestion } from "../host.js";
+import { textOfCall } from "../script-call.js";
+import { timeoutAfter, type ActionOf, type Control, type TrialLimits } from "../supervisors/controls.js";
+import { supervisorOf } from "../supervisors/supervisors.js";
+import type { Command } from "./command.js";
+
+/** The member of a host, as far as its supervisor needs to know it. */
+export interface SupervisedMember {
+  readonly service: Pick<HostQuestion["service"], "kind" | "unitPath">;
+  /** quorate's own folder on the host. */
+  readonly state: string;
+}
+
+type SupervisorAction = ActionOf<"reload-units" | "enable" | "disable" | "start" | "stop" | "kill" | "try-unit">;
+
+/** A single member is ready after one election timeout, which etcd limits to 50 s. */
+const trialLimits: TrialLimits = { seconds: 90, logLines: 20 };
+
+/** @returns undefined when this supervisor has nothing to do. @param later the actions after this one */
+export function supervisorCommand(
+  action: SupervisorAction,
+  member: SupervisedMember,
+  later: readonly HostAction[],
+): Command | undefined {
+  const { controls } = supervisorOf(member);
+  const context = { unitPath: member.service.unitPath, state: member.state, later };
+  switch (action.do) {
+    case "reload-units":
+      return commandOf(controls.reload(context));
+    case "enable":
+      return commandOf(controls.enable(action, context));
+    case "disable":
+      return commandOf(controls.disable(action, context));
+    case "start":
+      return commandOf(controls.start(action, context));
+    case "stop":
+      return commandOf(controls.stop(action, context));
+    case "kill":
+      return commandOf(controls.kill(action, context));
+    case "try-unit":
+      return {
+        intent: "start a throw-away etcd",
+        script: textOfCall(controls.trial(action, trialLimits)),
+        payload: async () => new TextEncoder().encode(action.text),
+        timeoutMs: timeoutAfter(trialLimits.seconds),
+        answer: (stdout) => action.answer(stdout.trim() === "ready" ? undefined : stdout.trim()),
+      };
+  }
+}
+
+function commandOf(control: Control | undefined): Command | undefined {
+  if (control === undefined) return undefined;
+  const { intent, timeoutMs } = control;
+  return { intent, script: textOfCall(control), ...(timeoutMs !== undefined && { timeoutMs }) };
+}
