@@ -1,6 +1,6 @@
 /** The end of a job that changes a cluster: what is printed, and the exit code. */
 import type { ChangeResult } from "../library/change/result.js";
-import { failureLines, problemLines } from "../render/error-text.js";
+import { failureLines, problemBlocks, problemLines } from "../render/error-text.js";
 import { healthSummary } from "../render/health-lines.js";
 import { nothingToDo, planLines } from "../render/plan-text.js";
 import type { View } from "./live-view.js";
@@ -32,7 +32,7 @@ function printNoRun(session: Session, { plan, outcome }: ChangeResult): void {
   session.event({ type: isRefused ? "refused" : "nothing-to-do", cluster: plan.cluster, problems: plan.problems });
   if (isRefused) session.note(...planLines(plan, { ...session.layout, versionSource: "" }));
   else {
-    session.note(...plan.problems.flatMap((problem) => problemLines(problem, session.layout)));
+    session.note(...problemBlocks(plan, session.layout).flat());
     session.print(nothingToDo(plan));
   }
 }

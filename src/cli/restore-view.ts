@@ -6,6 +6,7 @@ import { reachedLines } from "../render/archive-text.js";
 import { elapsed } from "../render/duration.js";
 import { restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
 import { wrap } from "../render/wrap.js";
+import { fitted } from "../render/wrap.js";
 import type { OnEvent } from "./follow-job.js";
 import type { Session } from "./session.js";
 
@@ -26,10 +27,10 @@ export function restoreView(session: Session, { dryRun = false }): OnEvent {
     if (event.type === "restore-chosen") {
       ({ record } = event.restore);
       session.event({ type: "restore", ...restoreJson(event.spec, event.restore) });
-      session.print(...restoreLines(event.spec, event.restore));
+      session.print(...restoreLines(event.spec, event.restore, session.layout.width));
     }
     if (event.type === "result" && event.result.outcome === "done" && record !== undefined && !dryRun)
-      session.print(...restoredLines(record));
+      session.print(...fitted(restoredLines(record), session.layout.width));
   };
 }
 

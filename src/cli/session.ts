@@ -67,7 +67,7 @@ export function openSession(terminal: Terminal, options: CommonOptions, argv: re
   const oneLine = (line: string): string => printable(line).replaceAll(/[\n\t]/g, " ");
   return {
     terminal,
-    layout: { style, width: terminal.width },
+    layout: { style, width: terminal.width, brief: options.verbose !== true },
     json,
     verbose: options.verbose === true,
     command: ["quorate", ...argv.map(adviceWord)].join(" "),

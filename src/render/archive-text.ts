@@ -3,7 +3,7 @@ import type { ArchiveEvent, ChainRow, MergeRow, Reached } from "../data/archive/
 import { elapsed } from "./duration.js";
 import { count } from "./plan-text.js";
 import { size } from "./size.js";
-import type { Style } from "./style.js";
+import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";
 
 export function archiveLine(event: ArchiveEvent): string {
@@ -28,7 +28,7 @@ export function reachedLines({ backup, revision, replayed, seenAt, nextSeenAt }:
   ];
 }
 
-export function chainLines(chains: readonly ChainRow[], style: Style, width: number = Infinity): string[] {
+export function chainLines(chains: readonly ChainRow[], layout: TextLayout): string[] {
   if (chains.length === 0) return ["There is no backup; `quorate archive` takes one."];
   const rows = chains.map(({ backup, first, last, lastAt, segments, bytes }) => ({
     BACKUP: backup,
@@ -37,7 +37,7 @@ export function chainLines(chains: readonly ChainRow[], style: Style, width: num
     SEGMENTS: `${segments}`,
     SIZE: size(bytes),
   }));
-  return titledTable(rows, { style, width });
+  return titledTable(rows, layout);
 }
 
 export function mergedLines(chains: readonly MergeRow[]): string[] {

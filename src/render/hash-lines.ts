@@ -4,7 +4,7 @@ import type { HashComparison } from "../engine/observe/hashes.js";
 import { table } from "./table.js";
 import { wrap } from "./wrap.js";
 
-export function hashLines(compared: HashComparison, width: number = Infinity): string[] {
+export function hashLines(compared: HashComparison, width: number): string[] {
   const { members, odd } = compared;
   const rows = members.map(({ name, hash, compactRevision, why }) => [
     name,

@@ -19,7 +19,7 @@ export function expectedMs({ members }: Spec, prepared: PreparedRestore): number
   return 15_000 + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
 }
 
-export function restoreLines(spec: Spec, prepared: PreparedRestore, width: number = Infinity): string[] {
+export function restoreLines(spec: Spec, prepared: PreparedRestore, width: number): string[] {
   const { record, snapshot, measuredMs, oldRevision } = prepared;
   const { revision, bumpedTo } = record;
   const expected = expectedMs(spec, prepared);

@@ -113,9 +113,9 @@ describe("hashes of one revision", () => {
   });
 
   it("are printed with the next step", () => {
-    const lines = hashLines(judgeHashes(7n, [hashed("a", 1), hashed("b", 2), hashed("c", 1)]));
+    const lines = hashLines(judgeHashes(7n, [hashed("a", 1), hashed("b", 2), hashed("c", 1)]), 200);
     expect(lines.at(-1)).toContain("`quorate rebuild b`");
-    expect(hashLines(judgeHashes(7n, [hashed("a", 1), hashed("b", 2), hashed("c", 3)])).at(-1)).toContain(
+    expect(hashLines(judgeHashes(7n, [hashed("a", 1), hashed("b", 2), hashed("c", 3)]), 200).at(-1)).toContain(
       "no majority",
     );
   });

@@ -162,7 +162,7 @@ const texts: Readonly<Record<string, (layout: TextLayout) => string[]>> = {
   drill: ({ width }) => drillLines(drill, width),
   log: (layout) => runsTable([{ ...summary, command: `quorate rebuild ${member} --yes` }], layout),
   "log of a run": (layout) => runLines([shown<RunEvent>({ type: "job-note", at, message: japanese })], layout),
-  "archive status": ({ style, width }) => chainLines(shown([chain]), style, width),
+  "archive status": (layout) => chainLines(shown([chain]), layout),
   "hash-check": ({ width }) => hashLines(hashes, width),
   advice: (layout) => adviceLines(advice, layout),
   adoption: (layout) => adoptionLines(adoption, layout),

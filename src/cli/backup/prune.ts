@@ -3,6 +3,7 @@ import { prune } from "../../library/backups/prune.js";
 import { vaultProblemLines } from "../../render/backup-text.js";
 import { size } from "../../render/size.js";
 import { table } from "../../render/table.js";
+import { fitted } from "../../render/wrap.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
@@ -25,7 +26,7 @@ export async function run(
         size(bytes),
         keptFor.join(", "),
       ]);
-    session.print(url, ...table(rows), "");
+    session.print(url, ...fitted(table(rows), session.layout.width), "");
   }
   const gone = decisions.filter(({ keptFor }) => keptFor.length === 0);
   const amount = `${gone.length} of ${decisions.length}, ${size(gone.reduce((sum, { bytes }) => sum + bytes, 0))}`;

@@ -18,7 +18,7 @@ export const verb: Verb = {
     const context = contextOf(session);
     const compared = await hashCheck(context);
     session.answer(hashJson((await context.readSpec()).name, compared));
-    session[compared.verdict === "equal" ? "print" : "note"](...hashLines(compared));
+    session[compared.verdict === "equal" ? "print" : "note"](...hashLines(compared, session.layout.width));
     return { equal: exit.done, differ: exit.degraded, open: exit.trouble }[compared.verdict];
   },
 };

@@ -39,6 +39,6 @@ export const verb: Verb = {
 /** @returns the exit code: 0 only when all members are known to have the same data */
 export function printHashes(session: Session, cluster: string, compared: HashComparison): number {
   session.event({ type: "hashes", ...hashJson(cluster, compared) });
-  session.print("", ...hashLines(compared));
+  session.print("", ...hashLines(compared, session.layout.width));
   return compared.verdict === "equal" ? exit.done : exit.degraded;
 }

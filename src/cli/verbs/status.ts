@@ -4,6 +4,7 @@ import { latestLine, troubleLines } from "../../render/backup-text.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
 import { statusJson, statusTable, unexpectedLines } from "../../render/status-table.js";
 import { verdictLines } from "../../render/verdict-text.js";
+import { fitted } from "../../render/wrap.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
@@ -35,7 +36,7 @@ export const verb: Verb = {
     session.answer({ ...statusJson(spec.name, serving?.status.clusterId, rows, unexpected), backup, verdict });
     session.print(...verdictLines(spec.name, verdict, session.layout), "");
     session.print(...statusTable(rows, Date.now(), session.layout, options.output === "wide"));
-    session.print(...unexpectedLines(unexpected));
+    session.print(...fitted(unexpectedLines(unexpected), session.layout.width));
     const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
     if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
     const led = rows.filter(({ role }) => role === "leader").length === 1;

@@ -2,6 +2,7 @@
 import { undo } from "../../library/change/undo.js";
 import type { JobEvent } from "../../library/events.js";
 import { unifiedDiff } from "../../render/diff.js";
+import { diffLines } from "../../render/diff-text.js";
 import { followChange } from "../follow-change.js";
 import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
 import { printProof } from "../prove.js";
@@ -40,7 +41,7 @@ export const verb: Verb = {
 function printUndone(session: Session, event: JobEvent): void {
   if (event.type !== "undoing") return;
   session.print("Undoes:", ...event.undone.map(({ run, command }) => `  ${run}  ${command}`), "");
-  session.print(...unifiedDiff(event.present, event.earlier).map((line) => `  ${line}`), "");
+  session.print(...diffLines(unifiedDiff(event.present, event.earlier), "  ", session.layout), "");
   if (event.usersStay) session.warn(...usersStay);
 }
 
