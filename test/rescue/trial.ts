@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { said } from "../cli/quorate.js";
 import { etcdVersionsHere } from "../support/etcd-binaries.js";
 import type { RescueCase } from "./cases.js";
 import { damages } from "./damage.js";
@@ -51,7 +52,9 @@ async function compare(cluster: RescueCluster, one: RescueCase): Promise<Omit<Re
   const best = await bestByHand(cluster, one);
   const byHand = `by hand ${best[0]?.keys.length ?? 0} of ${cluster.written.length} keys (${best[0]?.name ?? "no way"})`;
   const recovered = await cluster.quorate("recover", "--yes", "--name", "trial");
-  if (recovered.code !== 0) {
+  // Members that only had to be started keep their alarm, and `recover` names the command that ends it.
+  const isStillFull = one.last === "NOSPACE" && recovered.code === 3 && said(recovered).includes("quorate recover-space");
+  if (recovered.code !== 0 && !isStillFull) {
     const code = /\bE_[A-Z_]+/.exec(`${recovered.stderr}${recovered.stdout}`)?.[0] ?? `exit code ${recovered.code}`;
     if (best.length > 0) throw new Less(`${byHand}, quorate ${code}`);
     if (code !== "E_NO_SURVIVOR") throw new Error(`${byHand}, quorate ${code}`);
