@@ -53,7 +53,8 @@ async function compare(cluster: RescueCluster, one: RescueCase): Promise<Omit<Re
   const byHand = `by hand ${best[0]?.keys.length ?? 0} of ${cluster.written.length} keys (${best[0]?.name ?? "no way"})`;
   const recovered = await cluster.quorate("recover", "--yes", "--name", "trial");
   // Members that only had to be started keep their alarm, and `recover` names the command that ends it.
-  const isStillFull = one.last === "NOSPACE" && recovered.code === 3 && said(recovered).includes("quorate recover-space");
+  const isStillFull =
+    one.last === "NOSPACE" && recovered.code === 3 && said(recovered).includes("quorate recover-space");
   if (recovered.code !== 0 && !isStillFull) {
     const code = /\bE_[A-Z_]+/.exec(`${recovered.stderr}${recovered.stdout}`)?.[0] ?? `exit code ${recovered.code}`;
     if (best.length > 0) throw new Less(`${byHand}, quorate ${code}`);
