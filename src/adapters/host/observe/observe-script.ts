@@ -34,7 +34,6 @@ export function observeScript(question: HostQuestion, nonce: string): string {
   const places = binaries === undefined ? folders : [...folders, binaries];
   return [
     part("begin", [quote(nonce)]),
-    's() { section "$@"; }',
     part("system", [quoteAccount(user), quoteAccount(group)]),
     part("texts", [textLimit, ...textArguments(question)]),
     part("digests", question.digests.map(quotePath)),
