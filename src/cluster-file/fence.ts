@@ -1,6 +1,7 @@
 /**
  * The fence keeps clients out without a firewall: a member listens for them only on a loopback address that none of
- * them knows. It is part of the member's unit, so it outlasts a reboot and a killed quorate.
+ * them knows. It is part of the member's unit, so it outlasts a reboot and a killed quorate. Only a world that is
+ * opened with `behindFence` reaches a member there.
  */
 import type { MemberSpec, Spec } from "./spec.js";
 

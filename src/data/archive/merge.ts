@@ -1,6 +1,7 @@
 /**
- * Merges the small segments of a chain. An object is removed only after a merged segment with its revisions was read
- * back from the same vault, so a merge can end at any point, and can run beside writers, readers and other merges.
+ * Merges the small segments of a chain. It copies stored bytes, so it needs no key to decrypt. An object is removed
+ * only after a merged segment with its revisions was read back from the same vault, and no two segments replace each
+ * other. So a merge needs no lock: it can end at any point, and can run beside writers, readers and other merges.
  */
 import { createPublicKey } from "node:crypto";
 import type { Backup } from "../backup/backup.js";

@@ -1,4 +1,8 @@
-/** The version and the settings that a member gets next, on an upgrade path of one or more hops. */
+/**
+ * The version and the settings that a member gets next, on an upgrade path of one or more hops. Several hops are no
+ * special case: the next version follows from those that the members run, and when all run it, the same rules continue
+ * with the one after. A new member never starts with a newer version than the cluster has.
+ */
 import { type Facts, type MemberFacts, factsAbout } from "../observe/facts.js";
 import { isHealthy, isVoter } from "../observe/quorum.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";

@@ -1,3 +1,7 @@
+/**
+ * Certificates are installed as sets, each in a folder, so that a member never reads half of one. etcd reads the leaf
+ * certificates again at each handshake, and the CA only at its start.
+ */
 import { join } from "node:path";
 import { withMember } from "../observe/facts.js";
 import { liveSet } from "../observe/question.js";

@@ -1,4 +1,7 @@
-/** The frame of every view, and the choice of the view. */
+/**
+ * The frame of every view, and the choice of the view. The page keeps no state of its own: each event replaces a part
+ * of what it shows, so it neither grows nor has to catch up after a lost connection.
+ */
 import { useEffect } from "preact/hooks";
 import type { Refusal } from "../web/protocol.js";
 import { isSignedIn } from "./api.js";

@@ -1,4 +1,9 @@
-/** The survey: an observation, the version to use, and what else planning needs. */
+/**
+ * The survey: an observation, the version to use, and what else planning needs. The version is that of the file, or
+ * else the newest that the cluster runs, the newest that the units of its stopped members start, the recorded one, or
+ * the newest that a source offers and the rules allow. The hosts are observed once more if other versions' binaries
+ * matter.
+ */
 import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { QuorateError } from "../../base/errors/errors.js";

@@ -1,4 +1,7 @@
-/** Undoing a run, by means of the cluster file that was applied before it. */
+/**
+ * Undoing a run, by means of the cluster file that was applied before it. Every run records the text of its file. The
+ * plan leads from the present state to that file, so it keeps the quorum like any other.
+ */
 import { QuorateError } from "../../base/errors/errors.js";
 import type { World } from "../../world/world.js";
 import { applied, runNamed } from "../inspect/log.js";

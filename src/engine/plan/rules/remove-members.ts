@@ -1,4 +1,8 @@
-/** Removes members: lost ones before anything is added, others while there are more voters than desired. */
+/**
+ * Removes members: lost ones before anything is added, others while there are more voters than desired. The order
+ * matters, since removing a member can lower the quorum, and adding one can raise it. An unexpected member is removed
+ * only when the operator names it, or when it has never started.
+ */
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
 import { trustRoot } from "../../observe/question.js";
 import { answeringQuorum, canRemove, isLive, isVoter, without } from "../../observe/quorum.js";

@@ -1,4 +1,7 @@
-/** An expired CA is replaced without phases: members that trust only that CA accept no new connection any more. */
+/**
+ * An expired CA is replaced without phases: members that trust only that CA accept no new connection any more. There is
+ * no quorum to protect, so the next CA signs at once, and the members stop together.
+ */
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { includesAll, loadedCas } from "../../observe/trusted-cas.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";

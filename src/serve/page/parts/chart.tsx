@@ -1,4 +1,7 @@
-/** A small line chart from zero to its highest value. Lines differ by their dashes, and unknown values leave gaps. */
+/**
+ * A small line chart from zero to its highest value. Lines differ by their dashes, and unknown values leave gaps. It is
+ * an SVG path: a few small charts without zoom need no library, and uPlot would double the size of the page.
+ */
 import { clock, relative } from "../format.js";
 import { t, type Word } from "../words.js";
 
