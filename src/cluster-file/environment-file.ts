@@ -9,7 +9,7 @@ export interface Assigned {
   readonly line: number;
 }
 
-/** Characters of one value, and references that lead to it. Only a file that refers to itself over and over has more. */
+/** Characters of one value, and references that lead to it. Real files stay far below both. */
 const longestValue = 65_536;
 const deepest = 100;
 
@@ -91,7 +91,7 @@ function needsShell(file: string, { name, line, text }: Assignment): QuorateErro
   return new QuorateError("E_ENVIRONMENT", `only a shell can evaluate ${name}, and quorate does not run one`, {
     ...place,
     expected: "text, quotes, arrays, $NAME and ${NAME}",
-    next: `write the value of ${name} itself; if it is not an array, you can also source the file and run \`quorate init\` there`,
+    next: `write the value of ${name} itself; or, unless it is an array, source the file and run \`quorate init\` there`,
   });
 }
 

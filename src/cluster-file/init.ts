@@ -52,7 +52,8 @@ export async function draftFrom({
   const named = (flags.members ?? []).map((text, index) => memberFrom(text, index, local));
   const members = named.length > 0 ? named : local ? unnamed(flags.count ?? 3) : (found?.members ?? []);
   if (members.length === 0) {
-    throw new QuorateError("E_USAGE", "no members given", {
+    const why = environmentFile === undefined ? "" : `: ${environmentFile.file} sets neither ETCD_NODES nor NODE_IPS`;
+    throw new QuorateError("E_USAGE", `no members given${why}`, {
       expected: "--member NAME=ADDRESS for each, --hosts local, or the variables ETCD_NODES or NODE_IPS",
       next: "for example: quorate init --member a=10.0.0.1 --member b=10.0.0.2 --member c=10.0.0.3",
     });

@@ -58,6 +58,14 @@ test.each([
   expect(expected).toEqual([expect.stringContaining(cause)]);
 });
 
+test.each([
+  ["state:\u00A0/srv\n", "U+00A0"],
+  ["ssh:\n\u00A0\u00A0user: admin\n", "U+00A0"],
+  ["```yaml\n", "Markdown"],
+])("%j, as pasted from a page, is refused with its cause", (pasted, cause) => {
+  expect(problemsOf(`${pasted}${three()}`).map(({ next }) => next)).toEqual([expect.stringContaining(cause)]);
+});
+
 test("a user without a value is still absent, with a warning", () => {
   const text = three("auth:\n  users:\n    ann:\n");
   expect(read(text).auth).toEqual(read(three("auth: {users: {}}\n")).auth);
@@ -129,6 +137,10 @@ test("the later environment.sh gives names, addresses and folders", async () => 
     "k8s-03 10.0.0.3",
   ]);
   expect(spec.members[0]?.paths).toMatchObject({ data: "/data/k8s/etcd/data", wal: "/data/k8s/etcd/wal" });
+});
+
+test("an environment.sh without members is named as the cause", async () => {
+  await expect(initWith({ environment: saved("empty.sh", "") })).rejects.toThrow("empty.sh sets neither");
 });
 
 test("the folders of an environment.sh count when flags name the members", async () => {

@@ -25,10 +25,12 @@ const forms = `* Every value is read as it is written: \`3.10\` stays 3.10, \`on
 * A field without a value, with \`~\` or with \`null\` is as if it were not there. For a user, a role, a setting or a
   variable of \`service.environment\`, quorate warns about that.
 * \`\${NAME}\` is replaced by the environment variable NAME, which has to be set; \`$\${NAME}\` stays \`\${NAME}\`.
-* Times: ${durationForms}. A year has 365 days. Spaces and longer units are fine:
-  \`30min\`, \`6 h\`, \`1h 30m\`, \`7 days\`. Months are refused, and so is \`1M\`, which could be a minute or a month.
-* Sizes: ${sizeForms}. Case and a space do not
-  matter, and \`8Gi\` is \`8GiB\`. A fraction is rounded down to whole bytes. \`8G\` could be either and is refused.
+* Times: ${durationForms}. A year has 365 days.
+  Spaces and longer units are fine: \`30min\`, \`6 h\`, \`1h 30m\`, \`7 days\`. Months are refused, and so is \`1M\`, which
+  could be a minute or a month.
+* Sizes: ${sizeForms}.
+  Case and a space do not matter, and \`8Gi\` is \`8GiB\`. A fraction is rounded down to whole bytes. \`8G\` could be
+  either and is refused.
 * True or false: also \`yes\`, \`no\`, \`on\` and \`off\`, in any case. Only \`tls: off\` turns TLS off; \`tls: false\` is refused.
 * A version may have the \`v\` of its tag: \`v3.5.30\`.
 * One value may stand in place of a list: \`to: /srv/backups\`. If it has a comma or a space, it could be several values,

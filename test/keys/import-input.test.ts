@@ -34,6 +34,8 @@ it.each([
   ["is empty", Buffer.alloc(0)],
   ["line 2: `value` has half of a surrogate pair", withLine('{"type":"key","key":"a","value":"\\ud800"}')],
   ["cut off", withLine('{"type":"key","key":"a')],
+  ["a comment", withLine("# keys of today")],
+  ["a comma follows", withLine('{"type":"end","keys":0,}')],
   ["several lines", withLine("{")],
   ["JSON array", withLine("[]")],
   ["output of etcdctl", withLine('{"header":{},"kvs":[]}')],

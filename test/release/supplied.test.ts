@@ -111,11 +111,11 @@ describe("a supplied archive", () => {
     expect(await obtain(file, "3.5.30")).toHaveLength(3);
   });
 
-  test("is checked against SHA256SUMS in the same folder", async () => {
+  test.each(["", "\uFEFF"])("is checked against SHA256SUMS in the same folder, which begins with %j", async (mark) => {
     const folder = await freshFolder();
     const name = `etcd-v3.5.30-linux-${arch}.tar.gz`;
     await writeFile(join(folder, name), releaseTarball("3.5.30", arch));
-    await writeFile(join(folder, "SHA256SUMS"), `${"2".repeat(64)}  ${name}\n`);
+    await writeFile(join(folder, "SHA256SUMS"), `${mark}${"2".repeat(64)}  ${name}\n`);
     const error = await failure(() => obtain(join(folder, name), "3.5.30"));
     expect(error.code).toBe("E_RELEASE_DIGEST");
     expect(error.details.expected).toContain("SHA256SUMS beside it");

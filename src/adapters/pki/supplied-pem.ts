@@ -4,7 +4,7 @@
  */
 import { QuorateError } from "../../base/errors/errors.js";
 import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
-import { encodingOf, withLineFeeds } from "../../base/files/user-text.js";
+import { lenientText, withLineFeeds } from "../../base/files/user-text.js";
 import { refuseOtherForm } from "./other-forms.js";
 import { joinPem } from "./pem.js";
 
@@ -17,7 +17,7 @@ export const countKeys = (text: string): number => text.match(keyLabel)?.length 
 
 /** The text of a PEM file, also as Windows saves it, with plain line ends and without byte order marks. */
 export function decodePem(bytes: Buffer): string {
-  return withLineFeeds(new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll("\uFEFF", ""));
+  return withLineFeeds(lenientText(bytes).replaceAll("\uFEFF", ""));
 }
 
 /** Like `decodePem`. @throws QuorateError E_PEM for DER, PKCS#12, base64 and other forms that it recognizes */

@@ -1,7 +1,7 @@
 /** Encrypt and decrypt text in the age v1 format, so that `age --decrypt` opens the file without quorate. */
 import type { Decrypter, Encrypter } from "age-encryption";
 import { QuorateError } from "../../base/errors/errors.js";
-import { encodingOf, withLineFeeds } from "../../base/files/user-text.js";
+import { lenientText, withLineFeeds } from "../../base/files/user-text.js";
 import { revealed, type Secret } from "../pki/secret.js";
 
 /** Who can open the file: the recipients, or anyone with the passphrase. age does not allow both. */
@@ -69,7 +69,7 @@ function whyNoIdentity(line: string): string {
  */
 export async function unseal(content: Uint8Array, where: string, key: Key): Promise<string> {
   const { armor } = await import("age-encryption");
-  const file = isArmored(content) ? armorOf(() => armor.decode(withLineFeeds(textOf(content))), where) : content;
+  const file = isArmored(content) ? armorOf(() => armor.decode(withLineFeeds(lenientText(content))), where) : content;
   const decrypter = await decrypterFor(key);
   try {
     return await decrypter.decrypt(file, "text");
@@ -83,9 +83,7 @@ export async function unseal(content: Uint8Array, where: string, key: Key): Prom
 }
 
 const isArmored = (content: Uint8Array): boolean =>
-  textOf(content.subarray(0, 256)).trimStart().startsWith("-----BEGIN AGE");
-
-const textOf = (content: Uint8Array): string => new TextDecoder(encodingOf(content)).decode(content);
+  lenientText(content.subarray(0, 256)).trimStart().startsWith("-----BEGIN AGE");
 
 function armorOf(decode: () => Uint8Array, where: string): Uint8Array {
   try {

@@ -30,7 +30,7 @@ export function requireDigest(name: string, found: string, expected: string, by:
  */
 export function parseChecksums(text: string): ReadonlyMap<string, string> {
   const sums = new Map<string, string>();
-  for (const line of text.split(/\r?\n/)) {
+  for (const line of text.split(/[\r\n]/)) {
     const found = /^([0-9a-fA-F]{64}) [ *](?:\.\/)?(\S+)$/.exec(line);
     if (found?.[1] !== undefined && found[2] !== undefined) sums.set(found[2], found[1].toLowerCase());
   }

@@ -1,4 +1,4 @@
-/** Reads files that a user names. Such a path may lead to a disk image, a device or a pipe, so every read has a limit. */
+/** Reads files that a user names. A path may lead to a disk image, a device or a pipe, so every read has a limit. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 
 export const mebibyte: number = 1 << 20;

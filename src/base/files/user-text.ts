@@ -49,6 +49,9 @@ export function textIn(bytes: Uint8Array): string | NotText {
   }
 }
 
+/** For formats whose values are ASCII, such as PEM: other bytes can only be in remarks, and become U+FFFD. */
+export const lenientText = (bytes: Uint8Array): string => new TextDecoder(encodingOf(bytes)).decode(bytes);
+
 export const notUtf8: string = "has bytes that are not UTF-8";
 
 /** With LF in place of CRLF and CR. */

@@ -2,6 +2,7 @@
 import type * as Zod from "zod/mini";
 import { quoted, type Problem, type YamlPath } from "../problem.js";
 import { nearest } from "../text/nearest.js";
+import { oddSpaceAdvice } from "../text/spelling.js";
 import { clusterFileSchema, type ClusterFile } from "./schema.js";
 import { readFileSync } from "node:fs";
 import { packageFile } from "../../base/files/package-file.js";
@@ -72,7 +73,7 @@ function unknownKey(root: JsonSchema, path: YamlPath): Problem {
     message: `there is no field \`${key}\` here`,
     expected: meant ?? known.join(", "),
     found: quoted(key),
-    next,
+    next: oddSpaceAdvice(key) ?? next,
   };
 }
 

@@ -73,7 +73,7 @@ interface Form {
 
 const forms = {
   text: { pattern: /^\P{Cc}+$/u, expected: "one line of text" },
-  name: { pattern: /^\S+$/, expected: "a name", also: ["number"] },
+  name: { pattern: /^\S+$/, expected: "a name without spaces", also: ["number"] },
   address: { pattern: /^\P{Cc}+$/u, expected: "an IP address or a host name" },
   version: {
     pattern: /^\P{Cc}+$/u,

@@ -19,6 +19,7 @@ import { quoted, type Problem, type YamlPath } from "../problem.js";
 import { demandText, largestFile, tooLarge } from "./named-file.js";
 import { at, keyText } from "./positions.js";
 import { aliasTargets, duplicateKeys } from "./references.js";
+import { oddSpaceAdvice } from "./spelling.js";
 
 /** A wrong file can have thousands of problems, and nobody reads more than these. */
 export const mostProblems = 100;
@@ -83,15 +84,21 @@ function yamlProblem(error: YAMLError, lines: LineCounter, text: string, file: s
     });
   }
   const said = error.message.split("\n")[0] ?? error.code;
-  const line = text.split(/\r?\n/)[position.line - 1]?.trim() ?? "";
-  const variable = /\{[^}]*\$\{/.test(line) ? { next: 'inside braces put quotes around it: "${NAME}"' } : {};
+  const written = text.split("\n")[position.line - 1] ?? "";
+  const line = written.trim();
   const details = {
     ...position,
     found: line === "" ? "the end of the file" : quoted(line),
     expected: "YAML",
-    ...variable,
+    next: adviceFor(written),
   };
   return new QuorateError("E_YAML", `not valid YAML: ${said.charAt(0).toLowerCase()}${said.slice(1)}`, details);
+}
+
+/** For mistakes that the parser's message does not name. */
+function adviceFor(line: string): string | undefined {
+  if (line.startsWith("```")) return "remove the lines with ```, which belong to Markdown";
+  return /\{[^}]*\$\{/.test(line) ? 'inside braces put quotes around it: "${NAME}"' : oddSpaceAdvice(line);
 }
 
 export type Plain = string | Plain[] | { [key: string]: Plain };

@@ -54,6 +54,8 @@ export function parseEntry(json: string): Entry | string {
 function whyNotJson(json: string): string {
   if (json === "{") return "this object is spread over several lines; `jq -c .` puts each on one";
   if (json === "[") return "this is a JSON array, not one object per line; `jq -c '.[]'` converts it";
+  if (/^(#|\/\/|```)/.test(json)) return "this is a comment or Markdown, which JSON lines cannot have";
+  if (/,\s*\}?$/.test(json)) return "a comma follows the last value of this line";
   if (!json.startsWith("{")) return "this is not JSON, as `quorate export keys` writes it";
   return json.endsWith("}") ? "this is not valid JSON" : "this line does not end with }: it may be cut off";
 }

@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { copyFile, readFile, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { lenientText } from "../../../base/files/user-text.js";
 import { architecture, architectures, archOfExecutable, thisArch } from "../arch.js";
 import { unpackPackage, unpackTarball, topFolder } from "../archive.js";
 import { requirePinned } from "../catalogue.js";
@@ -61,7 +62,7 @@ async function obtain(path: string, order: Order): Promise<string> {
     else {
       const { sha256 } = await digestOf(file);
       requirePinned(name, sha256);
-      const sums = await readFile(join(dirname(file), "SHA256SUMS"), "utf8").then(parseChecksums, () => undefined);
+      const sums = await readFile(join(dirname(file), "SHA256SUMS")).then((bytes) => parseChecksums(lenientText(bytes)), () => undefined);
       const beside = sums?.get(name);
       if (beside !== undefined) requireDigest(name, sha256, beside, "SHA256SUMS beside it");
       await (holding.kind === "tarball" ? unpackTarball(file, into) : unpackPackage(file, into));
