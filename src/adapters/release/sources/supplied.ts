@@ -62,7 +62,10 @@ async function obtain(path: string, order: Order): Promise<string> {
     else {
       const { sha256 } = await digestOf(file);
       requirePinned(name, sha256);
-      const sums = await readFile(join(dirname(file), "SHA256SUMS")).then((bytes) => parseChecksums(lenientText(bytes)), () => undefined);
+      const sums = await readFile(join(dirname(file), "SHA256SUMS")).then(
+        (bytes) => parseChecksums(lenientText(bytes)),
+        () => undefined,
+      );
       const beside = sums?.get(name);
       if (beside !== undefined) requireDigest(name, sha256, beside, "SHA256SUMS beside it");
       await (holding.kind === "tarball" ? unpackTarball(file, into) : unpackPackage(file, into));
