@@ -23,16 +23,17 @@ export type MemberDiffs = (member: string, diff: readonly string[]) => string[];
 export function memberDiffs(indent: string, layout: TextLayout): MemberDiffs {
   const firstWith = new Map<string, string>();
   return (member, diff) => {
-    const fresh: string[] = [];
     const earlier = new Set<string>();
-    for (const hunk of hunksOf(diff)) {
-      // The unchanged lines around a change have the member's own name and addresses.
-      const change = hunk.filter((line) => /^[-+]/.test(line)).join("\n");
+    const unseen = hunksOf(diff).filter((hunk) => {
+      const change = changeOf(hunk);
+      if (change === "") return true;
       const first = firstWith.get(change) ?? member;
       firstWith.set(change, first);
-      if (first === member) fresh.push(...hunk);
-      else earlier.add(first);
-    }
+      if (first !== member) earlier.add(first);
+      return first === member;
+    });
+    const isAllSeen = earlier.size > 0 && unseen.every((hunk) => changeOf(hunk) === "");
+    const fresh = isAllSeen ? [] : unseen.flat();
     const same = `${fresh.length > 0 ? "and " : ""}the same change as on ${[...earlier].join(", ")}`;
     return [
       ...diffLines(fresh, indent, layout),
@@ -40,6 +41,10 @@ export function memberDiffs(indent: string, layout: TextLayout): MemberDiffs {
     ];
   };
 }
+
+/** What a hunk changes. The lines around it, and the digest of the settings, differ from member to member. */
+const changeOf = (hunk: readonly string[]): string =>
+  hunk.filter((line) => /^[-+]/.test(line) && !line.includes("QUORATE_CONFIG=")).join("\n");
 
 function hunksOf(diff: readonly string[]): string[][] {
   const hunks: string[][] = [];

@@ -46,6 +46,18 @@ describe("the diffs of members", () => {
     ]);
   });
 
+  it("omit the digest of a member's settings with the change that it follows from, and only then", () => {
+    const diffs = memberDiffs("", layout);
+    const digest = (name: string): string[] => [
+      "@@ -1,1 +1,1 @@",
+      `-QUORATE_CONFIG=${name}1`,
+      `+QUORATE_CONFIG=${name}2`,
+    ];
+    diffs("a", [...digest("a"), ...diffOf("a", 2)]);
+    expect(diffs("b", [...digest("b"), ...diffOf("b", 2)])).toEqual(["the same change as on a"]);
+    expect(diffs("c", digest("c"))).toEqual(digest("c"));
+  });
+
   it("show another change in full", () => {
     const diffs = memberDiffs("", layout);
     diffs("a", diffOf("a", 2));
