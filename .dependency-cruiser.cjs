@@ -1,4 +1,4 @@
-/** Who may import whom. ARCHITECTURE.md prints the same table. */
+/** Who may import whom. ARCHITECTURE.md has these rules in short. */
 const between = (name, comment, from, to, except = []) => ({
   name,
   comment,

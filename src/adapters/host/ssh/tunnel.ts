@@ -1,6 +1,7 @@
 /**
  * Forwards ports that only a host itself, or its jump host, can reach. The operator's ssh forwards each port to a
  * socket in a private folder. There is one connection per host, opened on first use and again after it was lost.
+ * Certificates are still checked against the name in the member's URL.
  */
 import { spawn, type ChildProcessByStdio } from "node:child_process";
 import { existsSync, lstatSync, mkdtempSync, readdirSync, readlinkSync, rmSync } from "node:fs";
