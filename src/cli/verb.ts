@@ -1,5 +1,6 @@
 /** What the module of a verb exports, and what verbs share: options, arguments, examples. */
 import { InvalidArgumentError, type Command } from "commander";
+import { parseDuration } from "../cluster-file/quantities.js";
 import type { Session } from "./session.js";
 
 export interface Verb {
@@ -68,7 +69,25 @@ export const numberOf =
     throw new InvalidArgumentError(`Expected ${expected}.`);
   };
 
-export const seconds = numberOf("a number of seconds above 0", (value) => value > 0 && value <= 86_400);
+/** Parser of an option with a time: a bare number counts in the option's unit, and `5min` or `2y` is converted to it. */
+const timeIn =
+  (unitMs: number, expected: string, fits: (value: number) => boolean) =>
+  (text: string): number => {
+    const milliseconds = parseDuration(text);
+    return numberOf(expected, fits)(milliseconds === undefined ? text : String(milliseconds / unitMs));
+  };
+
+export const seconds = timeIn(
+  1000,
+  "a number of seconds or a time such as 30s or 5m, above 0 and at most a day",
+  (value) => value > 0 && value <= 86_400,
+);
+
+export const days = timeIn(
+  86_400_000,
+  "a whole number of days above 0, for example 90, 12w or 2y",
+  (value) => Number.isInteger(value) && value > 0,
+);
 
 /** A revision of etcd, or a number of them: 64 bits. */
 export function revision(text: string): bigint {

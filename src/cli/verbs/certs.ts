@@ -1,7 +1,7 @@
 /** `quorate certs`: list certificates, issue one for a client, renew the members', rotate the CA. */
 import { reasons } from "../../adapters/pki/revocation-record.js";
 import { declareSecrets } from "../secrets.js";
-import { collect, examples, loading, numberOf, type Subcommand, type VerbGroup } from "../verb.js";
+import { collect, days, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
 
 const list: Subcommand = {
   summary: "show all certificates, and when they expire",
@@ -20,11 +20,7 @@ const issue: Subcommand = {
       .argument("<name>", "of the client, and by default its common name")
       .option("--common-name <text>", "common name of the new certificate: etcd's user")
       .option("--organization <text>", "organization, such as system:masters; repeatable", collect)
-      .option(
-        "--days <number>",
-        "lifetime; default: as in the cluster file, at most that of the CA",
-        numberOf("a whole number above 0", (value) => Number.isInteger(value) && value > 0),
-      )
+      .option("--days <number>", "lifetime; default: as in the cluster file, at most that of the CA", days)
       .option("--out <folder>", "where to write ca.pem, NAME.pem and NAME-key.pem; default: the cluster's own folder");
     declareSecrets(command, { ca: "make" });
     examples(command, [["quorate certs issue backup --out ./backup-tls", "for the etcd user backup"]]);
