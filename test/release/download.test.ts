@@ -144,7 +144,7 @@ describe("the request for a text", () => {
   test("fails when the site returns an error or refuses the connection", async () => {
     const opened = await site();
     opened.fault = (_request, response) => response.writeHead(500).end() !== undefined;
-    expect((await failure(() => fetchText(`${opened.base}/x`, limits))).message).toContain("it answered 500");
+    expect((await failure(() => fetchText(`${opened.base}/x`, limits))).message).toMatch(/: it answered 500$/);
     await opened.close();
     expect((await failure(() => fetchText(`${opened.base}/x`, limits))).message).toContain("ECONNREFUSED");
   });

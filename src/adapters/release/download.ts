@@ -41,9 +41,9 @@ export async function fetchText(
     timeoutMessage: `no complete answer within ${limits.stall / 1000} s`,
   };
   try {
-    return await sendRequest(request, async ({ statusCode, statusText, body }) => {
+    return await sendRequest(request, async ({ statusCode, body }) => {
       if (statusCode === 404) return undefined;
-      if (statusCode >= 300) throw unreachable(url, `it answered ${statusCode} ${statusText}`.trim());
+      if (statusCode >= 300) throw unreachable(url, `it answered ${statusCode}`);
       const chunks: Uint8Array[] = [];
       let bytes = 0;
       for await (const chunk of body as AsyncIterable<Uint8Array>) {
