@@ -22,7 +22,7 @@ import { smallDisk } from "../support/small-disk.js";
 
 const user = process.geteuid?.() ?? 0;
 const sh = (script: string) => {
-  const { status, stderr } = spawnSync("sh", ["-c", `u=${user}\numask 077\n${script}`], { encoding: "utf8" });
+  const { status, stderr } = spawnSync("sh", ["-c", `user_id=${user}\numask 077\n${script}`], { encoding: "utf8" });
   return { status, stderr };
 };
 const fine = { status: 0, stderr: "" };
@@ -176,6 +176,6 @@ test.runIf(user === 0)("removing data fails when the user may not read it", asyn
   ] as const)
     chmodSync(path, mode);
   const { script } = removePath({ do: "remove", path: place, data: true });
-  const { status } = spawnSync("sh", ["-c", `u=65534\n${script}`], { uid: 65534, gid: 65534 });
+  const { status } = spawnSync("sh", ["-c", `user_id=65534\n${script}`], { uid: 65534, gid: 65534 });
   expect([status, await readdir(place)]).toEqual([1, [".hidden", "member"]]);
 });

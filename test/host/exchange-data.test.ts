@@ -21,7 +21,7 @@ function exchanged(files: readonly string[], path = "data", command = exchange):
   symlinkSync(join(root, "data"), join(root, "link"));
   const paths = { path: join(root, path), staged: join(root, "staged"), aside: join(root, "aside") };
   const { script } = command(paths);
-  const { status } = spawnSync("sh", ["-c", `u=$(id -u); (${script}) && (${script})`]);
+  const { status } = spawnSync("sh", ["-c", `user_id=$(id -u); (${script}) && (${script})`]);
   const found = readdirSync(root, { recursive: true, encoding: "utf8" });
   return [status, found.filter((name) => /^(?!link).*\d$/.test(name)).sort()];
 }

@@ -23,7 +23,7 @@ const at = (name: string): string => join(trial.folder, name);
 const printing = (...programs: readonly string[]): string =>
   programs.map((program) => `${program}() { echo "${program} $*"; }`).join("\n");
 
-const asRoot = String.raw`u=0; umask 077
+const asRoot = String.raw`user_id=0; umask 077
 stat() { case $2 in %u*) command stat "$@" | sed 's/^[0-9]*/0/';; *) command stat "$@";; esac; }`;
 
 /** @returns the lines that the command prints when it takes itself for root, and all files for root's */
@@ -161,7 +161,7 @@ exit ${status}`;
 
   it("leaves nothing when the tool fails", async () => {
     const { script } = await unpack(3);
-    expect(spawnSync("sh", ["-c", `u=$(id -u)\n${script}`], { input: "snapshot" }).status).toBe(1);
+    expect(spawnSync("sh", ["-c", `user_id=$(id -u)\n${script}`], { input: "snapshot" }).status).toBe(1);
     expect(await contents()).toEqual(folders.map(() => []));
   });
 });

@@ -60,9 +60,9 @@ describe("an action that runs as root", () => {
   });
   afterEach(() => rm(base, { recursive: true, force: true }));
 
-  /** Sets u=0, so that the script applies the checks for root also when the tests run as another user. */
+  /** Sets user_id=0, so that the script applies the checks for root also when another user runs the tests. */
   const sh = (script: string, input = "") =>
-    spawnSync("sh", ["-c", `u=0\numask 077\n${script}`], { input, encoding: "utf8" });
+    spawnSync("sh", ["-c", `user_id=0\numask 077\n${script}`], { input, encoding: "utf8" });
   const run = async (action: HostAction) => {
     const [command] = commandsFor([action]);
     return sh(command?.script ?? "", Buffer.from((await command?.payload?.()) ?? []).toString());

@@ -16,10 +16,10 @@ describe("make-directory as root", () => {
   });
   afterEach(() => rm(folder, { recursive: true, force: true }));
 
-  /** Sets u=0, so that the script applies the checks for root also when the tests run as another user. */
+  /** Sets user_id=0, so that the script applies the checks for root also when another user runs the tests. */
   const make = (path: string) => {
     const { script } = makeDirectories([{ do: "make-directory", path, mode: "0755", ...me }]);
-    return spawnSync("sh", ["-c", `u=0\n${script}`], { encoding: "utf8" });
+    return spawnSync("sh", ["-c", `user_id=0\n${script}`], { encoding: "utf8" });
   };
   const modeOfVictim = async (): Promise<number> => (await stat(join(folder, "victim"))).mode & 0o777;
 

@@ -157,7 +157,7 @@ describe("an observation of this machine", () => {
         });
         const script = observeScript({ ...question(), data: at("home/etcd/data"), user: "nobody" }, "n");
         const env = { PATH: `${at("bin")}:${process.env["PATH"]}` };
-        const { stdout } = spawnSync("sh", ["-c", `u=1\n${script}`], { env, encoding: "utf8" });
+        const { stdout } = spawnSync("sh", ["-c", `user_id=1\n${script}`], { env, encoding: "utf8" });
         return stdout.slice(stdout.indexOf("@n closed")).includes(`\n${at("home")}\n`);
       };
       expect([await closedWith("."), await closedWith("+")]).toEqual([true, false]);

@@ -56,7 +56,7 @@ it.each([
   await mkdir(folder, { recursive: true });
   for (const path of [trial.folder, ...(before ? [trial.state, folder] : [])]) await chmod(path, 0o555);
   const root = process.geteuid?.() === 0;
-  const script = `u=$(id -u); ${lockScript(trial.state, holder("ann"), false)}`;
+  const script = `user_id=$(id -u); ${lockScript(trial.state, holder("ann"), false)}`;
   const { status, stderr } = spawnSync("sh", ["-c", script], { encoding: "utf8", ...(root && { uid: 65_534 }) });
   for (const path of [trial.folder, ...(before ? [trial.state, folder] : [])]) await chmod(path, 0o755);
   const answer = { status: status ?? -1, stdout: Buffer.alloc(0), stderr };

@@ -31,7 +31,7 @@ describe("SELinux labels", () => {
     for (const { script, payload } of commandsFor(actions)) {
       const input = Buffer.from((await payload?.()) ?? []);
       const env = { PATH: `${base}/bin:${process.env.PATH}`, LC_ALL: "C" };
-      const ran = spawnSync("sh", ["-c", `u=$(id -u)\numask 077\n${script}`], { input, env, encoding: "utf8" });
+      const ran = spawnSync("sh", ["-c", `user_id=$(id -u)\numask 077\n${script}`], { input, env, encoding: "utf8" });
       expect(ran).toMatchObject({ status: 0, stderr: "" });
     }
     const log = await readFile(join(base, "log"), "utf8").catch(() => "");

@@ -24,7 +24,7 @@ function receive(sent: string) {
     },
     false,
   );
-  const { status } = spawnSync("sh", ["-c", `u=${uid}\n${script}`], { input: sent });
+  const { status } = spawnSync("sh", ["-c", `user_id=${uid}\n${script}`], { input: sent });
   return { status, path: join(folder, "data.aside-staged/new/member/snap/db") };
 }
 

@@ -6,7 +6,7 @@
 # exactly the payload as its input. Input that it does not read is discarded, so that the next frame is read correctly.
 # When a frame fails, the rest of its chain is skipped, so frames can be sent without waiting for answers. A script ends
 # with `#` and the nonce: if a lost connection cuts it short, it does not run.
-# A script may use $u, the ID of the user it runs as, and $$, the process ID of the shell itself.
+# A script may use $user_id, the ID of the user it runs as, and $$, the process ID of the shell itself.
 #
 # This file passes through the login shell as one line: see `scriptLine` in ../shell-script.ts for what it must avoid.
 #
@@ -23,7 +23,7 @@ export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bi
 unset ENV BASH_ENV CDPATH
 cd / || exit 1
 # shellcheck disable=SC2034 # the scripts read it through lib/user.sh
-u=$(id -u)
+user_id=$(id -u)
 failed_chain=
 echo "$nonce 0" >&2
 echo "$nonce ready $$"

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# The user that a script runs as. The shell loop sets $u once, which saves each script a process.
+# The user that a script runs as. The shell loop sets $user_id once, which saves each script a process.
 
-user_id=${u:?}
+: "${user_id:?}"
 
 is_root() {
   [ "$user_id" = 0 ]
