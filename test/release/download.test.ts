@@ -6,6 +6,7 @@ import { downloadTo, fetchText, reach } from "../../src/adapters/release/downloa
 import { failure } from "./support/failure.js";
 import { freshFolder } from "./support/folders.js";
 import { openSite, serve, type Site } from "./support/site.js";
+import { unresponsivePort } from "./support/unresponsive-port.js";
 
 const body = randomBytes(300_000);
 const limits = { bytes: 1 << 20, stall: 10_000, attempts: 4 };
@@ -160,7 +161,9 @@ describe("the check whether a site is reachable", () => {
     const { base, close } = await openSite();
     await close();
     expect((await failure(() => reach(base))).message).toContain("ECONNREFUSED");
-    expect((await failure(() => reach("https://releases.invalid/x"))).code).toBe("E_RELEASE_UNREACHABLE");
-    expect((await failure(() => reach("https://192.0.2.1/x", 200))).code).toBe("E_RELEASE_UNREACHABLE");
+    // A label of this length is refused without a query to a name server.
+    expect((await failure(() => reach(`https://${"x".repeat(64)}.invalid/x`))).code).toBe("E_RELEASE_UNREACHABLE");
+    const port = await unresponsivePort();
+    expect((await failure(() => reach(`https://127.0.0.1:${port}/x`, 200))).message).toContain("no answer within 0.2 s");
   });
 });
