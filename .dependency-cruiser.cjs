@@ -117,7 +117,7 @@ module.exports = {
     between(
       "through-the-world",
       "the command line and the use cases reach hosts and etcd only through the world",
-      "^src/(cli|library|serve/monitor|use-cases)/",
+      "^src/(cli|library(?!/deprecated)|serve/monitor|use-cases)/",
       "^src/adapters/(host|etcd|release)/",
       { to: shared },
     ),

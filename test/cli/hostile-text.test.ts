@@ -73,13 +73,8 @@ describe("text with control characters", () => {
         readFileSync(join(folder, name), "utf8"),
       ),
     );
-    // The first two make their text printable themselves; the last two print files for other programs.
-    expect(writers.toSorted()).toEqual([
-      "cli/keys/output.ts",
-      "cli/program.ts",
-      "cli/session.ts",
-      "cli/verbs/export.ts",
-      "cli/verbs/state.ts",
-    ]);
+    const makingPrintable = ["cli/keys/output.ts", "cli/parser/tree.ts", "cli/session.ts"];
+    const printingForPrograms = ["cli/export-environment.ts", "cli/state/export.ts"];
+    expect(writers.toSorted()).toEqual([...makingPrintable, ...printingForPrograms].toSorted());
   });
 });

@@ -164,6 +164,8 @@ describe("the check whether a site is reachable", () => {
     // A label of this length is refused without a query to a name server.
     expect((await failure(() => reach(`https://${"x".repeat(64)}.invalid/x`))).code).toBe("E_RELEASE_UNREACHABLE");
     const port = await unresponsivePort();
-    expect((await failure(() => reach(`https://127.0.0.1:${port}/x`, 200))).message).toContain("no answer within 0.2 s");
+    expect((await failure(() => reach(`https://127.0.0.1:${port}/x`, 200))).message).toContain(
+      "no answer within 0.2 s",
+    );
   });
 });
