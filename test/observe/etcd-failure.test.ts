@@ -74,6 +74,11 @@ it("suggests a recovery for damaged data when there is no quorum of other member
   expect(found?.next).toBe("run `quorate recover`, which shows what can be saved before it changes anything");
 });
 
+it("names the recovery beside the rebuild, since the other members may be down", () => {
+  const found = failureIn([line("fatal", "x", { error: "invalid database" })], sampleSpec(), "b");
+  expect(found?.next).toMatch(/`quorate rebuild b`.*no quorum, run `quorate recover`$/);
+});
+
 it("finds no cause in warnings and unknown errors", () => {
   const log = [line("warn", "x", { error: "open /y: permission denied" }), line("fatal", "discovery failed")];
   expect(failureIn(log, sampleSpec(), "b")).toBeUndefined();

@@ -78,8 +78,8 @@ export function denied({ service }: Spec, member: MemberSpec, path: string): Etc
   };
 }
 
-/** Data can be replaced only when the other members are a quorum. */
+/** Data can be replaced only when the other members are a quorum. The file shows only whether they could be one. */
 const replaceData = ({ members }: Spec, { name }: MemberSpec): string =>
   members.length > quorumOf(members.length)
-    ? `run \`quorate rebuild ${name}\`, which replaces its data with a copy from the other members`
+    ? `run \`quorate rebuild ${name}\`, which copies the data of the others; if they have no quorum, run \`quorate recover\``
     : "run `quorate recover`, which shows what can be saved before it changes anything";
