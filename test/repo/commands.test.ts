@@ -88,7 +88,8 @@ describe("the check", () => {
 });
 
 test("the parser accepts every command in the READMEs, the docs and the runbook", async () => {
-  expect(await refusedIn(trackedFiles("*.md"), commandsInPage)).toEqual([]);
+  // The changelog also quotes commands that were wrong.
+  expect(await refusedIn(trackedFiles("*.md", ":!CHANGELOG.md"), commandsInPage)).toEqual([]);
 });
 
 test("the parser accepts every command in alerts, advice, errors and examples", async () => {
