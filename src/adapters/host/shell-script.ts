@@ -28,9 +28,14 @@ export function shellScript(file: string, args: readonly Argument[] = []): strin
   return `${["set --", ...words].join(" ")}\n${scriptText(file)}`;
 }
 
+/** A wait observes many times per second, with the same scripts. */
+const texts = new Map<string, string>();
+
 /** The text of a script without comment lines. Each file that it includes, directly or not, appears once. */
 export function scriptText(file: string): string {
-  return linesOf(file, new Set()).join("\n");
+  const text = texts.get(file) ?? linesOf(file, new Set()).join("\n");
+  texts.set(file, text);
+  return text;
 }
 
 /**
