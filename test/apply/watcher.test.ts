@@ -129,15 +129,16 @@ describe("a watcher", () => {
     expect(member("b").connected).toBe("no");
   });
 
-  it.each(["systemd", "process"] as const)("waits for new connections at the end only on hosts: %s", async (kind) => {
+  it.each(["ssh", "local"] as const)("waits for new connections at the end only on hosts: %s", async (kind) => {
     const session = world.session();
     const surveyed = await survey(world.spec, session);
-    const spec = { ...world.spec, service: { ...world.spec.service, kind } };
+    const members = world.spec.members.map((one) => (kind === "local" ? { ...one, host: { kind } } : one));
+    const spec = { ...world.spec, members };
     watcher = new Watcher({ ...surveyed, spec, world: session });
     await startAfter(["b", "c"]);
     const { b } = watcher.proven(surveyed.observation.etcd);
-    expect(b?.state === "serving" && b.links?.every(({ active }) => active)).toBe(kind === "process");
-    expect(watcher.awaitsProof()).toBe(kind === "systemd");
+    expect(b?.state === "serving" && b.links?.every(({ active }) => active)).toBe(kind === "local");
+    expect(watcher.awaitsProof()).toBe(kind === "ssh");
   });
 
   it("does not keep the connections of another member at the same address", async () => {
