@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Files that take a minute or more on an idle machine, the slowest first. */
 const long = [
-  ...["scenarios/faults", "proof/proof", "properties/small-worlds"],
+  ...["scenarios/killed", "scenarios/lost-host", "scenarios/faults", "proof/proof", "properties/small-worlds"],
   ...[
     "package/install",
     "recovery/quorum.e2e",
