@@ -25,7 +25,9 @@ export function sshVault(spec: SshVaultSpec): VaultAdapter {
     // sshd allows ten commands at once: the connection's own, six for the catalogue, and these of a merge.
     concurrency: 3,
     async create(name, content, signal) {
-      const [temporary, folder, hash] = [temporaryName(at(name)), dirname(at(name)), createHash("sha256")];
+      const temporary = temporaryName(at(name));
+      const folder = dirname(at(name));
+      const hash = createHash("sha256");
       async function* hashed(): AsyncGenerator<Uint8Array> {
         for await (const chunk of content) {
           hash.update(chunk);
