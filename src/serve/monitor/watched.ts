@@ -159,6 +159,11 @@ export class Watched {
     if (this.ownsMemory) await this.#store("the state", () => writeMemory(this.#memoryPath, this.memory));
   }
 
+  /** Waits for the files that are being written. */
+  finishSaving(): Promise<void> {
+    return this.#saving(async () => undefined);
+  }
+
   /** Never rejects: a full disk must not prevent a notification. */
   async #store(what: string, write: () => Promise<void>): Promise<void> {
     await this.#saving(write).catch((error: unknown) =>
@@ -174,10 +179,15 @@ export class Watched {
     this.#closing.abort();
     // The lease is renewed until the run has ended.
     await Promise.all([this.busy?.ended, this.archiver.stop()]);
+    // A process on standby takes over as soon as the connections close, and must then find what was sent.
+    await Promise.all(["alerts", ...this.shared.channels.map(({ key }) => key)].map((name) => this.#stop(name)));
     await Promise.all([...[...this.loops.values()].map((loop) => loop.stop()), this.kept.close()]);
     await this.save();
-    // Waits for a file that is still being written.
-    await this.#saving(async () => undefined);
+    await this.finishSaving();
+  }
+
+  async #stop(loop: string): Promise<void> {
+    await this.loops.get(loop)?.stop();
   }
 
   /** For a cluster whose file is gone. */

@@ -39,7 +39,10 @@ export async function raiseAlerts(watched: Watched): Promise<void> {
 /** Sends in order. @throws Error at the first notification that is not accepted, which stays in the outbox */
 export async function deliver(watched: Watched, channel: Channel): Promise<void> {
   if (!watched.ownsMemory) return;
-  for (const entry of watched.memory.outbox.filter((one) => one.channel === channel.key)) {
+  const waiting = watched.memory.outbox.filter((one) => one.channel === channel.key);
+  // After a crash, the end of an alert is reported only if its start was stored.
+  await watched.finishSaving();
+  for (const entry of waiting) {
     if (watched.signal.aborted) return;
     await channel.send(entry.notification).catch((cause: unknown) => {
       throw new Error(`${channel.name} did not accept a notification, which will be sent again: ${messageOf(cause)}`, {

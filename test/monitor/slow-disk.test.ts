@@ -1,0 +1,78 @@
+/** The monitor's state on a disk that takes longer to write than the loops pause. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { Memory } from "../../src/serve/monitor/memory.js";
+import type { FakeWorld } from "../fake/fake-world.js";
+import { startReceiver, type Receiver } from "./receiver.js";
+import { Simulated } from "./simulated.js";
+import { eventually, startMonitor, type Started } from "./started.js";
+
+/** Writes of a state for which `holds` is true wait until it is false. */
+const disk = vi.hoisted(() => ({ holds: (_: Memory): boolean => false, held: 0 }));
+
+vi.mock(import("../../src/serve/monitor/memory.js"), async (original) => {
+  const real = await original();
+  async function writeMemory(path: string, memory: Memory): Promise<void> {
+    const copy = structuredClone(memory);
+    while (disk.holds(copy)) {
+      disk.held += 1;
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    }
+    await real.writeMemory(path, copy);
+  }
+  return { ...real, writeMemory };
+});
+
+let site: Simulated;
+let world: FakeWorld;
+let receiver: Receiver;
+let monitor: Started;
+
+function stored(): Memory {
+  const folder = join(site.folder, ".serve/clusters");
+  const name = readdirSync(folder).find((one) => /^\w+\.json$/.test(one))!;
+  return JSON.parse(readFileSync(join(folder, name), "utf8")) as Memory;
+}
+
+beforeEach(async () => {
+  site = new Simulated(mkdtempSync(join(tmpdir(), "quorate-monitor-")));
+  [world, receiver] = await Promise.all([site.add("one"), startReceiver()]);
+  monitor = await startMonitor(site.folder, site.open, {
+    clusters: ["."],
+    pace: { api: "100ms", standby: "200ms" },
+    notify: { webhooks: [receiver.url], after: "100ms" },
+  });
+  await eventually(monitor.state).toMatchObject({ health: "healthy", duty: { role: "active" } });
+  disk.held = 0;
+});
+afterEach(async () => {
+  disk.holds = () => false;
+  await monitor.close();
+  receiver.close();
+  rmSync(site.folder, { recursive: true });
+});
+
+test("a notification is not sent before it is stored", async () => {
+  disk.holds = ({ outbox }) => outbox.length > 0;
+  world.machine("b").powerOff();
+  await eventually(() => disk.held).toBeGreaterThan(0);
+  await monitor.observeMore();
+  expect(receiver.accepted).toEqual([]);
+  disk.holds = () => false;
+  await eventually(() => receiver.about("member-down")).toEqual(["firing b"]);
+});
+
+test("the lease is kept until the state says what was sent", async () => {
+  disk.holds = ({ reported, outbox }) => outbox.length < reported.length;
+  world.machine("b").powerOff();
+  await eventually(() => disk.held).toBeGreaterThan(0);
+  const closed = monitor.close();
+  const { held } = disk;
+  await eventually(() => disk.held).toBeGreaterThan(held + 5);
+  expect(site.unclosed).toBe(1);
+  disk.holds = () => false;
+  await closed;
+  expect(stored().outbox.length).toBeLessThan(stored().reported.length);
+});
