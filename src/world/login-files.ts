@@ -1,16 +1,31 @@
 /** The login of a connection without a cluster file. Its files are read at each use, so renewed ones take effect. */
+import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
 import { certificatesIn } from "../adapters/pki/pem.js";
 import { plainKey, readKeyFile, readTlsFile } from "../adapters/pki/key-file.js";
 import { certificatesOnly } from "../adapters/pki/supplied-pem.js";
 import { QuorateError } from "../base/errors/errors.js";
-import type { Login } from "../cluster-file/connection.js";
+import type { Login } from "../cluster-file/login.js";
 import type { ClientPem, ClientTrust } from "./world.js";
 
 /** Its methods throw QuorateError E_TLS_FILE, E_PEM, E_KEY_ENCRYPTED, E_KEY_MISMATCH. */
 export function openLoginFiles(login: Login | undefined): ClientTrust {
   return {
     trusted: async () => (login?.ca === undefined ? undefined : readCertificates(login.ca)),
-    storedClient: async () => login && readLogin(login),
+    storedClient: async () => (login?.ca === undefined && login?.cert === undefined ? undefined : readLogin(login)),
+  };
+}
+
+/** What `openCluster` needs for a login. @param trust has the PEM texts, from the login's files or from the records */
+export function clusterOptionsOf(
+  login: Login | undefined,
+  trust: Pick<ClientTrust, "storedClient">,
+): Pick<ClusterOptions, "tls" | "userLogin"> {
+  return {
+    async tls() {
+      const pem = await trust.storedClient();
+      return login?.insecureSkipTlsVerify === true ? { ...pem, insecureSkipTlsVerify: true } : pem;
+    },
+    userLogin: login?.user,
   };
 }
 

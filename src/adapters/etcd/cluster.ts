@@ -43,6 +43,8 @@ export interface Member {
    */
   proveQuorum(deadline: number): Promise<{ tookMilliseconds: number }>;
   status(deadline: number): Promise<MemberStatus>;
+  /** undefined when they cannot be read, as behind a proxy that forwards only gRPC. Never throws. */
+  metrics?(deadline: number): Promise<MemberMetrics | undefined>;
   memberList(deadline: number, linearizable?: boolean): Promise<MemberListing>;
   alarms(deadline: number): Promise<readonly Alarm[]>;
   moveLeader(toMemberId: string, deadline: number): Promise<void>;
@@ -135,13 +137,15 @@ export interface MemberStatus {
   readonly memberId: string;
   readonly version: string;
   readonly dbSize: bigint;
+  /** 3.4+; 0n when the server does not report it. `completeStatus` has it for more versions. */
   readonly dbSizeInUse: bigint;
-  /** 3.6+; 0n when the server does not report it. */
+  /** 3.6+; 0n when the server does not report it, negative without a quota. `completeStatus` has it for more. */
   readonly dbSizeQuota: bigint;
   /** "0" when the member knows no leader. */
   readonly leaderId: string;
   readonly raftTerm: bigint;
   readonly raftIndex: bigint;
+  /** 3.4+; 0n when the server does not report it. */
   readonly raftAppliedIndex: bigint;
   readonly revision: bigint;
   readonly isLearner: boolean;
@@ -151,6 +155,15 @@ export interface MemberStatus {
   readonly downgradeTarget: string;
   /** Time from the request to the response, without connecting. */
   readonly tookMilliseconds: number;
+}
+
+/** What a member reports at /metrics. undefined: this version does not report it. */
+export interface MemberMetrics {
+  /** The quota that the process runs with, in bytes; negative when it has none. */
+  readonly quotaBytes: bigint | undefined;
+  readonly dbSizeInUse: bigint | undefined;
+  /** Every finite sample, by its name and labels as etcd prints them, such as `etcd_server_has_leader`. */
+  readonly values: ReadonlyMap<string, number>;
 }
 
 export interface MemberListing {
@@ -198,6 +211,20 @@ export function asEtcdError(error: unknown): EtcdError {
 
 /** Finds the local socket that forwards to an address, or another IP address to dial; undefined: dial it as it is. */
 export type Through = (address: { readonly host: string; readonly port: number }) => Promise<string | undefined>;
+
+/**
+ * Fills in from the member's metrics what its status lacks: the quota before 3.6, and the size in use before 3.4. What
+ * the metrics lack too stays 0n, which means unknown. Never throws.
+ */
+export async function completeStatus(member: Member, status: MemberStatus, deadline: number): Promise<MemberStatus> {
+  if (status.dbSizeQuota !== 0n && status.dbSizeInUse !== 0n) return status;
+  const metrics = await member.metrics?.(deadline).catch(ifEtcdFails(undefined));
+  return {
+    ...status,
+    dbSizeQuota: status.dbSizeQuota === 0n ? (metrics?.quotaBytes ?? 0n) : status.dbSizeQuota,
+    dbSizeInUse: status.dbSizeInUse === 0n ? (metrics?.dbSizeInUse ?? 0n) : status.dbSizeInUse,
+  };
+}
 
 /** HashKV up to a revision, also when that is both the newest and the compacted one, as after a restore. */
 export const hashAt = (member: Member, revision: bigint, deadline: number): Promise<KvHash> =>

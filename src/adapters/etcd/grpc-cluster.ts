@@ -3,11 +3,12 @@ import type { Cluster, Member } from "./cluster.js";
 import { memberAuth } from "./member-auth.js";
 import { memberChanges } from "./member-changes.js";
 import { memberState } from "./member-state.js";
+import { metricsIn, readMetricsText } from "./metrics.js";
 import { peerLinks } from "./peer-links.js";
 import { openPeerProbe } from "./peer-probe.js";
 import { Connection, type ConnectionOptions } from "./transport/connection.js";
 
-export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through"> {
+export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "userLogin" | "timeouts"> {
   /** Certificate and CA for peer listeners; `tls` unless set. */
   readonly probe?: ConnectionOptions["tls"];
 }
@@ -36,6 +37,10 @@ export function openCluster(options: ClusterOptions): Cluster {
 const memberOf = (connection: Connection, options: ClusterOptions): Member => ({
   ...memberState(connection),
   ...memberChanges(connection),
+  async metrics(deadline) {
+    const text = await readMetricsText(connection.address.url, options, deadline);
+    return text === undefined ? undefined : metricsIn(text);
+  },
   auth: memberAuth(connection),
   keys: async () => (await import("./keys/client.js")).keyClient(connection),
   v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(connection.address.url, options, deadline),

@@ -1,8 +1,7 @@
 /** Reads a member's peer connections from its metrics, which its client port serves to any client certificate. */
-import { within } from "../../base/time/within.js";
 import type { PeerLink } from "./cluster.js";
+import { readMetricsText } from "./metrics.js";
 import type { ConnectionOptions } from "./transport/connection.js";
-import { httpGet } from "./transport/http-get.js";
 
 /**
  * Reads the gauge etcd_network_active_peers and the counter etcd_network_disconnected_peers_total
@@ -11,13 +10,13 @@ import { httpGet } from "./transport/http-get.js";
  * to fail, an active peer does not prove that this member can reach it.
  * @returns undefined when the metrics cannot be read within `deadline` milliseconds. Never throws.
  */
-export function peerLinks(
+export async function peerLinks(
   clientUrl: string,
   options: Pick<ConnectionOptions, "tls" | "through">,
   deadline: number,
 ): Promise<readonly PeerLink[] | undefined> {
-  const links = httpGet(clientUrl, "/metrics", options, deadline).then(linksIn, () => undefined);
-  return within(deadline, links, undefined);
+  const text = await readMetricsText(clientUrl, options, deadline);
+  return text === undefined ? undefined : linksIn(text);
 }
 
 /** @param text metrics in Prometheus' text format */

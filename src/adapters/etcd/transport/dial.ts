@@ -9,6 +9,8 @@ export interface TlsMaterial {
   readonly ca?: string | undefined;
   readonly cert?: string | undefined;
   readonly key?: string | undefined;
+  /** Accept any certificate of the server. */
+  readonly insecureSkipTlsVerify?: boolean | undefined;
 }
 
 /**
@@ -28,7 +30,9 @@ export function dial(
     ? // servername stays unset: Node derives it from a host name and checks IP SANs for an IP, and newer Node
       // refuses an IP there.
       connectTls({
-        ...{ ...target, secureContext: contextOf(material) },
+        ...target,
+        secureContext: contextOf(material),
+        ...(material?.insecureSkipTlsVerify === true && { rejectUnauthorized: false }),
         ALPNProtocols: [protocol],
         checkServerIdentity: (_dialled, certificate) => checkIdentity(host, certificate),
       })

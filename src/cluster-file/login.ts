@@ -1,0 +1,24 @@
+/** How a client proves who it is to etcd, and which servers it trusts. The fields have the meaning of etcdctl's flags. */
+
+/** The files are absolute paths of PEM files. They are used for https:// endpoints only. */
+export interface Login {
+  /** `--cacert`. Absent: the system's CAs are trusted. */
+  readonly ca?: string | undefined;
+  /** `--cert` and `--key`: both or neither. */
+  readonly cert?: string | undefined;
+  readonly key?: string | undefined;
+  /** `--insecure-skip-tls-verify`: any certificate of a server is accepted. */
+  readonly insecureSkipTlsVerify?: boolean | undefined;
+  /** `--user` and `--password`. They work without TLS too, and win over the name in a client certificate. */
+  readonly user?: UserLogin | undefined;
+}
+
+export interface UserLogin {
+  readonly name: string;
+  readonly password: Password;
+}
+
+/** A `Secret`, so that printing a login does not show it. */
+export interface Password {
+  reveal(): string;
+}
