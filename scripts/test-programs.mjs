@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fetchLists, install, isDebian, isHere, missingPackages } from "./apt.mjs";
 import { project } from "./ready.mjs";
 import { hasClients, installClients } from "./test-clients.mjs";
+import { hasOldEtcd, installOldEtcd } from "./test-old-etcd.mjs";
 import { buildS3Server, s3Server } from "./test-s3.mjs";
 
 const programs = JSON.parse(readFileSync(join(project, "test", "support", "programs.json"), "utf8"));
@@ -18,6 +19,7 @@ export function installPrograms() {
   const packages = missingPackages(programs);
   if (packages.length > 0 && isDebian() && process.getuid() === 0 && fetchLists()) install(packages);
   installClients();
+  installOldEtcd();
   if (process.env.QUORATE_SAMPLE === "all") buildS3Server();
 }
 
@@ -34,6 +36,7 @@ export function filesLacking(tier, has = isHere) {
       if (text.includes("startS3Server()") && !existsSync(s3Server)) return [{ file, command: "npm run build:s3" }];
       if (text.includes("buildReleases()") && isShallow()) return [{ file, command: "git fetch --unshallow" }];
       if (text.includes("needClients()") && !hasClients()) return [{ file, command: "node scripts/test-clients.mjs" }];
+      if (text.includes("needOldEtcd()") && !hasOldEtcd()) return [{ file, command: "node scripts/test-old-etcd.mjs" }];
       const asked = text.matchAll(/\bneedProgram\("([\w-]+)"\)/g);
       const packages = [...new Set([...asked].flatMap(([, name]) => (has(name) ? [] : [programs[name]])))];
       return packages.length === 0 ? [] : [{ file, command: `apt-get install ${packages.join(" ")}` }];

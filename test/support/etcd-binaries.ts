@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { homedir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -21,8 +22,11 @@ export function testRoots(): string[] {
   return [...(configured === undefined ? [] : [configured]), projectCache];
 }
 
+/** Where scripts/test-old-etcd.mjs installs etcd 3.1 to 3.3. */
+const oldEtcdRoot = join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "quorate-tests", "old-etcd");
+
 function folderOf(version: string): string | undefined {
-  return testRoots()
+  return [...testRoots(), oldEtcdRoot]
     .flatMap((root) => [join(root, version), join(root, version, "usr", "bin")])
     .find((folder) => existsSync(join(folder, "etcd")));
 }

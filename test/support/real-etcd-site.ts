@@ -5,6 +5,7 @@ import { RealMember } from "./real-member.js";
 import type { PemPair } from "./test-certificates.js";
 
 export interface Site {
+  readonly version: string;
   readonly binaries: string;
   readonly folder: string;
   readonly token: string;
@@ -56,8 +57,7 @@ export function memberAt(site: Site, place: Place, initialCluster: string, state
       `--initial-cluster=${initialCluster}`,
       `--initial-cluster-token=${site.token}`,
       `--initial-cluster-state=${state}`,
-      "--logger=zap",
-      "--log-outputs=stderr",
+      ...(/^3\.[123]\./.test(site.version) ? [] : ["--logger=zap", "--log-outputs=stderr"]),
       ...tlsArguments(site),
       ...site.args,
     ],

@@ -64,7 +64,7 @@ export async function realEtcd(options: RealEtcdOptions): Promise<RealEtcd> {
   const authority = tls ? testAuthority(folder) : undefined;
   const client = authority?.issue("client");
   const pair = authority && { caFile: authority.caFile, pair: authority.issue("member") };
-  const site: Site = { binaries, folder, token, host, tls: pair, args, env };
+  const site: Site = { version, binaries, folder, token, host, tls: pair, args, env };
   const ports = await freePorts(2 * size);
   const places = Array.from({ length: size }, (_, index) => ({
     name: `m${index + 1}`,
