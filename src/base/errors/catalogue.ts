@@ -223,6 +223,7 @@ export const catalogue = define({
   E_RESTORE_USED: { title: "clients may have used the restored cluster", next: "restart these clients after the restore is undone" },
   E_OLD_MEMBER: { title: "a member of the old cluster cannot be stopped", next: "stop that etcd, and run the same command again" },
   E_RESTORE_SOURCE: { title: "the snapshot cannot be restored into this cluster", next: "choose another backup or snapshot" },
+  E_SNAPSHOT_FILE: { title: "a snapshot file cannot be read", next: "copy the file again from where it was saved, or name another one" },
   E_DEFRAGMENT: { title: "a member was not defragmented", next: "see `quorate status`, and run the same command again" },
   E_DEFRAGMENT_UNSAFE: { title: "defragmenting now can damage data with this version of etcd", next: "upgrade to a newer patch first, or wait until the member has caught up" },
   E_EXPORT: { title: "exported files cannot be written", next: "give another folder with --out" },

@@ -1,0 +1,57 @@
+/** The subcommands of `quorate backup` that read a backup. */
+import type { Command } from "commander";
+import { declareMoment } from "../moment-options.js";
+import { declareVault } from "../vault-options.js";
+import { examples, loading, notes, type Subcommand } from "../verb.js";
+
+function declareSource(command: Command): void {
+  command.option("--from <backup>", "a name, a number, proven, living, or latest (default)");
+  declareVault(declareMoment(command));
+}
+
+export const verify: Subcommand = {
+  summary: "prove a backup in a throw-away etcd",
+  declare(command) {
+    declareVault(command.argument("[backup]", "a name, a number, proven, or latest (default)"));
+    examples(command, [["quorate backup verify 12", "prove backup number 12 again"]]);
+  },
+  run: loading(() => import("../backup/verify.js")),
+};
+
+export const ls: Subcommand = {
+  summary: "list the keys of a backup",
+  declare(command) {
+    declareSource(command.argument("[prefix]", "only the keys that begin with this"));
+    examples(command, [
+      ["quorate backup ls /registry", "keys of the latest backup"],
+      ["quorate backup ls --revision 500", "from the archive"],
+    ]);
+  },
+  run: loading(() => import("./ls.js")),
+};
+
+export const cat: Subcommand = {
+  summary: "print the value of one key in a backup",
+  declare(command) {
+    declareSource(command.argument("<key>", "as `backup ls` prints it"));
+    examples(command, [["quorate backup cat /a --from 12", "from backup number 12"]]);
+  },
+  run: loading(() => import("./cat.js")),
+};
+
+export const diff: Subcommand = {
+  summary: "compare two backups, or one with the cluster",
+  declare(command) {
+    command
+      .argument("[from]", "BACKUP, @REVISION or @TIME; default: latest")
+      .argument("[to]", "the same, or living (default)")
+      .option("--prefix <prefix>", "only the keys that begin with this");
+    declareVault(command);
+    examples(command, [
+      ["quorate backup diff 12 living", "what has changed since backup 12"],
+      ["quorate backup diff @500 @600", "between two revisions, or times"],
+    ]);
+    notes(command, "Exit codes: 0 no key differs, 2 keys differ.");
+  },
+  run: loading(() => import("./diff.js")),
+};
