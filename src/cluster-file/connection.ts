@@ -1,5 +1,12 @@
 /** All that is needed to talk to a cluster: endpoints and a login. */
+import { adviceWord } from "../base/errors/advice.js";
+import type { BackupSpec } from "./backup-spec.js";
+import type { Login } from "./login.js";
+import type { MaintenanceSpec } from "./maintenance.js";
+import type { ReleaseSpec } from "./release-spec.js";
 import type { Spec } from "./spec.js";
+
+export type { Login };
 
 /**
  * A `Spec` is one by its shape, so a changed copy of a spec never has stale endpoints. `connectionTo` makes one without
@@ -13,6 +20,26 @@ export interface Connection {
   readonly former?: readonly MemberEndpoint[];
   /** Absent: no client certificate, and the system's CAs. A spec has none: its login is in the operator's records. */
   readonly login?: Login | undefined;
+  readonly timeouts?: ConnectionTimeouts | undefined;
+  /** These three are known only from a file. */
+  readonly backup?: BackupSpec | undefined;
+  readonly maintenance?: MaintenanceSpec | undefined;
+  readonly release?: ReleaseSpec | undefined;
+  /** Absolute path of the file that the connection is from, if any. */
+  readonly file?: string | undefined;
+  /** Absolute folder for records that a connection file names. Absent: the user's state folder, by cluster ID. */
+  readonly records?: string | undefined;
+  /** The words that select this connection on a command line. They contain no secret. A spec has none. */
+  readonly words?: readonly string[] | undefined;
+}
+
+/** etcdctl's `--dial-timeout`, `--command-timeout`, `--keepalive-time` and `--keepalive-timeout`. */
+export interface ConnectionTimeouts {
+  readonly dialMs?: number | undefined;
+  /** For short requests, such as a status. Transfers and defragmentation have limits of their own. */
+  readonly commandMs?: number | undefined;
+  readonly keepaliveMs?: number | undefined;
+  readonly keepaliveAnswerMs?: number | undefined;
 }
 
 /** Where one member is asked. */
@@ -24,15 +51,6 @@ export interface MemberEndpoint {
   readonly peer?: { readonly url: string };
 }
 
-/** Absolute paths of PEM files, as for etcdctl. They are used for https:// endpoints only. */
-export interface Login {
-  /** Absent: the system's CAs are trusted. */
-  readonly ca?: string | undefined;
-  /** The client certificate and its key: both or neither. */
-  readonly cert?: string | undefined;
-  readonly key?: string | undefined;
-}
-
 const isSpec = (connection: Connection): connection is Spec => "stateDir" in connection;
 
 /** For work that can say more with a cluster file. @returns undefined when the connection is not from one */
@@ -40,3 +58,7 @@ export const specBehind = (connection: Connection): Spec | undefined => (isSpec(
 
 /** Whether the members can be asked only with a client certificate from the operator's records. */
 export const needsRecordedClient = (connection: Connection): boolean => specBehind(connection)?.tls !== undefined;
+
+/** What an advised command must repeat to reach the same cluster: "", or flags that begin with a space. */
+export const connectionFlags = ({ words = [] }: Pick<Connection, "words">): string =>
+  words.map((word) => ` ${adviceWord(word)}`).join("");

@@ -1,9 +1,10 @@
 /** What every job gets: the cluster file, and the outside things, which are open only while the job needs them. */
+import type { Connection } from "../cluster-file/connection.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { StoreOptions } from "../data/backup/store.js";
 import type { QuorateError } from "../base/errors/errors.js";
 import type { ClusterApi, OpenOptions } from "../world/open.js";
-import type { BackupWorld, World } from "../world/world.js";
+import type { BackupWorld, ConnectedWorld, World } from "../world/world.js";
 
 /** What all calls on one cluster share. */
 export interface ClusterOptions extends Pick<
@@ -35,7 +36,14 @@ export interface Context {
   readonly cwd: string;
   readonly command: string;
   readonly options: ClusterOptions;
-  /** The file is read once. @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file */
+  /**
+   * The spec of a cluster file, or else the connection from flags, variables or a connection file. It is read once.
+   * @throws QuorateError E_NO_FILE, E_USAGE; QuorateErrors with every problem of the file
+   */
+  readConnection(): Promise<Connection>;
+  /** Call `work` with the members' API, the vaults and the records. No certificate is issued. */
+  inConnection<T>(work: (connection: Connection, world: ConnectedWorld) => Promise<T>): Promise<T>;
+  /** Like `readConnection`, for work that needs hosts: without a cluster file it throws, as `inWorld` and `inApi` do. */
   readSpec(how?: { readonly warn: boolean }): Promise<Spec>;
   /** The text of the cluster file, for the journal; undefined when it cannot be read. */
   readText(): Promise<string | undefined>;

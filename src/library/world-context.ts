@@ -1,9 +1,12 @@
 /** The context of a caller that has read the cluster file and opened a world itself, as `serve` has. */
 import { dirname } from "node:path";
 import { invariant } from "../base/errors/errors.js";
+import type { Connection } from "../cluster-file/connection.js";
 import type { Spec } from "../cluster-file/spec.js";
-import type { World } from "../world/world.js";
+import { connectedWorld } from "../world/connected.js";
+import type { ConnectedWorld, World } from "../world/world.js";
 import type { Context } from "./context.js";
+import { needsHosts } from "./needs-hosts.js";
 
 /**
  * The world stays open. Jobs that need a world of another kind, such as one behind the fence, cannot use this context.
@@ -19,6 +22,8 @@ export function worldContext(
     cwd: dirname(spec.file),
     command: run.command,
     options: {},
+    readConnection: async () => spec,
+    inConnection: (work) => work(spec, connectedWorld(spec, world)),
     readSpec: async () => spec,
     readText: async () => run.text,
     inWorld(needs, work) {
@@ -28,5 +33,27 @@ export function worldContext(
     },
     inApi: (work) => work(spec, world),
     inVaults: (work) => work(world, spec),
+  };
+}
+
+/** The same for a connection without a cluster file, and a world from `openConnection`. */
+export function connectionContext(
+  connection: Connection,
+  world: ConnectedWorld,
+  run: { readonly command: string; readonly text?: string },
+): Context {
+  const refuse = (): Promise<never> => Promise.reject(needsHosts(connection.file));
+  return {
+    file: connection.file ?? "",
+    cwd: connection.file === undefined ? process.cwd() : dirname(connection.file),
+    command: run.command,
+    options: {},
+    readConnection: async () => connection,
+    inConnection: (work) => work(connection, world),
+    readSpec: refuse,
+    readText: async () => run.text,
+    inWorld: refuse,
+    inApi: refuse,
+    inVaults: (work) => work(world, undefined),
   };
 }

@@ -1,6 +1,8 @@
 /** The composition root: the only file that names real adapters. Modules that load slowly are loaded at first use. */
 import { setTimeout as pause } from "node:timers/promises";
 import { openLedger } from "../adapters/records/folder-ledger.js";
+import { openSeenClusters } from "../adapters/records/seen-clusters.js";
+import { clusterFolder } from "../base/files/user-state-folder.js";
 import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
 import { openCluster } from "../adapters/etcd/grpc-cluster.js";
 import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
@@ -18,7 +20,8 @@ import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from ".
 import type { Clock } from "../base/time/clock.js";
 import type { Store, StoreOptions } from "../data/backup/store.js";
 import { usualRelease } from "../cluster-file/resolve/resolve.js";
-import type { BackupWorld, ConnectionWorld, World } from "./world.js";
+import { clusterIdOf } from "./cluster-id.js";
+import type { BackupWorld, ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
 
@@ -43,6 +46,8 @@ export interface OpenOptions {
   readonly notice?: (line: string) => void;
   /** Other vaults or keys for backups than those of the cluster file. */
   readonly backup?: StoreOptions;
+  /** Has the place of the user's state folder. Default: the variables of this process. */
+  readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
 /** Milliseconds after which the requests to the hosts have been sent: loading the X.509 library would delay them. */
@@ -69,6 +74,33 @@ export async function openClusterApi(connection: Connection): Promise<Connection
   if (spec === undefined) return openEndpoints(connection);
   const ledger = openLedger(spec.stateDir);
   return { ...(await clusterApi(spec, await ledger.knownMembers(), {}, "storedClient")), ledger };
+}
+
+/**
+ * Open the members' API as `openClusterApi` does, and the vaults.
+ * @throws QuorateError as `openClusterApi`
+ */
+export async function openConnection(
+  connection: Connection,
+  options: Pick<OpenOptions, "backup" | "env"> = {},
+): Promise<ConnectedWorld & Pick<World, "close">> {
+  const spec = specBehind(connection);
+  const api = await openClusterApi(connection);
+  const { env = process.env } = options;
+  let id: string | undefined;
+  const clusterId = async (): Promise<string> =>
+    (id ??= await clusterIdOf(connection, api.cluster, spec ? undefined : openSeenClusters(env)));
+  const vaults = openBackups(options.backup ?? {}, spec);
+  return {
+    ...vaults,
+    ...api,
+    clusterId,
+    recordsFolder: async () => spec?.stateDir ?? connection.records ?? clusterFolder(env, await clusterId()),
+    async close() {
+      await vaults.close();
+      await api.close();
+    },
+  };
 }
 
 async function openEndpoints({ login }: Connection): Promise<ConnectionApi> {

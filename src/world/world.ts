@@ -23,6 +23,21 @@ export interface ConnectionWorld extends Pick<World, "cluster" | "through" | "cl
   ledger?: Pick<Ledger, "knownMembers">;
 }
 
+/** What a job gets with a connection, whether that is from a cluster file or not. */
+export interface ConnectedWorld extends ConnectionWorld, BackupWorld {
+  /**
+   * The ID that the endpoints report. When none answers, it is the one that was last seen there.
+   * @throws QuorateError E_NOT_SERVING when it is unknown; E_USAGE for endpoints of several clusters
+   */
+  clusterId(): Promise<string>;
+  /**
+   * The folder for records and the signing key: that of the file, or else the one for the cluster's ID in the user's
+   * state folder. It may not exist yet.
+   * @throws QuorateError as `clusterId`
+   */
+  recordsFolder(): Promise<string>;
+}
+
 /** What a client has of an authority. It issues nothing. The members' certificates need the operator's records. */
 export interface ClientTrust extends Pick<Authority, "trusted">, Partial<Pick<Authority, "stored">> {
   /** undefined when there is neither a CA nor a client certificate. */

@@ -1,12 +1,14 @@
 /** `quorate hash-check`: compare the members' data. */
 import { hashCheck } from "../../library/inspect/health.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
+import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
 export const verb: Verb = {
   declare(command) {
+    declareConnection(command);
     examples(command, [
       ["quorate hash-check", "hash every member's keys at one revision, and name the member that differs"],
       ["quorate hash-check --json", "the same as data"],
@@ -14,10 +16,10 @@ export const verb: Verb = {
     notes(command, "Exit codes: 0 all members have the same data, 3 they differ, 1 not all members could be compared.");
   },
 
-  async run(session) {
-    const context = contextOf(session);
+  async run(session, _args, options: ConnectionFlags) {
+    const context = contextOf(session, options);
     const compared = await hashCheck(context);
-    session.answer(hashJson((await context.readSpec()).name, compared));
+    session.answer(hashJson((await context.readConnection()).name, compared));
     session[compared.verdict === "equal" ? "print" : "note"](...hashLines(compared, session.layout.width));
     return { equal: exit.done, differ: exit.degraded, open: exit.trouble }[compared.verdict];
   },

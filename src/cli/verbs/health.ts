@@ -2,12 +2,13 @@
 import type { Health } from "../../engine/observe/health.js";
 import { health, watchHealth } from "../../library/inspect/health.js";
 import { healthJson } from "../../render/health-lines.js";
+import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { printHealth } from "../print-health.js";
 import { exit } from "../session.js";
 import { examples, notes, seconds, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
-interface HealthOptions {
+interface HealthOptions extends ConnectionFlags {
   readonly watch?: number | true;
   readonly timeout?: number;
 }
@@ -17,6 +18,7 @@ export const verb: Verb = {
     command
       .option("-w, --watch [seconds]", "repeat every so many seconds (default: 2) until Ctrl-C", seconds)
       .option("--timeout <seconds>", "timeout of each request to a member (default: 5, as etcdctl's)", seconds);
+    declareConnection(command);
     examples(command, [
       ["quorate health", "one line per member, in etcdctl's own words"],
       ["quorate health --json", "the same as data, with leader, alarms and learners"],
@@ -25,9 +27,10 @@ export const verb: Verb = {
     notes(command, "Exit codes: 0 every member is healthy and all agree on the leader, 1 otherwise.");
   },
 
-  async run(session, _args, { watch, timeout }: HealthOptions) {
-    const context = contextOf(session);
-    const { name } = await context.readSpec();
+  async run(session, _args, options: HealthOptions) {
+    const { watch, timeout } = options;
+    const context = contextOf(session, options);
+    const { name } = await context.readConnection();
     const timeoutMs = timeout && timeout * 1000;
     if (watch === undefined) {
       const found = await health(context, { timeoutMs });

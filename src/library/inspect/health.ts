@@ -21,14 +21,14 @@ const defaultTimeoutMs = 5_000;
 
 /** Check that every member can commit a proposal. */
 export const health = (context: Context, { timeoutMs = defaultTimeoutMs }: HealthOptions = {}): Promise<Health> =>
-  context.inApi((spec, api) => askMembers(spec, api, timeoutMs));
+  context.inConnection((connection, api) => askMembers(connection, api, timeoutMs));
 
 /** Repeat the check over the same connections. @returns the last result */
 export const watchHealth = (context: Context, options: WatchHealthOptions): Promise<Health> =>
-  context.inApi(async (spec, api) => {
+  context.inConnection(async (connection, api) => {
     const { timeoutMs = defaultTimeoutMs, everyMs = 2_000, signal } = options;
     for (;;) {
-      const found = await askMembers(spec, api, timeoutMs);
+      const found = await askMembers(connection, api, timeoutMs);
       options.onHealth(found);
       await pause(everyMs, undefined, { signal }).catch(() => undefined);
       if (signal?.aborted === true) return found;
@@ -36,4 +36,4 @@ export const watchHealth = (context: Context, options: WatchHealthOptions): Prom
   });
 
 /** Compare the hash of every member's keys at one revision. */
-export const hashCheck = (context: Context): Promise<HashComparison> => context.inApi(compareMembers);
+export const hashCheck = (context: Context): Promise<HashComparison> => context.inConnection(compareMembers);
