@@ -184,6 +184,8 @@ export interface TlsSpec {
   readonly ca:
     | { readonly kind: "own" }
     | { readonly kind: "given"; readonly cert: string; readonly key: string | undefined };
+  /** A supplied CA that alone signs and verifies the members' peer certificates; absent: `ca` does. Absolute paths. */
+  readonly peerCa?: SuppliedPair | undefined;
   /**
    * Certificates and keys that the operator supplies, by member name, instead of issued ones. A pair that all members
    * share, as in the tutorial, is listed for each member. Absolute paths.

@@ -114,6 +114,7 @@ export const catalogue = define({
   E_ADOPT_LAYOUT: { title: "a cluster file cannot describe how this cluster is built", next: "change it by hand, one member at a time, and run the same command again" },
   E_ADOPT_VARIABLES: { title: "variables of etcd's process are not in the cluster file", next: "add those that etcd needs to `service.environment`, which plans and units show as it is" },
   E_ADOPT_TRUST: { title: "a certificate or key that quorate needs is missing or does not match", next: "name the files with --cacert, --cert, --key and --ca-key" },
+  E_ADOPT_UNVERIFIED: { title: "not everything could be verified", next: "compare the cluster file with what you know; after the adoption, `quorate recover --dry-run` shows what is broken" },
   E_ADOPT_NAME: { title: "quorate keeps another cluster of this name on a host", next: "give this one another name with --name" },
 
   // no longer reported; programs may still name it

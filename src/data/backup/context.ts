@@ -112,5 +112,7 @@ async function listCaFiles(spec: Spec): Promise<Map<string, string>> {
   const ca = spec.tls?.ca;
   if (ca?.kind === "given" && ca.key !== undefined)
     paths.set("supplied-ca.pem", ca.cert).set("supplied-ca-key.pem", ca.key);
+  const peerCa = spec.tls?.peerCa;
+  if (peerCa !== undefined) paths.set("supplied-peer-ca.pem", peerCa.cert).set("supplied-peer-ca-key.pem", peerCa.key);
   return paths;
 }

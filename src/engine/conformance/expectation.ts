@@ -35,6 +35,8 @@ export interface Expectation {
         };
       }
     | undefined;
+  /** The run was only to write the markers of these members, with `clusterId`: the cluster may stay as broken as it is. */
+  readonly marked?: readonly string[] | undefined;
   /** The member whose data was to be replaced. */
   readonly rebuild?: string | undefined;
   /** Revision (decimal) up to which history was to be compacted; "" or undefined when none was. */

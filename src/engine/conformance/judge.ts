@@ -8,6 +8,7 @@ import { configurationDeviations } from "./configuration.js";
 import type { Deviation } from "./deviation.js";
 import type { Goal } from "../plan/plan.js";
 import type { Evidence, Expectation } from "./expectation.js";
+import { markerDeviations } from "./marked.js";
 import { membershipDeviations } from "./membership.js";
 import { serviceDeviations } from "./members-serve.js";
 import {
@@ -62,4 +63,6 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
 
 /** @returns every difference, and everything that could not be observed; empty in the desired state */
 export const deviationsFrom = (expected: Expectation, evidence: Evidence): Deviation[] =>
-  judges[expected.goal].flatMap((check) => check(expected, evidence));
+  (expected.marked === undefined ? judges[expected.goal] : [markerDeviations]).flatMap((check) =>
+    check(expected, evidence),
+  );

@@ -1,0 +1,16 @@
+/** The member markers that the adoption of a broken cluster was to write. */
+import { readMarker } from "../observe/member-marker.js";
+import { reachableHost } from "../observe/observation.js";
+import { deviates, notSeen, type Deviation } from "./deviation.js";
+import type { Evidence, Expectation } from "./expectation.js";
+
+export function markerDeviations({ marked = [], clusterId }: Expectation, { observation }: Evidence): Deviation[] {
+  const expected = `the marker of an adopted member of cluster ${clusterId}`;
+  return marked.flatMap((name): Deviation[] => {
+    const host = reachableHost(observation, name);
+    if (host === undefined) return [notSeen(name, expected, "its host cannot be reached")];
+    const marker = readMarker(host.marker);
+    const isWritten = marker?.adopted !== undefined && marker.clusterId === clusterId;
+    return isWritten ? [] : [deviates(name, expected, marker === undefined ? "none" : "another marker")];
+  });
+}
