@@ -15,7 +15,7 @@ import type { Always } from "./library/deprecated/aliases.js";
 import { withWorldAliases, type AliasedWorld } from "./library/deprecated/world.js";
 import { openWorld as openTodaysWorld, type OpenOptions } from "./world/open.js";
 
-export { open } from "./library/open.js";
+export { connect, open, type ConnectOptions } from "./library/open.js";
 export type { Cluster } from "./library/cluster.js";
 export type * from "./library/types.js";
 export { ChangeError } from "./library/change/result.js";

@@ -1,12 +1,12 @@
 /** All that is needed to talk to a cluster: endpoints and a login. */
 import { adviceWord } from "../base/errors/advice.js";
 import type { BackupSpec } from "./backup-spec.js";
-import type { Login } from "./login.js";
+import type { Login as FileLogin } from "./login.js";
 import type { MaintenanceSpec } from "./maintenance.js";
 import type { ReleaseSpec } from "./release-spec.js";
 import type { Spec } from "./spec.js";
 
-export type { Login };
+export type Login = FileLogin & { readonly serverName?: string | undefined };
 
 /**
  * A `Spec` is one by its shape, so a changed copy of a spec never has stale endpoints. `connectionTo` makes one without
@@ -21,6 +21,8 @@ export interface Connection {
   /** Absent: no client certificate, and the system's CAs. A spec has none: its login is in the operator's records. */
   readonly login?: Login | undefined;
   readonly timeouts?: ConnectionTimeouts | undefined;
+  /** etcdctl's `--cluster`: a health check asks every member, not only the endpoints. Other work always does. */
+  readonly everyMember?: boolean | undefined;
   /** These three are known only from a file. */
   readonly backup?: BackupSpec | undefined;
   readonly maintenance?: MaintenanceSpec | undefined;

@@ -6,7 +6,8 @@ import { resolveSpec, type LeftOut } from "./resolve/resolve.js";
 import { judge } from "./rules.js";
 import { checkShape } from "./shape/check.js";
 import type { Spec } from "./spec.js";
-import { fileContextOf, type ReadOptions } from "./file-context.js";
+import { fileContextOf, type FileContext, type ReadOptions } from "./file-context.js";
+import { needsHosts } from "./needs-hosts.js";
 import { valuelessWarnings } from "./rules/valueless.js";
 import { readNamed } from "./text/named-file.js";
 import {
@@ -35,15 +36,39 @@ export function parseSpec(text: string, options: ReadOptions): Spec {
 
 /** Like parseSpec, but returns the warnings too. */
 export function readSpec(text: string, options: ReadOptions): Reading {
+  const parsed = parseFile(text, options);
+  if (namesOnlyEndpoints(parsed.value)) throw needsHosts(options.file);
+  return specIn(parsed);
+}
+
+/** A file as plain values, before its kind and shape are checked. */
+export interface ParsedFile {
+  readonly value: Plain;
+  readonly context: FileContext;
+  /** Problems of values that could not be read, such as a variable that is not set. */
+  readonly unread: readonly Problem[];
+  readonly valueless: readonly YamlPath[];
+  locate(problems: readonly Problem[]): QuorateError[];
+}
+
+/** @throws QuorateErrors when the text is not YAML, too large, or empty */
+export function parseFile(text: string, options: ReadOptions): ParsedFile {
   const document = readDocument(text, options.file);
   if (Array.isArray(document)) throw new QuorateErrors(document);
   const context = fileContextOf(options);
   const { value, problems: unread, valueless } = plainValue(document.document, context.env);
-  const fail = (problems: readonly Problem[]): never => {
-    throw new QuorateErrors(locatedErrors(problems, document, options.file));
-  };
-  if (unread.some((problem) => problem.code === "E_SPEC_TOO_LARGE")) fail(unread);
-  if (value === undefined) return fail([...unread, nothingHere]);
+  const locate = (problems: readonly Problem[]): QuorateError[] => locatedErrors(problems, document, options.file);
+  if (unread.some((problem) => problem.code === "E_SPEC_TOO_LARGE")) throw new QuorateErrors(locate(unread));
+  if (value === undefined) throw new QuorateErrors(locate([...unread, nothingHere]));
+  return { value, context, unread, valueless, locate };
+}
+
+/** Whether this is a connection file. */
+export const namesOnlyEndpoints = (value: Plain): boolean =>
+  typeof value === "object" && "endpoints" in value && !("members" in value);
+
+/** @throws QuorateErrors with every problem */
+export function specIn({ value, context, unread, valueless, locate }: ParsedFile): Reading {
   const checked = checkShape(value);
   const rest = "file" in checked ? { file: checked.file, left: undefined } : withoutFaulty(value, checked.problems);
   const judged = rest === undefined ? [] : judge(resolveSpec(rest.file, context, rest.left));
@@ -53,8 +78,8 @@ export function readSpec(text: string, options: ReadOptions): Reading {
     ...judged.filter((problem) => problem.severity !== "warning"),
   ];
   const errors = [...unread, ...further.filter((problem) => !reported.has(pathText(problem.path)))];
-  if (errors.length > 0 || !("file" in checked)) return fail(errors);
-  const warnings = locatedErrors([...judged, ...valuelessWarnings(valueless)], document, options.file);
+  if (errors.length > 0 || !("file" in checked)) throw new QuorateErrors(locate(errors));
+  const warnings = locate([...judged, ...valuelessWarnings(valueless)]);
   return { spec: deepFreeze(resolveSpec(checked.file, context).spec), warnings };
 }
 
@@ -65,12 +90,16 @@ export async function loadSpec(path: string, options: Omit<ReadOptions, "file"> 
 
 /** Like loadSpec, but returns the warnings too. */
 export async function readSpecFile(path: string, options: Omit<ReadOptions, "file"> = {}): Promise<Reading> {
+  const named = readFileText(path, options);
+  return readSpec(named.text, named.options);
+}
+
+/** The text of a file, and the options with which it is read. @throws QuorateError E_NO_FILE, E_SPEC_* */
+export function readFileText(path: string, options: Omit<ReadOptions, "file">): { text: string; options: ReadOptions } {
   const cwd = options.cwd ?? process.cwd();
   const absolute = resolve(cwd, path);
-  return readSpec(decodeText(readNamed(cwd, path), path), {
-    ...options,
-    file: relative(cwd, absolute).startsWith("..") ? absolute : path,
-  });
+  const file = relative(cwd, absolute).startsWith("..") ? absolute : path;
+  return { text: decodeText(readNamed(cwd, path), path), options: { ...options, file } };
 }
 
 const nothingHere: Problem = {

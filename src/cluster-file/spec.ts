@@ -7,7 +7,7 @@ import type { ReleaseSpec } from "./release-spec.js";
 import type { MaintenanceSpec } from "./maintenance.js";
 import type { AuthSpec } from "./auth-spec.js";
 import type { BackupSpec } from "./backup-spec.js";
-import type { Connection } from "./connection.js";
+import type { Connection, Login } from "./connection.js";
 import type { DrillSpec } from "./drill.js";
 
 export interface Spec extends Connection {
@@ -40,8 +40,8 @@ export interface Spec extends Connection {
   readonly presentConfigs?: Readonly<Record<string, string>> | undefined;
   /** undefined: plaintext, which requires `tls: off` in the file. */
   readonly tls: TlsSpec | undefined;
-  /** The login follows from `tls` and the operator's records. */
-  readonly login?: undefined;
+  /** Only a user from the command line: the certificates follow from `tls` and the operator's records. */
+  readonly login?: Pick<Login, "user"> | undefined;
   readonly service: ServiceSpec;
   /** Users and roles of etcd; absent: quorate does not manage them. */
   readonly auth?: AuthSpec | undefined;

@@ -45,10 +45,10 @@ function compact(members: Draft["members"]): Draft["members"] {
 }
 
 /** Values that can be written as YAML and read back unchanged. */
-type Emittable = string | undefined | readonly Emittable[] | { readonly [key: string]: Emittable };
+export type Emittable = string | undefined | readonly Emittable[] | { readonly [key: string]: Emittable };
 
 /** Lines of `key: value`. Omits undefined and empty lists and mappings, except for members. */
-function emitEntry(key: string, value: Emittable, depth: number): string[] {
+export function emitEntry(key: string, value: Emittable, depth: number): string[] {
   const label = `${"  ".repeat(depth)}${scalar(key)}:`;
   if (value === undefined) return [];
   if (typeof value === "string") return [`${label} ${scalar(value)}`];

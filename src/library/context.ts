@@ -1,5 +1,6 @@
 /** What every job gets: the cluster file, and the outside things, which are open only while the job needs them. */
 import type { Connection } from "../cluster-file/connection.js";
+import type { UserLogin } from "../cluster-file/login.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { StoreOptions } from "../data/backup/store.js";
 import type { QuorateError } from "../base/errors/errors.js";
@@ -11,6 +12,8 @@ export interface ClusterOptions extends Pick<
   OpenOptions,
   "sudoPassword" | "passphrase" | "userPassword" | "warn" | "notice"
 > {
+  /** Log in as this user of etcd. It wins over the name in a client certificate. */
+  readonly userLogin?: UserLogin | undefined;
   /** Where relative paths start. Default: the current directory. */
   readonly cwd?: string | undefined;
   /** The variables that the cluster file may name. Default: those of this process. */

@@ -4,33 +4,21 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { checkSupplied } from "../adapters/pki/supplied.js";
 import { QuorateErrors } from "../base/errors/errors.js";
-import type { Connection } from "../cluster-file/connection.js";
-import { readSpecFile, type Reading } from "../cluster-file/load.js";
+import { specBehind, type Connection } from "../cluster-file/connection.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { explainExpiry } from "../use-cases/inspect/explain-no-quorum.js";
 import { openBackups, openClusterApi, openConnection, openWorld, type ConnectionApi } from "../world/open.js";
+import { clusterSource, type Access } from "./cluster-source.js";
 import type { ClusterOptions, Context } from "./context.js";
-import { needsHosts } from "./needs-hosts.js";
 
-export interface ContextOptions extends ClusterOptions {
+export interface ContextOptions extends ClusterOptions, Access {
   readonly command: string;
-  /** Makes the connection that is used instead of the file. It is called at most once. */
-  readonly connect?: (() => Promise<Connection>) | undefined;
 }
 
 export function fileContext(file: string, options: ContextOptions): Context {
-  const { cwd = process.cwd(), env = process.env, command, connect } = options;
+  const { cwd = process.cwd(), env = process.env, command } = options;
   const backup = { cwd, ...options.vaults };
-  let reading: Promise<Reading> | undefined;
-  let connecting: Promise<Connection> | undefined;
-  const readSpec: Context["readSpec"] = async (how) => {
-    if (connect !== undefined) throw needsHosts();
-    reading ??= readSpecFile(file, { cwd, env });
-    const { spec, warnings } = await reading;
-    if (how?.warn === true) options.onFileWarnings?.(warnings);
-    return spec;
-  };
-  const readConnection = (): Promise<Connection> => (connecting ??= connect?.() ?? readSpec());
+  const { usesFile, readConnection, readSpec } = clusterSource(file, { ...options, cwd, env });
   return {
     file,
     cwd,
@@ -43,7 +31,7 @@ export function fileContext(file: string, options: ContextOptions): Context {
       return closeAfter(connection, world, () => work(connection, world));
     },
     readSpec,
-    readText: async () => (connect ? undefined : readFile(resolve(cwd, file), "utf8").catch(() => undefined)),
+    readText: async () => (usesFile() ? readFile(resolve(cwd, file), "utf8").catch(() => undefined) : undefined),
     async inWorld({ spec: other, check = false, ...needs }, work) {
       const spec = other ?? (await readSpec({ warn: check }));
       if (check) await demandFitTrust(spec, options);
@@ -58,9 +46,9 @@ export function fileContext(file: string, options: ContextOptions): Context {
       return closeAfter(spec, api, () => work(spec, { ...vaults, ...api }).finally(() => vaults.close()));
     },
     async inVaults(work) {
-      if (connect !== undefined) return this.inConnection((_, world) => work(world, undefined));
-      const isBare = backup.from !== undefined && !existsSync(resolve(cwd, file));
-      const spec = isBare ? undefined : await readSpec();
+      const isBare = backup.from !== undefined && !(usesFile() && existsSync(resolve(cwd, file)));
+      const connection = isBare ? undefined : await readConnection();
+      const spec = connection && specBehind(connection);
       const vaults = openBackups(backup, spec);
       return work(vaults, spec).finally(() => vaults.close());
     },

@@ -1,5 +1,6 @@
 /** The library's entry. The command line and `serve` call the same jobs, each with a context of its own. */
 import { resolve } from "node:path";
+import { connectionTo, wordsFor, type ConnectionRequest } from "../cluster-file/connection-to.js";
 import { archive } from "./backups/archive.js";
 import { archiveStatus } from "./backups/archive-status.js";
 import { backup } from "./backups/backup.js";
@@ -24,6 +25,7 @@ import { undo } from "./change/undo.js";
 import { lockHolders, unlock } from "./change/unlock.js";
 import { up } from "./change/up.js";
 import { upgrade } from "./change/upgrade.js";
+import type { Access } from "./cluster-source.js";
 import type { Cluster } from "./cluster.js";
 import type { ClusterOptions, Context } from "./context.js";
 import { fileContext } from "./file-context.js";
@@ -46,16 +48,33 @@ import { recover } from "./upkeep/recover.js";
 import { recoverSpace } from "./upkeep/recover-space.js";
 
 /**
- * Check a cluster file, and return the calls for its cluster. Nothing is connected yet.
+ * Check a cluster file or a connection file, and return the calls for its cluster. Nothing is connected yet.
  * @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file
  */
 export async function open(file = "cluster.yaml", options: ClusterOptions = {}): Promise<Cluster> {
-  const cwd = resolve(options.cwd ?? ".");
-  const contextFor = (call: string): Context =>
-    fileContext(file, { ...options, cwd, command: options.command ?? `library: ${call}` });
+  const contextFor = contextsOf(file, options);
   // A restore may bring the file, or the files that it names, from these vaults.
-  if (options.vaults?.from === undefined) await contextFor("open").readSpec();
+  if (options.vaults?.from === undefined) await contextFor("open").readConnection();
   return clusterOf(new Calls(contextFor));
+}
+
+export interface ConnectOptions
+  extends ConnectionRequest, Pick<ClusterOptions, "env" | "vaults" | "command" | "warn" | "notice"> {}
+
+/**
+ * Return the calls for the cluster at these endpoints. Nothing is connected yet, and no `ETCDCTL_*` variable is read.
+ * Calls that need the members' hosts throw QuorateError E_NEEDS_HOSTS.
+ * @throws QuorateError E_USAGE
+ */
+export async function connect(options: ConnectOptions): Promise<Cluster> {
+  const made = connectionTo(options);
+  const connection = { ...made, words: wordsFor(made) };
+  return clusterOf(new Calls(contextsOf("cluster.yaml", { ...options, connect: async () => connection })));
+}
+
+function contextsOf(file: string, options: ClusterOptions & Access): (call: string) => Context {
+  const cwd = resolve(options.cwd ?? ".");
+  return (call) => fileContext(file, { ...options, cwd, command: options.command ?? `library: ${call}` });
 }
 
 type Job<Options, Result> = (context: Context, options: Options) => Promise<Result>;

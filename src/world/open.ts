@@ -5,6 +5,7 @@ import { openSeenClusters } from "../adapters/records/seen-clusters.js";
 import { clusterFolder } from "../base/files/user-state-folder.js";
 import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
 import { openCluster } from "../adapters/etcd/grpc-cluster.js";
+import type { Timeouts } from "../adapters/etcd/transport/session.js";
 import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
 import { fencedOrOpen } from "../adapters/etcd/fenced-or-open.js";
 import { checkFence, openFenceTunnels } from "../adapters/host/ssh/fence-tunnels.js";
@@ -103,14 +104,22 @@ export async function openConnection(
   };
 }
 
-async function openEndpoints({ login }: Connection): Promise<ConnectionApi> {
-  const { openLoginFiles } = await import("./login-files.js");
+async function openEndpoints(connection: Connection): Promise<ConnectionApi> {
+  const { login } = connection;
+  const { clusterOptionsOf, openLoginFiles } = await import("./login-files.js");
   const authority = openLoginFiles(login);
   // Later, a file that cannot be used would look like members that do not answer.
   await authority.storedClient();
-  const cluster = openCluster({ tls: () => authority.storedClient() });
+  login?.user?.password.reveal();
+  const cluster = openCluster({ ...clusterOptionsOf(login, authority), timeouts: transportTimeouts(connection) });
   return { cluster, authority, clock, close: () => cluster.close() };
 }
+
+const transportTimeouts = ({ timeouts = {} }: Connection): Partial<Timeouts> => ({
+  ...(timeouts.dialMs !== undefined && { connect: timeouts.dialMs }),
+  ...(timeouts.keepaliveMs !== undefined && { keepalive: timeouts.keepaliveMs }),
+  ...(timeouts.keepaliveAnswerMs !== undefined && { answer: timeouts.keepaliveAnswerMs }),
+});
 
 /** Open the real world of a spec. Nothing is created or connected yet, except ports that are forwarded through ssh. */
 export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<World> {
@@ -189,16 +198,17 @@ async function clusterApi(
   const tunnels = openTunnels(everyone(withFormer(spec, knownMembers)));
   const through = tunnels && { through: tunnels.through };
   const authority = openAuthority(spec, { ...options, ...through });
+  const asClient = { tls: () => authority[identity](), userLogin: spec.login?.user, timeouts: transportTimeouts(spec) };
   const open = openCluster({
     ...through,
-    tls: () => authority[identity](),
+    ...asClient,
     probe: async () => {
       const client = await authority[identity]();
       return client === undefined ? undefined : { ca: client.ca, ...(client.probe ?? client) };
     },
   });
   const fence = options.behindFence === true ? openFenceTunnels(spec.members) : undefined;
-  const behind = fence && openCluster({ through: fence.through, tls: () => authority[identity]() });
+  const behind = fence && openCluster({ ...asClient, through: fence.through });
   const cluster = behind === undefined ? open : fencedOrOpen(open, behind);
   await tunnels?.begin(tunnelTimeoutMs);
   return {

@@ -88,7 +88,7 @@ function resolveService(file: ClusterFile, context: FileContext): ServiceSpec {
   };
 }
 
-function resolveRelease(written: ClusterFile["release"], context: FileContext): ReleaseSpec {
+export function resolveRelease(written: ClusterFile["release"], context: FileContext): ReleaseSpec {
   const usual = usualRelease.sources;
   return {
     sources: written?.sources ?? (written?.from === undefined ? usual : ["given", ...usual]),

@@ -5,7 +5,13 @@ import { parseDuration } from "../quantities.js";
 import type { Candidate } from "../resolve/resolve.js";
 import { parseVault, vaultForms } from "../vault-url.js";
 
-export function backup({ file: { backup: written }, spec, context }: Candidate): Problem[] {
+/** A connection file has these parts too. */
+interface WithBackup extends Pick<Candidate, "context"> {
+  readonly file: Pick<Candidate["file"], "backup">;
+  readonly spec: Pick<Candidate["spec"], "backup" | "stateDir" | "members">;
+}
+
+export function backup({ file: { backup: written }, spec, context }: WithBackup): Problem[] {
   if (written === undefined || spec.backup === undefined) return [];
   const { recipients, passphraseFile, caKey, keep, timeoutMs } = spec.backup;
   const problems: Problem[] = [];

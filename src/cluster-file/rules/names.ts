@@ -24,7 +24,7 @@ export function names({ spec, file, entries }: Candidate): (Problem | undefined)
   ];
 }
 
-function clusterName(name: string): Problem | undefined {
+export function clusterName(name: string): Problem | undefined {
   const base = {
     ...wrong(name),
     path: ["name"],

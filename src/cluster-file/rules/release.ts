@@ -3,7 +3,13 @@ import { quoted, type Problem } from "../problem.js";
 import type { Candidate } from "../resolve/resolve.js";
 import { duplicates } from "./duplicates.js";
 
-export function release({ spec, file }: Candidate): Problem[] {
+/** A connection file has these parts too. */
+interface WithRelease {
+  readonly file: Pick<Candidate["file"], "release">;
+  readonly spec: Pick<Candidate["spec"], "release">;
+}
+
+export function release({ spec, file }: WithRelease): Problem[] {
   const { sources, from, mirror, suites } = file.release ?? {};
   const problems: Problem[] = [];
   const report = (path: Problem["path"], code: Problem["code"], message: string, found: string, next: string): void => {

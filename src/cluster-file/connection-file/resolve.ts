@@ -1,0 +1,54 @@
+/** A connection file of the right shape → the connection. */
+import type { BackupSpec } from "../backup-spec.js";
+import { connectionTo, defaultName } from "../connection-to.js";
+import type { Connection } from "../connection.js";
+import { operatorPath, type FileContext } from "../file-context.js";
+import { resolveMaintenance, type MaintenanceSpec } from "../maintenance.js";
+import { parseDuration } from "../quantities.js";
+import type { ReleaseSpec } from "../release-spec.js";
+import { resolveBackup } from "../resolve/backup.js";
+import { resolveRelease } from "../resolve/resolve.js";
+import { passwordIn } from "./password.js";
+import { timeoutFields, type ConnectionFile } from "./shape.js";
+
+/** The parts that a cluster file has too. */
+export interface Sections {
+  readonly records: string;
+  readonly backup: BackupSpec | undefined;
+  readonly maintenance: MaintenanceSpec | undefined;
+  readonly release: ReleaseSpec;
+}
+
+/** Never fails: invalid values are kept for the rules to report. Without `backup.to`, the store chooses the vault. */
+export function sectionsOf(file: ConnectionFile, context: FileContext): Sections {
+  const records = operatorPath(context, file.state ?? `.quorate/${file.name ?? defaultName}`);
+  return {
+    records,
+    backup: file.backup && resolveBackup({ ...file.backup, to: file.backup.to ?? [] }, records, context),
+    maintenance: file.maintenance && resolveMaintenance(file.maintenance),
+    release: resolveRelease(file.release, context),
+  };
+}
+
+/** Each endpoint, with the index of its entry in the file. */
+export const endpointTexts = ({ endpoints }: ConnectionFile): { text: string; index: number }[] =>
+  endpoints.flatMap((entry, index) => entry.split(",").map((text) => ({ text, index })));
+
+/** For a file that the rules accept. */
+export function resolveConnection(file: ConnectionFile, context: FileContext): Connection {
+  const absolute = (path: string | undefined): string | undefined => path && operatorPath(context, path);
+  const passwordFile = absolute(file["password-file"]);
+  const timeouts = Object.entries(timeoutFields).map(([key, field]) => [key, parseDuration(file[field] ?? "")]);
+  const connection = connectionTo({
+    name: file.name,
+    endpoints: endpointTexts(file).map(({ text }) => text),
+    ca: absolute(file.cacert),
+    cert: absolute(file.cert),
+    key: absolute(file.key),
+    serverName: file["server-name"],
+    insecureSkipTlsVerify: file["insecure-skip-tls-verify"] === "true",
+    user: file.user && passwordFile ? { name: file.user, password: passwordIn(passwordFile) } : undefined,
+    timeouts: Object.fromEntries(timeouts),
+  });
+  return { ...connection, ...sectionsOf(file, context), file: context.file };
+}

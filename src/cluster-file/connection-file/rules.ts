@@ -1,0 +1,65 @@
+/** The rules for a connection file. Its files are checked when they are used, so that reading backups needs none. */
+import { defaultName, endpointForms, endpointIn, mostEndpoints, shownEndpoint } from "../connection-to.js";
+import type { FileContext } from "../file-context.js";
+import type { Problem, YamlPath } from "../problem.js";
+import { parseDuration } from "../quantities.js";
+import { backup } from "../rules/backup.js";
+import { clusterName } from "../rules/names.js";
+import { release } from "../rules/release.js";
+import { endpointTexts, sectionsOf } from "./resolve.js";
+import { timeoutFields, type ConnectionFile } from "./shape.js";
+
+export function judgeConnectionFile(file: ConnectionFile, context: FileContext): Problem[] {
+  const sections = sectionsOf(file, context);
+  const spec = { ...sections, stateDir: sections.records, members: [] };
+  return [
+    clusterName(file.name ?? defaultName),
+    ...endpoints(file),
+    lacking(file, "cert", "key"),
+    lacking(file, "key", "cert"),
+    passwordInUser(file) ?? lacking(file, "user", "password-file"),
+    lacking(file, "password-file", "user"),
+    ...timeouts(file),
+    ...backup({ file, spec, context }),
+    ...release({ file, spec }),
+  ].filter((problem) => problem !== undefined);
+}
+
+function endpoints(file: ConnectionFile): Problem[] {
+  const entries = endpointTexts(file);
+  if (entries.length === 0 || entries.length > mostEndpoints) {
+    const message = `${entries.length} endpoints are listed`;
+    return [{ code: "E_SPEC", path: ["endpoints"], message, expected: `1 to ${mostEndpoints}` }];
+  }
+  const names = entries.map(({ text }) => endpointIn(text)?.name);
+  return entries.flatMap(({ text, index }, position): Problem[] => {
+    const path: YamlPath = ["endpoints", index];
+    const name = names[position];
+    if (name === undefined) {
+      const found = shownEndpoint(text);
+      return [{ code: "E_SPEC_URL", path, message: "this is not a host with a port", found, expected: endpointForms }];
+    }
+    if (names.indexOf(name) === position) return [];
+    return [{ code: "E_SPEC_DUPLICATE", path, message: `the endpoint ${name} is listed twice`, next: "remove one" }];
+  });
+}
+
+function lacking(file: ConnectionFile, field: keyof ConnectionFile, needed: keyof ConnectionFile): Problem | undefined {
+  if (file[field] === undefined || file[needed] !== undefined) return undefined;
+  const message = `\`${field}\` needs \`${needed}\``;
+  return { code: "E_SPEC_MISSING", path: [field], message, next: `add \`${needed}: …\`` };
+}
+
+function passwordInUser(file: ConnectionFile): Problem | undefined {
+  if (file["password-file"] !== undefined || file.user?.includes(":") !== true) return undefined;
+  const next = "write only the name here, and the password in a file that `password-file` names";
+  return { code: "E_SPEC", path: ["user"], message: "this file must not contain a password", next };
+}
+
+function timeouts(file: ConnectionFile): Problem[] {
+  return Object.values(timeoutFields).flatMap((field): Problem[] => {
+    const milliseconds = parseDuration(file[field] ?? "");
+    if (milliseconds === undefined || (milliseconds >= 1 && milliseconds <= 86_400_000)) return [];
+    return [{ code: "E_SPEC", path: [field], message: "this time is out of range", expected: "1ms to 1d" }];
+  });
+}

@@ -1,0 +1,37 @@
+/** The shape of a connection file: a cluster that quorate reaches as a client, without its hosts. */
+import * as z from "zod/mini";
+import { maintenanceShape } from "../maintenance.js";
+import { backupShape } from "../shape/backup.js";
+import { one, optional, several, text } from "../shape/fields.js";
+import { release } from "../shape/parts.js";
+
+export const connectionFileSchema = z.strictObject({
+  name: text("name", "Name of the cluster in messages, backups and metrics. Default: etcd."),
+  // A single value may be a list with commas, as ETCDCTL_ENDPOINTS is.
+  endpoints: several(one("text", "As etcdctl's --endpoints."), /\n/),
+  cacert: text("path", "CA certificates that verify the servers. Default: those of the system."),
+  cert: text("path", "The client certificate."),
+  key: text("path", "Its key."),
+  "server-name": text("name", "The name that the servers' certificates must have. Default: the endpoint's host."),
+  "insecure-skip-tls-verify": text("flag", "Accept any certificate of a server. Default: false."),
+  user: text("text", "A user of etcd."),
+  "password-file": text("path", "A file with that user's password in its first line."),
+  "dial-timeout": text("duration", "Time to connect."),
+  "command-timeout": text("duration", "Time for a short request."),
+  "keepalive-time": text("duration", "Silence after which a connection is probed."),
+  "keepalive-timeout": text("duration", "Time for the answer to that probe."),
+  backup: optional(z.omit(backupShape, { "ca-key": true }), "As in a cluster file."),
+  maintenance: optional(z.omit(maintenanceShape, { renew: true }), "As in a cluster file."),
+  release: release("Where the etcd that proves backups comes from."),
+  state: text("path", "The operator's own records. Default: `.quorate/NAME` beside this file."),
+});
+
+export type ConnectionFile = z.output<typeof connectionFileSchema>;
+
+/** The names of the timeouts are those of etcdctl's flags. */
+export const timeoutFields = {
+  dialMs: "dial-timeout",
+  commandMs: "command-timeout",
+  keepaliveMs: "keepalive-time",
+  keepaliveAnswerMs: "keepalive-timeout",
+} as const;

@@ -1,0 +1,34 @@
+/** Connection → the text of a connection file. */
+import type { Connection } from "../connection.js";
+import { emitEntry, type Emittable } from "../write.js";
+import { timeoutFields } from "./shape.js";
+
+const head = "# A cluster that quorate reaches as a client. Every field: docs/guides/any-etcd.md";
+
+const suggestion = `# For \`quorate serve\` and \`quorate backup schedule\`:
+# backup:
+#   to: [/var/backups/etcd]
+#   every: 1h
+#   keep: { last: 24, daily: 7 }`;
+
+/** @param passwordFile absolute path; the password itself is never written */
+export function writeConnection({ name, members, login, timeouts }: Connection, passwordFile?: string): string {
+  const times = Object.entries(timeoutFields).map(([key, field]) => {
+    const milliseconds = timeouts?.[key as keyof typeof timeoutFields];
+    return [field, milliseconds === undefined ? undefined : `${milliseconds / 1000}s`];
+  });
+  const fields: Record<string, Emittable> = {
+    name,
+    endpoints: members.map(({ client }) => client.url),
+    cacert: login?.ca,
+    cert: login?.cert,
+    key: login?.key,
+    "server-name": login?.serverName,
+    "insecure-skip-tls-verify": login?.insecureSkipTlsVerify === true ? "true" : undefined,
+    user: login?.user?.name,
+    "password-file": login?.user && passwordFile,
+    ...Object.fromEntries(times),
+  };
+  const lines = Object.entries(fields).flatMap(([key, value]) => emitEntry(key, value, 0));
+  return `${[head, ...lines, "", suggestion].join("\n")}\n`;
+}

@@ -1,0 +1,65 @@
+/** Where a job learns which cluster it is for: from a file of either kind, or from a connection that the caller makes. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { QuorateError } from "../base/errors/errors.js";
+import { specBehind, type Connection } from "../cluster-file/connection.js";
+import { readConnectionFile, type ConnectionReading } from "../cluster-file/load-connection.js";
+import { needsHosts } from "../cluster-file/needs-hosts.js";
+import type { ClusterOptions, Context } from "./context.js";
+
+export interface Access {
+  /** Makes the connection that is used instead of the file. */
+  readonly connect?: (() => Promise<Connection>) | undefined;
+  /** `connect` counts only while the file does not exist. A restore may write that file. */
+  readonly fileWins?: boolean | undefined;
+  /** Changes what the file says. */
+  readonly amend?: ((ofFile: Connection) => Promise<Connection>) | undefined;
+}
+
+export interface ClusterSource extends Pick<Context, "readConnection" | "readSpec"> {
+  usesFile(): boolean;
+}
+
+export function clusterSource(
+  file: string,
+  options: ClusterOptions & Access & { readonly cwd: string },
+): ClusterSource {
+  const { cwd, env, connect, fileWins = false, amend, userLogin } = options;
+  const exists = (): boolean => existsSync(resolve(cwd, file));
+  const usesFile = (): boolean => connect === undefined || (fileWins && exists());
+  let reading: Promise<ConnectionReading> | undefined;
+  let connecting: Promise<Connection> | undefined;
+  const read = (): Promise<ConnectionReading> =>
+    (reading ??= readConnectionFile(file, { cwd, env }).then(async ({ connection: written, warnings }) => {
+      const connection =
+        userLogin === undefined ? written : { ...written, login: { ...written.login, user: userLogin } };
+      return { connection: (await amend?.(connection)) ?? connection, warnings };
+    }));
+  return {
+    usesFile,
+    async readConnection() {
+      if (connect !== undefined && !usesFile()) return (connecting ??= connect());
+      return (await read().catch((error: unknown) => Promise.reject(exists() ? error : withOtherWay(error))))
+        .connection;
+    },
+    async readSpec(how) {
+      if (!usesFile()) throw fileWins ? onlyEndpoints(file) : needsHosts();
+      const { connection, warnings } = await read();
+      const spec = specBehind(connection);
+      if (spec === undefined) throw needsHosts(file);
+      if (how?.warn === true) options.onFileWarnings?.(warnings);
+      return spec;
+    },
+  };
+}
+
+function withOtherWay(error: unknown): unknown {
+  if (!(error instanceof QuorateError) || error.code !== "E_NO_FILE") return error;
+  const next = `${error.next}; any running etcd can be named with --endpoints`;
+  return new QuorateError(error.code, error.message, { ...error.details, next });
+}
+
+const onlyEndpoints = (file: string): QuorateError =>
+  new QuorateError("E_NO_FILE", `there is no file ${file}, and this needs the members' hosts, not only endpoints`, {
+    where: file,
+  });
