@@ -9,6 +9,8 @@ export interface Login {
   readonly key?: string | undefined;
   /** `--insecure-skip-tls-verify`: any certificate of a server is accepted. */
   readonly insecureSkipTlsVerify?: boolean | undefined;
+  /** The name that the certificates of the servers must have, in place of their host: the domain of SRV records. */
+  readonly serverName?: string | undefined;
   /** `--user` and `--password`. They work without TLS too, and win over the name in a client certificate. */
   readonly user?: UserLogin | undefined;
 }

@@ -23,7 +23,10 @@ export function clusterOptionsOf(
   return {
     async tls() {
       const pem = await trust.storedClient();
-      return login?.insecureSkipTlsVerify === true ? { ...pem, insecureSkipTlsVerify: true } : pem;
+      const { insecureSkipTlsVerify, serverName } = login ?? {};
+      return insecureSkipTlsVerify === true || serverName !== undefined
+        ? { ...pem, insecureSkipTlsVerify, serverName }
+        : pem;
     },
     userLogin: login?.user,
   };

@@ -40,7 +40,7 @@ export function openClient(url: string, options: ClientOptions): EtcdClient {
   const caller = new Caller(connection, options.user, deadline);
   return {
     url,
-    ...keyClient(connection, deadline, caller),
+    ...keyClient(caller),
     cluster: membershipOf(caller),
     maintenance: maintenanceOf(caller),
     auth: authOf(caller),

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { alarmsIn, memberState, statusIn } from "../../src/adapters/etcd/member-state.js";
 import { AlarmResponse, AlarmType, StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
+import { Caller } from "../../src/adapters/etcd/transport/caller.js";
 import { Connection } from "../../src/adapters/etcd/transport/connection.js";
 import { answer, fakeGrpcServer, type FakeGrpcServer } from "../support/fake-grpc-server.js";
 
@@ -28,7 +29,7 @@ describe("a call over a connection", () => {
   });
 
   it("reports the duration of the response without that of connecting", async () => {
-    const member = memberState(connection);
+    const member = memberState(new Caller(connection));
     const first = clock.milliseconds;
     expect((await member.status(5_000)).tookMilliseconds).toBe(answering);
     expect(clock.milliseconds - first).toBe(connecting + answering);

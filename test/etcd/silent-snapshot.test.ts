@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { memberChanges } from "../../src/adapters/etcd/member-changes.js";
 import { SnapshotResponse } from "../../src/adapters/etcd/proto/rpc.js";
+import { Caller } from "../../src/adapters/etcd/transport/caller.js";
 import { Connection } from "../../src/adapters/etcd/transport/connection.js";
 import { fakeGrpcServer, framed } from "../support/fake-grpc-server.js";
 
@@ -15,7 +16,7 @@ it("fails a snapshot when the member stays connected but sends no data for 60 se
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const timeouts = { connect: 600_000, keepalive: 600_000, answer: 600_000 };
   const connection = new Connection(server.url, { tls: async () => undefined, timeouts });
-  const parts = memberChanges(connection).snapshot()[Symbol.asyncIterator]();
+  const parts = memberChanges(new Caller(connection)).snapshot()[Symbol.asyncIterator]();
   expect(Buffer.from((await parts.next()).value as Uint8Array).toString()).toBe("data");
   const ended = expect(parts.next()).rejects.toMatchObject({
     kind: "deadline",

@@ -1,6 +1,7 @@
 /**
  * etcd's API. Each member has one connection, no call is retried, and 64-bit numbers are exact. The real implementation
- * uses gRPC over mutual TLS, the tests use a fake, and both pass the same contract suite.
+ * uses gRPC, the tests use a fake, and both pass the same contract suite. Only a call whose token etcd has refused is
+ * sent again, after a new login.
  */
 import type { Grant } from "../../cluster-file/grant.js";
 import type { ListedMember } from "../../cluster-file/spec.js";
@@ -20,8 +21,16 @@ export interface Cluster {
   peerTlsError(peerUrl: string): string | undefined;
   /** Peer connections of the member at this client URL; undefined when its metrics are unreadable. Never throws. */
   peerLinks(clientUrl: string, deadline: number): Promise<readonly PeerLink[] | undefined>;
+  /** What listens at a client URL whose calls fail; undefined when that cannot be told. Never throws. */
+  listenerAt?(clientUrl: string, deadline: number): Promise<Listener | undefined>;
   close(): Promise<void>;
 }
+
+/**
+ * tls, plaintext: the port uses this, and the URL has the other scheme. foreign: it answers, but not as etcd does.
+ * silent, closing: it accepts connections, and then sends nothing or closes them.
+ */
+export type Listener = "peer-port" | "tls" | "plaintext" | "etcd-without-grpc" | "foreign" | "silent" | "closing";
 
 /** What one member reports of its connection to one peer. IDs are lower-case hex without leading zeros. */
 export interface PeerLink {
@@ -149,6 +158,7 @@ export interface MemberStatus {
   readonly raftAppliedIndex: bigint;
   readonly revision: bigint;
   readonly isLearner: boolean;
+  /** Always empty before 3.4, also under an alarm. */
   readonly errors: readonly string[];
   readonly storageVersion: string;
   /** 3.6+: target of the current downgrade (MAJOR.MINOR); "" when there is none. */
@@ -195,6 +205,14 @@ export class EtcdError extends Error {
   }
 }
 
+/** Codes in the `cause` of an EtcdError, beside those of Node. */
+export const failureCodes = {
+  /** The server answers, but has no API of etcd. */
+  notEtcd: "ERR_NOT_ETCD",
+  /** The member answers, but did not complete a login by password in time. */
+  loginStalled: "ERR_LOGIN_STALLED",
+} as const;
+
 /** For `catch`: returns `answer` for an EtcdError. Any other error is a bug in quorate and is thrown again. */
 export const ifEtcdFails =
   <const T>(answer: T) =>
@@ -211,6 +229,9 @@ export function asEtcdError(error: unknown): EtcdError {
 
 /** Finds the local socket that forwards to an address, or another IP address to dial; undefined: dial it as it is. */
 export type Through = (address: { readonly host: string; readonly port: number }) => Promise<string | undefined>;
+
+/** Before 3.4, a status has no errors and alarms, no applied index and no size in use. */
+export const hasFullStatus = ({ version }: Pick<MemberStatus, "version">): boolean => !/^3\.[0-3]\./.test(version);
 
 /**
  * Fills in from the member's metrics what its status lacks: the quota before 3.6, and the size in use before 3.4. What

@@ -1,4 +1,5 @@
 /** Implements Cluster over gRPC, with one connection per member. */
+import type { UserLogin } from "../../cluster-file/login.js";
 import type { Cluster, Member } from "./cluster.js";
 import { memberAuth } from "./member-auth.js";
 import { memberChanges } from "./member-changes.js";
@@ -6,9 +7,12 @@ import { memberState } from "./member-state.js";
 import { metricsIn, readMetricsText } from "./metrics.js";
 import { peerLinks } from "./peer-links.js";
 import { openPeerProbe } from "./peer-probe.js";
+import { Caller, type UserCredentials } from "./transport/caller.js";
 import { Connection, type ConnectionOptions } from "./transport/connection.js";
 
-export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "userLogin" | "timeouts"> {
+export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "timeouts"> {
+  /** Logs in with this password. Absent: etcd takes the user from the client certificate. */
+  readonly userLogin?: UserLogin | undefined;
   /** Certificate and CA for peer listeners; `tls` unless set. */
   readonly probe?: ConnectionOptions["tls"];
 }
@@ -16,32 +20,44 @@ export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through
 /** Does not connect yet: the first call to a member opens its connection. */
 export function openCluster(options: ClusterOptions): Cluster {
   const members = new Map<string, { connection: Connection; member: Member }>();
+  const { userLogin } = options;
+  const userAt = (own: Connection): UserCredentials | undefined =>
+    userLogin && {
+      name: userLogin.name,
+      password: async () => userLogin.password.reveal(),
+      others: () => [...members.values()].map(({ connection }) => connection).filter((other) => other !== own),
+    };
   return {
     member(clientUrl) {
       let known = members.get(clientUrl);
       if (known === undefined) {
         const connection = new Connection(clientUrl, options);
-        known = { connection, member: memberOf(connection, options) };
+        known = { connection, member: memberOf(new Caller(connection, userAt(connection)), options) };
         members.set(clientUrl, known);
       }
       return known.member;
     },
     ...openPeerProbe({ tls: options.probe ?? options.tls, through: options.through }),
     peerLinks: (clientUrl, deadline) => peerLinks(clientUrl, options, deadline),
+    async listenerAt(clientUrl, deadline) {
+      const { probeListener } = await import("./listener-probe.js");
+      return probeListener(clientUrl, options, deadline).catch(() => undefined);
+    },
     async close() {
       await Promise.all([...members.values()].map(({ connection }) => connection.close()));
     },
   };
 }
 
-const memberOf = (connection: Connection, options: ClusterOptions): Member => ({
-  ...memberState(connection),
-  ...memberChanges(connection),
+const memberOf = (caller: Caller, options: ClusterOptions): Member => ({
+  ...memberState(caller),
+  ...memberChanges(caller),
   async metrics(deadline) {
-    const text = await readMetricsText(connection.address.url, options, deadline);
+    const text = await readMetricsText(caller.connection.address.url, options, deadline);
     return text === undefined ? undefined : metricsIn(text);
   },
-  auth: memberAuth(connection),
-  keys: async () => (await import("./keys/client.js")).keyClient(connection),
-  v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(connection.address.url, options, deadline),
+  auth: memberAuth(caller),
+  keys: async () => (await import("./keys/client.js")).keyClient(caller),
+  v2Keys: async (deadline) =>
+    (await import("./v2/read-keys.js")).readV2Keys(caller.connection.address.url, options, deadline),
 });

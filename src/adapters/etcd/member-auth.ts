@@ -3,8 +3,7 @@ import type { Grant } from "../../cluster-file/grant.js";
 import { EtcdError, type AuthChange, type MemberAuth } from "./cluster.js";
 import type { Permission } from "./proto/auth.js";
 import { AuthDefinition } from "./proto/rpc.js";
-import type { Connection } from "./transport/connection.js";
-import { serviceOf } from "./transport/request.js";
+import { serviceOf, type Caller } from "./transport/caller.js";
 import { grpcStatus } from "./transport/status.js";
 
 const { methods } = AuthDefinition;
@@ -17,11 +16,11 @@ export const grantOf = ({ permType, key, rangeEnd }: Permission): Grant => ({
   end: Buffer.from(rangeEnd).toString("latin1"),
 });
 
-const authOf = (connection: Connection) => serviceOf(connection, AuthDefinition);
+const authOf = (caller: Caller) => serviceOf(caller, AuthDefinition);
 type Auth = ReturnType<typeof authOf>;
 
-export function memberAuth(connection: Connection): MemberAuth {
-  const auth = authOf(connection);
+export function memberAuth(caller: Caller): MemberAuth {
+  const auth = authOf(caller);
   return {
     isEnabled: (deadline) => isEnabled(auth, deadline),
     roles: async (deadline) => (await auth(methods.roleList, {}, deadline)).roles.toSorted(),

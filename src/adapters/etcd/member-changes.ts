@@ -11,9 +11,8 @@ import {
   type SnapshotResponse,
 } from "./proto/rpc.js";
 import { checkDigest } from "./snapshot-check.js";
-import type { Connection } from "./transport/connection.js";
+import { serviceOf, type Caller } from "./transport/caller.js";
 import { methodOf } from "./transport/method.js";
-import { serverStream, serviceOf } from "./transport/request.js";
 
 type Changes =
   | ("addLearner" | "promoteMember" | "removeMember" | "updateMember" | "moveLeader" | "downgrade" | "disarm")
@@ -33,15 +32,15 @@ const idleMs = 60_000;
 /** etcd's message for a compacted revision. The status code is not enough: a future revision has the same. */
 const compacted = "etcdserver: mvcc: required revision has been compacted";
 
-export function memberChanges(connection: Connection): Pick<Member, Changes> {
-  const cluster = serviceOf(connection, ClusterDefinition);
-  const kv = serviceOf(connection, KVDefinition);
-  const maintenance = serviceOf(connection, MaintenanceDefinition);
+export function memberChanges(caller: Caller): Pick<Member, Changes> {
+  const cluster = serviceOf(caller, ClusterDefinition);
+  const kv = serviceOf(caller, KVDefinition);
+  const maintenance = serviceOf(caller, MaintenanceDefinition);
   const { memberAdd, memberPromote, memberRemove, memberUpdate } = ClusterDefinition.methods;
   const { alarm, defragment, downgrade, hashKV, moveLeader, snapshot } = MaintenanceDefinition.methods;
   const snapshotOf = (signal?: AbortSignal, check = true): AsyncGenerator<Uint8Array, void, undefined> => {
     const method = methodOf(MaintenanceDefinition, snapshot);
-    const answers = serverStream(connection, method, SnapshotRequest.create(), { signal, idleMs });
+    const answers = caller.serverStream(method, SnapshotRequest.create(), { signal, idleMs });
     return check ? checkedSnapshot(answers) : blobsOf(answers);
   };
   return {

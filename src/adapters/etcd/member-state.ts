@@ -1,52 +1,61 @@
 /** Calls that read the state of a member and of its cluster. */
 import { milliseconds as now } from "../../base/time/monotonic.js";
-import { EtcdError, type Alarm, type Member, type MemberStatus } from "./cluster.js";
+import { EtcdError, failureCodes, type Alarm, type Member, type MemberStatus } from "./cluster.js";
 import { hexOf } from "./identity.js";
 import {
   AlarmType,
   ClusterDefinition,
   KVDefinition,
   MaintenanceDefinition,
+  RangeRequest,
+  StatusRequest,
   type AlarmResponse,
   type StatusResponse,
 } from "./proto/rpc.js";
-import type { Connection } from "./transport/connection.js";
-import { serviceOf } from "./transport/request.js";
+import { serviceOf, type Caller, type LoginRules, type Send } from "./transport/caller.js";
+import { coded } from "./transport/failure.js";
+import { methodOf } from "./transport/method.js";
+import { unary } from "./transport/request.js";
 import { grpcStatus } from "./transport/status.js";
 
 type State = Pick<Member, "connect" | "proveQuorum" | "status" | "alarms" | "memberList">;
 
-export function memberState(connection: Connection): State {
-  const maintenance = serviceOf(connection, MaintenanceDefinition);
-  const { status, alarm } = MaintenanceDefinition.methods;
-  /** Only the call is timed, not the connection that it may need first. */
-  const timed = async <T>(deadline: number, call: (left: number) => Promise<T>): Promise<[T, number]> => {
+const onDemand: LoginRules = { onDemand: true };
+const range = methodOf(KVDefinition, KVDefinition.methods.range);
+const status = methodOf(MaintenanceDefinition, MaintenanceDefinition.methods.status);
+
+export function memberState(caller: Caller): State {
+  const { connection } = caller;
+  /** Only the call is timed, not the connection and the login that it may need first. */
+  async function timed<T>(deadline: number, send: Send<T>, rules?: LoginRules): Promise<[T, number]> {
     const left = await connection.established(deadline);
-    const askedAt = now();
-    return [await call(left), now() - askedAt];
-  };
+    let askedAt = 0;
+    const sendTimed: Send<T> = (options) => {
+      askedAt = now();
+      return send(options);
+    };
+    const answer = await caller.authorized({ deadline: left }, sendTimed, rules);
+    return [answer, now() - askedAt];
+  }
   return {
     connect: async (deadline) => void (await connection.established(deadline)),
     async proveQuorum(deadline) {
-      const key = Buffer.from("health");
-      const [, tookMilliseconds] = await timed(deadline, (left) =>
-        serviceOf(connection, KVDefinition)(KVDefinition.methods.range, { key }, left).catch(unlessDenied),
-      );
+      const request = RangeRequest.create({ key: Buffer.from("health") });
+      const read: Send<unknown> = (options) => unary(connection, range, request, options).catch(unlessDenied);
+      const [, tookMilliseconds] = await timed(deadline, read);
       return { tookMilliseconds };
     },
     async status(deadline) {
-      const [answer, took] = await timed(deadline, (left) => maintenance(status, {}, left));
+      const ask: Send<StatusResponse> = (options) => unary(connection, status, StatusRequest.create(), options);
+      const [answer, took] = await timed(deadline, ask, onDemand).catch(markForeign);
       return statusIn(answer, took);
     },
     // The default action is GET.
-    alarms: async (deadline) => alarmsIn(await maintenance(alarm, {}, deadline)),
+    alarms: async (deadline) =>
+      alarmsIn(await serviceOf(caller, MaintenanceDefinition)(MaintenanceDefinition.methods.alarm, {}, deadline)),
     async memberList(deadline, linearizable = false) {
-      const { memberList } = ClusterDefinition.methods;
-      const { header, members } = await serviceOf(connection, ClusterDefinition)(
-        memberList,
-        { linearizable },
-        deadline,
-      );
+      const cluster = serviceOf(caller, ClusterDefinition, onDemand);
+      const { header, members } = await cluster(ClusterDefinition.methods.memberList, { linearizable }, deadline);
       return {
         clusterId: hexOf(header?.clusterId ?? 0n),
         members: members.map(({ ID, name, peerURLs: peerUrls, clientURLs: clientUrls, isLearner }) => {
@@ -62,7 +71,16 @@ export function memberState(connection: Connection): State {
  * endpoint health` does the same (ep_command.go).
  */
 function unlessDenied(error: unknown): void {
-  if (!(error instanceof EtcdError) || error.status !== grpcStatus.PERMISSION_DENIED) throw error;
+  // HTTP's status 403 has the same code, and proves nothing.
+  const isDenial =
+    error instanceof EtcdError && error.status === grpcStatus.PERMISSION_DENIED && error.cause === undefined;
+  if (!isDenial) throw error;
+}
+
+/** Every etcd reports its status, so a gRPC server without this call is another program. */
+function markForeign(error: unknown): never {
+  if (!(error instanceof EtcdError) || error.status !== grpcStatus.UNIMPLEMENTED) throw error;
+  throw new EtcdError(error.kind, error.message, error.status, coded(failureCodes.notEtcd));
 }
 
 export function statusIn(answer: StatusResponse, tookMilliseconds: number): MemberStatus {

@@ -1,16 +1,15 @@
-/** What a failed request for its status shows about a member. */
-import type { EtcdError } from "../../adapters/etcd/cluster.js";
+/** What a failed request shows about a member. */
+import { failureCodes, type EtcdError } from "../../adapters/etcd/cluster.js";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
 import type { EndpointObservation } from "./observation.js";
 
 /** gRPC's INVALID_ARGUMENT (a user without a name), PERMISSION_DENIED and UNAUTHENTICATED: from a serving member. */
 const refusals: readonly number[] = [3, 7, 16];
 
-/** A certificate whose common name is no user gets FAILED_PRECONDITION, as many other failures do. */
-const unknownUser = /etcdserver: user name not found/;
-
 export function endpointAfter({ status, message, kind, cause }: EtcdError): EndpointObservation {
-  if (refusals.some((refusal) => refusal === status) || unknownUser.test(message))
-    return { state: "denied", why: message };
   const code = cause instanceof Error && "code" in cause ? cause.code : undefined;
+  // Some refusals share their status with many other failures, such as that of a certificate whose name is no user.
+  const isDenied = refusals.some((refusal) => refusal === status) || refusalIn(message) !== undefined;
+  if (isDenied && code !== failureCodes.notEtcd) return { state: "denied", why: message };
   return { state: "silent", why: message, kind, ...(typeof code === "string" && { code }) };
 }

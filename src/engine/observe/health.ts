@@ -5,6 +5,7 @@ import { within } from "../../base/time/within.js";
 import {
   asEtcdError,
   EtcdError,
+  hasFullStatus,
   type Alarm,
   type Cluster,
   type Member,
@@ -158,7 +159,7 @@ export function judgeHealth(members: readonly MemberHealth[]): Health {
   ];
   const remarks = answers.flatMap(({ name, status }) => [
     ...(status.isLearner ? [`${name} is a learner and has no vote`] : []),
-    ...(newest - status.raftAppliedIndex > lagTolerated
+    ...(hasFullStatus(status) && newest - status.raftAppliedIndex > lagTolerated
       ? [`${name} is ${newest - status.raftAppliedIndex} entries behind`]
       : []),
     ...status.errors.map((error) => `${name} reports: ${error}`),
@@ -175,4 +176,5 @@ export function judgeHealth(members: readonly MemberHealth[]): Health {
  * Whether the alarm list must be requested. That request is a Raft proposal: every member writes it to disk, and reads
  * wait for it. The status is cheap, and lists alarms as errors (server/etcdserver/api/v3rpc/maintenance.go).
  */
-export const mentionsAlarm = ({ errors }: MemberStatus): boolean => errors.some((error) => /\balarm:/.test(error));
+export const mentionsAlarm = (status: MemberStatus): boolean =>
+  !hasFullStatus(status) || status.errors.some((error) => /\balarm:/.test(error));

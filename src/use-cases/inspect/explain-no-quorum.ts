@@ -1,12 +1,12 @@
 /** Members that cannot be asked look like a cluster without a quorum. This replaces E_NO_QUORUM with the real cause. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Evidence } from "../../engine/observe/causes/cause.js";
 import { certificatesInPem, hasExpired } from "../../engine/observe/causes/certificates.js";
 import { explainCauses } from "../../engine/observe/causes/explain.js";
 import { findConnectionCauses } from "../../engine/observe/causes/find-causes.js";
-import { gatherLogin } from "../../engine/observe/causes/gather.js";
 import { observeEndpoint, perMember } from "../../engine/observe/observe.js";
+import { observeAnswers } from "../../engine/observe/verdict/observe-answers.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { readServedCertificates } from "./served-certificates.js";
 
@@ -23,10 +23,20 @@ export async function explainSilence(
   api: Pick<ConnectionWorld, "cluster" | "authority" | "clock">,
 ): Promise<unknown> {
   if (!isNoQuorum(failure)) return failure;
+  return (await askForCause(failure, connection, api)) ?? failure;
+}
+
+/** Asks the members again. @returns an error that names the cause of the failure; undefined when none is found */
+export async function askForCause(
+  failure: Error,
+  connection: Connection,
+  api: Pick<ConnectionWorld, "cluster" | "authority" | "clock">,
+): Promise<QuorateError | undefined> {
   const etcd = await perMember(connection.members, ({ client }) =>
     observeEndpoint(api.cluster.member(client.url), timeoutMs),
   );
-  return withCause(failure, await gatherLogin(connection, api, { at: api.clock.now(), hosts: {}, etcd }));
+  const observation = { at: api.clock.now(), hosts: {}, trust: {}, etcd };
+  return withCause(failure, await observeAnswers(connection, api, observation, timeoutMs));
 }
 
 /**
@@ -47,17 +57,28 @@ export async function explainExpiry(
   const expired = Object.values(served).filter((pem) => certificatesInPem(pem).some((leaf) => hasExpired(leaf, at)));
   if (expired.length * 2 <= connection.members.length) return failure;
   const client = { ca: await authority.trusted() };
-  return withCause(failure, { spec: connection, observation: { at, hosts: {}, etcd: {} }, client, served });
+  return withCause(failure, { spec: connection, observation: { at, hosts: {}, etcd: {} }, client, served }) ?? failure;
 }
 
 const isNoQuorum = (failure: unknown): failure is QuorateError =>
   failure instanceof QuorateError && failure.code === "E_NO_QUORUM";
 
-function withCause(failure: QuorateError, evidence: Evidence<Connection>): QuorateError {
+function withCause(failure: Error, evidence: Evidence<Connection>): QuorateError | undefined {
   const causes = findConnectionCauses(evidence);
-  if (causes.length === 0) return failure;
+  if (causes.length === 0) return undefined;
   const { text, next } = explainCauses(causes, "");
-  const isExpired = causes.some(({ id }) => id === "ca-expired" || id === "certificate-expired");
-  const code = isExpired ? "E_CERT_EXPIRED" : "E_NOT_SERVING";
-  return new QuorateError(code, `${failure.message}. ${text}`, { next, cause: failure });
+  const ids = causes.map(({ id }) => id);
+  const { spec: connection } = evidence;
+  const isByHand = specBehind(connection) === undefined || connection.login?.user !== undefined;
+  // The failure may speak of a quorum, about which nothing is known while quorate cannot ask.
+  const isUnasked = causes.every(({ id, onlyQuorate }) => onlyQuorate === true || id === "no-answer");
+  const symptom = isByHand && isUnasked ? `quorate cannot ask ${connection.name}` : failure.message;
+  return new QuorateError(codeFor(ids, isByHand), `${symptom}. ${text}`, { next, cause: failure });
+}
+
+/** @param isByHand false for a cluster file with its certificates, where scripts expect E_NOT_SERVING for a refusal */
+function codeFor(ids: readonly string[], isByHand: boolean): ErrorCode {
+  if (ids.includes("ca-expired") || ids.includes("certificate-expired")) return "E_CERT_EXPIRED";
+  if (isByHand && ids.includes("login-refused")) return "E_AUTH_REFUSED";
+  return ids.includes("login-needs-quorum") ? "E_NO_QUORUM" : "E_NOT_SERVING";
 }

@@ -1,20 +1,11 @@
-import { Caller } from "../transport/caller.js";
-import type { Connection } from "../transport/connection.js";
+import type { Caller } from "../transport/caller.js";
 import type { KeyClient } from "./api.js";
 import { kvOf } from "./kv.js";
 import { leaseOf } from "./lease.js";
 import { watch } from "./watch.js";
 
-/**
- * @param deadline default deadline of calls in milliseconds
- * @param caller by default, etcd takes the user from the client certificate
- */
-export const keyClient = (
-  connection: Connection,
-  deadline = 15_000,
-  caller = new Caller(connection, undefined, deadline),
-): KeyClient => ({
+export const keyClient = (caller: Caller): KeyClient => ({
   kv: kvOf(caller),
-  lease: leaseOf(caller, deadline),
+  lease: leaseOf(caller),
   watch: (key, options) => watch(caller, key, options),
 });

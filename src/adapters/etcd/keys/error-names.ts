@@ -76,3 +76,23 @@ export function isTooLarge(error: EtcdError): boolean {
   const name = etcdErrorName(error);
   return name === undefined ? error.status === 8 : name === "TooManyOps" || name === "RequestTooLarge";
 }
+
+/** Why etcd denies access to a client that it has answered. */
+export type Refusal = "login-missing" | "login-refused" | "permission-denied";
+
+/** Up to 3.4, some calls pass on the errors of the package auth as they are, with the status UNKNOWN. */
+const staleToken = /^(etcdserver|auth): (invalid auth token|revision (of auth store|in header) is old)$/;
+
+const refusals: readonly (readonly [RegExp, Refusal])[] = [
+  [/\b(etcdserver|auth): user name is empty$/, "login-missing"],
+  [/\b(etcdserver|auth): (authentication failed, .*|user (name )?not found|invalid auth token)$/, "login-refused"],
+  [/\b(etcdserver|auth): permission denied$/, "permission-denied"],
+];
+
+/** @param message etcd's, or one that ends with it @returns undefined for all other failures */
+export const refusalIn = (message: string): Refusal | undefined =>
+  refusals.find(([pattern]) => pattern.test(message))?.[1];
+
+/** The token has expired, the member has restarted, or users or roles have changed since a JWT was issued. */
+export const isStaleToken = ({ status, message }: EtcdError): boolean =>
+  status !== undefined && staleToken.test(message);

@@ -12,6 +12,8 @@ import {
 import type { Lease } from "./api.js";
 import { methodOf } from "../transport/method.js";
 import { grpcStatus } from "../transport/status.js";
+import { BidiCall } from "../transport/bidi-call.js";
+import type { CallOptions } from "../transport/call-options.js";
 import type { Caller } from "../transport/caller.js";
 
 const { methods } = LeaseDefinition;
@@ -21,23 +23,25 @@ const timeToLive = methodOf(LeaseDefinition, methods.leaseTimeToLive);
 const leases = methodOf(LeaseDefinition, methods.leaseLeases);
 const keepAlive = methodOf(LeaseDefinition, methods.leaseKeepAlive);
 
-/** @param deadline default deadline of a keep-alive in milliseconds. */
-export function leaseOf(caller: Caller, deadline: number): Lease {
+export function leaseOf(caller: Caller): Lease {
+  const { deadline } = caller;
   return {
     grant: (TTL, ID = 0n, call) => caller.unary(grant, LeaseGrantRequest.create({ TTL, ID }), call),
     revoke: (ID, call) => caller.unary(revoke, LeaseRevokeRequest.create({ ID }), call),
     timeToLive: (ID, options, call) =>
       caller.unary(timeToLive, LeaseTimeToLiveRequest.create({ ID, keys: options?.keys ?? false }), call),
     leases: (call) => caller.unary(leases, LeaseLeasesRequest.create(), call),
-    async keepAliveOnce(ID, call) {
-      const stream = await caller.bidi(keepAlive, { deadline, ...call });
-      await stream.send(LeaseKeepAliveRequest.create({ ID }));
-      await stream.end();
-      let last: LeaseKeepAliveResponse | undefined;
-      for await (const response of stream.responses()) last = response;
-      // For a lease that does not exist, etcd returns TTL 0 instead of an error.
-      if (last !== undefined && last.TTL > 0n) return last;
-      throw new EtcdError("status", "etcdserver: requested lease not found", grpcStatus.NOT_FOUND);
-    },
+    keepAliveOnce: (ID, call) => caller.authorized({ deadline, ...call }, (options) => renew(caller, ID, options)),
   };
+}
+
+async function renew({ connection }: Caller, ID: bigint, options: CallOptions): Promise<LeaseKeepAliveResponse> {
+  const stream = new BidiCall(connection, keepAlive, options);
+  await stream.send(LeaseKeepAliveRequest.create({ ID }));
+  await stream.end();
+  let last: LeaseKeepAliveResponse | undefined;
+  for await (const response of stream.responses()) last = response;
+  // For a lease that does not exist, etcd returns TTL 0 instead of an error.
+  if (last !== undefined && last.TTL > 0n) return last;
+  throw new EtcdError("status", "etcdserver: requested lease not found", grpcStatus.NOT_FOUND);
 }

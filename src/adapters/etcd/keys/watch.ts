@@ -5,6 +5,8 @@ import { methodOf } from "../transport/method.js";
 import { grpcStatus } from "../transport/status.js";
 import { CompactedError, type WatchBatch, type WatchOptions } from "./api.js";
 import { bytesOf, type Bytes } from "./bytes.js";
+import { BidiCall } from "../transport/bidi-call.js";
+import type { CallOptions } from "../transport/call-options.js";
 import type { Caller } from "../transport/caller.js";
 
 const watchMethod = methodOf(WatchDefinition, WatchDefinition.methods.watch);
@@ -24,10 +26,14 @@ export async function* watch(
 ): AsyncGenerator<WatchBatch, void, undefined> {
   let next = options.startRevision ?? 0n;
   let attached = false;
+  const metadata: Record<string, string> = options.requireLeader === false ? {} : { hasleader: "true" };
   const over = (): boolean => options.signal?.aborted === true;
   for (let pause = firstPause; !over(); pause = Math.min(2 * pause, longestPause)) {
     try {
-      for await (const response of responses(caller, key, next, options)) {
+      const open = (call: CallOptions) => responses(caller, call, createRequest(key, next, options));
+      for await (const response of caller.authorizedStream({ signal: options.signal, metadata }, open, {
+        doubtsDenial: true,
+      })) {
         attached = true;
         pause = firstPause;
         if (response.created) {
@@ -42,7 +48,7 @@ export async function* watch(
     } catch (error) {
       if (over()) return;
       if (!(error instanceof EtcdError)) throw error;
-      if (!caller.forgetTokenAfter(error) && !(attached && mayComeBack(error))) throw error;
+      if (!attached || !mayComeBack(error)) throw error;
       options.onInterruption?.(error);
     }
     await sleep(pause, options.signal);
@@ -52,13 +58,11 @@ export async function* watch(
 /** One attempt, until the connection is lost or etcd ends the watch. */
 async function* responses(
   caller: Caller,
-  key: Bytes,
-  startRevision: bigint,
-  options: WatchOptions,
+  call: CallOptions,
+  request: WatchRequest,
 ): AsyncGenerator<WatchResponse, void, undefined> {
-  const metadata: Record<string, string> = options.requireLeader === false ? {} : { hasleader: "true" };
-  const stream = await caller.bidi(watchMethod, { signal: options.signal, metadata });
-  await stream.send(createRequest(key, startRevision, options));
+  const stream = new BidiCall(caller.connection, watchMethod, call);
+  await stream.send(request);
   let held: WatchResponse["events"] = [];
   for await (const response of stream.responses()) {
     if (response.compactRevision > 0n) throw new CompactedError(response.compactRevision);

@@ -1,10 +1,10 @@
 /** The part that unary and streaming calls share: how a call starts, how it is cancelled, and its outcome. */
 import type { ClientHttp2Stream, IncomingHttpHeaders } from "node:http2";
 import { milliseconds as now } from "../../../base/time/monotonic.js";
-import { EtcdError } from "../cluster.js";
+import { EtcdError, failureCodes } from "../cluster.js";
 import type { CallOptions } from "./call-options.js";
 import type { Connection } from "./connection.js";
-import { deadlineError } from "./failure.js";
+import { coded, deadlineError } from "./failure.js";
 import type { Session } from "./session.js";
 import { grpcStatus, statusIn, statusOfHttp, statusOfReset, timeoutHeader, type Status } from "./status.js";
 
@@ -142,7 +142,9 @@ export class Call {
 
   /** Ends the call, because the response is not gRPC and its body must not be parsed as such. */
   #reject({ code, message }: Status): void {
-    this.fail(new EtcdError("status", `${this.#connection.address.url}: ${message}`, code));
+    // A balancer in front of etcd answers so while it has no member to pass the call to.
+    const cause = code === grpcStatus.UNAVAILABLE ? undefined : coded(failureCodes.notEtcd);
+    this.fail(new EtcdError("status", `${this.#connection.address.url}: ${message}`, code, cause));
   }
 
   #settle(status: Status | undefined): void {

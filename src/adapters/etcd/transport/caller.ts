@@ -1,96 +1,117 @@
 /** The calls of one client, with its connection, the token of its user and its default deadline. */
+import { milliseconds as now } from "../../../base/time/monotonic.js";
 import { EtcdError } from "../cluster.js";
-import { AuthDefinition, AuthenticateRequest } from "../proto/rpc.js";
+import { isStaleToken, refusalIn } from "../keys/error-names.js";
+import type { DeepPartial } from "../proto/rpc.js";
 import type { CallOptions } from "./call.js";
 import type { Connection } from "./connection.js";
-import { methodOf, type Method } from "./method.js";
-import { grpcStatus } from "./status.js";
+import { methodOf, type Definition, type Method } from "./method.js";
 import { serverStream, unary } from "./request.js";
-import { BidiCall } from "./bidi-call.js";
+import { Tokens, type Ticket, type UserCredentials } from "./tokens.js";
 
-export interface UserCredentials {
-  readonly name: string;
-  /** Called whenever a token is needed. */
-  readonly password: () => Promise<string>;
+export type { UserCredentials };
+
+/** Sends a call with these options. It is run again when etcd refuses the token, which it does before any change. */
+export type Send<Result> = (options: CallOptions) => Promise<Result>;
+
+export interface LoginRules {
+  /** Log in only when etcd demands it. A login needs a quorum, and many releases report their status without one. */
+  readonly onDemand?: boolean;
+  /** Renew the token after "permission denied" too, which is how older releases refuse an expired one in a watch. */
+  readonly doubtsDenial?: boolean;
 }
 
-const authenticate = methodOf(AuthDefinition, AuthDefinition.methods.authenticate);
+/** Users or roles may change again between a login and the call, which outdates a JWT. */
+const mostAttempts = 3;
 
 export class Caller {
-  readonly #connection: Connection;
-  readonly #user: UserCredentials | undefined;
-  readonly #deadline: number;
-  #token: Promise<string> | undefined;
+  readonly connection: Connection;
+  readonly deadline: number;
+  readonly #tokens: Tokens | undefined;
 
-  /** @param deadline default deadline of unary calls in milliseconds. */
-  constructor(connection: Connection, user: UserCredentials | undefined, deadline: number) {
-    this.#connection = connection;
-    this.#user = user;
-    this.#deadline = deadline;
+  /**
+   * @param user undefined: etcd takes the user from the client certificate
+   * @param deadline default deadline of unary calls, and of the login before a stream, in milliseconds
+   */
+  constructor(connection: Connection, user?: UserCredentials, deadline = 15_000) {
+    this.connection = connection;
+    this.#tokens = user && new Tokens(connection, user);
+    this.deadline = deadline;
   }
 
   /** @throws EtcdError. */
-  async unary<Request, Response>(
+  unary<Request, Response>(
     method: Method<Request, Response>,
     request: Request,
     options: CallOptions = {},
+    rules: LoginRules = {},
   ): Promise<Response> {
-    const call = { deadline: this.#deadline, ...options };
-    if (this.#user === undefined) return unary(this.#connection, method, request, call);
-    try {
-      return await unary(this.#connection, method, request, await this.#authorized(call));
-    } catch (error) {
-      if (!this.forgetTokenAfter(error)) throw error;
-      // etcd refused the token before it processed the request, so the request can safely be sent again.
-      return unary(this.#connection, method, request, await this.#authorized(call));
-    }
+    const call = { deadline: this.deadline, ...options };
+    return this.authorized(call, (authorized) => unary(this.connection, method, request, authorized), rules);
   }
 
   /** No default deadline. @throws EtcdError. */
-  async *serverStream<Request, Response>(
+  serverStream<Request, Response>(
     method: Method<Request, Response>,
     request: Request,
     options: CallOptions = {},
   ): AsyncGenerator<Response, void, undefined> {
+    return this.authorizedStream(options, (authorized) => serverStream(this.connection, method, request, authorized));
+  }
+
+  /** etcd checks the token before its first response, so only until then is the stream opened again. */
+  async *authorizedStream<Response>(
+    options: CallOptions,
+    open: (options: CallOptions) => AsyncGenerator<Response, void, undefined>,
+    rules: LoginRules = {},
+  ): AsyncGenerator<Response, void, undefined> {
+    const begin = async (authorized: CallOptions) => {
+      const responses = open(authorized);
+      return { responses, first: await responses.next() };
+    };
+    const { responses, first } = await this.authorized(options, begin, rules);
     try {
-      yield* serverStream(this.#connection, method, request, await this.#authorized(options));
-    } catch (error) {
-      this.forgetTokenAfter(error);
-      throw error;
+      if (first.done !== true) yield first.value;
+      yield* responses;
+    } finally {
+      await responses.return();
     }
   }
 
-  /** No default deadline. @throws EtcdError. */
-  async bidi<Request, Response>(
-    method: Method<Request, Response>,
-    options: CallOptions = {},
-  ): Promise<BidiCall<Request, Response>> {
-    return new BidiCall(this.#connection, method, await this.#authorized(options));
+  /** Logs in where that is needed. The deadline covers the login and all attempts. @throws EtcdError. */
+  async authorized<Result>(options: CallOptions, send: Send<Result>, rules: LoginRules = {}): Promise<Result> {
+    const tokens = this.#tokens;
+    if (tokens === undefined) return send(options);
+    const end = now() + (options.deadline ?? this.deadline);
+    const left = (): number => Math.max(1, end - now());
+    for (let attempt = 1; ; attempt += 1) {
+      await this.connection.established(left());
+      const held = tokens.held;
+      const isPutOff = rules.onDemand === true && attempt === 1;
+      const ticket = held ?? (isPutOff ? undefined : await tokens.obtain(left(), options.signal));
+      try {
+        return await send(
+          withToken(options.deadline === undefined ? options : { ...options, deadline: left() }, ticket),
+        );
+      } catch (error) {
+        if (!(error instanceof EtcdError) || attempt === mostAttempts) throw error;
+        const isDoubtful = ticket === held && (ticket?.token === undefined || rules.doubtsDenial === true);
+        if (!isStaleToken(error) && !(isDoubtful && refusalIn(error.message) !== undefined)) throw error;
+        tokens.discard(ticket);
+      }
+    }
   }
+}
 
-  async #authorized(options: CallOptions): Promise<CallOptions> {
-    if (this.#user === undefined) return options;
-    this.#token ??= this.#authenticate(this.#user).catch((error: unknown) => {
-      this.#token = undefined;
-      throw error;
-    });
-    return { ...options, metadata: { ...options.metadata, token: await this.#token } };
-  }
+const withToken = (options: CallOptions, ticket: Ticket | undefined): CallOptions =>
+  ticket?.token === undefined ? options : { ...options, metadata: { ...options.metadata, token: ticket.token } };
 
-  async #authenticate(user: UserCredentials): Promise<string> {
-    const request = AuthenticateRequest.create({ name: user.name, password: await user.password() });
-    return (await unary(this.#connection, authenticate, request, { deadline: this.#deadline })).token;
-  }
-
-  /**
-   * Discards the token when the error says that it is invalid, so that the next call gets a new one. A member discards
-   * simple tokens after some minutes without use and at each restart.
-   * @returns whether a token was discarded
-   */
-  forgetTokenAfter(error: unknown): boolean {
-    if (!(error instanceof EtcdError) || error.status !== grpcStatus.UNAUTHENTICATED) return false;
-    const known = this.#token !== undefined;
-    this.#token = undefined;
-    return known;
-  }
+/** Unary calls of one service. A field that a request leaves out has its zero value. */
+export function serviceOf(caller: Caller, service: { readonly fullName: string }, rules: LoginRules = {}) {
+  return <Request, Response>(
+    definition: Definition<Request, Response>,
+    request: DeepPartial<NoInfer<Request>>,
+    deadline: number,
+  ): Promise<Response> =>
+    caller.unary(methodOf(service, definition), definition.requestType.create(request), { deadline }, rules);
 }

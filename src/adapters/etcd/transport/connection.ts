@@ -1,7 +1,6 @@
 /** All calls to one endpoint share one HTTP/2 session. A call opens a new session when the old one is unusable. */
 import { milliseconds as now } from "../../../base/time/monotonic.js";
 import { within } from "../../../base/time/within.js";
-import type { UserLogin } from "../../../cluster-file/login.js";
 import { EtcdError } from "../cluster.js";
 import { parseAddress, type Address } from "./address.js";
 import type { Through } from "../cluster.js";
@@ -15,8 +14,6 @@ import type { TLSSocket } from "node:tls";
 export interface ConnectionOptions {
   /** Called for each new session, to use renewed certificates; undefined: no certificate, the system's CAs. */
   readonly tls: () => Promise<TlsMaterial | undefined>;
-  /** Logs in with this password. Absent: etcd takes the user from the client certificate. */
-  readonly userLogin?: UserLogin | undefined;
   /** For endpoints that cannot be reached over the network. */
   readonly through?: Through | undefined;
   readonly timeouts?: Partial<Timeouts>;

@@ -9,6 +9,8 @@ export interface TlsMaterial {
   readonly ca?: string | undefined;
   readonly cert?: string | undefined;
   readonly key?: string | undefined;
+  /** The name that the certificate of the server must have. Absent: the host of its address. */
+  readonly serverName?: string | undefined;
   /** Accept any certificate of the server. */
   readonly insecureSkipTlsVerify?: boolean | undefined;
 }
@@ -34,7 +36,7 @@ export function dial(
         secureContext: contextOf(material),
         ...(material?.insecureSkipTlsVerify === true && { rejectUnauthorized: false }),
         ALPNProtocols: [protocol],
-        checkServerIdentity: (_dialled, certificate) => checkIdentity(host, certificate),
+        checkServerIdentity: (_dialled, certificate) => checkIdentity(material?.serverName ?? host, certificate),
       })
     : connectTcp(target);
   return socket.setNoDelay(true);

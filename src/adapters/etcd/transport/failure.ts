@@ -6,6 +6,8 @@ import type { Address } from "./address.js";
 interface CodedError {
   readonly code?: unknown;
   readonly message?: unknown;
+  /** OpenSSL's description, without the thread, the source file and the line that its message has. */
+  readonly reason?: unknown;
 }
 
 const nameLookup = new Set(["ENOTFOUND", "EAI_AGAIN", "EAI_FAIL", "EAI_NODATA", "EAI_NONAME", "ENODATA", "ESERVFAIL"]);
@@ -17,7 +19,8 @@ const nameLookup = new Set(["ENOTFOUND", "EAI_AGAIN", "EAI_FAIL", "EAI_NODATA", 
  */
 export function connectFailure(url: string, error: unknown): EtcdError {
   if (error instanceof EtcdError) return error;
-  const { code, message } = error as CodedError;
+  const { code, message: whole, reason } = error as CodedError;
+  const message = String(code).startsWith("ERR_SSL_") && typeof reason === "string" ? `TLS failed: ${reason}` : whole;
   const text = `${url}: ${typeof message === "string" && message !== "" ? message : String(code ?? error)}`;
   return notSent(kindOf(typeof code === "string" ? code : ""), text, error);
 }
@@ -25,6 +28,9 @@ export function connectFailure(url: string, error: unknown): EtcdError {
 /** A failure after which it is certain that no request was sent. */
 export const notSent = (kind: EtcdError["kind"], message: string, cause?: unknown): EtcdError =>
   new EtcdError(kind, message, undefined, cause, false);
+
+/** The cause of an EtcdError that has none from Node. */
+export const coded = (code: string): Error => Object.assign(new Error(code), { code });
 
 /** For a connection that closed without an error before the server responded. */
 export const closedEarly = (): Error => Object.assign(new Error("the connection was closed"), { code: "ECONNRESET" });

@@ -14,6 +14,10 @@ export class HttpStatusError extends Error {
   }
 }
 
+export interface GetOptions extends Pick<ConnectionOptions, "tls" | "through"> {
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
 const timedOut = (): Error => Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" });
 
 /**
@@ -27,7 +31,7 @@ const timedOut = (): Error => Object.assign(new Error("no answer in time"), { co
 export async function httpGet(
   url: string,
   path: string,
-  { tls, through }: Pick<ConnectionOptions, "tls" | "through">,
+  { tls, through, headers }: GetOptions,
   deadline: number,
   secured: () => void = () => undefined,
   longest = 8_000_000,
@@ -39,7 +43,8 @@ export async function httpGet(
   const material = address.secure ? await tls() : undefined;
   return new Promise<string>((resolve, reject) => {
     const asked = request({
-      ...{ path, headers: { host: new URL(address.origin).host, connection: "close" } },
+      path,
+      headers: { host: new URL(address.origin).host, connection: "close", ...headers },
       createConnection() {
         const socket = dial(address, material, "http/1.1", socketPath).unref().once("secureConnect", secured);
         return socket.once("error", (error) => reject(connectFailure(address.origin, error)));
@@ -59,7 +64,7 @@ export async function httpGet(
       response.setEncoding("utf8");
       response.on("data", (chunk: string) => {
         text += chunk;
-        if (text.length > longest) fail(new Error("the answer is too long"));
+        if (text.length > longest) fail(Object.assign(new Error("the answer is too long"), { code: "EMSGSIZE" }));
       });
       response.once("end", () => resolve(text));
       response.once("error", reject);

@@ -1,10 +1,9 @@
 /** Sends one request and reads one response or a stream of responses. */
 import type { ClientHttp2Stream } from "node:http2";
 import { EtcdError } from "../cluster.js";
-import type { DeepPartial } from "../proto/rpc.js";
 import { Call, type CallOptions } from "./call.js";
 import type { Connection } from "./connection.js";
-import { decode, methodOf, type Codec, type Definition, type Method } from "./method.js";
+import { decode, type Codec, type Method } from "./method.js";
 import { grpcStatus } from "./status.js";
 
 /** @throws EtcdError. Never retries. */
@@ -61,16 +60,6 @@ export async function* responsesOf<Response>(
   }
   if (call.outcome !== undefined) throw call.outcome;
   if (!unframer.empty) throw new EtcdError("status", "the last message was cut off", grpcStatus.INTERNAL);
-}
-
-/** Unary calls of one service. A field that a request leaves out has its zero value. */
-export function serviceOf(connection: Connection, service: { readonly fullName: string }) {
-  return <Request, Response>(
-    definition: Definition<Request, Response>,
-    request: DeepPartial<NoInfer<Request>>,
-    deadline: number,
-  ): Promise<Response> =>
-    unary(connection, methodOf(service, definition), definition.requestType.create(request), { deadline });
 }
 
 const prefixBytes = 5;

@@ -1,8 +1,8 @@
-/** Lists the keys of the v2 API, which etcd 3.4 and 3.5 serve with `--enable-v2`. */
+/** Lists the keys of the v2 API, which etcd serves by default up to 3.3, and then with `--enable-v2` up to 3.5. */
 import { within } from "../../../base/time/within.js";
+import type { UserLogin } from "../../../cluster-file/login.js";
 import { EtcdError, type V2Key } from "../cluster.js";
-import type { ConnectionOptions } from "../transport/connection.js";
-import { httpGet, HttpStatusError } from "../transport/http-get.js";
+import { httpGet, HttpStatusError, type GetOptions } from "../transport/http-get.js";
 
 /** As etcd sends it. The root has no key, and an empty value may be left out. */
 interface ListedNode {
@@ -14,6 +14,10 @@ interface ListedNode {
   readonly nodes?: readonly ListedNode[];
   readonly createdIndex?: number;
   readonly modifiedIndex?: number;
+}
+
+interface V2Options extends GetOptions {
+  readonly userLogin?: UserLogin | undefined;
 }
 
 /** Characters of etcd's answer. */
@@ -28,12 +32,11 @@ const longest = 128_000_000;
  */
 export async function readV2Keys(
   clientUrl: string,
-  options: Pick<ConnectionOptions, "tls" | "through">,
+  options: V2Options,
   deadline: number,
 ): Promise<V2Key[] | undefined> {
   try {
-    const reading = httpGet(clientUrl, "/v2/keys/?recursive=true&sorted=true", options, deadline, undefined, longest);
-    const text = await within(deadline, reading, undefined);
+    const text = await within(deadline, requestKeys(clientUrl, options, deadline), undefined);
     if (text === undefined) throw new EtcdError("deadline", `no answer within ${deadline / 1000} s`);
     return keysBelow((JSON.parse(text) as { readonly node: ListedNode }).node);
   } catch (error) {
@@ -41,6 +44,20 @@ export async function readV2Keys(
     if (error instanceof HttpStatusError && error.status === 404) return undefined;
     const kind = error instanceof HttpStatusError ? "status" : "unreachable";
     throw new EtcdError(kind, `GET /v2/keys: ${(error as Error).message}`, undefined, error);
+  }
+}
+
+/** The v2 API has users of its own, and refuses a password of v3 even where its guests may read. */
+async function requestKeys(clientUrl: string, options: V2Options, deadline: number): Promise<string> {
+  const path = "/v2/keys/?recursive=true&sorted=true";
+  const { userLogin } = options;
+  try {
+    return await httpGet(clientUrl, path, options, deadline, undefined, longest);
+  } catch (error) {
+    if (!(error instanceof HttpStatusError) || error.status !== 401 || userLogin === undefined) throw error;
+    const pair = Buffer.from(`${userLogin.name}:${userLogin.password.reveal()}`).toString("base64");
+    const headers = { authorization: `Basic ${pair}` };
+    return httpGet(clientUrl, path, { ...options, headers }, deadline, undefined, longest);
   }
 }
 

@@ -1,4 +1,5 @@
 /** What causes are found in. Types only. */
+import type { Listener } from "../../../adapters/etcd/cluster.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { Observation } from "../observation.js";
@@ -16,6 +17,8 @@ export interface Evidence<Known extends Connection = Spec> {
   readonly client?: { readonly ca?: string | undefined; readonly cert?: string | undefined } | undefined;
   /** By member: the certificates that its listeners present, in PEM. */
   readonly served?: Readonly<Record<string, string>>;
+  /** By member: what listens at its client URL, where its calls fail. */
+  readonly listeners?: Readonly<Record<string, Listener | undefined>>;
   /** By member: why quorate's last TLS handshake with its peer port failed. */
   readonly peerTlsErrors?: Readonly<Record<string, string | undefined>>;
 }

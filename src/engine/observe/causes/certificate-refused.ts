@@ -30,17 +30,21 @@ export const certificateRefused: CauseFinder<Connection> = (evidence) => {
         members: [name],
         what: `the certificate of ${name} is refused`,
         evidence: signs.slice(0, 1),
-        next: whatToCheck(evidence.spec, isAboutTime),
+        next: whatToCheck(evidence.spec, isAboutTime, silence?.code),
+        // The CA and the address were typed by hand, and other clients may have the right ones.
+        ...(specBehind(evidence.spec) === undefined && { onlyQuorate: true }),
       },
     ];
   });
 };
 
-function whatToCheck(connection: Connection, isAboutTime: boolean): string {
-  if (specBehind(connection) === undefined)
-    return isAboutTime
-      ? "compare the clock of this machine with the dates of that certificate"
-      : "name the CA that has issued that certificate, and use a name or address that it has";
+function whatToCheck(connection: Connection, isAboutTime: boolean, code: string | undefined): string {
+  if (specBehind(connection) === undefined) {
+    if (isAboutTime) return "compare the clock of this machine with the dates of that certificate";
+    return code === "ERR_TLS_CERT_ALTNAME_INVALID"
+      ? "write the endpoint with a name or address that the certificate has"
+      : "name the CA that has issued that certificate, with --cacert";
+  }
   return isAboutTime
     ? "compare the clocks of the hosts and of this machine with the dates in `quorate certs`"
     : "run `quorate certs`, which shows the issuer and the names of each certificate";

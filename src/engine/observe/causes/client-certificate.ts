@@ -14,13 +14,15 @@ export const clientCertificate: CauseFinder<Connection> = (evidence) => {
   const members = affected.map(({ member }) => member.name);
   const [own] = certificatesInPem(evidence.client?.cert);
   const isExpired = own !== undefined && hasExpired(own, evidence.observation.at);
+  const isMissing = own === undefined && specBehind(evidence.spec) === undefined;
+  const refusal = isMissing ? "requires a client certificate" : "refuses quorate's client certificate";
   return [
     {
       id: "client-certificate",
       members,
       what: isExpired
         ? `quorate's own client certificate expired on ${endOf(own)}`
-        : `etcd on ${namesText(members)} refuses quorate's client certificate`,
+        : `etcd on ${namesText(members)} ${refusal}`,
       evidence: affected.slice(0, 1).map(({ silence }) => silence.why),
       next: isExpired ? howToReissue(evidence, "quorate certs renew") : howToBeAccepted(evidence.spec),
       onlyQuorate: true,
@@ -29,7 +31,8 @@ export const clientCertificate: CauseFinder<Connection> = (evidence) => {
 };
 
 function howToBeAccepted(connection: Connection): string {
-  if (specBehind(connection) === undefined) return "name a client certificate of a CA that the members trust";
+  if (specBehind(connection) === undefined)
+    return "name a client certificate of a CA that the members trust, with --cert and --key";
   return (
     "if the CA was rotated from another machine, bring its records here with `quorate state import`; " +
     "`quorate certs` shows the issuers"

@@ -7,6 +7,7 @@ import { certificateRefused } from "./certificate-refused.js";
 import { clientCertificate } from "./client-certificate.js";
 import { dataMissing } from "./data-missing.js";
 import { hostUnreachable } from "./host-unreachable.js";
+import { loginNeedsQuorum } from "./login-needs-quorum.js";
 import { loginRefused } from "./login-refused.js";
 import { noClientCertificate } from "./no-client-certificate.js";
 import { notRunning } from "./not-running.js";
@@ -17,6 +18,7 @@ import { sourceAddress } from "./source-address.js";
 import { sshLogin } from "./ssh-login.js";
 import { unfinishedRecovery } from "./unfinished-recovery.js";
 import { unfinishedRestore } from "./unfinished-restore.js";
+import { wrongEndpoint } from "./wrong-endpoint.js";
 
 /** What the members' API shows by itself. */
 const ofLogins: readonly CauseFinder<Connection>[] = [
@@ -45,6 +47,7 @@ const ofMembers: readonly CauseFinder[] = [
   processFailed,
   notRunning,
   hostUnreachable,
+  loginNeedsQuorum,
 ];
 
 /** @returns the causes in the order in which to resolve them */
@@ -54,9 +57,9 @@ export const findCauses = (evidence: Evidence<Connection>): Cause[] =>
 /** The same without the members that do not run, for a command that stops and starts members itself. */
 export const findConnectionCauses = (evidence: Evidence<Connection>): Cause[] => findWith(ofConnections, evidence);
 
-/** Without a cluster file there are no hosts, so only the causes of logins can be found. */
+/** Without a cluster file there are no hosts, so only the causes of logins and endpoints can be found. */
 function findWith(finders: readonly CauseFinder[], evidence: Evidence<Connection>): Cause[] {
   const spec = specBehind(evidence.spec);
-  if (spec === undefined) return ofLogins.flatMap((find) => find(evidence));
+  if (spec === undefined) return [...ofLogins, wrongEndpoint, loginNeedsQuorum].flatMap((find) => find(evidence));
   return finders.flatMap((find) => find({ ...evidence, spec }));
 }

@@ -1,11 +1,16 @@
 /** Collects the evidence for causes. Changes nothing. */
-import type { Connection } from "../../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { everyone, type Spec } from "../../../cluster-file/spec.js";
 import type { ConnectionWorld, World } from "../../../world/world.js";
 import type { Observation } from "../observation.js";
 import { observeEndpoints, perMember, withLinks } from "../observe.js";
 import { questionFor } from "../question.js";
 import type { Evidence } from "./cause.js";
+import { silentMembers } from "./symptoms.js";
+import { deservesProbe } from "./wrong-endpoint.js";
+
+/** The request has had its time already, and a server that is not etcd answers at once. */
+const probeMs = 1_000;
 
 /** Observes every host with its member's log, in one round trip each. */
 export const observeLogs = (spec: Spec, world: Pick<World, "host">): Promise<Observation["hosts"]> =>
@@ -13,14 +18,21 @@ export const observeLogs = (spec: Spec, world: Pick<World, "host">): Promise<Obs
     world.host(member.name).observe({ ...questionFor(spec, member, []), log: true }),
   );
 
-/** Adds quorate's own certificates to what was observed. */
+/** Adds quorate's own certificates to what was observed, and without a cluster file what listens at silent ports. */
 export async function gatherLogin<Known extends Connection>(
   spec: Known,
-  { authority }: Pick<ConnectionWorld, "authority">,
+  { authority, cluster }: Pick<ConnectionWorld, "authority" | "cluster">,
   observation: Evidence["observation"],
 ): Promise<Evidence<Known>> {
   const identity = await authority.storedClient();
-  return { spec, observation, client: identity && { ca: identity.ca, cert: identity.cert } };
+  const evidence: Evidence<Known> = { spec, observation, client: identity && { ca: identity.ca, cert: identity.cert } };
+  if (specBehind(spec) !== undefined) return evidence;
+  const probes = silentMembers(evidence)
+    .filter(({ silence }) => deservesProbe(evidence, silence))
+    .map(async ({ member, silence }) => {
+      return [member.name, await cluster.listenerAt?.(silence.url ?? member.client.url, probeMs)] as const;
+    });
+  return { ...evidence, listeners: Object.fromEntries(await Promise.all(probes)) };
 }
 
 /** Observes all members, their connections, and the logs on all hosts. Never rejects because of a host or member. */

@@ -1,30 +1,51 @@
+import { refusalIn, type Refusal } from "../../../adapters/etcd/keys/error-names.js";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import type { CauseFinder } from "./cause.js";
+import type { Cause, CauseFinder, Evidence } from "./cause.js";
 import { certificatesInPem } from "./certificates.js";
 import { namesText } from "./symptoms.js";
 
-/** Authentication is enabled, and the user in quorate's certificate is unknown or lacks the role root. */
-export const loginRefused: CauseFinder<Connection> = ({ spec, observation, client }) => {
-  const refusals = spec.members.flatMap(({ name }) => {
-    const endpoint = observation.etcd[name];
+type Login = Pick<Evidence<Connection>, "spec" | "client">;
+
+/** Authentication is enabled, and quorate names no user, a wrong password, or a user without the permission. */
+export const loginRefused: CauseFinder<Connection> = (evidence) => {
+  const refusals = evidence.spec.members.flatMap(({ name }) => {
+    const endpoint = evidence.observation.etcd[name];
     return endpoint?.state === "denied" ? [{ name, why: endpoint.why }] : [];
   });
-  if (refusals.length === 0) return [];
+  const [first] = refusals;
+  if (first === undefined) return [];
   const members = refusals.map(({ name }) => name);
+  const refusal = refusalIn(first.why) ?? "login-refused";
+  const { what, next } = describeRefusal(refusal, `etcd on ${namesText(members)}`, evidence);
+  return [{ id: "login-refused", members, what, evidence: [first.why], next, onlyQuorate: true }];
+};
+
+/** @param etcd who refuses, such as "etcd on a and b" */
+export function describeRefusal(refusal: Refusal, etcd: string, login: Login): Pick<Cause, "what" | "next"> {
+  const named = login.spec.login?.user?.name;
+  if (named === undefined) return withoutPassword(refusal, etcd, login);
+  if (refusal === "permission-denied") return withoutPermission(etcd, named);
+  return { what: `${etcd} refuses quorate's login as the user ${named}`, next: "correct the user's name or password" };
+}
+
+function withoutPassword(refusal: Refusal, etcd: string, { spec, client }: Login): Pick<Cause, "what" | "next"> {
   const [certificate] = certificatesInPem(client?.cert);
   const user = /^CN=(.*)$/m.exec(certificate?.subject ?? "")?.[1];
-  const field = specBehind(spec) === undefined ? "" : " (`tls.client`)";
-  return [
-    {
-      id: "login-refused",
-      members,
-      what: `etcd on ${namesText(members)} refuses quorate's login${user === undefined ? "" : ` as the user ${user}`}`,
-      evidence: refusals.slice(0, 1).map(({ why }) => why),
-      next:
-        user === undefined
-          ? "quorate logs in only with a client certificate: use one whose common name is a user with the role root"
-          : `use the certificate of a user with the role root${field}, or create that user with this role`,
-      onlyQuorate: true,
-    },
-  ];
-};
+  const hasFile = specBehind(spec) !== undefined;
+  // Without `--client-cert-auth`, etcd takes no user from a certificate.
+  if (refusal === "login-missing")
+    return {
+      what: `${etcd} requires a login, and quorate names no user`,
+      next: "name a user with --user or ETCDCTL_USER; the role root allows all commands",
+    };
+  if (user !== undefined && refusal === "permission-denied" && !hasFile) return withoutPermission(etcd, user);
+  return {
+    what: `${etcd} refuses quorate's login${user === undefined ? "" : ` as the user ${user}`}`,
+    next: `use the certificate of a user with the role root${hasFile ? " (`tls.client`)" : ""}, or create that user with this role`,
+  };
+}
+
+const withoutPermission = (etcd: string, user: string): Pick<Cause, "what" | "next"> => ({
+  what: `the user ${user} lacks a permission in ${etcd}`,
+  next: "log in as a user with the role root, which snapshots, hashes and maintenance need, or with one that may use these keys",
+});

@@ -1,11 +1,12 @@
 /** Asks for what a verdict needs beyond an observation. Changes nothing. */
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { Spec } from "../../../cluster-file/spec.js";
-import { asEtcdError } from "../../../adapters/etcd/cluster.js";
+import { asEtcdError, EtcdError } from "../../../adapters/etcd/cluster.js";
+import { refusalIn } from "../../../adapters/etcd/keys/error-names.js";
 import type { ConnectionWorld, World } from "../../../world/world.js";
 import { gatherLogin, observeLogs } from "../causes/gather.js";
 import { healthDeadline } from "../health.js";
-import { servingIn, type Observation } from "../observation.js";
+import { servingIn, type EndpointObservation, type Observation } from "../observation.js";
 import { withLinks } from "../observe.js";
 import { judgeCluster } from "./judge-cluster.js";
 import type { Answers, Read } from "./answers.js";
@@ -27,7 +28,19 @@ export async function observeAnswers(
       return [name, await world.cluster.member(at).proveQuorum(deadline).catch(asEtcdError)];
     }),
   );
-  return { ...(await gatherLogin(connection, world, observation)), observation, reads: Object.fromEntries(reads) };
+  const judged = { ...observation, etcd: { ...observation.etcd, ...denialsIn(reads) } };
+  return { ...(await gatherLogin(connection, world, judged)), observation: judged, reads: Object.fromEntries(reads) };
+}
+
+/** Many releases report their status to anyone, so that only the read shows a missing or refused login. */
+function denialsIn(reads: readonly (readonly [string, Read | undefined])[]): Record<string, EndpointObservation> {
+  return Object.fromEntries(
+    reads.flatMap(([name, read]): [string, EndpointObservation][] =>
+      read instanceof EtcdError && refusalIn(read.message) !== undefined
+        ? [[name, { state: "denied", why: read.message }]]
+        : [],
+    ),
+  );
 }
 
 /** The verdict on an observation of members and hosts. The members' logs are read only when something is wrong. */
