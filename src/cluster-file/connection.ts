@@ -51,6 +51,8 @@ export interface MemberEndpoint {
   readonly client: { readonly url: string };
   /** Known only from a cluster file. */
   readonly peer?: { readonly url: string };
+  /** The ID (hex) with which the member has answered at its URL; absent when it was not identified by it. */
+  readonly memberId?: string;
 }
 
 const isSpec = (connection: Connection): connection is Spec => "stateDir" in connection;

@@ -66,6 +66,8 @@ export interface Member {
   downgrade(action: "validate" | "enable" | "cancel", line: string, deadline: number): Promise<void>;
   /** Blocks this member while its database is defragmented. */
   defragment(deadline: number): Promise<void>;
+  /** The same for a URL that may lead to other members: unless the one with this ID answers there, nothing is sent. */
+  defragmentOnly?(memberId: string, deadline: number): Promise<void>;
   /** Hash of all keys up to a revision (0n: the newest). */
   hashKv(revision: bigint, deadline: number): Promise<KvHash>;
   /** Compact history up to this revision, on all members; returns when this member has removed it from its disk. */

@@ -1,6 +1,7 @@
 /** Implements Cluster over gRPC, with one connection per member. */
 import type { UserLogin } from "../../cluster-file/login.js";
 import type { Cluster, Member } from "./cluster.js";
+import { defragmentOnly } from "./defragment-only.js";
 import { memberAuth } from "./member-auth.js";
 import { memberChanges } from "./member-changes.js";
 import { memberState } from "./member-state.js";
@@ -52,6 +53,8 @@ export function openCluster(options: ClusterOptions): Cluster {
 const memberOf = (caller: Caller, options: ClusterOptions): Member => ({
   ...memberState(caller),
   ...memberChanges(caller),
+  defragmentOnly: (memberId, deadline) =>
+    defragmentOnly({ ...memberState(caller), ...memberChanges(caller) }, caller.connection, memberId, deadline),
   async metrics(deadline) {
     const text = await readMetricsText(caller.connection.address.url, options, deadline);
     return text === undefined ? undefined : metricsIn(text);

@@ -228,6 +228,8 @@ export const catalogue = define({
   E_RESTORE_SOURCE: { title: "the snapshot cannot be restored into this cluster", next: "choose another backup or snapshot" },
   E_SNAPSHOT_FILE: { title: "a snapshot file cannot be read", next: "copy the file again from where it was saved, or name another one" },
   E_DEFRAGMENT: { title: "a member was not defragmented", next: "see `quorate status`, and run the same command again" },
+  E_NOT_SEEN: { title: "the endpoints do not show everything", next: "name an endpoint for each member; behind a port-forward, forward one port for each" },
+  E_LOCAL_LOCK: { title: "the lock does not reach other machines", next: "see that nobody else maintains the cluster now" },
   E_DEFRAGMENT_UNSAFE: { title: "defragmenting now can damage data with this version of etcd", next: "upgrade to a newer patch first, or wait until the member has caught up" },
   E_EXPORT: { title: "exported files cannot be written", next: "give another folder with --out" },
   E_DRILL_VIOLATED: { title: "the cluster broke a guarantee during a drill", next: "read the findings with `quorate drills RUN`, and run `quorate status`" },
