@@ -2,7 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Option, type Command } from "commander";
-import { packageFile } from "../base/files/package-file.js";
+import { ownCommand } from "../base/files/package-file.js";
 import { unitsOf, type Job } from "../adapters/schedule/unit-text.js";
 import { installJob, jobState, removeJob, unitFolder } from "../adapters/schedule/units.js";
 import { exit, type Session } from "./session.js";
@@ -45,7 +45,7 @@ export async function runJobVerb(session: Session, request: JobRequest, options:
   );
   const job: Job = {
     ...{ ...request, folder: dirname(file), environmentFile: join(records, "service.env") },
-    command: [process.execPath, packageFile("dist", "cli", "main.js"), ...args],
+    command: [...ownCommand(), ...args],
     scope: (options.system ?? (options.user !== true && process.getuid?.() === 0)) ? "system" : "user",
     uid: request.uid ?? statSync(existsSync(records) ? records : file).uid,
     environment: Object.fromEntries(variables) as Record<string, string>,

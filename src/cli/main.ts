@@ -12,6 +12,12 @@ enableCompileCache?.(join(cache.startsWith("/") ? cache : join(homedir(), ".cach
 
 keepThreadPoolAwake();
 
-const [{ run }, { processTerminal }] = await Promise.all([import("./program.js"), import("./terminal.js")]);
-// Output to files, pipes and terminals is written at once, so exiting without waiting for idle connections is safe.
-process.exit((await run(process.argv.slice(2), processTerminal())) || process.exitCode);
+async function main(): Promise<never> {
+  const [{ run }, { processTerminal }] = await Promise.all([import("./program.js"), import("./terminal.js")]);
+  // Output to files, pipes and terminals is written at once, so exiting without waiting for idle connections is safe.
+  process.exit((await run(process.argv.slice(2), processTerminal())) || process.exitCode);
+}
+
+// The executable is CommonJS, which has no top-level await. This is Node's exit code for one that never settles.
+process.once("beforeExit", () => process.exit(13));
+void main();

@@ -5,8 +5,8 @@ import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { errorJson, errorLines } from "../render/error-text.js";
 import { exit, type Session } from "./session.js";
 import { statSync } from "node:fs";
-import { userInfo } from "node:os";
 import { dirname } from "node:path";
+import { userName } from "../base/files/user-name.js";
 
 /** @param verb the verb that was called, if any. @returns the exit code */
 export function printFailure(thrown: unknown, session: Session, verb?: string): number {
@@ -40,7 +40,7 @@ function systemFailure(error: unknown): QuorateError | undefined {
   if (code === undefined || syscall === undefined) return undefined;
   const what = path === undefined ? syscall : `${syscall} ${path}`;
   if (!denied.includes(code)) return new QuorateError("E_SYSTEM", `${what}: ${code}`, { cause: error });
-  return new QuorateError("E_PERMISSION", `the user ${userInfo().username} may not ${what} (${code})`, {
+  return new QuorateError("E_PERMISSION", `the user ${userName()} may not ${what} (${code})`, {
     cause: error,
     ...(path !== undefined && { found: ownership(path) }),
   });

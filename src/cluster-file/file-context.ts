@@ -2,6 +2,7 @@
 import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { homedir, userInfo } from "node:os";
 import { dirname, isAbsolute, join, resolve } from "node:path";
+import { userName } from "../base/files/user-name.js";
 
 export interface FileContext {
   /** Absolute path of the cluster file. */
@@ -40,12 +41,20 @@ export function operatorPath(context: FileContext, path: string): string {
 }
 
 function whoami(): { user: string; group: string } {
-  const { username, gid } = userInfo();
-  return { user: username, group: groupName(gid) ?? username };
+  const user = userName();
+  return { user, group: groupName(primaryGroup()) ?? user };
+}
+
+function primaryGroup(): number | undefined {
+  try {
+    return userInfo().gid;
+  } catch {
+    return process.getegid?.();
+  }
 }
 
 /** Node cannot look up the names of groups, so this reads /etc/group. */
-function groupName(gid: number): string | undefined {
+function groupName(gid: number | undefined): string | undefined {
   try {
     const line = readFileSync("/etc/group", "utf8")
       .split("\n")

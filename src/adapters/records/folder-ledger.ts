@@ -6,7 +6,7 @@ import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.
 import { recordText, type RecordKind, type StoredRecord } from "../../base/files/record-format.js";
 import type { Formed, Ledger, SavedSnapshot } from "./ledger.js";
 import { digestBytes, endsWithDigest } from "../../base/files/snapshot-digest.js";
-import { existsSync } from "node:fs";
+import { processRuns } from "../../base/files/process-runs.js";
 import { QuorateError } from "../../base/errors/errors.js";
 
 /** The records that end with their cluster. */
@@ -164,7 +164,7 @@ export async function saveIn(folder: string, label: string, stream: AsyncIterabl
 async function removeAbandoned(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {
     const pid = /\.(\d+)\.part$/.exec(name)?.[1];
-    if (pid !== undefined && !existsSync(`/proc/${pid}`)) await rm(join(folder, name), { force: true });
+    if (pid !== undefined && !processRuns(Number(pid))) await rm(join(folder, name), { force: true });
   }
 }
 

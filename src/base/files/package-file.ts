@@ -1,19 +1,43 @@
-/** Finds files that are shipped with the package, wherever its code was compiled to. */
-import { readFileSync } from "node:fs";
+/** Reads files that are shipped with the package, wherever its code was compiled to. The executable has them as assets. */
+import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { invariant } from "../errors/errors.js";
 
+const sea = process.getBuiltinModule("node:sea") as typeof import("node:sea");
+
+/** Whether this is the single executable that scripts/executable.mjs makes. */
+export const isExecutable: boolean = sea.isSea();
+
 let root: string | undefined;
 
-/** Absolute path of a file in the package. @param path relative to the package's root folder */
+/**
+ * Absolute path of a file in the package. Beside the executable, no such file exists.
+ * @param path relative to the package's root folder
+ */
 export function packageFile(...path: readonly string[]): string {
-  root ??= rootAbove(dirname(fileURLToPath(import.meta.url)));
+  root ??= isExecutable ? dirname(process.execPath) : rootAbove(dirname(fileURLToPath(import.meta.url)));
   return join(root, ...path);
 }
 
+/** A file that is read here must be listed in scripts/executable.mjs. */
+export const packageText = (...path: readonly string[]): string =>
+  isExecutable ? sea.getAsset(join(...path), "utf8") : readFileSync(packageFile(...path), "utf8");
+
+/** The paths below a folder of the package, relative to that folder. */
+export function packagePathsIn(folder: string): string[] {
+  if (!isExecutable) return readdirSync(packageFile(folder), { recursive: true, encoding: "utf8" });
+  // Node 20 cannot list assets.
+  const paths = packageText("assets.txt").split("\n");
+  return paths.filter((path) => path.startsWith(`${folder}/`)).map((path) => path.slice(folder.length + 1));
+}
+
+/** The words that start this installation of quorate. */
+export const ownCommand = (): string[] =>
+  isExecutable ? [process.execPath] : [process.execPath, packageFile("dist", "cli", "main.js")];
+
 export function versionOfQuorate(): string {
-  const { version } = JSON.parse(readFileSync(packageFile("package.json"), "utf8")) as { version: string };
+  const { version } = JSON.parse(packageText("package.json")) as { version: string };
   return version;
 }
 

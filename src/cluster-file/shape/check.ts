@@ -4,8 +4,7 @@ import { quoted, type Problem, type YamlPath } from "../problem.js";
 import { nearest } from "../text/nearest.js";
 import { oddSpaceAdvice } from "../text/spelling.js";
 import { clusterFileSchema, type ClusterFile } from "./schema.js";
-import { readFileSync } from "node:fs";
-import { packageFile } from "../../base/files/package-file.js";
+import { packageText } from "../../base/files/package-file.js";
 
 type Issue = Zod.core.$ZodIssue;
 
@@ -128,7 +127,7 @@ let read: JsonSchema | undefined;
 
 /** The committed schema, schema/cluster.schema.json; a test keeps it equal to the zod schema. */
 export function clusterJsonSchema(): JsonSchema {
-  read ??= JSON.parse(readFileSync(packageFile("schema", "cluster.schema.json"), "utf8")) as JsonSchema;
+  read ??= JSON.parse(packageText("schema", "cluster.schema.json")) as JsonSchema;
   return read;
 }
 

@@ -1,8 +1,7 @@
 /** What an error code means and what to do about it, from the reference that comes with the package. */
-import { readFileSync } from "node:fs";
 import { catalogue } from "../../base/errors/catalogue.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { packageFile } from "../../base/files/package-file.js";
+import { packageText } from "../../base/files/package-file.js";
 
 export interface Explanation {
   readonly code: ErrorCode;
@@ -20,7 +19,7 @@ export function explain(asked: string): Explanation {
     const next = "see `quorate explain` for all of them";
     throw new QuorateError("E_USAGE", `there is no error code ${asked}`, { found: asked, next });
   }
-  const page = readFileSync(packageFile("docs", "reference", "errors.md"), "utf8");
+  const page = packageText("docs", "reference", "errors.md");
   return { code, ...catalogue[code], text: sectionOf(page, code) };
 }
 

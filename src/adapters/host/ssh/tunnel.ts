@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { processRuns } from "../../../base/files/process-runs.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { within } from "../../../base/time/within.js";
 import { effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
@@ -100,11 +101,12 @@ export function openTunnel(name: string, target: SshTarget, ports: readonly Port
 
 /** Create a folder for the sockets, and remove those that killed runs of the same user left. */
 function privateFolder(): string {
-  const space = /\d+/.exec(readlinkSync("/proc/self/ns/pid"))?.[0] ?? "";
+  const link = "/proc/self/ns/pid";
+  const space = (existsSync(link) ? /\d+/.exec(readlinkSync(link))?.[0] : undefined) ?? "";
   const prefix = `quorate-tunnel-${space}-`;
   for (const entry of readdirSync(tmpdir())) {
     const pid = entry.startsWith(prefix) ? /^\d+(?=-)/.exec(entry.slice(prefix.length))?.[0] : undefined;
-    if (pid === undefined || existsSync(`/proc/${pid}`)) continue;
+    if (pid === undefined || processRuns(Number(pid))) continue;
     const path = join(tmpdir(), entry);
     if (lstatSync(path, { throwIfNoEntry: false })?.uid === process.geteuid?.())
       rmSync(path, { recursive: true, force: true });
