@@ -24,14 +24,16 @@ export function installPacked(tarball, prefix) {
 /**
  * Runs every verb with `--help`, and creates a plan for three members on this machine.
  * @param node the command that runs Node, such as ["node"]
+ * @param command the JavaScript file that it runs; undefined for the executable
  * @param cwd an empty folder
  * @throws Error with the command that failed
  */
 export function tryPacked(node, command, cwd) {
   mkdirSync(cwd, { recursive: true });
+  const [program, ...words] = command === undefined ? node : [...node, command];
   const quorate = (args, expected) => {
     try {
-      return execFileSync(node[0], [...node.slice(1), command, ...args], { cwd, encoding: "utf8", stdio: "pipe" });
+      return execFileSync(program, [...words, ...args], { cwd, encoding: "utf8", stdio: "pipe" });
     } catch (error) {
       if (error.status === expected) return error.stdout;
       const output = `${error.stdout ?? ""}${error.stderr ?? ""}`.trim();

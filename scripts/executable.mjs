@@ -1,0 +1,110 @@
+/**
+ * Makes one executable that needs no Node: a copy of the Node that runs this script, with the command line and its
+ * files in it (Node's single executable applications). `node scripts/executable.mjs FOLDER` makes only this.
+ */
+import { execFileSync } from "node:child_process";
+import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
+import { renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { licensesOf } from "./licenses.mjs";
+import { buildIfStale, install, project } from "./ready.mjs";
+
+/** Node looks for this text in itself, to learn whether it has a program in it. */
+const sentinelFuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
+
+/** What `packageText` reads (src/base/files/package-file.ts). */
+const assetFiles = ["package.json", "schema/cluster.schema.json", "docs/reference/errors.md"];
+const assetFolders = ["dist/shell", "dist/page"];
+
+/** The module's own `createRequire` would look for files. */
+const textLibraries = {
+  name: "text-libraries",
+  load(id) {
+    if (!id.endsWith("/render/text-libraries.ts")) return null;
+    return `let loaded;
+      export const loadTextLibraries = () =>
+        (loaded ??= { stringWidth: require("string-width").default, wrapAnsi: require("wrap-ansi").default });`;
+  },
+};
+
+/** @returns why this Node cannot be the executable, or undefined */
+export function executableLacks() {
+  if (process.platform !== "linux") return "the executable is made only on Linux";
+  const isShared = ([name, value]) => name.startsWith("node_shared") && value === true;
+  if (!Object.entries(process.config.variables).some(isShared)) return undefined;
+  return `${process.execPath} needs libraries of its distribution, so a copy would not run elsewhere; use Node's own build`;
+}
+
+/**
+ * Writes `quorate-VERSION-linux-ARCH` and the licenses of what it contains. dist must be up to date.
+ * @returns {Promise<{ executable: string, licenses: string }>} their paths
+ */
+export async function makeExecutable(folder) {
+  const lacks = executableLacks();
+  if (lacks !== undefined) throw new Error(lacks);
+  const { name, version } = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
+  const executable = join(folder, `${name}-${version}-linux-${process.arch}`);
+  const licenses = `${executable}.licenses.txt`;
+  mkdirSync(folder, { recursive: true });
+  const work = mkdtempSync(join(folder, ".executable-"));
+  try {
+    const modules = await bundle(join(work, "code"));
+    const copy = join(work, name);
+    copyFileSync(process.execPath, copy);
+    chmodSync(copy, 0o755);
+    const { inject } = await import("postject");
+    await inject(copy, "NODE_SEA_BLOB", blobIn(work), { sentinelFuse });
+    writeFileSync(licenses, licensesOf(modules));
+    renameSync(copy, executable);
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
+  return { executable, licenses };
+}
+
+/** Like the command line of the package, but as CommonJS and with every library. @returns the paths of its modules */
+async function bundle(dir) {
+  const { build } = await import("rolldown");
+  const { output } = await build({
+    input: join(project, "src", "cli", "main.ts"),
+    cwd: project,
+    platform: "node",
+    plugins: [textLibraries],
+    output: { dir, format: "cjs", dynamicImportInCjs: false, comments: false },
+  });
+  return output.flatMap((file) => file.moduleIds ?? []);
+}
+
+/** Each file below a folder, as its path from `root` and its absolute path. */
+const filesBelow = (root, folder) =>
+  readdirSync(join(root, folder), { recursive: true })
+    .map((path) => [join(folder, path), join(root, folder, path)])
+    .filter(([, path]) => statSync(path).isFile());
+
+/** What Node makes of the first script, the bundled code in this folder, and the files of the package. */
+function blobIn(work) {
+  const files = [
+    ...assetFiles.map((path) => [path, join(project, path)]),
+    ...assetFolders.flatMap((folder) => filesBelow(project, folder)),
+  ];
+  writeFileSync(join(work, "assets.txt"), files.map(([name]) => name).join("\n"));
+  // The path of this script is stored too.
+  copyFileSync(join(project, "scripts", "executable-main.cjs"), join(work, "quorate.cjs"));
+  const config = {
+    main: "quorate.cjs",
+    output: "quorate.blob",
+    disableExperimentalSEAWarning: true,
+    assets: Object.fromEntries([...files, ...filesBelow(work, "code"), ["assets.txt", "assets.txt"]]),
+  };
+  writeFileSync(join(work, "sea.json"), JSON.stringify(config));
+  execFileSync(process.execPath, ["--experimental-sea-config", "sea.json"], { cwd: work, stdio: "pipe" });
+  return readFileSync(join(work, config.output));
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  install();
+  buildIfStale();
+  const { executable } = await makeExecutable(resolve(process.argv[2] ?? join(project, ".cache", "executable")));
+  console.log(executable);
+}
