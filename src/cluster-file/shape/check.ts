@@ -32,7 +32,8 @@ function problemsOf(root: JsonSchema, issue: Issue, input: unknown, path: YamlPa
   if (value === undefined) return [missing(path)];
   if (issue.code === "invalid_value") return [choiceProblem(issue.values.map(String), value, path)];
   const isKind = issue.code === "invalid_type" && issue.expected !== "string";
-  return [invalid(value, path, isKind ? kindName(issue.expected) : issue.message)];
+  const expected = isKind ? kindName(issue.expected) : issue.message;
+  return [isSecret(root, path) ? invalidSecret(path, expected) : invalid(value, path, expected)];
 }
 
 /** Reports only the branch that fits the kind of the value (text, list, mapping), as the one that was meant. */
@@ -105,6 +106,13 @@ const invalid = (value: unknown, path: YamlPath, expected: string): Problem => (
   found: quoted(value),
 });
 
+const invalidSecret = (path: YamlPath, expected: string): Problem => ({
+  code: "E_SPEC",
+  path,
+  message: `${last(path)} cannot have this value, which is not shown since it may be a secret`,
+  expected,
+});
+
 const last = (path: YamlPath): string => {
   const name = [...path].reverse().find((part) => typeof part === "string");
   return name ?? "the file";
@@ -121,6 +129,7 @@ interface JsonSchema {
   readonly additionalProperties?: JsonSchema | boolean;
   readonly items?: JsonSchema;
   readonly anyOf?: readonly JsonSchema[];
+  readonly writeOnly?: boolean;
 }
 
 let read: JsonSchema | undefined;
@@ -131,13 +140,20 @@ export function clusterJsonSchema(): JsonSchema {
   return read;
 }
 
-function knownKeys(root: JsonSchema, path: YamlPath): string[] {
+function schemasAt(root: JsonSchema, path: YamlPath): JsonSchema[] {
   let here: readonly JsonSchema[] = [root];
   for (const part of path) here = here.flatMap(branches).flatMap((schema) => below(schema, part));
-  return [...new Set(here.flatMap(branches).flatMap((schema) => Object.keys(schema.properties ?? {})))];
+  return here.flatMap(branches);
 }
 
-const branches = (schema: JsonSchema): readonly JsonSchema[] => schema.anyOf ?? [schema];
+const knownKeys = (root: JsonSchema, path: YamlPath): string[] => [
+  ...new Set(schemasAt(root, path).flatMap((schema) => Object.keys(schema.properties ?? {}))),
+];
+
+const isSecret = (root: JsonSchema, path: YamlPath): boolean =>
+  schemasAt(root, path).some(({ writeOnly }) => writeOnly === true);
+
+const branches = (schema: JsonSchema): readonly JsonSchema[] => schema.anyOf?.flatMap(branches) ?? [schema];
 
 function below(schema: JsonSchema, part: string | number): JsonSchema[] {
   if (typeof part === "number") return schema.items === undefined ? [] : [schema.items];

@@ -2,8 +2,8 @@
 import * as z from "zod/mini";
 import { parseDuration } from "../../cluster-file/quantities.js";
 import { listOf, optional, several, text } from "../../cluster-file/shape/fields.js";
+import { httpUrl, webhooks } from "./notify/webhook-settings.js";
 
-const httpUrl = z.url({ protocol: /^https?$/, error: "a URL that begins with http:// or https://" });
 const mailAddress = z.string().check(z.regex(/^\w[\w.+=-]*(@[\w.-]+)?$/, "an e-mail address"));
 
 export const monitorSettings = z.strictObject({
@@ -20,7 +20,7 @@ export const monitorSettings = z.strictObject({
   "plan-overdue": text("duration", "How long a cluster may differ from its file without an alert. Default: 1h."),
   notify: optional(
     z.strictObject({
-      webhooks: optional(several(httpUrl), "URLs that get each notification as JSON, by POST."),
+      webhooks: optional(webhooks, "URLs that get each notification by POST, or mappings with `url` and `format`."),
       command: optional(
         listOf("text", "").check(z.refine((words) => words.length > 0, "a program and its arguments")),
         "A program and its arguments. It gets the JSON on its standard input.",
@@ -50,6 +50,7 @@ export function pacesOf({ pace, notify, "plan-overdue": overdue }: MonitorSettin
     standby: ms(pace?.standby ?? "30s"),
     planOverdue: ms(overdue ?? "1h"),
     alertAfter: ms(notify?.after ?? "30s"),
+    renewAlerts: 12 * ms(pace?.api ?? "5s"),
     ping: ms(notify?.["ping-every"] ?? "1m"),
   };
 }

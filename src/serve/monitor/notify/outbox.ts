@@ -1,9 +1,9 @@
 /** Notifications are stored before they are sent, and removed afterwards: a crash can repeat one, but loses none. */
-import { messageOf } from "../problems.js";
 import { stateOf } from "../state-of.js";
 import type { Watched } from "../watched.js";
 import { nextAlerts, notificationOf, without } from "./alerts.js";
-import type { Channel } from "./channels.js";
+
+export { deliver } from "./deliver.js";
 
 /** For each cluster and channel. */
 const mostWaiting = 100;
@@ -34,22 +34,4 @@ export async function raiseAlerts(watched: Watched): Promise<void> {
   });
   await watched.save();
   watched.wake(...shared.channels.map(({ key }) => key));
-}
-
-/** Sends in order. @throws Error at the first notification that is not accepted, which stays in the outbox */
-export async function deliver(watched: Watched, channel: Channel): Promise<void> {
-  if (!watched.ownsMemory) return;
-  const waiting = watched.memory.outbox.filter((one) => one.channel === channel.key);
-  // After a crash, the end of an alert is reported only if its start was stored.
-  await watched.finishSaving();
-  for (const entry of waiting) {
-    if (watched.signal.aborted) return;
-    await channel.send(entry.notification).catch((cause: unknown) => {
-      throw new Error(`${channel.name} did not accept a notification, which will be sent again: ${messageOf(cause)}`, {
-        cause,
-      });
-    });
-    watched.memory.outbox = watched.memory.outbox.filter((one) => one !== entry);
-    await watched.save();
-  }
 }
