@@ -93,7 +93,10 @@ describe("a format", () => {
       ],
     });
     expect(await bodiesWith("format: teams")).toEqual([
-      card({ text: `[warning] prod: ${message}`, weight: "bolder", color: "warning" }, { text: "Next: quorate status" }),
+      card(
+        { text: `[warning] prod: ${message}`, weight: "bolder", color: "warning" },
+        { text: "Next: quorate status" },
+      ),
       card({ text: `[resolved] prod: ${message}`, weight: "bolder", color: "good" }),
     ]);
   });

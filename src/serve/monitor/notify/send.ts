@@ -17,10 +17,18 @@ const temporaryStatuses: readonly number[] = [408, 425, 429];
 
 /** Whether the receiver has answered that it does not want this request. */
 export const isRefusal = (error: unknown): boolean =>
-  error instanceof StatusError && error.status >= 400 && error.status < 500 && !temporaryStatuses.includes(error.status);
+  error instanceof StatusError &&
+  error.status >= 400 &&
+  error.status < 500 &&
+  !temporaryStatuses.includes(error.status);
 
 /** POST with `json`, otherwise GET. Redirects are not followed. @throws Error unless the status is 2xx */
-export async function requestUrl(url: string, environment: Environment, json?: string, headers: Readonly<Record<string, string>> = {}): Promise<void> {
+export async function requestUrl(
+  url: string,
+  environment: Environment,
+  json?: string,
+  headers: Readonly<Record<string, string>> = {},
+): Promise<void> {
   // In lower case, they replace the usual headers of the same names.
   const own = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
   const request: HttpRequest = {
