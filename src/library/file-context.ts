@@ -6,6 +6,7 @@ import { checkSupplied } from "../adapters/pki/supplied.js";
 import { QuorateErrors } from "../base/errors/errors.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import type { Spec } from "../cluster-file/spec.js";
+import { explainAccess } from "../use-cases/inspect/explain-access.js";
 import { explainExpiry } from "../use-cases/inspect/explain-no-quorum.js";
 import { openBackups, openClusterApi, openConnection, openWorld, type ConnectionApi } from "../world/open.js";
 import { clusterSource, type Access } from "./cluster-source.js";
@@ -59,7 +60,10 @@ async function closeAfter<T>(connection: Connection, opened: ConnectionApi, work
   try {
     return await work();
   } catch (error) {
-    throw await explainExpiry(error, connection, opened);
+    const failure = await explainExpiry(error, connection, opened);
+    // With a cluster file and its certificates, the jobs find these causes themselves, and those on hosts too.
+    const isByHand = specBehind(connection) === undefined || connection.login?.user !== undefined;
+    throw isByHand ? await explainAccess(failure, connection, opened) : failure;
   } finally {
     await opened.close();
   }
