@@ -2,6 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Option, type Command } from "commander";
+import { demandLinux } from "../base/files/demand-linux.js";
 import { ownCommand } from "../base/files/package-file.js";
 import { unitsOf, type Job } from "../adapters/schedule/unit-text.js";
 import { installJob, jobState, removeJob, unitFolder } from "../adapters/schedule/units.js";
@@ -39,6 +40,7 @@ const inherited =
 
 /** Install, show, print or remove the units, as the options say. @returns the exit code */
 export async function runJobVerb(session: Session, request: JobRequest, options: JobOptions): Promise<number> {
+  demandLinux("a unit of systemd");
   const { args, records, file, name } = request;
   const variables = Object.entries(session.terminal.env).filter(
     ([variable, value]) => inherited.test(variable) && value,

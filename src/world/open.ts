@@ -2,6 +2,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { openLedger } from "../adapters/records/folder-ledger.js";
 import { openSeenClusters } from "../adapters/records/seen-clusters.js";
+import { demandLinux, demandProc } from "../base/files/demand-linux.js";
 import { clusterFolder } from "../base/files/user-state-folder.js";
 import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
 import { openCluster } from "../adapters/etcd/grpc-cluster.js";
@@ -123,6 +124,8 @@ const transportTimeouts = ({ timeouts = {} }: Connection): Partial<Timeouts> => 
 
 /** Open the real world of a spec. Nothing is created or connected yet, except ports that are forwarded through ssh. */
 export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<World> {
+  demandLinux("work on the members' hosts");
+  if (spec.members.some(({ host }) => host.kind === "local")) demandProc("a member on this machine");
   const ledger = openLedger(spec.stateDir);
   const [knownMembers, places] = await Promise.all([ledger.knownMembers(), ledger.places()]);
   // Loaded here, so that `openClusterApi` does not wait for these modules.

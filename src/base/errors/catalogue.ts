@@ -10,6 +10,7 @@ export const catalogue = define({
   // the cluster file, flags, environment
   E_NO_FILE: { title: "the cluster file does not exist", next: "write one with `quorate init`, or name it with --file" },
   E_NEEDS_HOSTS: { title: "this needs the members' hosts", next: "name a cluster file with --file; `quorate adopt` writes one for members that systemd runs" },
+  E_NEEDS_LINUX: { title: "this needs Linux", next: "run it on a Linux machine; verbs that take --endpoints or --snapshot also work here" },
   E_DISCOVERY: { title: "no endpoints were found", next: "name the endpoints with --endpoints" },
   E_YAML: { title: "the cluster file is not valid YAML", next: "correct the named line" },
   E_SPEC: { title: "the cluster file has an invalid value", next: "correct the named line; docs/reference/cluster-file.md lists every field" },

@@ -2,6 +2,7 @@
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { demandLinux } from "../../base/files/demand-linux.js";
 import { makeFolders, ownerOf } from "../../adapters/schedule/account.js";
 import { sandboxOf } from "../../adapters/schedule/sandbox.js";
 import { needsOf } from "../../serve/web/needs.js";
@@ -19,6 +20,7 @@ export async function install(
   { config, file, args }: Configured,
   options: ServeOptions,
 ): Promise<number> {
+  demandLinux("a unit of systemd");
   const { cwd, env } = session.terminal;
   const { dryRun = false, show = false, remove = false } = options;
   if (!dryRun && !show && process.getuid?.() !== 0)

@@ -2,7 +2,8 @@
  * Allows one run at a time. Every reachable host is locked by the connection that sends the commands, so the lock ends
  * with the quorate process, even after a crash. The first host (by name) decides between two runs that start together.
  */
-import { hostname, userInfo } from "node:os";
+import { hostname } from "node:os";
+import { userName } from "../../base/files/user-name.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { Host, LockHolder } from "../../adapters/host/host.js";
@@ -53,7 +54,7 @@ export async function takeLock(
 
 /** @param at milliseconds since 1970 */
 export const holderOf = (command: string, run: string, at: number): LockHolder => ({
-  ...{ operator: userInfo().username, machine: hostname(), pid: process.pid },
+  ...{ operator: userName(), machine: hostname(), pid: process.pid },
   ...{ command, since: new Date(at).toISOString(), run },
 });
 

@@ -1,10 +1,9 @@
 /** Everything that the server answers: the page's files, its calls, and the metrics. */
-import { readFileSync } from "node:fs";
 import { Hono } from "hono";
 import { compress } from "hono/compress";
 import { HTTPException } from "hono/http-exception";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { packageFile } from "../../base/files/package-file.js";
+import { packageText } from "../../base/files/package-file.js";
 import { metricsContentType, metricsText } from "../monitor/metrics/text.js";
 import { apiOf } from "./api.js";
 import { audited } from "./audited.js";
@@ -30,7 +29,7 @@ export function appOf(site: Site): Hono<Env> {
     call.res.headers.set("Cache-Control", "no-store");
   });
   for (const [path, file, type] of files) {
-    const text = readFileSync(packageFile("dist", "page", file), "utf8");
+    const text = packageText("dist", "page", file);
     app.get(path, compress(), (call) => call.body(text, 200, { "Content-Type": `${type}; charset=utf-8` }));
   }
   if (!site.config.isLocal) app.use("/metrics", atLeast("viewer"));

@@ -7,6 +7,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../base/errors/errors.js";
 import { swapFile } from "../../base/files/durable-file.js";
 import { textNow } from "../../base/files/if-there.js";
+import { processRuns } from "../../base/files/process-runs.js";
 import type { Log } from "../monitor/monitor.js";
 import type { ServeConfig } from "./config.js";
 
@@ -41,5 +42,6 @@ export async function listen(server: Server, config: ServeConfig, log: Log, sign
 const startOf = (pid: string): Promise<string | undefined> =>
   readFile(`/proc/${Number(pid)}/stat`, "utf8").then(
     (stat) => stat.slice(stat.lastIndexOf(")")).split(" ")[20],
-    () => undefined,
+    // Without /proc, the ID alone must do.
+    () => (processRuns(Number(pid)) ? "unknown" : undefined),
   );

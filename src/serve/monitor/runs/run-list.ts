@@ -3,6 +3,7 @@ import type { RunEvent } from "../../../engine/apply/events.js";
 import { parseJournal } from "../../../engine/apply/journal.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { textNow } from "../../../base/files/if-there.js";
+import { processRuns } from "../../../base/files/process-runs.js";
 import { runsIndex } from "../../../engine/observe/question.js";
 import { lockHolders } from "../../../use-cases/change/locking.js";
 import { readJournals } from "../../../use-cases/inspect/log.js";
@@ -89,9 +90,11 @@ export class RunList {
 
 /** A job holds no lock. Its journal stays on its machine, where its process can be looked for. */
 const isJobOfOther = (first: RunEvent | undefined): boolean =>
-  first?.type === "job-started" &&
-  first.pid !== process.pid &&
-  ifReadable(() => textNow(`/proc/${Math.trunc(first.pid)}/cmdline`))?.includes("\0serve\0") === true;
+  first?.type === "job-started" && first.pid !== process.pid && isServe(first.pid);
+
+/** Without /proc, any process with this ID counts. */
+const isServe = (pid: number): boolean =>
+  ifReadable(() => textNow(`/proc/${Math.trunc(pid)}/cmdline`))?.includes("\0serve\0") ?? processRuns(pid);
 
 async function journals(spec: Spec, world: World, runs: readonly string[], local: readonly string[]) {
   const elsewhere = runs.filter((run) => !local.includes(run));
