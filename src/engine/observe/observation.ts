@@ -24,6 +24,16 @@ export interface Observation {
   readonly trustAnchors?: TrustAnchors | undefined;
   /** Absent when the file has no section `auth`. */
   readonly auth?: AuthObservation | undefined;
+  /** Only without a cluster file: members that no endpoint leads to, by name. They have no entry in `etcd`. */
+  readonly unseen?: Readonly<Record<string, Unseen>> | undefined;
+}
+
+/** A member that cannot be asked from here. That says nothing against it. */
+export interface Unseen {
+  /** What happened at the URL that it advertises. */
+  readonly why: string;
+  /** Another member reports a connection to it, or follows it. false: that is not known. */
+  readonly connected: boolean;
 }
 
 /** The host of a member; undefined when it could not be reached. */

@@ -1,0 +1,76 @@
+/** Observes the members of a cluster of which only endpoints are known. Changes nothing. */
+import {
+  asEtcdError,
+  type Cluster,
+  type ListedMember,
+  type MemberListing,
+  type MemberMetrics,
+} from "../../adapters/etcd/cluster.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import { endpointAfter } from "./failed-request.js";
+import { healthDeadline } from "./health.js";
+import { identifyMembers, isFrom, newestListing, type UrlAnswer, type SeenMembers } from "./identify-members.js";
+import { reporterOf, withMetrics } from "./member-metrics.js";
+import { observeEndpoint, observeEndpoints } from "./observe.js";
+
+/** Milliseconds to connect to an advertised URL. It is short, since packets to another network are often dropped. */
+const dialDeadline = 2_000;
+
+/**
+ * Asks the endpoints, and then the other members at the URLs that they advertise. Never rejects because of a member.
+ * @param earlier the member list of an earlier observation, for when no endpoint returns one
+ */
+export async function observeMembers(
+  connection: Connection,
+  world: Pick<ConnectionWorld, "cluster" | "authority" | "clock">,
+  earlier?: MemberListing,
+): Promise<SeenMembers> {
+  const at = world.clock.now();
+  const byName = await observeEndpoints(connection, world);
+  const endpoints = connection.members.map(
+    ({ name, client }): UrlAnswer => ({ url: client.url, endpoint: byName[name] ?? { state: "not-asked" } }),
+  );
+  const listed = (newestListing(endpoints) ?? earlier)?.members ?? [];
+  const others = listed.filter(({ id }) => !endpoints.some((answer) => isFrom(answer, id)));
+  const advertised = await Promise.all(others.map((entry) => askAdvertised(world.cluster, entry, endpoints)));
+  const metrics: MemberMetrics[] = [];
+  const complete = async ({ url, endpoint }: UrlAnswer): Promise<UrlAnswer> => {
+    if (endpoint.state !== "serving") return { url, endpoint };
+    const read = await readMetrics(world.cluster, url, endpoint.status.memberId, listed.length);
+    metrics.push(...read);
+    return { url, endpoint: { ...endpoint, status: withMetrics(endpoint.status, read) } };
+  };
+  const [atEndpoints, atAdvertised] = await Promise.all([
+    Promise.all(endpoints.map(complete)),
+    Promise.all(advertised.flat().map(complete)),
+  ]);
+  return identifyMembers(connection, { at, atEndpoints, atAdvertised, metrics, earlier });
+}
+
+/** With TLS at the endpoints no URL without it is asked, so that a password is never sent in the clear. */
+function askAdvertised(cluster: Cluster, entry: ListedMember, endpoints: readonly UrlAnswer[]): Promise<UrlAnswer[]> {
+  const scheme = endpoints.every(({ url }) => url.startsWith("https:")) ? /^https:/ : /^https?:/;
+  const urls = entry.clientUrls.filter(
+    (url) => scheme.test(url) && URL.canParse(url) && !endpoints.some((answer) => answer.url === url),
+  );
+  return Promise.all(
+    urls.map(async (url) => {
+      const member = cluster.member(url);
+      const failure = await member.connect(dialDeadline).catch(asEtcdError);
+      return { url, endpoint: failure === undefined ? await observeEndpoint(member) : endpointAfter(failure) };
+    }),
+  );
+}
+
+/** A balancer sends each request for metrics to any of the members, so it is repeated until the right one answers. */
+async function readMetrics(cluster: Cluster, url: string, id: string, members: number): Promise<MemberMetrics[]> {
+  const all: MemberMetrics[] = [];
+  do {
+    const read = await cluster.member(url).metrics?.(healthDeadline);
+    if (read === undefined) break;
+    all.push(read);
+    if ((reporterOf(read) ?? id) === id) break;
+  } while (all.length < 2 * members);
+  return all;
+}
