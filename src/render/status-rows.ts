@@ -1,11 +1,13 @@
 /** The status of the cluster as values, from an observation. */
 import { alarmsOf } from "../diagnosis/advise/of-observation.js";
-import { isFragmented, quotaOf } from "../engine/observe/database.js";
+import { isFragmented } from "../engine/observe/database.js";
+import { knownQuota } from "../engine/observe/known-quota.js";
 import { readListing } from "../engine/observe/member-list.js";
-import { servingUrl, type Observation, servingIn, highest } from "../engine/observe/observation.js";
+import { servingUrl, type Observation, servingIn, highest, lagOf } from "../engine/observe/observation.js";
 import type { MemberStatus } from "../adapters/etcd/cluster.js";
 import type { CrlCheck } from "../adapters/pki/authority.js";
-import type { MemberSpec, Spec } from "../cluster-file/spec.js";
+import { specBehind, type Connection, type MemberEndpoint } from "../cluster-file/connection.js";
+import { unseenText } from "../engine/observe/verdict/members.js";
 
 type OwnStatus = "memberId" | "version" | "dbSize" | "dbSizeInUse" | "revision" | "raftTerm" | "raftIndex";
 
@@ -18,6 +20,8 @@ export interface StatusRow extends Partial<Pick<MemberStatus, OwnStatus>> {
    */
   readonly role: "leader" | "follower" | "learner" | "silent" | "unknown";
   readonly why: string | undefined;
+  /** Only without a cluster file: no endpoint leads to it, so its role is "unknown" unless the others follow it. */
+  readonly unseen?: "connected" | "unconfirmed" | undefined;
   /** Quota of the database file in bytes; undefined when unknown or unlimited. */
   readonly dbSizeQuota?: bigint | undefined;
   /** So much of the database file is free that `quorate defrag` defragments it. */
@@ -45,29 +49,32 @@ export interface UnexpectedRow {
   readonly started: boolean;
 }
 
-export const unexpectedRows = (spec: Spec, observation: Observation): UnexpectedRow[] =>
-  [...readListing(spec, observation).unexpectedMembers].map(([member, { id, clientUrls }]) => ({
+export const unexpectedRows = (connection: Connection, observation: Observation): UnexpectedRow[] =>
+  [...readListing(connection, observation).unexpectedMembers].map(([member, { id, clientUrls }]) => ({
     member,
     memberId: id,
     started: clientUrls.length > 0,
   }));
 
-export function statusRows(spec: Spec, observation: Observation): StatusRow[] {
+export function statusRows(connection: Connection, observation: Observation): StatusRow[] {
   const newest = highest(servingIn(observation.etcd).map(({ status }) => status.raftIndex));
-  return spec.members.map((member) => ({
-    ...endpointPart(spec, member, observation, newest),
+  return connection.members.map((member) => ({
+    ...endpointPart(connection, member, observation, newest),
     ...hostPart(member, observation),
   }));
 }
 
 function endpointPart(
-  spec: Spec,
-  member: MemberSpec,
+  connection: Connection,
+  member: MemberEndpoint,
   observation: Observation,
   newest: bigint,
 ): Omit<StatusRow, keyof HostPart> {
   const endpoint = observation.etcd[member.name];
   const named = { member: member.name, url: servingUrl(observation, member) };
+  const spec = specBehind(connection);
+  if (endpoint?.state !== "serving" && spec === undefined)
+    return { ...named, ...unansweredPart(connection, member, observation), fragmented: false, alarms: [] };
   if (endpoint?.state !== "serving") {
     const why =
       endpoint === undefined || endpoint.state === "not-asked" ? "quorate has no client certificate yet" : endpoint.why;
@@ -79,19 +86,47 @@ function endpointPart(
     ...named,
     role: status.isLearner ? "learner" : status.leaderId === status.memberId ? "leader" : "follower",
     why: undefined,
-    ...{ memberId, version, dbSize, dbSizeInUse },
-    dbSizeQuota: quotaOf(spec, status),
-    fragmented: isFragmented(spec, status) === "yes",
+    memberId,
+    version,
+    dbSize,
+    // Before 3.4, a status does not have it.
+    dbSizeInUse: dbSizeInUse === 0n && dbSize > 0n ? undefined : dbSizeInUse,
+    dbSizeQuota: knownQuota(connection, status),
+    fragmented: dbSizeInUse > 0n && isFragmented(spec ?? { etcd: { settings: {} } }, status) === "yes",
     ...{ revision, raftTerm, raftIndex },
-    lag: newest - status.raftAppliedIndex,
+    lag: lagOf(status, newest),
     rttMilliseconds: status.tookMilliseconds,
     alarms: alarmsOf(endpoint),
   };
 }
 
+/** Without a cluster file, the member list and the other members tell a little about one that gives no status. */
+function unansweredPart(
+  connection: Connection,
+  { name }: MemberEndpoint,
+  observation: Observation,
+): Pick<StatusRow, "role" | "why" | "unseen" | "memberId"> {
+  const id = readListing(connection, observation).entries.get(name)?.id;
+  const identity = id === undefined ? {} : { memberId: id };
+  const unseen = observation.unseen?.[name];
+  if (unseen === undefined) {
+    const endpoint = observation.etcd[name];
+    const why = endpoint !== undefined && "why" in endpoint ? endpoint.why : undefined;
+    return { ...identity, role: endpoint?.state === "silent" ? "silent" : "unknown", why };
+  }
+  const serving = servingIn(observation.etcd);
+  const leads = serving.length > 0 && serving.every(({ status }) => status.leaderId === id);
+  return {
+    ...identity,
+    role: leads ? "leader" : "unknown",
+    why: unseenText(unseen),
+    unseen: unseen.connected ? "connected" : "unconfirmed",
+  };
+}
+
 type HostPart = Pick<StatusRow, "certificate" | "revocations" | "unit" | "host">;
 
-function hostPart(member: MemberSpec, observation: Observation): HostPart {
+function hostPart(member: MemberEndpoint, observation: Observation): HostPart {
   const host = observation.hosts[member.name];
   const service = host?.reach === "reachable" ? host.service : undefined;
   const certificates = observation.trust[member.name];

@@ -23,7 +23,7 @@ export function statusTable(rows: readonly StatusRow[], now: number, layout: Tex
     VERSION: row.version ?? "-",
     "DB SIZE": row.dbSize === undefined ? "-" : size(row.dbSize),
     ...(wide && {
-      "IN USE": row.dbSize === undefined ? "-" : share(row.dbSizeInUse ?? 0n, row.dbSize),
+      "IN USE": inUseCell(row),
       "OF QUOTA": quotaCell(row),
       REVISION: row.revision?.toString() ?? "-",
       INDEX: row.raftIndex?.toString() ?? "-",
@@ -34,8 +34,37 @@ export function statusTable(rows: readonly StatusRow[], now: number, layout: Tex
     CERTIFICATE: certificateCell(row, now),
     UNIT: unitCell(row),
   }));
-  return [...titledTable(cells, layout), ...fitted(rows.flatMap(remarks), width)];
+  return [...titledTable(cells, layout), ...fitted(rows.flatMap((row) => remarks(row)), width)];
 }
+
+/**
+ * The table without a cluster file: it has the members' IDs and quotas, and nothing of hosts.
+ * @param flags follow the verb of an advised command
+ */
+export function membersTable(rows: readonly StatusRow[], flags: string, layout: TextLayout, wide = false): string[] {
+  const { style, width } = layout;
+  const cells = rows.map((row) => ({
+    MEMBER: row.member,
+    ID: row.memberId ?? "-",
+    ROLE: row.unseen !== undefined && row.role === "unknown" ? "not seen" : style[paint[row.role]](row.role),
+    VERSION: row.version ?? "-",
+    "DB SIZE": row.dbSize === undefined ? "-" : size(row.dbSize),
+    ...(wide && { "IN USE": inUseCell(row) }),
+    "OF QUOTA": quotaCell(row),
+    ...(wide && { REVISION: row.revision?.toString() ?? "-", INDEX: row.raftIndex?.toString() ?? "-" }),
+    LAG: row.lag?.toString() ?? "-",
+    ...(wide && { RTT: row.rttMilliseconds === undefined ? "-" : elapsed(row.rttMilliseconds) }),
+    ALARMS: row.alarms.length === 0 ? "-" : style.red(row.alarms.join(" ")),
+    ...(wide && { URL: row.url || "-" }),
+  }));
+  const notes = [...rows.flatMap((row) => remarks(row, flags)), style.dim(needsHosts)];
+  return [...titledTable(cells, layout, ["URL"]), ...fitted(notes, width)];
+}
+
+const needsHosts = "Not checked: units, disks and logs, which need a cluster file and its hosts.";
+
+const inUseCell = ({ dbSize, dbSizeInUse }: StatusRow): string =>
+  dbSize === undefined || dbSizeInUse === undefined ? "-" : share(dbSizeInUse, dbSize);
 
 function quotaCell({ dbSize, dbSizeQuota }: StatusRow): string {
   if (dbSize === undefined || dbSizeQuota === undefined) return "-";
@@ -66,8 +95,8 @@ const listRemarks = {
   missing: "it has no CRL, so it accepts revoked certificates; see `quorate plan`",
 };
 
-function remarks({ member, why, host, certificate, fragmented, revocations }: StatusRow): string[] {
-  const loose = fragmented ? "much of its database file is free; `quorate defrag` shrinks it" : undefined;
+function remarks({ member, why, host, certificate, fragmented, revocations }: StatusRow, flags = ""): string[] {
+  const loose = fragmented ? `much of its database file is free; \`quorate defrag${flags}\` shrinks it` : undefined;
   const list = revocations === undefined ? undefined : listRemarks[revocations];
   const texts = [why, host, loose, list, ...(certificate?.state === "wrong" ? certificate.reasons : [])];
   return texts.flatMap((text) => {

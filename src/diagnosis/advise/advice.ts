@@ -21,6 +21,10 @@ export interface Advice {
 /** @returns undefined in place of advice that does not apply */
 export type Check = (cluster: AdvisedCluster) => readonly (Advice | undefined)[];
 
+/** A command that works with and without a cluster file, as advice names it. */
+export const commandFor = ({ withoutHosts }: AdvisedCluster, verb: string): string =>
+  `\`quorate ${verb}${withoutHosts?.flags ?? ""}\``;
+
 /** Advice for each member to which it applies; a single one for the cluster if all of several members get the same. */
 export function ofMembers(
   { members }: AdvisedCluster,

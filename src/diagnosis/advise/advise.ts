@@ -5,6 +5,7 @@ import { backups } from "./judges/backups.js";
 import { database } from "./judges/database.js";
 import { exposure } from "./judges/exposure.js";
 import { quorumAndMembers } from "./judges/quorum.js";
+import { reach } from "./judges/reach.js";
 import { restore } from "./judges/restore.js";
 import { settings } from "./judges/settings.js";
 import { timing } from "./judges/timing.js";
@@ -23,6 +24,7 @@ const judges: readonly Check[] = [
   versions,
   backups,
   restore,
+  reach,
 ];
 const order: readonly Advice["severity"][] = ["critical", "warn", "note"];
 

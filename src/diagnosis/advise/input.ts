@@ -5,6 +5,7 @@
 import type { Reachable, ServiceFact, UnitFact } from "../../adapters/host/host.js";
 import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js";
 import type { BackupState } from "../../data/backup/state.js";
+import type { Unseen } from "../../engine/observe/observation.js";
 import type { ClusterVerdict } from "../../engine/observe/verdict/verdict.js";
 import type { CertificateCheck } from "../../adapters/pki/authority.js";
 import type { SupervisorKind } from "../../adapters/host/supervisors/supervisor.js";
@@ -19,6 +20,8 @@ export interface AdvisedCluster {
   readonly backup?: Pick<BackupState, "overdue" | "problems"> | undefined;
   /** Absent for a cluster that is not adopted yet. */
   readonly verdict?: ClusterVerdict | undefined;
+  /** Present when there is no cluster file. `flags` follow the verb of an advised command, and begin with a space. */
+  readonly withoutHosts?: { readonly flags: string } | undefined;
 }
 
 export interface AdvisedMember extends Partial<Pick<Reachable, "arch" | "machineId" | "clockSkew" | "moved">> {
@@ -27,6 +30,12 @@ export interface AdvisedMember extends Partial<Pick<Reachable, "arch" | "machine
   readonly api: "serving" | "silent" | "unknown";
   /** Why the member does not answer, or does not report its status. */
   readonly silence?: string | undefined;
+  /** No endpoint leads to it; `api` is then "unknown". */
+  readonly unseen?: Unseen | undefined;
+  /** Its ID in the member list, where its name may differ from the one there. */
+  readonly memberId?: string | undefined;
+  /** It is only an endpoint, of which no member is known. */
+  readonly isEndpoint?: boolean | undefined;
   readonly status?: AdvisedStatus | undefined;
   /** Alarms of this member only, such as NOSPACE; "UNKNOWN" when it did not list them. */
   readonly alarms: readonly string[];

@@ -36,7 +36,7 @@ export function advisedCluster(
   };
 }
 
-function apiPart(
+export function apiPart(
   endpoint: EndpointObservation | undefined,
 ): Pick<AdvisedMember, "api" | "silence" | "status" | "alarms"> {
   if (endpoint?.state === "serving") return { api: "serving", status: endpoint.status, alarms: alarmsOf(endpoint) };

@@ -61,6 +61,10 @@ export const servingIn = (etcd: Observation["etcd"]): (ServingEndpoint & { reado
 export const highest = (indexes: readonly bigint[]): bigint =>
   indexes.reduce((most, one) => (one > most ? one : most), 0n);
 
+/** Raft entries that a member has yet to apply; undefined before 3.4, whose status does not tell. */
+export const lagOf = (status: Pick<MemberStatus, "version" | "raftAppliedIndex">, newest: bigint): bigint | undefined =>
+  status.raftAppliedIndex === 0n && /^3\.[0-3]\./.test(status.version) ? undefined : newest - status.raftAppliedIndex;
+
 export type ServingEndpoint = Extract<EndpointObservation, { state: "serving" }>;
 
 /** What one member's client API answered. */

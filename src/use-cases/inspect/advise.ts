@@ -6,10 +6,17 @@ import { advisedCluster, processOf } from "../../diagnosis/advise/of-observation
 import { observeEndpoints, observeTrust, withPublished } from "../../engine/observe/observe.js";
 import { observeVerdict } from "../../engine/observe/verdict/observe-answers.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { AdvisedCluster } from "../../diagnosis/advise/input.js";
+import { advisedMembers } from "../../diagnosis/advise/of-members.js";
+import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import { observeMembers } from "../../engine/observe/observe-members.js";
+import { verdictOnMembers } from "../../engine/observe/verdict/of-members.js";
+import type { BackupWorld, ConnectionWorld, World } from "../../world/world.js";
 import { backupSummary } from "../backup/backup-summary.js";
 import { observeHosts, textOn, type Hosts } from "../change/observe-hosts.js";
 import { restoreNeeds } from "../restore/restore-needs.js";
+import { connectionCertificates, expiriesOf, type ConnectionCertificates } from "./connection-certificates.js";
 
 /** @returns the most severe advice first; it includes hosts and members that do not answer */
 export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
@@ -26,6 +33,29 @@ export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
   const needs = await Promise.all(spec.members.map((member) => restoreNeeds(spec, world, observation, member)));
   const members = cluster.members.map((member, index) => ({ ...member, restore: needs[index] }));
   return advise({ ...cluster, members, backup, verdict: await observeVerdict(spec, world, observation) });
+}
+
+/** The same without a cluster file: what the members' API, their metrics and their certificates show. */
+export async function adviceOfConnection(
+  connection: Connection,
+  world: ConnectionWorld & BackupWorld,
+): Promise<Advice[]> {
+  const [seen, backup] = await Promise.all([observeMembers(connection, world), backupSummary(connection, world)]);
+  return adviceOnMembers(seen, await connectionCertificates(seen, world), world, backup);
+}
+
+export async function adviceOnMembers(
+  seen: SeenMembers,
+  certificates: ConnectionCertificates,
+  world: ConnectionWorld,
+  backup?: AdvisedCluster["backup"],
+): Promise<Advice[]> {
+  return advise({
+    ...advisedMembers(seen, expiriesOf(certificates)),
+    backup,
+    verdict: await verdictOnMembers(seen, world),
+    withoutHosts: { flags: flagsOf(seen.connection) },
+  });
 }
 
 /** Read the configuration files that etcd runs with in adopted clusters. Without any, no host is asked again. */

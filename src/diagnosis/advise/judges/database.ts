@@ -1,6 +1,6 @@
 /** Alarms, the size of the database against its quota, and how much of it defragmenting would free. */
 import { isFragmented, quotaOf } from "../../../engine/observe/database.js";
-import { adviseIf, ofMembers, type Check } from "../advice.js";
+import { adviseIf, commandFor, ofMembers, type Check } from "../advice.js";
 import type { AdvisedMember } from "../input.js";
 
 const upkeep = "etcd.io/docs, op-guide/maintenance";
@@ -15,13 +15,16 @@ export const database: Check = (cluster) => [
   ...adviseIf(cluster, ({ alarms }) => alarms.includes("CORRUPT"), {
     ...{ id: "alarm-corrupt", severity: "critical", what: "raised the alarm CORRUPT" },
     why: "members have different data, this one is not always the wrong one, and the whole cluster refuses writes",
-    do: "`quorate hash-check` names the one that differs; then `quorate rebuild MEMBER`",
+    do: `${commandFor(cluster, "hash-check")} names the one that differs; then ${
+      cluster.withoutHosts === undefined ? "`quorate rebuild MEMBER`" : "remove it, and add it again without its data"
+    }`,
     source: "etcd.io/docs, op-guide/data_corruption",
   }),
   ...adviseIf(cluster, ({ alarms }) => alarms.includes("NOSPACE"), {
     ...{ id: "alarm-nospace", severity: "critical", what: "raised the alarm NOSPACE" },
     why: "its database has reached the quota, and the whole cluster refuses writes until the alarm is disarmed",
-    ...{ do: "`quorate recover-space`; or raise quota-backend-bytes", source: upkeep },
+    do: `${commandFor(cluster, "recover-space")}; or raise quota-backend-bytes`,
+    source: upkeep,
   }),
   ...ofMembers(cluster, ({ alarms }) => {
     const others = alarms.filter((kind) => kind !== "CORRUPT" && kind !== "NOSPACE");
@@ -35,25 +38,29 @@ export const database: Check = (cluster) => [
   ...ofMembers(cluster, (member) => {
     const { settings, status } = member;
     // The quota is unknown if the member reports neither its settings nor its quota.
-    if (status === undefined || (settings === undefined && status.dbSizeQuota === 0n)) return undefined;
+    if (status === undefined || (settings === undefined && status.dbSizeQuota <= 0n)) return undefined;
     const [quota, size] = [quotaOf(askedOf(member), status), status.dbSize];
     if (quota === undefined || size * 100n <= quota * 80n) return undefined;
     return {
       ...{ id: "quota-near", severity: size * 100n > quota * 95n ? "critical" : "warn" },
       what: `its database has ${(size * 100n) / quota} % of its quota of ${megabytes(quota)}`,
       why: "at the quota the whole cluster refuses writes",
-      ...{ do: "`quorate compact` and `quorate defrag`, or raise quota-backend-bytes", source: alerts },
+      do: `${commandFor(cluster, "compact")} and ${commandFor(cluster, "defrag")}, or raise quota-backend-bytes`,
+      source: alerts,
     };
   }),
   ...ofMembers(cluster, (member) => {
     const { status } = member;
-    if (status === undefined || isFragmented(askedOf(member), status) !== "yes") return undefined;
+    // Before 3.4, a status does not have the size in use.
+    if (status === undefined || status.dbSizeInUse === 0n) return undefined;
+    if (isFragmented(askedOf(member), status) !== "yes") return undefined;
     const free = status.dbSize - status.dbSizeInUse;
     return {
       ...{ id: "fragmented", severity: "warn" },
       what: `${(free * 100n) / status.dbSize} % of its database file of ${megabytes(status.dbSize)} is free`,
       why: "free pages count towards the quota, and are read and copied with every snapshot",
-      ...{ do: "`quorate defrag`: the members in turn, the leader last", source: alerts },
+      do: `${commandFor(cluster, "defrag")}: the members in turn, the leader last`,
+      source: alerts,
     };
   }),
   ...ofMembers(cluster, ({ settings, status }) => {
@@ -66,8 +73,9 @@ export const database: Check = (cluster) => [
       ...{ do: "set `auto-compaction-retention`, unless a client compacts", source: upkeep },
     };
   }),
-  ...ofMembers(cluster, ({ settings }) => {
-    const asked = settings?.["quota-backend-bytes"] ?? "0";
+  ...ofMembers(cluster, ({ settings, status }) => {
+    const reported = cluster.withoutHosts === undefined ? undefined : status?.dbSizeQuota.toString();
+    const asked = settings?.["quota-backend-bytes"] ?? reported ?? "0";
     const tooMuch = /^\d+$/.test(asked) && BigInt(asked) > 8n << 30n;
     if (!asked.startsWith("-") && !tooMuch) return undefined;
     return {

@@ -1,8 +1,8 @@
 /** The number of members, and whether they serve, follow one leader and have caught up. */
 import { quorumOf } from "../../../engine/observe/quorum.js";
 import { adviseIf, ofMembers, type Advice, type Check } from "../advice.js";
-import type { AdvisedCluster } from "../input.js";
-import { highest } from "../../../engine/observe/observation.js";
+import type { AdvisedCluster, AdvisedMember } from "../input.js";
+import { highest, lagOf } from "../../../engine/observe/observation.js";
 
 const faq = "etcd.io/docs, faq";
 const health = "etcd.io/docs, op-guide/monitoring";
@@ -11,7 +11,7 @@ const lagTolerated = 5_000n;
 
 export const quorumAndMembers: Check = (cluster) => [
   size(cluster),
-  ...adviseIf(cluster, ({ api, silence }) => api === "unknown" && silence === undefined, {
+  ...adviseIf(cluster, ({ api, silence, unseen }) => api === "unknown" && (silence ?? unseen) === undefined, {
     ...{ id: "not-asked", severity: "warn", what: "could not be asked for its status" },
     why: "there is no client certificate here yet, so most of what could be wrong is unknown",
     ...{ do: "create the cluster with `quorate up`, or bring the operator's records here", source: "quorate" },
@@ -20,7 +20,11 @@ export const quorumAndMembers: Check = (cluster) => [
   ...adviseIf(cluster, ({ api, silence }) => api === "unknown" && silence !== undefined, {
     ...{ id: "not-told", severity: "warn", what: ({ silence }) => `does not report its status: ${silence}` },
     why: "authentication is on, and newer versions report alarms, sizes and the leader only to the role root",
-    ...{ do: "use a certificate whose user has the role root", source: "tried on etcd 3.4.23 and 3.5.30" },
+    do:
+      cluster.withoutHosts === undefined
+        ? "use a certificate whose user has the role root"
+        : (cluster.verdict?.next ?? "log in as a user with the role root"),
+    source: "tried on etcd 3.4.23 and 3.5.30",
   }),
   agreement(cluster),
   ...adviseIf(cluster, ({ status }) => status?.isLearner === true, {
@@ -37,6 +41,7 @@ const votersOf = ({ listed, members }: AdvisedCluster): number =>
   members.filter(({ status }) => status?.isLearner !== true).length;
 
 function size(cluster: AdvisedCluster): Advice | undefined {
+  if (cluster.withoutHosts !== undefined && cluster.listed === undefined) return undefined;
   const voters = votersOf(cluster);
   const tolerated = voters - quorumOf(voters);
   if (voters === 1)
@@ -62,19 +67,27 @@ function size(cluster: AdvisedCluster): Advice | undefined {
 function absent(cluster: AdvisedCluster): Advice[] {
   const { members, listed, verdict } = cluster;
   const voters = votersOf(cluster);
-  const serving = members.filter(({ api, status }) => api === "serving" && status?.isLearner !== true).length;
-  const unasked = members.filter(({ api }) => api === "unknown").length;
+  const isLearner = ({ memberId }: AdvisedMember): boolean =>
+    listed?.some((entry) => entry.id === memberId && entry.isLearner) === true;
+  const voting = members.filter((member) => member.isEndpoint !== true && !isLearner(member));
+  const serving = voting.filter(({ api, status }) => api === "serving" && status?.isLearner !== true).length;
+  const unasked = voting.filter(({ api }) => api === "unknown").length;
+  const unseen = voting.filter((member) => member.unseen !== undefined).length;
+  const notSeen = unseen === 0 ? "" : `, ${unseen} ${unseen === 1 ? "was" : "were"} not seen`;
   const spare = serving + unasked - quorumOf(voters);
-  const state = `${serving} of ${voters} voters serve, ${quorumOf(voters)} are needed`;
-  const down = members.flatMap(({ name, api, silence, unreachable }): Advice | [] => {
-    if (api !== "silent") return [];
+  const state = `${serving} of ${voters} voters serve${notSeen}, ${quorumOf(voters)} are needed`;
+  const down = members.flatMap(({ name, api, silence, unreachable, isEndpoint }): Advice | [] => {
+    if (api !== "silent" || isEndpoint === true) return [];
     const cause = verdict?.causes.find((one) => one.members.includes(name));
     const counted = spare === 0 ? `${state}: one more loss stops all writes` : state;
     const why = spare < 0 ? (verdict?.summary ?? state) : counted;
     const symptom = cause?.onlyQuorate === true ? "cannot be asked" : "does not serve";
     const what = [symptom, cause?.what, silence, unreachable].filter((part) => part !== undefined).join("; ");
     const lost = spare < 0 ? "run `quorate recover`" : "replace it";
-    const aid = `see \`quorate status\`, then \`quorate up\`; ${lost} if its host is gone for good`;
+    const aid =
+      cluster.withoutHosts === undefined
+        ? `see \`quorate status\`, then \`quorate up\`; ${lost} if its host is gone for good`
+        : "read its log where it runs, and start it there";
     return {
       id: "member-down",
       severity: spare <= 0 ? "critical" : "warn",
@@ -107,7 +120,7 @@ function absent(cluster: AdvisedCluster): Advice[] {
           ...{ do: "start it, or remove it", source: "etcd.io/docs, op-guide/runtime-configuration" },
         },
   );
-  const known = new Set(members.flatMap(({ name, status }) => [name, status?.memberId]));
+  const known = new Set(members.flatMap(({ name, status, memberId }) => [name, status?.memberId, memberId]));
   const unexpected = (listed ?? []).flatMap(({ id, name, started }): Advice | [] =>
     !started || known.has(name) || known.has(id)
       ? []
@@ -152,7 +165,7 @@ function agreement({ members, verdict }: AdvisedCluster): Advice | undefined {
 function lag(cluster: AdvisedCluster): Advice[] {
   const newest = highest(cluster.members.map(({ status }) => status?.raftIndex ?? 0n));
   return ofMembers(cluster, ({ status }) => {
-    const behind = status === undefined ? 0n : newest - status.raftAppliedIndex;
+    const behind = status === undefined ? 0n : (lagOf(status, newest) ?? 0n);
     if (behind <= lagTolerated) return undefined;
     const leads = status?.leaderId === status?.memberId;
     return {

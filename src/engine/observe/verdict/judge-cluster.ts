@@ -6,7 +6,7 @@ import { raisedAlarms } from "./alarms.js";
 import { isServing, judgeMembers } from "./members.js";
 import type { Answers } from "./answers.js";
 import type { ClusterVerdict, MemberVerdict, VerdictQuorum } from "./verdict.js";
-import { isQuorumLost, nextStepOf, summaryOf, type Findings } from "./wording.js";
+import { areVotersKnown, isQuorumLost, nextStepOf, summaryOf, type Findings } from "./wording.js";
 
 export function judgeCluster(answers: Answers): ClusterVerdict {
   const { spec, observation } = answers;
@@ -26,7 +26,7 @@ export function judgeCluster(answers: Answers): ClusterVerdict {
     summary: summaryOf(findings),
     causes: state === "healthy" ? [] : causes,
     next: state === "healthy" ? undefined : nextStepOf(findings),
-    quorum: voters.some(isUnknown) ? undefined : findings.quorum,
+    quorum: voters.some(isUnknown) || !areVotersKnown(findings) ? undefined : findings.quorum,
     members,
   };
 }
@@ -53,8 +53,10 @@ function countVoters(voters: readonly MemberVerdict[]): VerdictQuorum {
 
 function stateOf(findings: Findings): ClusterVerdict["state"] {
   const { members, voters, alarms, leaders, quorum } = findings;
-  if (quorum.live === 0) return voters.some(isUnknown) && !isQuorumLost(findings) ? "unknown" : "down";
+  // Members that were not seen do not help a client of these endpoints.
+  const mayServe = voters.some((voter) => isUnknown(voter) && voter.unseen === undefined);
+  if (quorum.live === 0) return mayServe && !isQuorumLost(findings) ? "unknown" : "down";
   const isAiling = members.some((member) => member.state !== "healthy" && !isUnknown(member));
   if (isAiling || alarms === undefined || leaders.length > 1) return "degraded";
-  return members.some(isUnknown) ? "unknown" : "healthy";
+  return members.some((member) => isUnknown(member) && member.unseen !== "connected") ? "unknown" : "healthy";
 }

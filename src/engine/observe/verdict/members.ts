@@ -2,6 +2,7 @@
 import { EtcdError } from "../../../adapters/etcd/cluster.js";
 import type { Cause } from "../causes/cause.js";
 import { freshest, readListing } from "../member-list.js";
+import type { Unseen } from "../observation.js";
 import { alarmKinds, type RaisedAlarm } from "./alarms.js";
 import type { Answers } from "./answers.js";
 import type { MemberVerdict } from "./verdict.js";
@@ -25,7 +26,10 @@ function judgeMember(
   name: string,
   causes: readonly Cause[],
   alarms: readonly RaisedAlarm[],
-): Pick<MemberVerdict, "state" | "why"> {
+): Pick<MemberVerdict, "state" | "why" | "unseen"> {
+  const unseen = observation.unseen?.[name];
+  if (unseen !== undefined)
+    return { state: "unknown", why: unseenText(unseen), unseen: unseen.connected ? "connected" : "unconfirmed" };
   const endpoint = observation.etcd[name];
   if (endpoint === undefined || endpoint.state === "not-asked")
     return { state: "unknown", why: "quorate has no client certificate yet" };
@@ -43,5 +47,8 @@ function judgeMember(
   if (alarms.length > 0) return { state: "read-only", why: `the alarm ${alarmKinds(alarms)} stops all writes` };
   return { state: "healthy" };
 }
+
+export const unseenText = ({ why, connected }: Unseen): string =>
+  `not seen${connected ? ", but connected to its peers" : ""} (${why})`;
 
 export const isServing = ({ state }: MemberVerdict): boolean => state === "healthy" || state === "read-only";

@@ -12,7 +12,7 @@ export interface ClusterVerdict {
   readonly next?: string | undefined;
   /** Absent when the state of a voter is unknown. */
   readonly quorum?: VerdictQuorum | undefined;
-  /** The members of the cluster file, then the unexpected ones. */
+  /** The members of the cluster file, then the unexpected ones. Without a file: etcd's, then endpoints of none. */
   readonly members: readonly MemberVerdict[];
 }
 
@@ -51,4 +51,9 @@ export interface MemberVerdict {
   readonly state: "healthy" | "read-only" | "failing" | "silent" | "unknown";
   /** Why it is not healthy, or why that is unknown. */
   readonly why?: string | undefined;
+  /**
+   * Only without a cluster file: no endpoint leads to it, so its state is unknown. connected: another member reports a
+   * connection to it.
+   */
+  readonly unseen?: "connected" | "unconfirmed" | undefined;
 }

@@ -24,26 +24,44 @@ export function summaryOf(findings: Findings): string {
   const { alarms, members, leaders, quorum } = findings;
   if (leaders.length > 1) return `${namesText(leaders)} lead separate clusters`;
   const isAlarmed = alarms !== undefined && alarms.length > 0;
-  if (quorum.live === 0 && !(isAlarmed && hasLeader(findings.answers))) return withoutService(findings);
+  if (quorum.live === 0 && !(isAlarmed && hasLeader(findings.answers)))
+    return [withoutService(findings), ...unseenClause(members)].join("; ");
   return [
     isAlarmed ? `the cluster rejects writes under the alarm ${alarmKinds(alarms)}` : counted(findings),
     ...clause(members, "silent", "no answer from"),
     ...(quorum.live > 0 ? clause(members, "failing", "no current data from") : []),
     ...clause(members, "unknown", "quorate cannot ask"),
+    ...unseenClause(members),
     ...(alarms === undefined ? ["the alarms cannot be listed"] : []),
   ].join("; ");
 }
 
 function counted({ quorum: { live, voters, spare }, members }: Findings): string {
   const serving = `${live} of ${voters} ${voters === 1 ? "voter" : "voters"} ${live === 1 ? "serves" : "serve"}`;
+  if (members.some(({ voter, unseen }) => voter === true && unseen !== undefined))
+    return `there is a quorum, and ${live} of ${voters} voters ${live === 1 ? "was" : "were"} seen to serve`;
   if (members.some(({ state }) => state === "unknown")) return serving;
   return `${serving}, ${spare === 0 ? "none" : spare} to spare`;
 }
 
 function clause(members: readonly MemberVerdict[], wanted: MemberVerdict["state"], words: string): string[] {
-  const names = members.filter(({ state }) => state === wanted).map(({ name }) => name);
+  const names = members.filter(({ state, unseen }) => state === wanted && unseen === undefined).map(({ name }) => name);
   return names.length === 0 ? [] : [`${words} ${namesText(names)}`];
 }
+
+function unseenClause(members: readonly MemberVerdict[]): string[] {
+  const unseen = members.filter((member) => member.unseen !== undefined);
+  if (unseen.length === 0) return [];
+  const names = namesText(unseen.map(({ name }) => name));
+  const isOne = unseen.length === 1;
+  const areConnected = unseen.every((member) => member.unseen === "connected");
+  const connected = isOne ? ", but is connected to its peers" : ", but are connected to their peers";
+  return [`${names} ${isOne ? "was" : "were"} not seen${areConnected ? connected : ""}`];
+}
+
+/** Without a cluster file only the member list names the voters: an endpoint is not a member. */
+export const areVotersKnown = ({ answers, members }: Findings): boolean =>
+  specBehind(answers.spec) !== undefined || members.some(({ voter }) => voter !== undefined);
 
 /** Silence alone does not show that the quorum is lost: the members may serve others. */
 function withoutService(findings: Findings): string {
@@ -54,7 +72,8 @@ function withoutService(findings: Findings): string {
     return `no quorum: ${answer}, ${answering < needed ? `${needed} ${needed === 1 ? "is" : "are"} needed` : "and none knows a leader"}`;
   if (answering > 0)
     return `${answer}, and none ${hasLeader(answers) ? "serves a linearizable read" : "of these knows a leader"}`;
-  return voters.every(({ state }) => state === "unknown") ? "quorate cannot ask any member" : "no member answers";
+  if (voters.every(({ state }) => state === "unknown")) return "quorate cannot ask any member";
+  return areVotersKnown(findings) ? "no member answers" : "no endpoint answers";
 }
 
 /** So many voters are known to be without a leader or a process that the others are too few. */
