@@ -34,7 +34,13 @@ export function statusTable(rows: readonly StatusRow[], now: number, layout: Tex
     CERTIFICATE: certificateCell(row, now),
     UNIT: unitCell(row),
   }));
-  return [...titledTable(cells, layout), ...fitted(rows.flatMap((row) => remarks(row)), width)];
+  return [
+    ...titledTable(cells, layout),
+    ...fitted(
+      rows.flatMap((row) => remarks(row)),
+      width,
+    ),
+  ];
 }
 
 /**

@@ -2,6 +2,7 @@
 import { isPressing } from "../../diagnosis/advise/advise.js";
 import { advise } from "../../library/inspect/advise.js";
 import { adviceLines } from "../../render/advice-text.js";
+import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
@@ -10,17 +11,19 @@ import { contextOf } from "../world.js";
 export const verb: Verb = {
   declare(command) {
     declareSecrets(command);
+    declareConnection(command);
     examples(command, [
       ["quorate advise", "each problem or risk with its reason, what to do, and a source"],
+      ["quorate advise --endpoints 127.0.0.1:2379", "of any etcd, without what needs its hosts"],
       ["quorate advise --json", "the same as data"],
     ]);
     notes(command, "Exit codes: 0 only notes, 3 something to do.");
   },
 
-  async run(session, _args, options: SecretOptions) {
+  async run(session, _args, options: SecretOptions & ConnectionFlags) {
     const context = contextOf(session, options);
     const all = await advise(context);
-    session.answer({ cluster: (await context.readSpec()).name, advice: all });
+    session.answer({ cluster: (await context.readConnection()).name, advice: all });
     session.print(...adviceLines(all, session.layout));
     return isPressing(all) ? exit.degraded : exit.done;
   },

@@ -1,10 +1,12 @@
 /** `quorate status`: the verdict with the next step, then one line per member. */
+import { connectionFlags } from "../../cluster-file/connection.js";
 import { status } from "../../library/inspect/status.js";
 import { latestLine, troubleLines } from "../../render/backup-text.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
-import { statusJson, statusTable, unexpectedLines } from "../../render/status-table.js";
+import { membersTable, statusJson, statusTable, unexpectedLines } from "../../render/status-table.js";
 import { verdictLines } from "../../render/verdict-text.js";
 import { fitted } from "../../render/wrap.js";
+import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
@@ -14,34 +16,42 @@ export const verb: Verb = {
   declare(command) {
     command.addOption(command.createOption("-o, --output <format>", "wide: all columns").choices(["wide"]));
     declareSecrets(command);
+    declareConnection(command);
     examples(command, [
       ["quorate status", "role, version, size, lag, alarms, certificate, unit"],
       ["quorate status -o wide", "with quota, revision, Raft index and round-trip time"],
+      ["quorate status --endpoints 127.0.0.1:2379", "of any etcd, without what needs its hosts"],
       ["quorate status --json", "the same as data; numbers of 64 bits are strings"],
     ]);
     notes(
       command,
       "Exit codes: 0 there is a leader and every member serves, 1 otherwise; " +
-        "3 they serve, but a backup is overdue or a vault has a problem.",
+        "3 they serve, but a backup is overdue or a vault has a problem. " +
+        "A member that no endpoint leads to counts only when its peers have lost it.",
     );
   },
 
-  async run(session, _args, options: SecretOptions & { readonly output?: "wide" }) {
+  async run(session, _args, options: SecretOptions & ConnectionFlags & { readonly output?: "wide" }) {
     const context = contextOf(session, options);
-    const { verdict, observation, backup } = await status(context);
-    const spec = await context.readSpec();
-    const rows = statusRows(spec, observation);
-    const unexpected = unexpectedRows(spec, observation);
+    const { verdict, observation, backup, members } = await status(context);
+    const given = await context.readConnection();
+    const connection = members === undefined ? given : { ...given, members };
+    const rows = statusRows(connection, observation);
+    const unexpected = unexpectedRows(connection, observation);
     const serving = Object.values(observation.etcd).find((endpoint) => endpoint.state === "serving");
-    session.answer({ ...statusJson(spec.name, serving?.status.clusterId, rows, unexpected), backup, verdict });
-    session.print(...verdictLines(spec.name, verdict, session.layout), "");
-    session.print(...statusTable(rows, Date.now(), session.layout, options.output === "wide"));
+    session.answer({ ...statusJson(connection.name, serving?.status.clusterId, rows, unexpected), backup, verdict });
+    session.print(...verdictLines(connection.name, verdict, session.layout), "");
+    const wide = options.output === "wide";
+    if (members === undefined) session.print(...statusTable(rows, Date.now(), session.layout, wide));
+    else session.print(...membersTable(rows, connectionFlags(connection), session.layout, wide));
     session.print(...fitted(unexpectedLines(unexpected), session.layout.width));
     const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
     if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
     const led = rows.filter(({ role }) => role === "leader").length === 1;
-    const all = rows.every(({ role }) => role !== "silent" && role !== "unknown");
-    if (!led || !all) return exit.trouble;
+    const all = rows.every(({ role, unseen }) => unseen !== undefined || (role !== "silent" && role !== "unknown"));
+    // A leader that was not seen may have lost its quorum.
+    const isDown = members !== undefined && verdict.state === "down";
+    if (!led || !all || isDown) return exit.trouble;
     return trouble.length === 0 ? exit.done : exit.degraded;
   },
 };

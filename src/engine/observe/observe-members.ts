@@ -28,9 +28,10 @@ export async function observeMembers(
 ): Promise<SeenMembers> {
   const at = world.clock.now();
   const byName = await observeEndpoints(connection, world);
-  const endpoints = connection.members.map(
-    ({ name, client }): UrlAnswer => ({ url: client.url, endpoint: byName[name] ?? { state: "not-asked" } }),
-  );
+  const endpoints = connection.members.map(({ name, client }): UrlAnswer => ({
+    url: client.url,
+    endpoint: byName[name] ?? { state: "not-asked" },
+  }));
   const listed = (newestListing(endpoints) ?? earlier)?.members ?? [];
   const others = listed.filter(({ id }) => !endpoints.some((answer) => isFrom(answer, id)));
   const advertised = await Promise.all(others.map((entry) => askAdvertised(world.cluster, entry, endpoints)));

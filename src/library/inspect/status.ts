@@ -1,6 +1,9 @@
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { Observation } from "../../engine/observe/observation.js";
+import { observeMembers } from "../../engine/observe/observe-members.js";
 import { observe } from "../../engine/observe/observe.js";
 import { observeVerdict } from "../../engine/observe/verdict/observe-answers.js";
+import { verdictOnMembers } from "../../engine/observe/verdict/of-members.js";
 import { backupSummary } from "../../use-cases/backup/backup-summary.js";
 import type { Context } from "../context.js";
 
@@ -11,11 +14,23 @@ export interface Status {
   readonly observation: Observation;
   /** undefined when the cluster file has no `backup`. */
   readonly backup: Awaited<ReturnType<typeof backupSummary>>;
+  /** Only without a cluster file: etcd's members, under the names that the observation uses. */
+  readonly members?: Connection["members"] | undefined;
 }
 
-/** Observe the hosts, the members and the vaults. */
-export const status = (context: Context): Promise<Status> =>
-  context.inWorld({}, async (spec, world) => {
+/** Observe the hosts, the members and the vaults. Without a cluster file there are no hosts. */
+export async function status(context: Context): Promise<Status> {
+  if (specBehind(await context.readConnection()) === undefined) return statusOfConnection(context);
+  return context.inWorld({}, async (spec, world) => {
     const [observation, backup] = await Promise.all([observe(spec, world, []), backupSummary(spec, world)]);
     return { verdict: await observeVerdict(spec, world, observation), observation, backup };
+  });
+}
+
+const statusOfConnection = (context: Context): Promise<Status> =>
+  context.inConnection(async (connection, world) => {
+    const seen = await observeMembers(connection, world);
+    const backup = undefined;
+    const verdict = await verdictOnMembers(seen, world);
+    return { verdict, observation: seen.observation, backup, members: seen.connection.members };
   });

@@ -6,7 +6,7 @@ import { advisedCluster, processOf } from "../../diagnosis/advise/of-observation
 import { observeEndpoints, observeTrust, withPublished } from "../../engine/observe/observe.js";
 import { observeVerdict } from "../../engine/observe/verdict/observe-answers.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { Connection } from "../../cluster-file/connection.js";
+import { connectionFlags, type Connection } from "../../cluster-file/connection.js";
 import type { AdvisedCluster } from "../../diagnosis/advise/input.js";
 import { advisedMembers } from "../../diagnosis/advise/of-members.js";
 import type { SeenMembers } from "../../engine/observe/identify-members.js";
@@ -40,7 +40,8 @@ export async function adviceOfConnection(
   connection: Connection,
   world: ConnectionWorld & BackupWorld,
 ): Promise<Advice[]> {
-  const [seen, backup] = await Promise.all([observeMembers(connection, world), backupSummary(connection, world)]);
+  const seen = await observeMembers(connection, world);
+  const backup = undefined;
   return adviceOnMembers(seen, await connectionCertificates(seen, world), world, backup);
 }
 
@@ -54,7 +55,7 @@ export async function adviceOnMembers(
     ...advisedMembers(seen, expiriesOf(certificates)),
     backup,
     verdict: await verdictOnMembers(seen, world),
-    withoutHosts: { flags: flagsOf(seen.connection) },
+    withoutHosts: { flags: connectionFlags(seen.connection) },
   });
 }
 

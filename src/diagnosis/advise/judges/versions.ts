@@ -25,7 +25,9 @@ export const versions: Check = (cluster) => {
     ...[...ids].flatMap((id) =>
       ofMembers(cluster, (member) => {
         const hazard = single(member).find((one) => one.id === id);
-        return hazard === undefined ? undefined : adviceOf(cluster, hazard, `runs etcd ${member.status?.version ?? ""}`);
+        return hazard === undefined
+          ? undefined
+          : adviceOf(cluster, hazard, `runs etcd ${member.status?.version ?? ""}`);
       }),
     ),
   ];

@@ -1,5 +1,5 @@
 /** The summary and the next step of a verdict. */
-import { specBehind } from "../../../cluster-file/connection.js";
+import { connectionFlags, specBehind } from "../../../cluster-file/connection.js";
 import type { Cause } from "../causes/cause.js";
 import { readLogStep } from "../causes/explain.js";
 import { hasLeader, isStopped, namesText, silenceOf } from "../causes/symptoms.js";
@@ -89,9 +89,10 @@ export function isQuorumLost({ answers, voters, quorum }: Findings): boolean {
   return quorum.live === 0 && voters.filter(({ name }) => !isOut(name)).length < quorum.needed;
 }
 
-export function nextStepOf({ answers, causes, alarms = [], members, leaders }: Findings): string {
+export function nextStepOf(findings: Findings): string {
+  const { answers, causes, alarms = [], members, leaders } = findings;
   const [cause] = causes;
-  if (specBehind(answers.spec) === undefined) return cause?.next ?? "check the endpoints, and read the members' logs";
+  if (specBehind(answers.spec) === undefined) return cause?.next ?? nextStepWithoutHosts(findings);
   if (leaders.length > 1) return "run `quorate recover`";
   // A member that is down matters first: the repair of an alarm needs all of them.
   if (cause !== undefined) return cause.next;
@@ -104,4 +105,15 @@ export function nextStepOf({ answers, causes, alarms = [], members, leaders }: F
   const own = ailing.filter(({ name }) => answers.spec.members.some((member) => member.name === name));
   const first = own.find(({ state }) => state === "silent") ?? own[0];
   return first === undefined ? "run `quorate advise`" : readLogStep(first.name);
+}
+
+function nextStepWithoutHosts({ answers, alarms = [], members }: Findings): string {
+  const run = (verb: string): string => `run \`quorate ${verb}${connectionFlags(answers.spec)}\``;
+  // A member that is down matters first: the repair of an alarm needs all of them.
+  if (members.some((member) => !isServing(member) && member.unseen === undefined))
+    return "check the endpoints, and read the members' logs";
+  if (alarms.some(({ kind }) => kind === "CORRUPT")) return `${run("hash-check")}, which names the member that differs`;
+  if (alarms.some(({ kind }) => kind === "NOSPACE")) return run("recover-space");
+  const unseen = members.filter((member) => member.unseen === "unconfirmed").map(({ name }) => name);
+  return unseen.length === 0 ? run("advise") : `add endpoints that lead to ${namesText(unseen)}`;
 }
