@@ -1,6 +1,6 @@
 import { problemIn } from "../../data/backup/failure.js";
 import type { BackupState } from "../../data/backup/state.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { within } from "../../base/time/within.js";
 import type { World } from "../../world/world.js";
@@ -10,7 +10,7 @@ const timeoutMs = 20_000;
 
 /** What `status` and `advise` report about backups; undefined without `backup` in the cluster file. */
 export async function backupSummary(
-  { backup }: Spec,
+  { backup }: Pick<Connection, "backup">,
   world: Pick<World, "backups" | "clock">,
 ): Promise<Pick<BackupState, "latest" | "overdue" | "problems"> | undefined> {
   if (backup === undefined) return undefined;
@@ -20,7 +20,7 @@ export async function backupSummary(
     if (state === undefined) throw new QuorateError("E_VAULT", `not read within ${timeoutMs / 1000} s`);
     return { latest: state.latest, overdue: state.overdue, problems: state.problems };
   } catch (error) {
-    const url = backup.to.map((vault) => vault.url).join(", ");
+    const url = backup.to.map((vault) => vault.url).join(", ") || "the default vault";
     return { latest: undefined, overdue: [], problems: [problemIn({ url }, error)] };
   }
 }
