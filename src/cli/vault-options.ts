@@ -47,7 +47,11 @@ export function storeOptionsOf(session: Session, options: VaultOptions): StoreOp
   const file = (path: string | undefined): string | undefined => (path ? resolve(cwd, path) : undefined);
   const typed = async () => new Secret(await ask(session, "Passphrase of the backup: ", { hidden: true }));
   return {
-    ...{ cwd, from: options.vault, allowUnsigned: options.allowUnsigned, passphrase: interactive ? typed : undefined },
+    cwd,
+    env,
+    from: options.vault,
+    allowUnsigned: options.allowUnsigned,
+    passphrase: interactive ? typed : undefined,
     signingKey: file(options.signingKey ?? env["QUORATE_SIGNING_KEY_FILE"]),
     identities: options.identity?.map((path) => resolve(cwd, path)),
     passphraseFile: file(options.backupPassphraseFile ?? env["QUORATE_BACKUP_PASSPHRASE_FILE"]),

@@ -20,17 +20,24 @@ export function fileContext(file: string, options: ContextOptions): Context {
   const { cwd = process.cwd(), env = process.env, command } = options;
   const backup = { cwd, ...options.vaults };
   const { usesFile, readConnection, readSpec } = clusterSource(file, { ...options, cwd, env });
+  const inConnection: Context["inConnection"] = async (work) => {
+    const connection = await readConnection();
+    const world = await openConnection(connection, { backup, env });
+    return closeAfter(connection, world, () => work(connection, world));
+  };
+  /** Named vaults need no cluster. So variables that name one, but cannot be used, must not keep them closed. */
+  async function isBare(): Promise<boolean> {
+    if (backup.from === undefined) return false;
+    if (usesFile()) return !existsSync(resolve(cwd, file));
+    return options.fileWins === true && (await inConnection(async () => false).catch(() => true));
+  }
   return {
     file,
     cwd,
     command,
     options,
     readConnection,
-    async inConnection(work) {
-      const connection = await readConnection();
-      const world = await openConnection(connection, { backup, env });
-      return closeAfter(connection, world, () => work(connection, world));
-    },
+    inConnection,
     readSpec,
     readText: async () => (usesFile() ? readFile(resolve(cwd, file), "utf8").catch(() => undefined) : undefined),
     async inWorld({ spec: other, check = false, ...needs }, work) {
@@ -47,9 +54,9 @@ export function fileContext(file: string, options: ContextOptions): Context {
       return closeAfter(spec, api, () => work(spec, { ...vaults, ...api }).finally(() => vaults.close()));
     },
     async inVaults(work) {
-      const isBare = backup.from !== undefined && !(usesFile() && existsSync(resolve(cwd, file)));
-      const connection = isBare ? undefined : await readConnection();
+      const connection = (await isBare()) ? undefined : await readConnection();
       const spec = connection && specBehind(connection);
+      if (connection !== undefined && spec === undefined) return inConnection((_, world) => work(world, undefined));
       const vaults = openBackups(backup, spec);
       return work(vaults, spec).finally(() => vaults.close());
     },

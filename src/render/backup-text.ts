@@ -1,9 +1,12 @@
 /** Backups for people. */
 import type { Backup } from "../data/backup/backup.js";
 import type { VaultProblem } from "../data/backup/failure.js";
+import type { Manifest } from "../data/backup/manifest.js";
+import { isOfConnection } from "../data/backup/owner.js";
 import type { BackupRow } from "../data/backup/rows.js";
 import type { PassedOver } from "../data/backup/source.js";
 import type { BackupState } from "../data/backup/state.js";
+import type { Verified } from "../use-cases/backup/verify-backup.js";
 import { adviceWord } from "../base/errors/advice.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
@@ -29,19 +32,55 @@ export const vaultProblemLines = (problems: readonly VaultProblem[], layout: Tex
     signedLines(layout.style.red("✗"), `${vault}: ${message} (${code})`, layout),
   );
 
-/** What an operator must know about a new backup, one paragraph each. */
-export function backupWarnings({ name, manifest }: Backup, passedOver: readonly PassedOver[]): string[] {
+/** A stale copy is only shown to be equal to its source, which proves nothing about the cluster. */
+export function provenLines({ proven }: Pick<Verified, "proven">, layout: TextLayout, isStale = false): string[] {
+  if (proven.length === 0) return [`${layout.style.red("✗")} not proven`];
+  return proven.flatMap(({ vault, rtoMs, servedBy, unhashed }) => {
+    const same = unhashed === true ? "revision and key count" : "revision, HashKV and key count";
+    const etcd = servedBy === undefined ? "etcd" : `etcd ${servedBy}`;
+    const text = `a throw-away ${etcd} served the same ${same} after ${elapsed(rtoMs)}`;
+    const result = isStale ? "restored" : "proven";
+    return signedLines(layout.style.green("✓"), `${result} from ${vault}: ${text}`, layout);
+  });
+}
+
+/** What a backup without a cluster file was not compared with; nothing when all voters have agreed. */
+function comparisonGaps({ compared, member, version, source }: Manifest, unseen: readonly string[]): string[] {
+  if (source.unhashed === true)
+    return [`etcd ${version} has no HashKV, so the values were compared neither with other members nor in the proof.`];
+  if (compared === undefined || (compared.voters !== undefined && unseen.length === 0)) return [];
+  const hidden =
+    compared.voters === undefined
+      ? "The endpoint hides the member list, as a proxy does"
+      : `No endpoint leads to ${unseen.join(", ")}`;
+  const among = compared.members === 1 ? "with no other member" : `among ${compared.members} members only`;
+  return [`${hidden}, so the data was compared ${among}. ${member} has answered a read that needs the quorum.`];
+}
+
+/**
+ * What an operator must know about a new backup, one paragraph each.
+ * @param unseen voters that no endpoint has led to
+ * @param flags what an advised command must repeat without a cluster file
+ */
+export function backupWarnings(
+  { name, manifest }: Backup,
+  passedOver: readonly PassedOver[],
+  unseen: readonly string[] = [],
+  flags = "",
+): string[] {
   const { stale, v2Missing } = manifest;
+  const hasHosts = !isOfConnection(manifest);
   const warnings = passedOver.map(({ member, reason, message }) => {
-    const next =
-      reason === "differs" ? ` See \`quorate hash-check\`, then \`quorate rebuild ${adviceWord(member)}\`.` : "";
+    const rebuild = hasHosts ? `, then \`quorate rebuild ${adviceWord(member)}\`` : "";
+    const next = reason === "differs" ? ` See \`quorate hash-check${flags}\`${rebuild}.` : "";
     return `${member} was not used: it ${message}.${next}`;
   });
+  warnings.push(...comparisonGaps(manifest, unseen));
   if (v2Missing !== undefined) warnings.push(`The keys of the v2 API are not in this backup: ${v2Missing}.`);
   if (stale !== undefined)
     warnings.push(
       `This copy may lack writes or have wrong data: ${stale}. It does not count as a backup, and is restored only ` +
-        `by its name: \`quorate restore ${name}\`.`,
+        (hasHosts ? `by its name: \`quorate restore ${name}\`.` : `by its name, ${name}.`),
     );
   return warnings;
 }

@@ -20,8 +20,10 @@ import { plainListeners } from "../cluster-file/plaintext.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
 import type { Clock } from "../base/time/clock.js";
-import type { Store, StoreOptions } from "../data/backup/store.js";
-import { usualRelease } from "../cluster-file/resolve/resolve.js";
+import type { Connected, Store, StoreOptions } from "../data/backup/store.js";
+import { chosenRelease } from "../cluster-file/connection-backup.js";
+import type { ReleaseSpec } from "../cluster-file/release-spec.js";
+import { followingStore } from "../data/backup/following-store.js";
 import { clusterIdOf } from "./cluster-id.js";
 import type { BackupWorld, ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
@@ -89,10 +91,11 @@ export async function openConnection(
   const spec = specBehind(connection);
   const api = await openClusterApi(connection);
   const { env = process.env } = options;
+  const askId = (): Promise<string> => clusterIdOf(connection, api.cluster, spec ? undefined : openSeenClusters(env));
   let id: string | undefined;
-  const clusterId = async (): Promise<string> =>
-    (id ??= await clusterIdOf(connection, api.cluster, spec ? undefined : openSeenClusters(env)));
-  const vaults = openBackups(options.backup ?? {}, spec);
+  const clusterId = async (): Promise<string> => (id ??= await askId());
+  const backup = { env, ...options.backup };
+  const vaults = spec === undefined ? openBackupsOfEndpoints(backup, connection, askId) : openBackups(backup, spec);
   return {
     ...vaults,
     ...api,
@@ -182,12 +185,36 @@ export function openBackups(options: StoreOptions, spec?: Spec): BackupWorld & P
   return {
     clock,
     backups: () => (store ??= import("../data/backup/open-store.js").then(({ storeOf }) => storeOf(options, spec))),
-    async scratchEtcd(...request) {
-      const { openRelease } = await import("../adapters/release/open-release.js");
-      const { startScratchEtcd } = await import("../data/backup/scratch-etcd.js");
-      return startScratchEtcd(openRelease(spec?.release ?? usualRelease, process.env), ...request);
-    },
+    scratchEtcd: scratchEtcdFrom(spec?.release, spec === undefined ? options.env : undefined),
     close: async () => (await store?.catch(() => undefined))?.close(),
+  };
+}
+
+/** The cluster's ID is asked for at the first use. Without an answer, the vaults can still be read. */
+function openBackupsOfEndpoints(
+  options: StoreOptions,
+  connection: Connection,
+  askId: () => Promise<string>,
+): BackupWorld & Pick<World, "close"> {
+  let store: Promise<Store> | undefined;
+  async function storeFor(connected: Connected): Promise<Store> {
+    const { connectionStoreOf, forCluster } = await import("../data/backup/open-store.js");
+    return forCluster(await (store ??= connectionStoreOf(options, connection)), options, connection, connected);
+  }
+  return {
+    clock,
+    backups: followingStore(connection.name, askId, storeFor, clock),
+    scratchEtcd: scratchEtcdFrom(chosenRelease(connection), options.env),
+    close: async () => (await store?.catch(() => undefined))?.close(),
+  };
+}
+
+/** @param release undefined: the etcd on PATH, and the usual sources */
+function scratchEtcdFrom(release: ReleaseSpec | undefined, env = process.env): World["scratchEtcd"] {
+  return async (snapshot, version, ...more) => {
+    const { etcdForProof } = await import("../adapters/release/for-proof.js");
+    const { startScratchEtcd } = await import("../data/backup/scratch-etcd.js");
+    return startScratchEtcd(await etcdForProof(release, version, env), snapshot, ...more);
   };
 }
 

@@ -3,7 +3,16 @@ import { z } from "zod";
 
 const [text, number, flag] = [z.string(), z.number(), z.boolean()];
 const problems = z.array(z.strictObject({ vault: text, code: text, message: text }));
-const proven = z.array(z.strictObject({ vault: text, at: text, rtoMs: number, fetchMs: number }));
+const proven = z.array(
+  z.strictObject({
+    vault: text,
+    at: text,
+    rtoMs: number,
+    fetchMs: number,
+    servedBy: text.optional(),
+    unhashed: flag.optional(),
+  }),
+);
 const kind = z.enum(["backup", "unfinished"]);
 const decisions = z.array(z.strictObject({ vault: text, kind, name: text, bytes: number, keptFor: z.array(text) }));
 const row = z.strictObject({
@@ -12,13 +21,22 @@ const row = z.strictObject({
   ...{ provenAt: text.optional(), rtoMs: number.optional(), rpoMs: number.optional() },
   stale: text.optional(),
   hasV2Keys: flag.optional(),
+  compared: z.strictObject({ members: number, voters: number.optional() }).optional(),
   copies: z.array(z.strictObject({ vault: text, proven: flag, damage: text.optional(), offlineIn: text.optional() })),
 });
 const passedOver = z.array(z.strictObject({ member: text, reason: text, message: text }));
 const trouble = { overdue: z.array(text), problems };
 
 export const backupAnswers = {
-  take: { backup: row.optional(), tookMs: number.optional(), proven, removed: decisions, problems, passedOver },
+  take: {
+    backup: row.optional(),
+    tookMs: number.optional(),
+    proven,
+    removed: decisions,
+    problems,
+    passedOver,
+    unseen: z.array(text).optional(),
+  },
   verify: { name: text, proven, problems },
   prune: { dryRun: flag, decisions, problems },
   list: { vaults: z.array(text), backups: z.array(row), due: z.enum(["backup", "proof"]).optional(), ...trouble },

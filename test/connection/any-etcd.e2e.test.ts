@@ -138,12 +138,12 @@ describe.each([
 
   if (!tls) return;
 
-  it("two endpoints of one member are no majority for a backup", async () => {
+  it("two endpoints of one member count as one in a backup", async () => {
     const [first = ""] = endpointsOf(etcd);
     const twice = connectionTo({ endpoints: [first, first.replace("127.0.0.1", "localhost")], ...loginOf(etcd) });
-    await expect(takeBackup(twice, await openWithVault(etcd, twice), { verify: false })).rejects.toThrow(
-      "only 1 of 3 voters can be read",
-    );
+    const { backup, unseen } = await takeBackup(twice, await openWithVault(etcd, twice), { verify: false });
+    expect(backup.manifest.compared).toEqual({ members: 1, voters: 3 });
+    expect(unseen).toEqual(["m2", "m3"]);
   });
 
   it("without its CA, the cause is the certificate, and the advice needs no cluster file", async () => {

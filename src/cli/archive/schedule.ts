@@ -1,8 +1,8 @@
 /** `quorate archive schedule`. */
+import { scheduledFile } from "../backup/scheduled-file.js";
 import { runJobVerb, type JobOptions } from "../install-job.js";
 import type { Session } from "../session.js";
 import { keyArguments, type VaultOptions } from "../vault-options.js";
-import { specOf } from "../world.js";
 
 interface Options extends JobOptions, VaultOptions {
   /** Seconds. */
@@ -11,7 +11,8 @@ interface Options extends JobOptions, VaultOptions {
 }
 
 export async function run(session: Session, _args: readonly string[], options: Options): Promise<number> {
-  const { name, file, stateDir: records } = await specOf(session);
+  const { connection, file, records } = await scheduledFile(session, options);
+  const { name } = connection;
   const { every, interval } = options;
   const mode = [
     ...(every === undefined ? [] : ["--once"]),

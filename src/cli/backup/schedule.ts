@@ -3,7 +3,7 @@ import { demandSchedule } from "../../use-cases/backup/backup-round.js";
 import { runJobVerb, type JobOptions } from "../install-job.js";
 import type { Session } from "../session.js";
 import { keyArguments, type VaultOptions } from "../vault-options.js";
-import { specOf } from "../world.js";
+import { scheduledFile } from "./scheduled-file.js";
 
 const longestPauseMs = 300_000;
 
@@ -12,12 +12,15 @@ export async function run(
   _args: readonly string[],
   options: JobOptions & VaultOptions,
 ): Promise<number> {
-  const spec = await specOf(session);
-  const everyMs = options.show === true || options.remove === true ? Infinity : demandSchedule(spec);
+  const { connection, file, records } = await scheduledFile(session, options);
+  const everyMs = options.show === true || options.remove === true ? Infinity : demandSchedule(connection);
   const job = {
-    ...{ name: `quorate-backup-${spec.name}`, description: `Backups of the etcd cluster ${spec.name}` },
-    ...{ file: spec.file, records: spec.stateDir, everyMs: Math.min(everyMs / 10, longestPauseMs) },
-    args: ["backup", "--if-due", "--file", spec.file, ...keyArguments(session, options)],
+    name: `quorate-backup-${connection.name}`,
+    description: `Backups of the etcd cluster ${connection.name}`,
+    file,
+    records,
+    everyMs: Math.min(everyMs / 10, longestPauseMs),
+    args: ["backup", "--if-due", "--file", file, ...keyArguments(session, options)],
   };
   return runJobVerb(session, job, options);
 }

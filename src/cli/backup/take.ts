@@ -1,17 +1,18 @@
 /** `quorate backup`. */
+import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
 import { rowsOf } from "../../data/backup/rows.js";
 import { backup as takeBackup } from "../../library/backups/backup.js";
-import { backupWarnings, signedLines, vaultProblemLines } from "../../render/backup-text.js";
+import { backupWarnings, provenLines, signedLines, vaultProblemLines } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
 import { size } from "../../render/size.js";
 import type { Round } from "../../use-cases/backup/backup-round.js";
+import type { ConnectionFlags } from "../connection/flags.js";
 import { followJob } from "../follow-job.js";
 import { exit, type Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
-import { provenLines } from "./verify.js";
 
-interface Options extends VaultOptions {
+interface Options extends VaultOptions, ConnectionFlags {
   readonly ifDue?: boolean;
   readonly verify?: boolean;
   readonly allowStale?: boolean;
@@ -24,27 +25,57 @@ export async function run(session: Session, _args: readonly string[], options: O
   });
   // The parser sets `verify` unless --no-verify is given, but by default the cluster file decides.
   const verify = options.verify === false ? false : undefined;
+  const context = contextOf(session, options);
+  const connection = await context.readConnection();
   try {
-    const round = await takeBackup(contextOf(session, options), { ...options, ...following, verify });
-    print(session, round, Date.now());
+    const round = await takeBackup(context, { ...options, ...following, verify });
+    print(session, round, connection, Date.now());
+    if (specBehind(connection) === undefined && lacksEtcd(round)) {
+      if (round.taken !== undefined) session.note(...signedLines("!", etcdAdvice, session.layout));
+      return exit.degraded;
+    }
     if (round.verified?.proven.length === 0) return exit.trouble;
     const isWhole = round.problems.length === 0 && round.taken?.backup.manifest.v2Missing === undefined;
     return isWhole ? exit.done : exit.degraded;
   } finally {
-    if (newKey !== undefined) session.note(...signedLines("!", keyAdvice(newKey), session.layout));
+    if (newKey !== undefined) session.note(...signedLines("!", keyAdvice(newKey, connection), session.layout));
   }
 }
 
-const keyAdvice = (path: string): string =>
-  `A restore needs the new signing key ${path}. Keep a copy on another machine; \`quorate state export\` includes it.`;
+/** Whether the proof was not even begun, so that nothing speaks against the backup. */
+const lacksEtcd = ({ verified }: Round): boolean =>
+  verified?.proven.length === 0 &&
+  verified.problems.every(({ code }) => code.startsWith("E_RELEASE_") && code !== "E_RELEASE_DIGEST");
 
-function print(session: Session, { taken, verified, pruned, problems }: Round, now: number): void {
+const etcdAdvice =
+  "The backup is stored. A proof needs that etcd, with its etcdutl or etcdctl, on PATH or from `release` in a file. " +
+  "--no-verify leaves the proof out.";
+
+function keyAdvice(path: string, connection: Connection): string {
+  const how = specBehind(connection) ? "`quorate state export` includes it" : "there, name it with --signing-key";
+  return `A restore needs the new signing key ${path}. Keep a copy on another machine; ${how}.`;
+}
+
+function print(
+  session: Session,
+  { taken, verified, pruned, problems }: Round,
+  connection: Connection,
+  now: number,
+): void {
   const { layout } = session;
   const done = (text: string): void => session.print(...signedLines(layout.style.green("✓"), text, layout));
   const [backup] = rowsOf(taken === undefined ? [] : [taken.backup], now);
   const removed = pruned?.decisions.filter(({ keptFor }) => keptFor.length === 0) ?? [];
   const passedOver = taken?.passedOver ?? [];
-  session.answer({ backup, tookMs: taken?.tookMs, proven: verified?.proven ?? [], removed, problems, passedOver });
+  session.answer({
+    backup,
+    tookMs: taken?.tookMs,
+    proven: verified?.proven ?? [],
+    removed,
+    problems,
+    passedOver,
+    unseen: taken?.unseen,
+  });
   if (backup !== undefined) {
     const { name, revision, keys, member, bytes, encrypted, stale, hasV2Keys } = backup;
     const title = `${stale === undefined ? "Backup" : "Stale copy"} ${name}`;
@@ -59,6 +90,7 @@ function print(session: Session, { taken, verified, pruned, problems }: Round, n
   for (const { vault, message } of taken?.setBack ?? [])
     session.warn(...signedLines("!", `Before this backup, in ${vault}: ${message}`, layout));
   if (taken !== undefined)
-    for (const text of backupWarnings(taken.backup, passedOver)) session.warn(...signedLines("!", text, layout));
+    for (const text of backupWarnings(taken.backup, passedOver, taken.unseen, connectionFlags(connection)))
+      session.warn(...signedLines("!", text, layout));
   session.note(...vaultProblemLines(problems, layout));
 }

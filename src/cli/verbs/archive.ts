@@ -1,5 +1,6 @@
 /** `quorate archive`: store every change between backups. */
 import type { Command } from "commander";
+import { declareConnection } from "../connection/flags.js";
 import { declareJob } from "../install-job.js";
 import { declareMoment } from "../moment-options.js";
 import { declareBackupKeys, declareVault, declareVaultUrl } from "../vault-options.js";
@@ -13,6 +14,7 @@ const follow: Subcommand = {
   declare(command) {
     command.option("--once", "catch up with the cluster, and end");
     declareBackupKeys(declareVaultUrl(declareInterval(command)));
+    declareConnection(command);
     examples(command, [
       ["quorate archive", "follow is the default"],
       ["quorate archive --once", "for cron and timers"],
@@ -25,6 +27,7 @@ const status: Subcommand = {
   summary: "show the restorable revisions, and the lag",
   declare(command) {
     declareVault(command);
+    declareConnection(command);
     examples(command, [["quorate archive status", ""]]);
   },
   run: loading(() => import("../archive/status.js")),
@@ -34,6 +37,7 @@ const verify: Subcommand = {
   summary: "replay the archive, and check it in a throw-away etcd",
   declare(command) {
     declareVault(declareMoment(command));
+    declareConnection(command);
     examples(command, [
       ["quorate archive verify", "up to its end"],
       ["quorate archive verify --revision 500", "up to one revision"],
@@ -46,6 +50,7 @@ const merge: Subcommand = {
   summary: "merge the small segments of every chain",
   declare(command) {
     declareBackupKeys(declareVaultUrl(command));
+    declareConnection(command);
     examples(command, [["quorate archive merge", ""]]);
   },
   run: loading(() => import("../archive/merge.js")),
@@ -56,6 +61,7 @@ const schedule: Subcommand = {
   declare(command) {
     command.option("--every <seconds>", "a timer for `archive --once`, instead of a service", seconds);
     declareBackupKeys(declareJob(declareInterval(command)));
+    declareConnection(command, { user: false });
     examples(command, [
       ["quorate archive schedule", "install a systemd service"],
       ["quorate archive schedule --every 60", "or a timer"],

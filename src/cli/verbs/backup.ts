@@ -1,4 +1,5 @@
 /** `quorate backup`: take, prove, prune and schedule backups, and look into them. */
+import { declareConnection } from "../connection/flags.js";
 import { declareJob } from "../install-job.js";
 import { cat, diff, ls, verify } from "../keys/subcommands.js";
 import { declareBackupKeys, declareVaultUrl } from "../vault-options.js";
@@ -12,12 +13,18 @@ const take: Subcommand = {
       .option("--no-verify", "do not prove the new backup")
       .option("--allow-stale", "without a quorum or a sound member: save a marked copy anyway");
     declareBackupKeys(declareVaultUrl(command));
+    declareConnection(command);
     examples(command, [
       ["quorate backup", "take is the default"],
       ["quorate backup --if-due", "for cron, CI and timers"],
+      ["quorate backup --endpoints 10.0.0.1:2379", "needs no cluster file"],
       ["quorate backup --allow-stale", "save what is left, before a repair"],
     ]);
-    notes(command, "Exit codes: 0 done, 3 not in every vault or without its v2 keys, 1 not stored or not proven.");
+    notes(
+      command,
+      "Exit codes: 0 done, 3 not in every vault or without its v2 keys, 1 not stored or not proven. " +
+        "Without a cluster file, it is also 3 when there is no etcd for the proof.",
+    );
   },
   run: loading(() => import("../backup/take.js")),
 };
@@ -26,6 +33,7 @@ const schedule: Subcommand = {
   summary: "let a systemd timer take the backups that are due",
   declare(command) {
     declareBackupKeys(declareJob(command));
+    declareConnection(command, { user: false });
     examples(command, [
       ["quorate backup schedule", "install and start the timer"],
       ["quorate backup schedule --show", "its state and its last run"],
@@ -38,6 +46,7 @@ const prune: Subcommand = {
   summary: "remove the backups that `backup.keep` does not keep",
   declare(command) {
     declareBackupKeys(command.option("--dry-run", "only show what would be removed"));
+    declareConnection(command);
     examples(command, [["quorate backup prune --dry-run", "what `backup.keep` would remove"]]);
   },
   run: loading(() => import("../backup/prune.js")),

@@ -1,6 +1,7 @@
 /** `quorate backups`: the catalogue. */
 import { backups as listBackups } from "../../library/backups/backups.js";
 import { backupsTable, troubleLines } from "../../render/backup-text.js";
+import { declareConnection } from "../connection/flags.js";
 import { exit } from "../session.js";
 import { declareVault, type VaultOptions } from "../vault-options.js";
 import { examples, notes, type Verb } from "../verb.js";
@@ -9,6 +10,7 @@ import { contextOf } from "../world.js";
 export const verb: Verb = {
   declare(command) {
     declareVault(command);
+    declareConnection(command);
     examples(command, [
       ["quorate backups", "the newest first"],
       ["quorate backups --vault s3://b --signing-key key.pub", "needs no cluster file"],

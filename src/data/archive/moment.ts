@@ -3,6 +3,7 @@ import { isUsable, type Backup, type Catalogue } from "../backup/backup.js";
 import { readCatalogue } from "../backup/catalogue.js";
 import { chooseBackup } from "../backup/choose.js";
 import { errorOf } from "../backup/failure.js";
+import { ownAndOthers } from "../backup/owner.js";
 import type { Store } from "../backup/store.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -54,8 +55,11 @@ export async function findMoment(store: Store, { name, revision, time }: Moment)
   throw notArchived(`revision ${revision}`, nearest);
 }
 
-const candidates = ({ backups }: Catalogue, latest: Backup): Backup[] =>
-  backups.some(isUsable) ? backups.filter(isUsable) : [latest];
+function candidates(catalogue: Catalogue, latest: Backup): Backup[] {
+  const { backups } = ownAndOthers(catalogue);
+  const usable = backups.filter((one) => isUsable(one) && one.manifest.cluster === latest.manifest.cluster);
+  return usable.length > 0 ? usable : [latest];
+}
 
 /** A writer stays with an older backup for a while. A chain that ended before the newer one is of another history. */
 async function furthest(store: Store, own: Chain, older: readonly Backup[]): Promise<Chain> {

@@ -1,7 +1,7 @@
 /** Where a writer continues. It keeps no state of its own, so any machine can take its place. */
 import { isUsable, type Backup } from "../backup/backup.js";
 import { asFailure } from "../backup/failure.js";
-import { fingerprintAt } from "../backup/fingerprint.js";
+import { countAt, fingerprintAt } from "../backup/fingerprint.js";
 import { checkPart } from "../backup/parts.js";
 import type { Store } from "../backup/store.js";
 import type { Member } from "../../adapters/etcd/cluster.js";
@@ -70,9 +70,4 @@ export async function demandSameHistory(member: Member, { backup, revision, fing
       ? (await member.isCompacted(at, 10_000)) && (await countAt(member, at)) === source.keys
       : (await fingerprintAt(member, at)).hashKv === source.hashKv;
   if (!isSame) throw new HistoryLost(`the cluster has another history than backup ${backup.name}`);
-}
-
-async function countAt(member: Member, revision: bigint): Promise<number> {
-  const { kv } = await member.keys();
-  return Number((await kv.range("\0", { rangeEnd: "\0", revision, countOnly: true })).count);
 }

@@ -33,6 +33,8 @@ export interface Catalogue {
   readonly refused: readonly Refused[];
   /** Vaults that could not be read. What they hold is unknown. */
   readonly unreachable: readonly VaultProblem[];
+  /** Without a cluster file: those of other clusters. A restored cluster has a new ID, so its past is among them. */
+  readonly others?: Pick<Catalogue, "backups" | "refused">;
 }
 
 /** Whether it was taken with `--allow-stale` from a member that was not known to have the cluster's data. */

@@ -5,10 +5,17 @@ import { asFailure, problemIn, type VaultProblem } from "./failure.js";
 import { manifestShape, proofShape, type Proof } from "./manifest.js";
 import { backupsFolder, byBackup, manifestOf, newestFirst, partsOf, proofNumbers, proofOf } from "./names.js";
 import { lastStored } from "./notes.js";
+import { isOwn } from "./owner.js";
 import { readClaimed, readSigned } from "./signed.js";
 import type { Store } from "./store.js";
 
 type Found = Copy & Pick<Backup, "name" | "manifest" | "signed">;
+
+/** What one vault shows of one backup. */
+interface Entry {
+  readonly copy: Found | Refused;
+  readonly isOther: boolean;
+}
 
 /** sshd allows ten commands at once on one connection. */
 const parallel = 6;
@@ -25,6 +32,12 @@ export async function readCatalogue(store: Store, { recent = false } = {}): Prom
     readVault(store, vault, recent).catch((error: unknown) => void unreachable.push(problemIn(vault, error))),
   );
   const entries = (await Promise.all(reading)).flatMap((some) => some ?? []);
+  const own = { ...gathered(entries.filter(({ isOther }) => !isOther)), unreachable };
+  return store.connected === undefined ? own : { ...own, others: gathered(entries.filter(({ isOther }) => isOther)) };
+}
+
+function gathered(shown: readonly Entry[]): Pick<Catalogue, "backups" | "refused"> {
+  const entries = shown.map(({ copy }) => copy);
   const backups = new Map<string, Backup>();
   const found = entries.filter((entry) => "manifest" in entry).sort((a, b) => Number(b.signed) - Number(a.signed));
   for (const { name, manifest, signed, ...copy } of found) {
@@ -33,16 +46,17 @@ export async function readCatalogue(store: Store, { recent = false } = {}): Prom
     backups.set(name, { ...known, copies: [...known.copies, copy], proof: isNewer ? copy.proof : known.proof });
   }
   const refused = entries.filter((entry) => "code" in entry);
-  return { backups: [...backups.values()].sort((a, b) => newestFirst(a.name, b.name)), refused, unreachable };
+  return { backups: [...backups.values()].sort((a, b) => newestFirst(a.name, b.name)), refused };
 }
 
-async function readVault(store: Store, vault: Vault, recent: boolean): Promise<(Found | Refused)[]> {
+async function readVault(store: Store, vault: Vault, recent: boolean): Promise<Entry[]> {
   const last = await lastStored(store, vault);
   const whole = [...byBackup(await vault.list(backupsFolder))]
     .filter(([backup, objects]) => objects.some(({ name }) => name === manifestOf(backup)))
     .sort(([a], [b]) => newestFirst(a, b));
-  const entries: (Found | Refused)[] = [];
-  const suffices = (entry: Found | Refused): boolean =>
+  const entries: Entry[] = [];
+  const suffices = ({ copy: entry, isOther }: Entry): boolean =>
+    !isOther &&
     "manifest" in entry &&
     !isStale(entry) &&
     entry.damage === undefined &&
@@ -51,30 +65,28 @@ async function readVault(store: Store, vault: Vault, recent: boolean): Promise<(
     const some = whole.splice(0, recent && entries.length === 0 ? 1 : parallel);
     entries.push(...(await Promise.all(some.map(([name, objects]) => readCopy(store, vault, name, objects)))).flat());
   }
-  if (last === undefined || entries.some(({ name }) => newestFirst(name, last) <= 0)) return entries;
+  if (last === undefined || entries.some(({ copy, isOther }) => !isOther && newestFirst(copy.name, last) <= 0))
+    return entries;
   const message = `${last} was stored in this vault, which now shows neither it nor a later backup`;
-  return [{ name: last, vault: vault.url, code: "E_BACKUP_MISSING", message }, ...entries];
+  return [{ copy: { name: last, vault: vault.url, code: "E_BACKUP_MISSING", message }, isOther: false }, ...entries];
 }
 
-/** @returns nothing for the backup of another cluster, and for one that retention has just removed */
-async function readCopy(
-  store: Store,
-  vault: Vault,
-  name: string,
-  objects: VaultObject[],
-): Promise<(Found | Refused)[]> {
+/** @returns nothing for a backup that retention has just removed, and with a cluster file for one of another cluster */
+async function readCopy(store: Store, vault: Vault, name: string, objects: VaultObject[]): Promise<Entry[]> {
+  let isOther = false;
   try {
     const { value: manifest, unsigned, isForeign } = await readClaimed(store, vault, manifestOf(name), manifestShape);
-    if (manifest.cluster !== (store.cluster ?? manifest.cluster) && (isForeign || !unsigned)) return [];
+    isOther = !isOwn(store, manifest) && (isForeign || !unsigned);
+    if (isOther && store.connected === undefined) return [];
     if (unsigned !== undefined && !store.keys.allowUnsigned) throw unsigned;
     const proof = await lastProof(store, vault, name, objects);
     const lost = partsOf(manifest).find((part) => objects.find((one) => one.name === part.name)?.size !== part.size);
     const damage = lost === undefined ? proof?.failure : `${lost.name} is missing or has the wrong size`;
-    return [{ name, manifest, signed: unsigned === undefined, vault, objects, proof, damage }];
+    return [{ copy: { name, manifest, signed: unsigned === undefined, vault, objects, proof, damage }, isOther }];
   } catch (error) {
     const problem = problemIn(vault, error);
     const left = problem.code === "E_VAULT" ? await vault.list(`${backupsFolder}${name}/`) : objects;
-    return left.some((one) => one.name === manifestOf(name)) ? [{ name, ...problem }] : [];
+    return left.some((one) => one.name === manifestOf(name)) ? [{ copy: { name, ...problem }, isOther }] : [];
   }
 }
 

@@ -2,6 +2,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { isStale, type Backup, type Catalogue } from "./backup.js";
 import { errorOf } from "./failure.js";
 import { newestFirst, numberOf } from "./names.js";
+import { ownAndOthers, ownOrOthers } from "./owner.js";
 
 /**
  * "proven" and "latest" refuse when a newer backup may exist that cannot be read. Otherwise whoever can damage or cut
@@ -10,9 +11,11 @@ import { newestFirst, numberOf } from "./names.js";
  * which is the only way to choose a stale copy
  * @throws QuorateError E_BACKUP_ABSENT, or why a backup or a vault in the catalogue could not be read
  */
-export function chooseBackup({ backups, refused, unreachable }: Catalogue, which = "proven"): Backup {
+export function chooseBackup(catalogue: Catalogue, which = "proven"): Backup {
   const isNamed = which !== "proven" && which !== "latest";
   const fits = ({ name }: { name: string }): boolean => !isNamed || name === which || numberOf(name) === Number(which);
+  const namesOther = isNamed && !catalogue.backups.some(fits);
+  const { backups, refused, unreachable } = namesOther ? ownAndOthers(catalogue) : ownOrOthers(catalogue);
   const found = backups.filter((backup) => fits(backup) && (isNamed || !isStale(backup)));
   const choices = new Set(found.map(({ name, manifest }) => (isNamed ? name : manifest.cluster)));
   if (choices.size > 1)

@@ -8,6 +8,7 @@ import { removeAttempt } from "./leftovers.js";
 import type { Manifest } from "./manifest.js";
 import { newName, numberOf } from "./names.js";
 import { abandoned, lastStored, noteBegun, noteStored } from "./notes.js";
+import { demandKnownCluster } from "./owner.js";
 import type { Store } from "./store.js";
 
 export interface Destination {
@@ -24,8 +25,9 @@ export interface Destination {
 
 /** Reads the vaults, and removes what killed backups have left in them. @throws QuorateError E_BACKUP_KEY */
 export async function prepareDestination(store: Store): Promise<Destination> {
+  demandKnownCluster(store);
   await store.keys.signer();
-  const { backups, unreachable, refused } = await readCatalogue(store, { recent: true });
+  const { backups, unreachable, refused, others } = await readCatalogue(store, { recent: true });
   const failures = new Map(
     store.vaults.flatMap((vault) =>
       unreachable.filter((one) => one.vault === vault.url).map((one) => [vault, errorOf(one)] as const),
@@ -34,7 +36,8 @@ export async function prepareDestination(store: Store): Promise<Destination> {
   const reachable = store.vaults.filter((vault) => !failures.has(vault));
   for (const name of await abandoned(store)) await removeAttempt(store, reachable, name);
   const noted = await Promise.all(store.vaults.map((vault) => lastStored(store, vault)));
-  const number = 1 + Math.max(...[backups[0]?.name, ...noted].map((name) => numberOf(name ?? "0")));
+  const number =
+    1 + Math.max(...[backups[0]?.name, others?.backups[0]?.name, ...noted].map((name) => numberOf(name ?? "0")));
   const setBack = refused.filter(({ code }) => code === "E_BACKUP_MISSING");
   return { store, reachable, failures, setBack, number };
 }

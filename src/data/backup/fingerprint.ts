@@ -1,5 +1,6 @@
 /** What a source and its restored copy must agree on. */
 import { hashAt, type KvHash, type Member } from "../../adapters/etcd/cluster.js";
+import { compareVersions } from "../../base/versions/versions.js";
 
 export interface Fingerprint {
   readonly revision: bigint;
@@ -12,16 +13,24 @@ export interface Fingerprint {
 /** Milliseconds. Hashing reads the whole database. */
 const deadline = 600_000;
 
+/** Whether this version of etcd has HashKV. */
+export const canHash = (version: string): boolean => compareVersions(version, "3.3.0") >= 0;
+
+/** The number of keys. @throws EtcdError, also when the revision is compacted */
+export async function countAt(member: Member, revision: bigint): Promise<number> {
+  const { kv } = await member.keys();
+  const all = { rangeEnd: "\0", revision, countOnly: true, serializable: true };
+  return Number((await kv.range("\0", all, { deadline })).count);
+}
+
 /** @param hashing the hash, if it was asked for already @throws EtcdError, also when the revision is compacted */
 export async function fingerprintAt(
   member: Member,
   revision: bigint,
   hashing: Promise<KvHash> = currentHash(member, revision),
 ): Promise<Fingerprint> {
-  const all = { rangeEnd: "\0", revision, countOnly: true, serializable: true };
-  const counting = member.keys().then(({ kv }) => kv.range("\0", all, { deadline }));
-  const [{ hash, compactRevision }, { count }] = await Promise.all([hashing, counting]);
-  return { revision, compactRevision: compactRevision < 0n ? 0n : compactRevision, hashKv: hash, keys: Number(count) };
+  const [{ hash, compactRevision }, keys] = await Promise.all([hashing, countAt(member, revision)]);
+  return { revision, compactRevision: compactRevision < 0n ? 0n : compactRevision, hashKv: hash, keys };
 }
 
 /** For the revision of its last compaction, etcd 3.5 and later returns the hash that it had before that compaction. */

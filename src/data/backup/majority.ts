@@ -8,7 +8,7 @@ export interface Majority {
   readonly serving: readonly Source[];
   /** Those of them that no alarm names, the best source first: followers before the leader, then the most advanced. */
   readonly sources: readonly [Source, ...Source[]];
-  /** How many voters the cluster has, and how many of them are a majority. */
+  /** How many voters take part in the comparison, and how many of them are a majority. */
   readonly voters: number;
   readonly quorum: number;
   /** The highest revision that a majority has reported. */
@@ -16,8 +16,13 @@ export interface Majority {
   readonly passedOver: readonly PassedOver[];
 }
 
-/** A NOSPACE alarm does not prevent a backup. @throws NoSoundSource E_NO_QUORUM, E_CORRUPT, E_SNAPSHOT; EtcdError */
-export async function majorityAmong(answers: Answers): Promise<Majority> {
+/**
+ * A NOSPACE alarm does not prevent a backup.
+ * @param isPartial the endpoints need not lead to a majority. A linearizable read shows that there is one; if fewer
+ * members answer, only these are compared
+ * @throws NoSoundSource E_NO_QUORUM, E_CORRUPT, E_SNAPSHOT; EtcdError
+ */
+export async function majorityAmong(answers: Answers, { isPartial = false } = {}): Promise<Majority> {
   const together = largestGroup(answers);
   const passedOver = [...answers.silent, ...outsiders(answers, together)];
   const [first] = together;
@@ -25,7 +30,9 @@ export async function majorityAmong(answers: Answers): Promise<Majority> {
     const why = "no member answers a linearizable read";
     throw new NoSoundSource("E_NO_QUORUM", why, passedOver, lastResorts(answers).length > 0);
   }
-  const voters = first.listed.filter(({ isLearner }) => !isLearner).length;
+  const listed = first.listed.filter(({ isLearner }) => !isLearner).length;
+  const isMinority = listed === 0 || 2 * together.length <= listed;
+  const voters = isPartial && isMinority ? together.length : listed;
   const quorum = Math.floor(voters / 2) + 1;
   const revision = together.map(({ status }) => status.revision).sort((a, b) => Number(b - a))[quorum - 1];
   if (revision === undefined) {
@@ -47,8 +54,10 @@ const leads = ({ status }: Source): number => Number(status.leaderId === status.
 const bestFirst = (a: Source, b: Source): number =>
   leads(a) - leads(b) || Number(b.status.raftAppliedIndex - a.status.raftAppliedIndex);
 
+/** The list is empty behind a proxy that hides it. */
 const lists = ({ listed, status }: Source, other: Source): boolean =>
-  status.clusterId === other.status.clusterId && listed.some(({ id }) => id === other.status.memberId);
+  status.clusterId === other.status.clusterId &&
+  (listed.length === 0 || listed.some(({ id }) => id === other.status.memberId));
 
 /**
  * A member that was forced into a cluster of its own keeps the cluster's ID and answers linearizable reads. So members

@@ -26,7 +26,18 @@ export const manifestShape = z.object({
   /** The snapshot has the history from `compactRevision` ("0": all of it) to `revision`. */
   ...{ revision: int64, compactRevision: int64, raftTerm: int64, raftIndex: int64 },
   /** The source's HashKV and key count at `revision`; at a slightly earlier one if it was compacted meanwhile. */
-  source: z.object({ revision: int64, hashKv: z.int(), keys: z.int() }),
+  source: z.object({
+    revision: int64,
+    hashKv: z.int(),
+    keys: z.int(),
+    /** etcd before 3.3 has no HashKV, so `hashKv` is 0 and means nothing. */
+    unhashed: z.optional(z.boolean()),
+  }),
+  /**
+   * Without a cluster file: how many voters were shown to have this data, with the source, and how many there are.
+   * `voters` is absent behind a proxy that hides the member list.
+   */
+  compared: z.optional(z.object({ members: z.int(), voters: z.optional(z.int()) })),
   /** Present in a copy of `--allow-stale`: why its source was not known to have the cluster's data. */
   stale: z.optional(z.string()),
   /** Why the keys of the v2 API are missing, although the source may have had some. */
@@ -78,7 +89,12 @@ export const proofShape = z.object({
   /** Absent: the copy has restored to what its manifest says. */
   failure: z.optional(z.string()),
   /** From the first byte read to a serving etcd, and the part of that time that reading the vault took. */
-  ...{ rtoMs: z.number(), fetchMs: z.number() },
+  rtoMs: z.number(),
+  fetchMs: z.number(),
+  /** The version of the etcd that served it, unless that is the source's. */
+  servedBy: z.optional(version),
+  /** The source had no HashKV to compare with. */
+  unhashed: z.optional(z.boolean()),
 });
 
 export type Part = z.infer<typeof partShape>;

@@ -1,11 +1,11 @@
 /** This machine's notes about its own backups. A vault cannot change them. */
-import { existsSync } from "node:fs";
 import { readdir, rm } from "node:fs/promises";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { digestOf } from "../../base/files/digest.js";
 import { swapFile } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
+import { processRuns } from "../../base/files/process-runs.js";
 import { makeFolder, readIfThere } from "../../adapters/pki/files.js";
 import type { Vault } from "../../adapters/vault/vault.js";
 import { isBackupName } from "./names.js";
@@ -41,7 +41,7 @@ export async function abandoned({ records }: Store): Promise<string[]> {
   const found: string[] = [];
   for (const name of ((await ifThere(readdir(records))) ?? []).filter(isBackupName)) {
     const [machine, pid] = (await readIfThere(join(records, name)))?.split(" ") ?? [];
-    if (machine === hostname() && !existsSync(`/proc/${pid}`)) found.push(name);
+    if (machine === hostname() && !processRuns(Number(pid))) found.push(name);
   }
   return found;
 }

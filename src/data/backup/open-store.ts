@@ -1,29 +1,93 @@
+import { access, constants } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { backupDefaults, backupOf } from "../../cluster-file/backup-spec.js";
+import { backupDefaults, backupOf, type BackupSpec } from "../../cluster-file/backup-spec.js";
+import { backupOfConnection } from "../../cluster-file/connection-backup.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { parseVault, vaultForms, type VaultSpec } from "../../cluster-file/vault-url.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { clusterFolder, clustersFolder, userStateFolder } from "../../base/files/user-state-folder.js";
+import { makeFolder } from "../../adapters/pki/files.js";
 import { openVault } from "../../adapters/vault/open-vault.js";
 import { ageKeys } from "./age-keys.js";
-import { signingKeys } from "./signing-key.js";
-import type { Store, StoreOptions } from "./store.js";
+import { nameWithId } from "./owner.js";
+import { signingKeys, type KeyPlaces } from "./signing-key.js";
+import type { Connected, Keyring, Store, StoreOptions } from "./store.js";
 
+/** The vaults of a cluster file, or those of `options.from`. */
 export async function storeOf(options: StoreOptions, spec: Spec | undefined): Promise<Store> {
   const ofFile = spec === undefined ? { ...backupDefaults, to: [] } : backupOf(spec);
-  const to = options.from?.map((text) => vaultAt(text, options.cwd)) ?? ofFile.to;
-  const settings = { ...ofFile, to };
-  const vaults = await Promise.all(to.map((vault) => openVault(vault, settings.timeoutMs)));
+  const settings = { ...ofFile, to: namedVaults(options) ?? ofFile.to };
   const owner = options.from === undefined ? spec : undefined;
+  const clusters = owner === undefined ? clustersFolder(options.env ?? process.env) : undefined;
   return {
-    ...{ vaults, settings, cluster: owner?.name, records: owner && join(owner.stateDir, "backup-notes") },
-    keys: {
-      ...signingKeys(spec?.stateDir, options.signingKey, settings.trust),
-      ...ageKeys(settings, options),
-      allowUnsigned: options.allowUnsigned === true,
-    },
-    close: async () => void (await Promise.allSettled(vaults.map((vault) => vault.close()))),
+    ...(await openVaults(settings)),
+    cluster: owner?.name,
+    records: owner && join(owner.stateDir, "backup-notes"),
+    keys: keyringOf(options, settings, { stateDir: spec?.stateDir, clusters }),
   };
 }
+
+/** The vaults of a cluster without a cluster file, before its ID is known. `forCluster` completes the store. */
+export async function connectionStoreOf(options: StoreOptions, connection: Connection): Promise<Store> {
+  const env = options.env ?? process.env;
+  const ofFile = backupOfConnection(connection, userStateFolder(env));
+  const named = namedVaults(options);
+  // The rules of a file are for its own vaults.
+  const settings = named === undefined ? ofFile : { ...ofFile, to: named, keep: undefined };
+  return {
+    ...(await openVaults(settings)),
+    cluster: undefined,
+    records: undefined,
+    keys: keyringOf(options, settings, { stateDir: undefined, clusters: clustersFolder(env) }),
+  };
+}
+
+/** The same vaults, with the name, the notes and the signing key of the cluster that the endpoints lead to. */
+export async function forCluster(
+  store: Store,
+  options: StoreOptions,
+  { records }: Connection,
+  connected: Connected,
+): Promise<Store> {
+  const { name, clusterId } = connected;
+  const env = options.env ?? process.env;
+  const folder = records ?? (clusterId && clusterFolder(env, clusterId));
+  // A pod has its key mounted, and may have no place to write.
+  const isReadOnly = folder !== undefined && options.signingKey !== undefined && !(await isWritable(folder));
+  const stateDir = isReadOnly ? undefined : folder;
+  const places = { stateDir, clusters: clustersFolder(env) };
+  return {
+    ...store,
+    connected,
+    cluster: clusterId && nameWithId(name, clusterId),
+    records: stateDir && clusterId && join(stateDir, "backup-notes", clusterId),
+    keys: { ...store.keys, ...signingKeys(places, options.signingKey, store.settings.trust) },
+  };
+}
+
+async function openVaults(settings: BackupSpec): Promise<Pick<Store, "vaults" | "settings" | "close">> {
+  const vaults = await Promise.all(settings.to.map((vault) => openVault(vault, settings.timeoutMs)));
+  return { vaults, settings, close: async () => void (await Promise.allSettled(vaults.map((vault) => vault.close()))) };
+}
+
+const keyringOf = (options: StoreOptions, settings: BackupSpec, places: KeyPlaces): Keyring => ({
+  ...signingKeys(places, options.signingKey, settings.trust),
+  ...ageKeys(settings, options),
+  allowUnsigned: options.allowUnsigned === true,
+});
+
+async function isWritable(folder: string): Promise<boolean> {
+  try {
+    await makeFolder(folder);
+    await access(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+const namedVaults = ({ from, cwd }: StoreOptions): VaultSpec[] | undefined => from?.map((text) => vaultAt(text, cwd));
 
 function vaultAt(text: string, cwd = "."): VaultSpec {
   const vault = parseVault(text, (path) => resolve(cwd, path));

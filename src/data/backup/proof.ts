@@ -6,33 +6,48 @@ import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
 import { storeState } from "../../adapters/etcd/database/mvcc.js";
 import { CompactedError } from "../../adapters/etcd/keys/api.js";
 import { Event_EventType } from "../../adapters/etcd/proto/kv.js";
+import { lineOf } from "../../base/versions/versions.js";
 import { currentHash, fingerprintAt } from "./fingerprint.js";
 import type { Manifest } from "./manifest.js";
 
 /** Milliseconds for each request. */
 const deadline = 60_000;
 
+/** What a snapshot is to restore to. Without `version`, the hash does not depend on the etcd that serves it. */
+type Claims = Pick<Manifest, "revision" | "compactRevision" | "source"> & Partial<Pick<Manifest, "version">>;
+
 /**
  * Compare revision, HashKV and key count of a throw-away etcd that has just started with the manifest.
  * @param file the snapshot that it serves
  * @throws QuorateError E_BACKUP_PROOF when they differ, E_SCRATCH_ETCD when they cannot be compared
  */
-export async function compareWithManifest(member: Member, manifest: Manifest, file?: string): Promise<void> {
+export async function compareWithManifest(member: Member, manifest: Claims, file?: string): Promise<void> {
   const demand = (what: string, expected: string | number, found: bigint | number): void => {
     if (`${expected}` === `${found}`) return;
     throw new QuorateError("E_BACKUP_PROOF", `the restored ${what} is ${found}, but the source had ${expected}`);
   };
   try {
-    const [{ revision }, claimed] = [await member.status(deadline), BigInt(manifest.revision)];
+    const { revision, version } = await member.status(deadline);
+    const claimed = BigInt(manifest.revision);
     if (revision <= claimed || !(await onlyExpiredAfter(member, claimed, revision)))
       demand("revision", manifest.revision, revision);
     const restored = await fingerprintAt(member, BigInt(manifest.source.revision), hashOf(member, manifest, file));
     demand("compacted revision", manifest.compactRevision, restored.compactRevision);
     demand("key count", manifest.source.keys, restored.keys);
+    if (manifest.source.unhashed === true) return;
+    if (restored.hashKv !== manifest.source.hashKv) demandComparable(manifest, version);
     demand("HashKV", manifest.source.hashKv, restored.hashKv);
   } catch (error) {
     throw new QuorateError("E_SCRATCH_ETCD", `the restored etcd could not be compared: ${asEtcdError(error).message}`);
   }
+}
+
+/** Even patches of one line hash a compacted database differently (etcd-io/etcd#18474), so that is no verdict. */
+function demandComparable({ version, compactRevision }: Claims, servedBy: string): void {
+  if (version === undefined || servedBy === version) return;
+  if (compactRevision === "0" && lineOf(servedBy) === lineOf(version)) return;
+  const why = `etcd ${servedBy} finds another HashKV than the source's ${version}, and may hash the same data differently`;
+  throw new QuorateError("E_SCRATCH_ETCD", why, { next: `prove the backup on a machine that can get etcd ${version}` });
 }
 
 /**
@@ -56,7 +71,7 @@ async function onlyExpiredAfter(member: Member, claimed: bigint, now: bigint): P
 }
 
 /** Once a lease has expired, most versions no longer hash the revision of the last compaction. The file still has it. */
-async function hashOf(member: Member, manifest: Manifest, file: string | undefined): Promise<KvHash> {
+async function hashOf(member: Member, manifest: Claims, file: string | undefined): Promise<KvHash> {
   const revision = BigInt(manifest.source.revision);
   const hash = await currentHash(member, revision).catch(asEtcdError);
   const isLost = hash instanceof EtcdError || hash.compactRevision !== revision;

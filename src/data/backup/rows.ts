@@ -20,6 +20,8 @@ export interface BackupRow extends Pick<
   readonly signed: boolean;
   /** Present in a copy of `--allow-stale`: why it may not have the cluster's data. It never counts as proven. */
   readonly stale?: string | undefined;
+  /** Without a cluster file: how many of the voters were shown to have its data. */
+  readonly compared?: Manifest["compared"];
   /** ISO 8601; undefined: not proven. */
   readonly provenAt: string | undefined;
   /** Measured by the proof: from the first byte read to one serving member. */
@@ -50,6 +52,7 @@ export function rowsOf(backups: readonly Backup[], now: number): BackupRow[] {
       encrypted: parts.snapshot.name.endsWith(".age"),
       signed,
       ...(isStale(backup) && { stale: backup.manifest.stale }),
+      ...(backup.manifest.compared && { compared: backup.manifest.compared }),
       provenAt: isStale(backup) ? undefined : proof?.at,
       rtoMs: copies.every((copy) => offlineClassOf(copy) !== undefined) ? undefined : proof?.rtoMs,
       rpoMs: isUsable(backup) && gapMs >= 0 ? gapMs : undefined,

@@ -6,8 +6,7 @@ import { ifEtcdFails, type V2Key } from "../../adapters/etcd/cluster.js";
 import { openCluster } from "../../adapters/etcd/grpc-cluster.js";
 import { raftSnapshotWith } from "../../adapters/etcd/v2/raft-snapshot.js";
 import { workFolder } from "../../base/files/work-folder.js";
-import { thisArch } from "../../adapters/release/arch.js";
-import type { Release } from "../../adapters/release/release.js";
+import type { EtcdPrograms } from "../../adapters/release/on-path.js";
 import { milliseconds } from "../../base/time/monotonic.js";
 import { within } from "../../base/time/within.js";
 import { scratchTls } from "./scratch-tls.js";
@@ -29,14 +28,12 @@ const identity = [
 
 /** See `World.scratchEtcd`. */
 export async function startScratchEtcd(
-  release: Release,
+  { path, tool, version }: EtcdPrograms,
   snapshot: string,
-  version: string,
   flags: readonly string[] = [],
   restoreFlags: readonly string[] = [],
   v2Keys?: readonly V2Key[],
 ): Promise<ScratchEtcd> {
-  const { path, binaries } = await release.fetch(version, thisArch());
   const folder = await workFolder();
   const undo: (() => Promise<unknown>)[] = [() => folder.remove()];
   const stop = async (): Promise<void> => {
@@ -48,7 +45,6 @@ export async function startScratchEtcd(
     return child;
   };
   try {
-    const tool = binaries.some(({ name }) => name === "etcdutl") ? "etcdutl" : "etcdctl";
     const restore = run(tool, ["snapshot", "restore", snapshot, ...identity, ...restoreFlags]);
     const tls = await scratchTls(folder.path);
     if ((await within(timeoutMs, restore.ended, "late")) !== 0)
@@ -70,7 +66,7 @@ export async function startScratchEtcd(
       if (!etcd.runs() || milliseconds() > deadline) throw etcd.failure(`etcd ${version} did not serve the snapshot`);
       await pause(20);
     }
-    return { member, stop };
+    return { member, version, stop };
   } catch (error) {
     await stop();
     throw error;

@@ -53,26 +53,47 @@ export async function adoptSigningKey(stateDir: string, path: string): Promise<v
   if (key !== undefined) await recordOwn(stateDir, key);
 }
 
+export interface KeyPlaces {
+  /** The records of this cluster. */
+  readonly stateDir: string | undefined;
+  /** Has the records of this user's clusters without a file, by their IDs. All keys in it are trusted. */
+  readonly clusters?: string | undefined;
+}
+
 /** @param supplied a key file: it is trusted, and signs if it is private @param others more files to trust */
 export function signingKeys(
-  stateDir: string | undefined,
+  { stateDir, clusters }: KeyPlaces,
   supplied: string | undefined,
   others: readonly string[],
 ): Pick<Keyring, "signer" | "trusted"> {
   return {
-    async signer() {
+    async signer(clusterId) {
       if (supplied !== undefined) return keyIn(supplied, "private");
+      const ofCluster = clusters && clusterId && signingKeyPath(join(clusters, clusterId));
+      if (ofCluster && existsSync(ofCluster)) return keyIn(ofCluster, "private");
       if (stateDir === undefined) throw new QuorateError("E_BACKUP_KEY", "no signing key was supplied");
       if (!existsSync(signingKeyPath(stateDir))) await recordOwn(stateDir, generateKeyPairSync("ed25519").privateKey);
       return keyIn(signingKeyPath(stateDir), "private");
     },
     async trusted() {
-      const folder = stateDir && join(stateDir, "signing");
-      const names = folder === undefined ? [] : ((await ifThere(readdir(folder))) ?? []);
-      const recorded = names.filter((name) => /\.(pem|pub)$/.test(name)).map((name) => `${folder}/${name}`);
-      return Promise.all(
-        [...recorded, ...others, ...(supplied ? [supplied] : [])].map((path) => keyIn(path, "public")),
-      );
+      const recorded = stateDir === undefined ? [] : await keyFilesIn(stateDir);
+      const named = [...recorded, ...others, ...(supplied ? [supplied] : [])];
+      const keys = await Promise.all(named.map((path) => keyIn(path, "public")));
+      return clusters === undefined ? keys : [...keys, ...(await keysOfClusters(clusters))];
     },
   };
+}
+
+async function keyFilesIn(stateDir: string): Promise<string[]> {
+  const folder = join(stateDir, "signing");
+  const names = (await ifThere(readdir(folder))) ?? [];
+  return names.filter((name) => /\.(pem|pub)$/.test(name)).map((name) => join(folder, name));
+}
+
+/** A key that cannot be read is left out: the records of one cluster must not prevent the restore of another. */
+async function keysOfClusters(clusters: string): Promise<KeyObject[]> {
+  const ids = await readdir(clusters).catch(() => []);
+  const files = await Promise.all(ids.map((id) => keyFilesIn(join(clusters, id)).catch(() => [])));
+  const keys = await Promise.all(files.flat().map((path) => keyIn(path, "public").catch(() => undefined)));
+  return keys.filter((key) => key !== undefined);
 }

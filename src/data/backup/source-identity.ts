@@ -8,7 +8,21 @@ export function oncePerMember(connection: Connection, answers: Answers): Answers
   if (specBehind(connection) !== undefined) return answers;
   const idOf = ({ status }: Source): string => `${status.clusterId} ${status.memberId}`;
   const ids = answers.serving.map(idOf);
-  return { ...answers, serving: answers.serving.filter((one, index) => ids.indexOf(idOf(one)) === index) };
+  const serving = answers.serving.filter((one, index) => ids.indexOf(idOf(one)) === index);
+  return { ...answers, serving: serving.map(withoutProxy) };
+}
+
+/** etcd's gRPC proxy lists itself in place of the members. */
+const withoutProxy = (source: Source): Source =>
+  source.listed.some(({ id }) => id === source.status.memberId) ? source : { ...source, listed: [] };
+
+/** The names of the voters that no endpoint has led to. */
+export function unseenBy({ listed }: Source, { serving, isolated }: Answers): string[] {
+  const seen = new Set([...serving, ...isolated].map(({ status }) => status.memberId));
+  return listed
+    .filter(({ id, isLearner }) => !isLearner && !seen.has(id))
+    .map(({ id, name }) => (namePattern.test(name) ? name : id))
+    .sort();
 }
 
 /** The first that a manifest accepts: the name in the cluster file, the name in the member list, or the member's ID. */

@@ -34,6 +34,8 @@ export interface Answers {
 /** No member is known to have the cluster's data, so only a stale copy can be taken. */
 export class NoSoundSource extends QuorateError {
   readonly passedOver: readonly PassedOver[];
+  /** Whether any member answers. */
+  readonly canCopy: boolean;
 
   constructor(code: ErrorCode, why: string, passedOver: readonly PassedOver[], canCopy = true) {
     super(code, why, {
@@ -41,6 +43,7 @@ export class NoSoundSource extends QuorateError {
       ...(canCopy && { next: "`quorate backup --allow-stale` saves what one member has; then see `quorate status`" }),
     });
     this.passedOver = passedOver;
+    this.canCopy = canCopy;
   }
 }
 

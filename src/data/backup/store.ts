@@ -1,5 +1,6 @@
 /** What backups need of the outside world. Types only. */
 import type { KeyObject } from "node:crypto";
+import type { QuorateError } from "../../base/errors/errors.js";
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
 import type { Member } from "../../adapters/etcd/cluster.js";
 import type { Secret } from "../../adapters/pki/secret.js";
@@ -14,7 +15,16 @@ export interface Store {
   readonly cluster: string | undefined;
   /** Folder of this machine's notes about these vaults; undefined together with `cluster`. */
   readonly records: string | undefined;
+  /** Present for a cluster without a cluster file. Its `cluster` is undefined while it does not answer. */
+  readonly connected?: Connected | undefined;
   close(): Promise<void>;
+}
+
+export interface Connected {
+  readonly name: string;
+  readonly clusterId?: string | undefined;
+  /** Why the ID is unknown. */
+  readonly failure?: QuorateError | undefined;
 }
 
 export interface StoreOptions {
@@ -22,6 +32,8 @@ export interface StoreOptions {
   readonly from?: readonly string[] | undefined;
   /** Where relative folders in `from` start. Default: the current directory. */
   readonly cwd?: string | undefined;
+  /** Has the place of the user's state folder, with the keys of clusters without a file. Default: `process.env`. */
+  readonly env?: NodeJS.ProcessEnv | undefined;
   /** Absolute path of an Ed25519 key in PEM. To read backups, the public key is enough. */
   readonly signingKey?: string | undefined;
   /** Accept manifests that no trusted key has signed, or that were changed afterwards. */
@@ -36,8 +48,11 @@ export interface StoreOptions {
 
 /** Keys are read at their first use. Calls reject with QuorateError E_BACKUP_KEY. */
 export interface Keyring {
-  /** The operator's Ed25519 key. It is created if the cluster's records have none. */
-  signer(): Promise<KeyObject>;
+  /**
+   * The operator's Ed25519 key. It is created if the cluster's records have none.
+   * @param clusterId prefer the key that the user's state folder has for this cluster
+   */
+  signer(clusterId?: string): Promise<KeyObject>;
   /** Public keys whose signatures are accepted. Creates nothing. */
   trusted(): Promise<readonly KeyObject[]>;
   /** The operator accepts what none of these keys has signed. */
@@ -57,6 +72,8 @@ export interface Envelope {
 export interface ScratchEtcd {
   /** Connected as root, so it also works when the snapshot has authentication enabled. */
   readonly member: Member;
+  /** The version that runs. It is another one than was asked for when no source has that. */
+  readonly version?: string;
   /** End the process and remove its data. */
   stop(): Promise<void>;
 }

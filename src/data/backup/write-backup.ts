@@ -1,6 +1,6 @@
 /** Writes one backup. The manifest comes last: without it, the other objects are not a backup. */
 import { invariant, QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.js";
+import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import type { Pages } from "../../adapters/etcd/database/pages.js";
 import { positionReader, type Position } from "../../adapters/etcd/database/position.js";
 import { checkDigest } from "../../adapters/etcd/snapshot-check.js";
@@ -9,7 +9,7 @@ import type { Chunks, Vault } from "../../adapters/vault/vault.js";
 import { tapped } from "./blocks.js";
 import { asFailure } from "./failure.js";
 import type { Transfer } from "./fetch.js";
-import { fingerprintAt, type Fingerprint } from "./fingerprint.js";
+import { countAt, fingerprintAt, type Fingerprint } from "./fingerprint.js";
 import type { BackupContext, Manifest, Part } from "./manifest.js";
 import { folderOf, manifestOf } from "./names.js";
 import { writePart } from "./parts.js";
@@ -21,10 +21,10 @@ import type { V2Reading } from "./v2-part.js";
 export interface NewBackup extends Transfer, Pick<Manifest, "cluster" | "takenAt" | "stale"> {
   readonly name: string;
   readonly source: Source;
-  /** The source's fingerprint at a revision from before the transfer. */
-  readonly early: Promise<Fingerprint>;
+  /** The source's fingerprint at a revision from before the transfer; undefined when it has no HashKV. */
+  readonly early: Promise<Fingerprint> | undefined;
   /** Called with the snapshot's revision. Rejects when the snapshot must not become a backup. */
-  readonly confirm?: (revision: bigint) => Promise<void>;
+  readonly confirm?: (revision: bigint) => Promise<Manifest["compared"]>;
   readonly context: (pages: Pages) => Promise<BackupContext>;
   readonly v2: Promise<V2Reading>;
   readonly caKeys: object | undefined;
@@ -65,7 +65,7 @@ export async function writeBackup(
   });
   const snapshot = await write("snapshot.db", stream, () => sha256);
   const position = reader.end();
-  const [fingerprint] = await Promise.all([fingerprintFor(position, backup), backup.confirm?.(position.revision)]);
+  const [measured, compared] = await Promise.all([measure(position, backup), backup.confirm?.(position.revision)]);
 
   const context = await writeJson("context.json", await backup.context(reader.pages()));
   invariant(backup.caKeys === undefined || context.name.endsWith(".age"), "the CA's key would not be encrypted");
@@ -77,7 +77,12 @@ export async function writeBackup(
     ...(v2Keys && { v2: await writeJson("v2-keys.json", v2Keys) }),
   };
 
-  const manifest = { ...described(backup, position, fingerprint), ...(v2Missing && { v2Missing }), parts };
+  const manifest = {
+    ...described(backup, position, measured),
+    ...(compared && { compared }),
+    ...(v2Missing && { v2Missing }),
+    parts,
+  };
   const document = stale === undefined ? manifest : { format: staleFormat, ...manifest };
   for (const vault of remaining())
     await writeSigned(store, vault, manifestOf(name), document).catch((error) => failures.set(vault, asFailure(error)));
@@ -85,11 +90,28 @@ export async function writeBackup(
   return manifest;
 }
 
+async function measure(position: Position, { source, early }: NewBackup): Promise<Manifest["source"]> {
+  const { member, status } = source;
+  if (position.revision < status.revision)
+    throw new RangeError(`it ends at revision ${position.revision}, before ${status.revision}`);
+  if (early === undefined)
+    return {
+      revision: `${position.revision}`,
+      hashKv: 0,
+      keys: await countAt(member, position.revision),
+      unhashed: true,
+    };
+  const { revision, hashKv, keys } = await fingerprintFor(position, member, early);
+  return { revision: `${revision}`, hashKv, keys };
+}
+
 /** After a compaction during the transfer, only the hash from before it is comparable with the snapshot's. */
-async function fingerprintFor({ revision, compactRevision }: Position, backup: NewBackup): Promise<Fingerprint> {
-  const { member, status } = backup.source;
-  if (revision < status.revision) throw new RangeError(`it ends at revision ${revision}, before ${status.revision}`);
-  const early = await backup.early.catch(asEtcdError);
+async function fingerprintFor(
+  { revision, compactRevision }: Position,
+  member: Member,
+  before: Promise<Fingerprint>,
+): Promise<Fingerprint> {
+  const early = await before.catch(asEtcdError);
   const isExact = "keys" in early && early.revision === revision;
   const exact = isExact ? early : await fingerprintAt(member, revision).catch(asEtcdError);
   const found = [exact, early].find((one) => "keys" in one && one.compactRevision === compactRevision) ?? exact;
@@ -98,7 +120,7 @@ async function fingerprintFor({ revision, compactRevision }: Position, backup: N
   return found;
 }
 
-function described(backup: NewBackup, position: Position, fingerprint: Fingerprint): Omit<Manifest, "parts"> {
+function described(backup: NewBackup, position: Position, source: Manifest["source"]): Omit<Manifest, "parts"> {
   const { status, name } = backup.source;
   return {
     cluster: backup.cluster,
@@ -111,7 +133,7 @@ function described(backup: NewBackup, position: Position, fingerprint: Fingerpri
     compactRevision: `${position.compactRevision}`,
     raftTerm: `${position.term || status.raftTerm}`,
     raftIndex: `${position.index}`,
-    source: { revision: `${fingerprint.revision}`, hashKv: fingerprint.hashKv, keys: fingerprint.keys },
+    source,
     ...(backup.stale !== undefined && { stale: backup.stale }),
   };
 }

@@ -7,7 +7,7 @@ import type { Context } from "../context.js";
 export interface ArchiveStatus {
   readonly chains: readonly ChainRow[];
   readonly problems: readonly VaultProblem[];
-  /** Revisions that the archive is behind the cluster, or why that is unknown; undefined without a cluster file. */
+  /** Revisions that the archive is behind the cluster, or why that is unknown; undefined when only vaults are named. */
   readonly lag: number | QuorateError | undefined;
 }
 
@@ -15,7 +15,10 @@ export interface ArchiveStatus {
 export const archiveStatus = (context: Context): Promise<ArchiveStatus> =>
   context.inVaults(async (vaults, spec) => {
     const state = await archiveState(vaults);
-    if (spec === undefined) return { ...state, lag: undefined };
-    const asked = context.inApi((_spec, api) => archiveLag(spec, { ...api, backups: () => vaults.backups() }));
+    const { connected } = await vaults.backups();
+    if (spec === undefined && connected === undefined) return { ...state, lag: undefined };
+    const asked = context.inConnection((connection, { cluster }) =>
+      archiveLag(connection, { cluster, backups: () => vaults.backups() }),
+    );
     return { ...state, lag: await asked.catch(asFailure) };
   });

@@ -8,4 +8,4 @@ export interface FollowOptions extends Omit<ArchiveOptions, "listen"> {
 
 /** Store every change of the cluster, until the signal is aborted or, with `once`, the archive has caught up. */
 export const archive = (context: Context, { onEvent, ...options }: FollowOptions = {}): Promise<void> =>
-  context.inApi((spec, api) => runArchive(spec, api, { ...options, listen: onEvent }));
+  context.inConnection((connection, world) => runArchive(connection, world, { ...options, listen: onEvent }));

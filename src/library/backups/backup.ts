@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { signingKeyPath } from "../../data/backup/signing-key.js";
 import { backupRound, type Round } from "../../use-cases/backup/backup-round.js";
+import type { ConnectedWorld } from "../../world/world.js";
 import type { Context } from "../context.js";
 import { inTransfer, type JobOptions } from "../job.js";
 
@@ -15,15 +16,21 @@ export interface BackupOptions extends JobOptions {
 
 /** Store a backup in every vault, prove it, and prune. */
 export const backup = (context: Context, options: BackupOptions = {}): Promise<Round> =>
-  context.inApi(async (spec, api) => {
+  context.inConnection(async (connection, world) => {
     const { ifDue, verify, allowStale } = options;
-    const path = signingKeyPath(spec.stateDir);
-    const hadKey = existsSync(path);
+    const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
     try {
       return await inTransfer(options, (transfer) =>
-        backupRound(spec, api, { ...transfer, ifDue, verify, allowStale }),
+        backupRound(connection, world, { ...transfer, ifDue, verify, allowStale }),
       );
     } finally {
-      if (!hadKey && existsSync(path)) options.onEvent?.({ type: "signing-key-created", path });
+      reportKey();
     }
   });
+
+/** @returns calls `report` if the key has been made since. The backup itself reports a cluster that does not answer */
+async function watchSigningKey(world: ConnectedWorld, report: (path: string) => void): Promise<() => void> {
+  const path = await world.recordsFolder().then(signingKeyPath, () => undefined);
+  const wasAbsent = path !== undefined && !existsSync(path);
+  return () => void (wasAbsent && existsSync(path) && report(path));
+}

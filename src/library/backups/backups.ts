@@ -10,7 +10,7 @@ export interface Backups extends BackupState {
 /** The catalogue, newest first, and what is due. */
 export const backups = (context: Context): Promise<Backups> =>
   context.inVaults(async (world) => {
-    const state = await backupState(world);
+    const state = await backupState(world, { withOthers: true });
     const { vaults } = await world.backups();
     return { ...state, vaults: vaults.map(({ url }) => url) };
   });

@@ -4,6 +4,7 @@ import { mergeChain } from "../../data/archive/merge.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
+import { ownOrOthers, signingFor } from "../../data/backup/owner.js";
 import type { BackupWorld } from "../../world/world.js";
 
 export interface MergedArchive {
@@ -21,7 +22,7 @@ export async function mergeArchive(
   { signal, progress }: Transfer = {},
 ): Promise<MergedArchive> {
   const store = await world.backups();
-  const { backups, unreachable } = await readCatalogue(store);
+  const { backups, unreachable } = ownOrOthers(await readCatalogue(store));
   const chains: MergeRow[] = [];
   const problems = [...unreachable];
   for (const backup of backups.filter(({ signed }) => signed))
@@ -29,9 +30,12 @@ export async function mergeArchive(
       const warn = (error: unknown): undefined => void problems.push(problemIn(vault, error));
       const show = (read: number): void => progress?.(0, undefined, `merging ${backup.name}: ${read} segments`);
       show(0);
-      const row = await mergeChain(store, vault, backup, { isComplete: true, signal, warn, progress: show }).catch(
+      const row = await mergeChain(signingFor(store, backup.manifest), vault, backup, {
+        isComplete: true,
+        signal,
         warn,
-      );
+        progress: show,
+      }).catch(warn);
       if (row !== undefined && (row.written + row.removed > 0 || row.keptFor !== undefined)) chains.push(row);
     }
   return { chains, problems };

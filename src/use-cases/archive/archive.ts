@@ -17,9 +17,11 @@ import type { Backup } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { errorOf } from "../../data/backup/failure.js";
 import { newestFirst } from "../../data/backup/names.js";
+import { demandKnownCluster, demandSameCluster } from "../../data/backup/owner.js";
+import { compareVersions } from "../../base/versions/versions.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { EtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
 import { currentMember } from "../keys/cluster-keys.js";
 import { demandClient } from "../inspect/health.js";
 import { takeBackup } from "../backup/take-backup.js";
@@ -48,13 +50,14 @@ const mostSegmentsOnce = 1_000;
 
 /**
  * Runs until the signal aborts. Failures of members and vaults are reported as events.
- * @throws QuorateError E_BACKUP_KEY at the start; with `once` also E_NO_QUORUM, E_ARCHIVE_WATCH, E_VAULT, and
- * like `takeBackup`
+ * @throws QuorateError E_BACKUP_KEY at the start; without a cluster file E_CHANGED for another cluster, and E_USAGE
+ * for etcd before 3.4; with `once` also E_NO_QUORUM, E_ARCHIVE_WATCH, E_VAULT, and like `takeBackup`
  */
 export async function runArchive(connection: Connection, world: Needs, options: ArchiveOptions = {}): Promise<void> {
   const { signal, once = false, intervalMs = 5_000, listen: emit = () => undefined } = options;
   await demandClient(connection, world);
   const [store, { clock }] = [await world.backups(), world];
+  demandKnownCluster(store);
   await store.keys.signer();
   const warn: Writer["warn"] = ({ code, message, details }) =>
     emit({ type: "archive-problem", code, message, where: details.where });
@@ -104,6 +107,7 @@ async function keepFollowing(connection: Connection, world: Needs, writer: Runni
   while (!isStopped())
     try {
       const member = await writer.member();
+      if (store.connected !== undefined) demandArchivable(store, await member.status(10_000));
       position = await storedPosition(writer, lost);
       if (position === undefined) position = await newBackup();
       else await demandSameHistory(member, position);
@@ -131,11 +135,21 @@ async function keepFollowing(connection: Connection, world: Needs, writer: Runni
       }
       const failure = error instanceof EtcdError ? new QuorateError("E_ARCHIVE_WATCH", error.message) : error;
       if (failure instanceof QuorateError && failure.code === "E_INTERRUPTED") return;
+      if (failure instanceof QuorateError && ["E_CHANGED", "E_USAGE"].includes(failure.code)) throw failure;
       if (once || !(failure instanceof QuorateError || failure instanceof QuorateErrors)) throw failure;
       for (const one of failure instanceof QuorateErrors ? failure.problems : [failure]) warn(one);
       await clock.sleep(pauseMs, signal);
       pauseMs = Math.min(2 * pauseMs, longestPauseMs);
     }
+}
+
+/** Older versions cannot split a large transaction over several messages of a watch. */
+function demandArchivable(store: Writer["store"], { clusterId, version }: MemberStatus): void {
+  demandSameCluster(store, clusterId);
+  if (compareVersions(version, "3.4.0") >= 0) return;
+  throw new QuorateError("E_USAGE", `the archive needs etcd 3.4 or later, and the cluster runs ${version}`, {
+    next: "take backups instead: run the same command with `backup` in place of `archive`",
+  });
 }
 
 /** @throws QuorateError E_VAULT when no vault answers */

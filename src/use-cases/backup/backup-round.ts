@@ -3,7 +3,7 @@ import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import type { VaultProblem } from "../../data/backup/failure.js";
 import { stateOf } from "../../data/backup/state.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Pruned } from "./prune-backups.js";
 import { takeBackup, type Taken, type TakeOptions } from "./take-backup.js";
@@ -48,15 +48,13 @@ export async function backupRound(
   return { taken, verified, pruned, problems: [...failed, ...(verified?.problems ?? []), ...later] };
 }
 
-/** @returns milliseconds between backups @throws QuorateError E_USAGE when the cluster file has no schedule */
-export function demandSchedule(connection: Connection): number {
-  const spec = specBehind(connection);
-  if (spec === undefined)
-    throw new QuorateError("E_USAGE", "without a cluster file, nothing says how often a backup is due", {
-      next: "take the backup without asking whether it is due",
-    });
-  const { backup, file } = spec;
+/** @returns milliseconds between backups @throws QuorateError E_USAGE when no file has a schedule */
+export function demandSchedule({ backup, file }: Connection): number {
   if (backup?.everyMs !== undefined) return backup.everyMs;
+  if (file === undefined)
+    throw new QuorateError("E_USAGE", "without a file, nothing says how often a backup is due", {
+      next: "write one with `quorate init --endpoints`, and add `backup: { every: 1h }` to it",
+    });
   throw new QuorateError("E_USAGE", "the cluster file does not say how often a backup is due", {
     where: file,
     next: "add `backup: { every: 1h }` to it",

@@ -1,21 +1,34 @@
 import { withArchive } from "../../data/archive/rpo.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
+import { ownOrOthers } from "../../data/backup/owner.js";
+import { rowsOf } from "../../data/backup/rows.js";
 import { stateOf, type BackupState } from "../../data/backup/state.js";
 import type { World } from "../../world/world.js";
 
 /**
  * The backups in the vaults, and what is due, overdue or wrong. Never rejects because of a vault.
  * @param recent read only back to the newest proven backup, which is all that the schedule depends on
+ * @param withOthers without a cluster file, also list the backups of other clusters; they count for no schedule
  * @throws QuorateError E_BACKUP_KEY when a signing key cannot be read
  */
 export async function backupState(
   world: Pick<World, "backups" | "clock">,
-  { recent = false } = {},
+  { recent = false, withOthers = false } = {},
 ): Promise<BackupState> {
   const store = await world.backups();
   const catalogue = await readCatalogue(store, { recent });
   const state = stateOf(catalogue, store.settings, world.clock.now());
   const backups = await withArchive(store, catalogue.backups, state.backups);
   const [latest, proven] = [state.latest, state.proven].map((row) => backups.find(({ name }) => name === row?.name));
-  return { ...state, backups, latest, proven };
+  const { others } = catalogue;
+  if (!withOthers || others === undefined) return { ...state, backups, latest, proven };
+  // Other clusters have keys of their own. That matters only when nothing else can be shown.
+  const refused = ownOrOthers(catalogue) === catalogue || others.backups.length > 0 ? [] : others.refused;
+  return {
+    ...state,
+    backups: [...backups, ...rowsOf(others.backups, world.clock.now())],
+    latest,
+    proven,
+    problems: [...state.problems, ...refused.map(({ vault, code, message }) => ({ vault, code, message }))],
+  };
 }

@@ -4,6 +4,7 @@ import { readCatalogue } from "../../data/backup/catalogue.js";
 import type { Backup } from "../../data/backup/backup.js";
 import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import { archiveFolder, backupsFolder, byBackup, manifestOf } from "../../data/backup/names.js";
+import { demandKnownCluster } from "../../data/backup/owner.js";
 import { reasonsToKeep } from "../../data/backup/retention.js";
 import type { Store } from "../../data/backup/store.js";
 import { concurrencyOf, removeInBatches } from "../../adapters/vault/in-bulk.js";
@@ -35,6 +36,7 @@ const unfinishedAfterMs = 86_400_000;
  */
 export async function pruneBackups(world: Pick<World, "backups">, { dryRun = false } = {}): Promise<Pruned> {
   const store = await world.backups();
+  demandKnownCluster(store);
   const { backups, unreachable } = await readCatalogue(store);
   const own = backups.filter(({ signed, manifest }) => signed && manifest.cluster === store.cluster);
   const [decisions, problems]: [Decision[], VaultProblem[]] = [[], [...unreachable]];

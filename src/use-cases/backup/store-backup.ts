@@ -4,18 +4,27 @@ import { collectContext } from "../../data/backup/context.js";
 import { storeAttempt, type Destination } from "../../data/backup/destination.js";
 import { stopIfAborted } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
-import { currentHash, fingerprintAt } from "../../data/backup/fingerprint.js";
+import { canHash, currentHash, fingerprintAt } from "../../data/backup/fingerprint.js";
 import { majorityAmong, type Majority } from "../../data/backup/majority.js";
-import { askMembers, lastResorts, NoSoundSource, type PassedOver, type Source } from "../../data/backup/source.js";
-import { nameInManifest, oncePerMember } from "../../data/backup/source-identity.js";
+import type { Manifest } from "../../data/backup/manifest.js";
+import { demandSameCluster } from "../../data/backup/owner.js";
+import {
+  askMembers,
+  lastResorts,
+  NoSoundSource,
+  type Answers,
+  type PassedOver,
+  type Source,
+} from "../../data/backup/source.js";
+import { nameInManifest, oncePerMember, unseenBy } from "../../data/backup/source-identity.js";
 import { readV2Part } from "../../data/backup/v2-part.js";
 import { writeBackup, type NewBackup } from "../../data/backup/write-backup.js";
-import type { Connection } from "../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { EtcdError } from "../../adapters/etcd/cluster.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { ConnectionWorld } from "../../world/world.js";
-import { compareSources, hasMajorityReached } from "./compare-sources.js";
+import { compareSources, hasMajorityReached, type Agreement } from "./compare-sources.js";
 
 export interface BackupJob {
   readonly connection: Connection;
@@ -28,6 +37,8 @@ export interface BackupJob {
 export interface Stored {
   readonly backup: Backup;
   readonly passedOver: readonly PassedOver[];
+  /** Without a cluster file: the voters that no endpoint has led to. */
+  readonly unseen?: readonly string[] | undefined;
 }
 
 /** What the attempts for one backup have found out. */
@@ -42,6 +53,8 @@ interface Findings {
 
 const attempts = 3;
 
+const hasFile = ({ connection }: BackupJob): boolean => specBehind(connection) !== undefined;
+
 /** @throws like `takeBackup` */
 export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<Stored> {
   const candidates = job.connection.members.map(({ name, client }) => ({
@@ -52,8 +65,8 @@ export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<
   for (let attempt = 1; ; attempt += 1) {
     const answers = oncePerMember(job.connection, await askMembers(candidates));
     try {
-      return await majorityAmong(answers)
-        .then((majority) => copyFromMajority(job, majority, findings))
+      return await majorityAmong(answers, { isPartial: !hasFile(job) })
+        .then((majority) => copyFromMajority(job, majority, answers, findings))
         .catch((error: unknown) => {
           if (!allowStale || !(error instanceof NoSoundSource)) throw error;
           return copyStale(job, lastResorts(answers), error, findings);
@@ -70,7 +83,12 @@ export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<
 }
 
 /** The members hash their data during the transfer. The manifest is written only once the source agrees with them. */
-async function copyFromMajority(job: BackupJob, majority: Majority, findings: Findings): Promise<Stored> {
+async function copyFromMajority(
+  job: BackupJob,
+  majority: Majority,
+  answers: Answers,
+  findings: Findings,
+): Promise<Stored> {
   const { unfit } = findings;
   const passedOver = (): PassedOver[] => [
     ...majority.passedOver.filter(({ member }) => !unfit.has(member)),
@@ -86,9 +104,12 @@ async function copyFromMajority(job: BackupJob, majority: Majority, findings: Fi
       "every member has a CORRUPT alarm or other data than the majority",
       passedOver(),
     );
-  const hash = awaitedLater(currentHash(source.member, majority.revision));
-  const comparing = awaitedLater(compareSources(majority, { source, hash }, job.world.clock));
-  const confirm = async (revision: bigint): Promise<void> => {
+  const hash = canHash(source.status.version) ? awaitedLater(currentHash(source.member, majority.revision)) : undefined;
+  const isComparable = hash !== undefined && majority.serving.every(({ status }) => canHash(status.version));
+  const comparing: Promise<Agreement> = isComparable
+    ? awaitedLater(compareSources(majority, { source, hash }, job.world.clock))
+    : Promise.resolve({ agreeing: majority.serving, passedOver: [] });
+  const confirm = async (revision: bigint): Promise<Manifest["compared"]> => {
     const agreement = await comparing;
     for (const one of agreement.passedOver) unfit.set(one.member, one);
     for (const { name } of agreement.agreeing) if (unfit.get(name)?.reason === "not-compared") unfit.delete(name);
@@ -98,10 +119,13 @@ async function copyFromMajority(job: BackupJob, majority: Majority, findings: Fi
     }
     const fault = unfit.get(source.name);
     if (fault !== undefined) throw new RangeError(`${fault.member} ${fault.message}`);
+    if (hasFile(job)) return undefined;
+    const voters = source.listed.filter(({ isLearner }) => !isLearner).length;
+    return { members: isComparable ? agreement.agreeing.length : 1, ...(voters > 0 && { voters }) };
   };
-  const early = awaitedLater(fingerprintAt(source.member, majority.revision, hash));
+  const early = hash && awaitedLater(fingerprintAt(source.member, majority.revision, hash));
   const backup = await copy(job, { source, early, confirm }, majority.serving);
-  return { backup, passedOver: passedOver() };
+  return { backup, passedOver: passedOver(), unseen: hasFile(job) ? undefined : unseenBy(source, answers) };
 }
 
 /** @throws the refusal when no member answers at all */
@@ -113,7 +137,8 @@ async function copyStale(
 ): Promise<Stored> {
   const source = takeNext(sources, findings);
   if (source === undefined) throw refusal;
-  const early = awaitedLater(fingerprintAt(source.member, source.status.revision));
+  const { version, revision } = source.status;
+  const early = canHash(version) ? awaitedLater(fingerprintAt(source.member, revision)) : undefined;
   const backup = await copy(job, { source, early, stale: refusal.message }, sources);
   return { backup, passedOver: refusal.passedOver.filter(({ member }) => member !== source.name) };
 }
@@ -130,6 +155,7 @@ function copy(
   from: Pick<NewBackup, "source" | "early" | "confirm" | "stale">,
   answering: readonly Source[],
 ): Promise<Backup> {
+  demandSameCluster(destination.store, from.source.status.clusterId);
   const now = world.clock.now();
   const isStale = from.stale !== undefined;
   return storeAttempt(destination, now, (name) => {
@@ -137,7 +163,7 @@ function copy(
       ...transfer,
       ...from,
       source: { ...from.source, name: nameInManifest(from.source) },
-      cluster: connection.name,
+      cluster: destination.store.cluster ?? connection.name,
       name,
       takenAt: new Date(now).toISOString(),
       caKeys,

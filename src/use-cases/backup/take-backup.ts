@@ -4,8 +4,9 @@ import { collectCaKeys } from "../../data/backup/context.js";
 import { prepareDestination } from "../../data/backup/destination.js";
 import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
-import type { PassedOver } from "../../data/backup/source.js";
-import type { Connection } from "../../cluster-file/connection.js";
+import { NoSoundSource, type PassedOver } from "../../data/backup/source.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
 import { explainSilence } from "../inspect/explain-no-quorum.js";
 import { demandClient } from "../inspect/health.js";
@@ -30,6 +31,8 @@ export interface Taken {
   readonly setBack: readonly VaultProblem[];
   /** Members that were unfit as the source, such as one whose data differs. */
   readonly passedOver?: readonly PassedOver[];
+  /** Without a cluster file: the names of the voters that no endpoint has led to. */
+  readonly unseen?: readonly string[] | undefined;
   readonly verified: Verified | undefined;
 }
 
@@ -44,16 +47,46 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
   const begun = world.clock.elapsed();
   await demandClient(connection, world);
   const store = await world.backups();
+  if (store.connected?.failure !== undefined) throw await explainUnknown(store.connected.failure, connection, world);
   const caKeys = store.settings.caKey ? await collectCaKeys(connection) : undefined;
   const destination = await prepareDestination(store);
   const job = { connection, world, destination, caKeys, transfer: options };
-  const { backup, passedOver } = await storeBackup(job, options.allowStale === true).catch(async (error: unknown) => {
-    throw await explainSilence(error, connection, world);
-  });
+  const { backup, passedOver, unseen } = await storeBackup(job, options.allowStale === true).catch(
+    async (error: unknown) => {
+      throw await explainSilence(withAdvice(error, connection), connection, world);
+    },
+  );
   const failed = [...destination.failures].map(([vault, error]) => problemIn(vault, error));
   const tookMs = Math.round(world.clock.elapsed() - begun);
   const verified = (options.verify ?? store.settings.verify) ? await verifyBackup(world, backup, options) : undefined;
-  return { backup: withProofs(backup, verified), tookMs, failed, setBack: destination.setBack, passedOver, verified };
+  return {
+    backup: withProofs(backup, verified),
+    tookMs,
+    failed,
+    setBack: destination.setBack,
+    passedOver,
+    unseen,
+    verified,
+  };
+}
+
+/** A cluster whose ID is unknown may have refused the login or the certificate. */
+async function explainUnknown(failure: QuorateError, connection: Connection, world: Needs): Promise<unknown> {
+  if (failure.code !== "E_NOT_SERVING") return failure;
+  const silence = new QuorateError("E_NO_QUORUM", "no endpoint reports its status");
+  const explained = await explainSilence(silence, connection, world);
+  return explained === silence ? failure : explained;
+}
+
+/** Without a cluster file, advice must name the endpoints, and no verb that needs hosts. */
+function withAdvice(error: unknown, connection: Connection): unknown {
+  if (specBehind(connection) !== undefined || !(error instanceof QuorateError)) return error;
+  const status = `see \`quorate status${connectionFlags(connection)}\``;
+  if (error instanceof NoSoundSource && error.canCopy)
+    error.details.next = `the same command with --allow-stale saves what one member has; then ${status}`;
+  else if (error instanceof NoSoundSource || error.code === "E_SNAPSHOT")
+    error.details.next = `${status}, and run the same command again`;
+  return error;
 }
 
 function withProofs(backup: Backup, verified: Verified | undefined): Backup {

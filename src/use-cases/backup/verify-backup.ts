@@ -5,6 +5,7 @@ import { problemIn, stopIfAborted, type VaultProblem } from "../../data/backup/f
 import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
 import type { Proof } from "../../data/backup/manifest.js";
 import { folderOf, partsOf, proofNumbers, proofOf } from "../../data/backup/names.js";
+import { signingFor } from "../../data/backup/owner.js";
 import { checkPart } from "../../data/backup/parts.js";
 import { compareWithManifest } from "../../data/backup/proof.js";
 import { writeSigned } from "../../data/backup/signed.js";
@@ -28,14 +29,19 @@ export interface Verified {
  * @throws QuorateError E_INTERRUPTED
  */
 export async function verifyBackup(world: BackupWorld, backup: Backup, transfer: Transfer = {}): Promise<Verified> {
-  const [store, { clock }, { name, manifest }] = [await world.backups(), world, backup];
-  const [proven, problems]: [Verified["proven"][number][], VaultProblem[]] = [[], []];
+  const { clock } = world;
+  const { name, manifest } = backup;
+  const store = signingFor(await world.backups(), manifest);
+  const proven: Verified["proven"][number][] = [];
+  const problems: VaultProblem[] = [];
+  let servedBy = manifest.version;
   let restoring: Promise<number> | undefined;
   async function restore(file: string, v2Keys: readonly V2Key[] | undefined): Promise<number> {
     transfer.progress?.(0, undefined, `restoring into a throw-away etcd ${manifest.version}`);
     const begun = clock.elapsed();
     const scratch = await world.scratchEtcd(file, manifest.version, [], [], v2Keys);
     const tookMs = clock.elapsed() - begun;
+    servedBy = scratch.version ?? servedBy;
     try {
       await compareWithManifest(scratch.member, manifest, file);
       if (v2Keys !== undefined) await compareV2Keys(scratch.member, v2Keys, () => clock.elapsed() - begun);
@@ -54,7 +60,13 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
     const v2Keys = await fetchV2Keys(store, only);
     await fetchSnapshot(store, only, file, transfer);
     const fetchMs = Math.round(clock.elapsed() - begun);
-    return { fetchMs, rtoMs: fetchMs + Math.round(await (restoring ??= restore(file, v2Keys))) };
+    const rtoMs = fetchMs + Math.round(await (restoring ??= restore(file, v2Keys)));
+    return {
+      fetchMs,
+      rtoMs,
+      ...(servedBy !== manifest.version && { servedBy }),
+      ...(manifest.source.unhashed && { unhashed: true }),
+    };
   }
   async function record({ vault }: Copy, proof: Proof): Promise<void> {
     const [last = 0] = proofNumbers(await vault.list(folderOf(name)));

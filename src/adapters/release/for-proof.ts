@@ -1,0 +1,97 @@
+/** Finds an etcd that serves a snapshot on this machine: of the version that wrote it, or else of the same line. */
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { choose } from "../../base/versions/policy.js";
+import { compareVersions, lineOf } from "../../base/versions/versions.js";
+import type { ReleaseSource, ReleaseSpec } from "../../cluster-file/release-spec.js";
+import { usualRelease } from "../../cluster-file/resolve/resolve.js";
+import { thisArch } from "./arch.js";
+import { etcdOnPath, type EtcdPrograms } from "./on-path.js";
+import { openRelease } from "./open-release.js";
+import type { Release } from "./release.js";
+
+type Search = () => Promise<EtcdPrograms | undefined>;
+
+/** A version that is refused, a pre-release, or a line. */
+const noSuchVersion: readonly ErrorCode[] = ["E_RELEASE_REFUSED", "E_RELEASE_VERSION"];
+/** Failures that say only that a source lacks a version. */
+const absent: readonly ErrorCode[] = ["E_RELEASE_NOT_FOUND", "E_RELEASE_UNREACHABLE", ...noSuchVersion];
+
+/** No source has etcd before 3.4. These lines read its snapshots, and still serve its v2 keys. */
+const linesFor = (version: string): string[] =>
+  compareVersions(`${lineOf(version)}.0`, "3.4.0") < 0 ? ["3.4", "3.5"] : [lineOf(version)];
+
+/**
+ * @param spec the sources of a cluster file; undefined: PATH and the usual sources
+ * @param version or a line, such as "3.5"
+ * @throws QuorateError E_RELEASE_*
+ */
+export function etcdForProof(
+  spec: ReleaseSpec | undefined,
+  version: string,
+  environment: NodeJS.ProcessEnv,
+): Promise<EtcdPrograms> {
+  return spec === undefined ? fromUsualSources(version, environment) : fromSources(spec, version, environment);
+}
+
+async function fromSources(spec: ReleaseSpec, version: string, environment: NodeJS.ProcessEnv): Promise<EtcdPrograms> {
+  const release = openRelease(spec, environment);
+  try {
+    return await fetched(release, version);
+  } catch (error) {
+    const isAbsent = error instanceof QuorateError && absent.includes(error.code);
+    const other = isAbsent ? await ofLines(release, linesFor(version)) : undefined;
+    if (other === undefined) throw error;
+    return other;
+  }
+}
+
+async function fromUsualSources(version: string, environment: NodeJS.ProcessEnv): Promise<EtcdPrograms> {
+  const lines = linesFor(version);
+  const installed = (await etcdOnPath(environment)).filter((one) => lines.includes(lineOf(one.version)));
+  // The sources have programs for Linux only.
+  const from = (...sources: ReleaseSource[]): Release =>
+    openRelease({ ...usualRelease, sources: process.platform === "linux" ? sources : [] }, environment);
+  const ready = from("cache", "official", "distribution");
+  // A build takes minutes, so every finished program of the line comes first.
+  const searches: Search[] = [
+    async () => installed.find((one) => one.version === version),
+    () => fetched(ready, version),
+    async () => installed[0],
+    () => ofLines(from("cache"), lines),
+    () => ofLines(ready, lines),
+    () => fetched(from("build"), version),
+    () => ofLines(from("build"), lines),
+  ];
+  const reasons: string[] = [];
+  for (const search of searches) {
+    try {
+      const found = await search();
+      if (found !== undefined) return found;
+    } catch (error) {
+      // A wrong digest may be an attack, so nothing replaces these binaries silently.
+      if (!(error instanceof QuorateError) || error.code === "E_RELEASE_DIGEST") throw error;
+      if (!noSuchVersion.includes(error.code)) reasons.push(error.details.found ?? error.message);
+    }
+  }
+  const wanted = `etcd ${lines.join(" or ")}`;
+  throw new QuorateError("E_RELEASE_NOT_FOUND", `no ${wanted} is on PATH, and no source has one`, {
+    found: reasons.join("\n") || undefined,
+    next: `put a folder with ${wanted} and its etcdutl or etcdctl on PATH, and run the same command again`,
+  });
+}
+
+async function fetched(release: Release, version: string): Promise<EtcdPrograms> {
+  const { path, binaries } = await release.fetch(version, thisArch());
+  return { version, path, tool: binaries.some(({ name }) => name === "etcdutl") ? "etcdutl" : "etcdctl" };
+}
+
+/** The best version on offer, of the first of these lines that has one. */
+async function ofLines(release: Release, lines: readonly string[]): Promise<EtcdPrograms | undefined> {
+  const { versions } = await release.offers(thisArch());
+  for (const line of lines) {
+    const offered = versions.filter((one) => lineOf(one) === line);
+    const chosen = choose(offered, thisArch());
+    if (chosen !== undefined) return fetched(release, chosen.version);
+  }
+  return undefined;
+}

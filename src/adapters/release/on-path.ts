@@ -1,0 +1,31 @@
+/** The etcd that is installed on this machine. Nothing is downloaded or copied, so it may be for any system. */
+import { existsSync } from "node:fs";
+import { delimiter, isAbsolute, join } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import { versionOf } from "./binaries.js";
+
+/** An etcd, and the program of the same version that restores its snapshots. */
+export interface EtcdPrograms {
+  readonly version: string;
+  /** Absolute folder. */
+  readonly path: string;
+  readonly tool: "etcdutl" | "etcdctl";
+}
+
+/** In the order of PATH. Relative folders are left out, and so are programs that do not run. */
+export async function etcdOnPath(environment: NodeJS.ProcessEnv): Promise<EtcdPrograms[]> {
+  const folders = new Set((environment["PATH"] ?? "").split(delimiter).filter((folder) => isAbsolute(folder)));
+  const found = await Promise.all([...folders].filter((folder) => existsSync(join(folder, "etcd"))).map(programsIn));
+  return found.filter((programs) => programs !== undefined);
+}
+
+async function programsIn(path: string): Promise<EtcdPrograms | undefined> {
+  const tool = existsSync(join(path, "etcdutl")) ? "etcdutl" : "etcdctl";
+  try {
+    const [version, ofTool] = await Promise.all([versionOf(join(path, "etcd")), versionOf(join(path, tool))]);
+    return version === ofTool ? { version, path, tool } : undefined;
+  } catch (error) {
+    if (error instanceof QuorateError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,55 @@
+/** Whose backups are whose, since clusters may share a vault. Pure. */
+import { QuorateError } from "../../base/errors/errors.js";
+import type { Catalogue } from "./backup.js";
+import type { Manifest } from "./manifest.js";
+import type { Store } from "./store.js";
+
+type Named = Pick<Manifest, "cluster" | "clusterId">;
+
+/** Without a cluster file, many clusters have the same name. So their name in a manifest ends with their ID. */
+export const nameWithId = (name: string, clusterId: string): string => `${name}-${clusterId}`;
+
+/** Whether a backup was taken without a cluster file. */
+export const isOfConnection = ({ cluster, clusterId }: Named): boolean => cluster.endsWith(`-${clusterId}`);
+
+/** Of a cluster that does not answer, only the name is known. */
+export function isOwn({ cluster, connected }: Store, manifest: Named): boolean {
+  if (cluster !== undefined) return manifest.cluster === cluster;
+  return connected === undefined || manifest.cluster === nameWithId(connected.name, manifest.clusterId);
+}
+
+/** What can be read: the cluster's own backups or, when it has none, those of the other clusters. */
+export function ownOrOthers(catalogue: Catalogue): Catalogue {
+  const { backups, refused, others, unreachable } = catalogue;
+  return others === undefined || backups.length + refused.length > 0 ? catalogue : { ...others, unreachable };
+}
+
+/** The backups of all clusters, the own ones first. */
+export function ownAndOthers({ backups, refused, others, unreachable }: Catalogue): Catalogue {
+  return {
+    backups: [...backups, ...(others?.backups ?? [])],
+    refused: [...refused, ...(others?.refused ?? [])],
+    unreachable,
+  };
+}
+
+/** For work that writes or removes. @throws why the cluster's ID is unknown */
+export function demandKnownCluster({ connected }: Store): void {
+  if (connected?.failure !== undefined) throw connected.failure;
+}
+
+/** A forwarded port may lead to another cluster at any time. @throws QuorateError E_CHANGED */
+export function demandSameCluster({ connected }: Store, clusterId: string): void {
+  if (connected?.clusterId === undefined || connected.clusterId === clusterId) return;
+  throw new QuorateError("E_CHANGED", "the endpoints lead to another cluster than at the start", {
+    expected: `the cluster ID ${connected.clusterId}`,
+    found: `the cluster ID ${clusterId}`,
+    next: "check that all endpoints belong to one cluster, and run the same command again",
+  });
+}
+
+/** Adds to a backup with the key of its own cluster, which every reader of that backup trusts. */
+export function signingFor(store: Store, manifest: Named): Store {
+  if (!isOfConnection(manifest)) return store;
+  return { ...store, keys: { ...store.keys, signer: () => store.keys.signer(manifest.clusterId) } };
+}
