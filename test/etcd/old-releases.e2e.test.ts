@@ -49,6 +49,23 @@ describe.each(needOldEtcd())("etcd %s", (version) => {
     await member.disarm(members[0]!.alarms[0]!, deadline);
   });
 
+  it("gives its v2 keys to a user of the v2 API", async () => {
+    const put = async (path: string, body = ""): Promise<void> => {
+      const type = path.startsWith("keys") ? "application/x-www-form-urlencoded" : "application/json";
+      expect((await fetch(`${url}/v2/${path}`, { method: "PUT", body, headers: { "content-type": type } })).ok).toBe(
+        true,
+      );
+    };
+    await put("keys/old", "value=1");
+    await put("auth/users/root", JSON.stringify({ user: "root", password: "root-secret" }));
+    // A guest role that exists is not given the usual access to all keys.
+    await put("auth/roles/guest", JSON.stringify({ role: "guest" }));
+    await put("auth/enable");
+    await expect(loggedIn([url]).world.cluster.member(url).v2Keys!(deadline)).rejects.toThrow("status 401");
+    const keys = await loggedIn([url], userOf("root")).world.cluster.member(url).v2Keys!(deadline);
+    expect(keys).toMatchObject([{ path: "/old", value: "1" }]);
+  });
+
   it("names a missing login, and gives root a snapshot that etcdctl reads", async () => {
     await enableAuth(etcd);
     expect(await verdictOf(loggedIn([url]))).toMatchObject({ state: "unknown", causes: [{ id: "login-refused" }] });
