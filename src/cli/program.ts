@@ -1,5 +1,7 @@
 /** The command line: parse the words, run the verb, and print what it throws. */
 import { CommanderError } from "commander";
+import { accessFlagsOf, type AccessFlags } from "./connection/flags.js";
+import { withEtcdctlHabits } from "./connection/words.js";
 import { sortOptions } from "./parser/ignored-options.js";
 import { callOf, treeFor, type Act, type Tree } from "./parser/tree.js";
 import { withoutHabits } from "./parser/words.js";
@@ -11,10 +13,11 @@ import { verbNamed } from "./verbs.js";
 export async function run(argv: readonly string[], terminal: Terminal): Promise<number> {
   let code: number = exit.done;
   let tree: Tree | undefined;
-  const sessionOf = (): Session => openSession(terminal, tree?.program.opts<CommonOptions>() ?? {}, argv);
+  const sessionOf = (access?: AccessFlags): Session =>
+    openSession(terminal, { ...tree?.program.opts<CommonOptions>(), ...(access && { access }) }, argv);
   try {
     tree = await treeOf(argv, terminal, async (verb, command) => {
-      const session = sessionOf();
+      const session = sessionOf(accessFlagsOf(command));
       const { own, ignored } = sortOptions(command);
       session.warn(...ignored.map((flag) => `! ${flag} has no effect on \`${callOf(command)}\``));
       code = await verb.run(session, command.args, own);
@@ -26,7 +29,9 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
     if (error instanceof CommanderError && (error.exitCode === 0 || error.code === "commander.help"))
       return error.exitCode;
     const { printFailure } = await import("./print-failure.js");
-    return printFailure(error, sessionOf(), tree?.command && callOf(tree.command));
+    const { parserFailure } = await import("./connection/parser-failure.js");
+    const failure = error instanceof CommanderError ? parserFailure(error, argv, tree?.command) : error;
+    return printFailure(failure, sessionOf(), tree?.command && callOf(tree.command));
   }
 }
 
@@ -45,6 +50,6 @@ export async function parseOnly(argv: readonly string[], terminal: Terminal): Pr
 }
 
 function treeOf(argv: readonly string[], terminal: Terminal, act: Act): Promise<Tree> {
-  const words = withoutHabits(argv, (word) => verbNamed(word) !== undefined);
+  const words = withoutHabits(withEtcdctlHabits(argv), (word) => verbNamed(word) !== undefined);
   return treeFor(words, terminal, act);
 }

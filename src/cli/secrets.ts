@@ -1,6 +1,7 @@
 /**
  * Passwords and passphrases. They come from a file or file descriptor that a flag or the environment names, or are
- * typed without echo; never from a command line, where every user of the machine could read them.
+ * typed without echo; not from a command line, where every user of the machine could read them. Only etcdctl's own
+ * flags take a password.
  */
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
@@ -10,6 +11,7 @@ import { QuorateError } from "../base/errors/errors.js";
 import { readSecretLine } from "../base/files/secret-file.js";
 import { Secret } from "../adapters/pki/secret.js";
 import { ask, withQuestions } from "./ask.js";
+import { declareUser } from "./connection/flags.js";
 import type { Session } from "./session.js";
 
 export interface SecretOptions {
@@ -24,6 +26,7 @@ export function declareSecrets(command: Command, { ca }: { ca?: "use" | "make" }
     "--sudo-password-file <path>",
     "file with the password for sudo on the hosts (QUORATE_SUDO_PASSWORD_FILE); else it is asked for",
   );
+  declareUser(command);
   if (ca === undefined) return;
   command.option(
     "--passphrase-file <path>",
@@ -50,7 +53,7 @@ export function secretsOf(session: Session, options: SecretOptions): Secrets {
   let passphrase: Promise<Secret | undefined> | undefined;
   return {
     sudoPassword(member) {
-      sudo ??= obtain(
+      sudo ??= obtainSecret(
         session,
         sudoFile,
         `Password for sudo on ${member} and the other hosts: `,
@@ -61,7 +64,7 @@ export function secretsOf(session: Session, options: SecretOptions): Secrets {
     statePassphrase: (purpose) =>
       purpose === "protect" && (passphraseFile === undefined || passphraseFile === "")
         ? chooseNew(session, "passphrase for the state file")
-        : obtain(session, passphraseFile, "Passphrase of the state file: ", "--passphrase-file"),
+        : obtainSecret(session, passphraseFile, "Passphrase of the state file: ", "--passphrase-file"),
     userPassword(user) {
       if (!session.terminal.interactive) throw noTerminalFor(user);
       return chooseNew(session, `password of the user ${user}`);
@@ -72,13 +75,14 @@ export function secretsOf(session: Session, options: SecretOptions): Secrets {
       passphrase ??=
         purpose === "protect" && passphraseFile === undefined
           ? chooseNew(session, "passphrase for the CA's key")
-          : obtain(session, passphraseFile, "Passphrase of the CA's key: ", "--passphrase-file");
+          : obtainSecret(session, passphraseFile, "Passphrase of the CA's key: ", "--passphrase-file");
       return passphrase;
     },
   };
 }
 
-async function obtain(session: Session, file: string | undefined, question: string, flag: string): Promise<Secret> {
+/** @param flag names a file with the secret @throws QuorateError E_NO_TERMINAL, E_USAGE */
+export async function obtainSecret(session: Session, file: string | undefined, question: string, flag: string): Promise<Secret> {
   if (file !== undefined && file !== "") return readSecret(session, file);
   if (!session.terminal.interactive) throw noTerminal(question.replace(/: $/, ""), flag);
   return new Secret(await ask(session, question, { hidden: true }));

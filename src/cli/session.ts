@@ -2,6 +2,8 @@
 import { adviceWord } from "../base/errors/advice.js";
 import type { TextLayout } from "../render/error-text.js";
 import { jsonText, printable } from "../render/printable.js";
+import type { AccessFlags } from "./connection/flags.js";
+import { withoutPasswords } from "./connection/passwords.js";
 import { styleOf, type Terminal } from "./terminal.js";
 
 export interface CommonOptions {
@@ -10,6 +12,7 @@ export interface CommonOptions {
   readonly verbose?: boolean;
   /** False with --no-color. */
   readonly color?: boolean;
+  readonly access?: AccessFlags;
 }
 
 export interface Session {
@@ -17,10 +20,13 @@ export interface Session {
   readonly layout: TextLayout;
   readonly json: boolean;
   readonly verbose: boolean;
-  /** The whole command line, for the lock and the journal. No option takes a secret. */
+  /** The whole command line, for the lock and the journal. Passwords are replaced. */
   readonly command: string;
   /** Path of the cluster file, as the operator typed it or by default. */
   readonly file: string;
+  readonly fileFrom: "flag" | "variable" | "default";
+  /** etcdctl's flags, as far as the verb has them. */
+  readonly access: AccessFlags;
   /** Print lines on standard output; nothing with --json. Control characters in them are made visible. */
   print(...lines: readonly string[]): void;
   /** Print lines on standard error; nothing with --json. */
@@ -70,8 +76,9 @@ export function openSession(terminal: Terminal, options: CommonOptions, argv: re
     layout: { style, width: terminal.width, brief: options.verbose !== true },
     json,
     verbose: options.verbose === true,
-    command: ["quorate", ...argv.map(adviceWord)].join(" "),
-    file: options.file ?? fileOf(terminal),
+    command: ["quorate", ...withoutPasswords(argv).map(adviceWord)].join(" "),
+    ...fileOf(options, terminal),
+    access: options.access ?? {},
     print: (...lines) => write(terminal.out, json ? [] : lines),
     note: (...lines) => write(terminal.err, json ? [] : lines),
     warn: (...lines) => write(terminal.err, lines),
@@ -90,7 +97,8 @@ export function openSession(terminal: Terminal, options: CommonOptions, argv: re
   };
 }
 
-function fileOf({ env }: Terminal): string {
+function fileOf({ file }: CommonOptions, { env }: Terminal): Pick<Session, "file" | "fileFrom"> {
+  if (file !== undefined) return { file, fileFrom: "flag" };
   const named = env["QUORATE_FILE"];
-  return named === undefined || named === "" ? "cluster.yaml" : named;
+  return named ? { file: named, fileFrom: "variable" } : { file: "cluster.yaml", fileFrom: "default" };
 }

@@ -5,7 +5,7 @@ import { fileContext } from "../library/file-context.js";
 import { warningLines } from "../render/error-text.js";
 import type { ClusterApi } from "../world/open.js";
 import type { World } from "../world/world.js";
-import { chooseConnection } from "./connection/choose.js";
+import { accessOf } from "./connection/access.js";
 import type { ConnectionFlags } from "./connection/flags.js";
 import { secretsOf, type SecretOptions } from "./secrets.js";
 import type { Session } from "./session.js";
@@ -17,10 +17,10 @@ export function contextOf(session: Session, flags: SecretOptions & VaultOptions 
   const { cwd, env, interactive } = session.terminal;
   return fileContext(session.file, {
     ...secretsOf(session, flags),
+    ...accessOf(session),
     cwd,
     env,
     command: session.command,
-    connect: chooseConnection(session, flags),
     vaults: storeOptionsOf(session, flags),
     warn: (line) => session.warn(`! ${line}`),
     notice: interactive && !session.json ? (line) => session.warn(line) : undefined,

@@ -3,4 +3,4 @@ import { fileOption, type Session } from "../session.js";
 
 /** What an advised command must repeat to reach the same cluster: "", or flags that begin with a space. No secrets. */
 export const clusterOption = (session: Session, connection: Connection): string =>
-  specBehind(connection) === undefined ? connectionFlags(connection) : fileOption(session);
+  `${specBehind(connection) === undefined ? "" : fileOption(session)}${connectionFlags(connection)}`;

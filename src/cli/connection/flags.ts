@@ -1,20 +1,102 @@
 /** etcdctl's flags, for the verbs that work without a cluster file. */
-import type { Command } from "commander";
-import { collect } from "../verb.js";
+import { InvalidArgumentError, Option, type Command } from "commander";
+import { collect, seconds } from "../verb.js";
 
+export const presets = ["kubeadm", "k3s", "rke2"] as const;
+
+/** Times are in seconds. */
 export interface ConnectionFlags {
   /** Each entry is a list with commas. */
   readonly endpoints?: readonly string[] | undefined;
+  readonly preset?: (typeof presets)[number] | undefined;
+  readonly cluster?: boolean | undefined;
   readonly cacert?: string | undefined;
   readonly cert?: string | undefined;
   readonly key?: string | undefined;
+  readonly password?: string | undefined;
+  readonly passwordFile?: string | undefined;
+  readonly discoverySrv?: string | undefined;
+  readonly discoverySrvName?: string | undefined;
+  readonly insecureDiscovery?: boolean | undefined;
+  readonly insecureTransport?: boolean | undefined;
+  readonly insecureSkipTlsVerify?: boolean | undefined;
+  readonly dialTimeout?: number | undefined;
+  readonly commandTimeout?: number | undefined;
+  readonly keepaliveTime?: number | undefined;
+  readonly keepaliveTimeout?: number | undefined;
 }
 
+/** `--user` is apart, since the options of `backup schedule` have another one. */
+export interface AccessFlags extends ConnectionFlags {
+  readonly user?: string | undefined;
+}
+
+/** Tells these options from others of the same name, such as the `--cert` of `adopt`. */
+export class AccessOption extends Option {}
+
+/** Go's strconv.ParseBool. */
+const booleanPattern = /^(?:(1|t|T|true|TRUE|True)|0|f|F|false|FALSE|False)$/;
+
+function parseBoolean(text: string): boolean {
+  const [whole, isTrue] = booleanPattern.exec(text) ?? [];
+  if (whole === undefined) throw new InvalidArgumentError("Expected true or false.");
+  return isTrue !== undefined;
+}
+
+const heading = "Access to etcd, as with etcdctl:";
+const shown = (flags: string, text: string): Option => new AccessOption(flags, text).helpGroup(heading);
+/** These are listed by name below the help, which would otherwise be mostly about them. */
+const rare = (flags: string): Option => new AccessOption(flags).hideHelp();
+
+const userOption = (): Option => shown("--user <name[:password]>", "log in as this user of etcd");
+
+const passwordOptions = (): Option[] => [
+  shown("--password-file <path>", "file with that user's password (QUORATE_PASSWORD_FILE); else it is asked for"),
+  rare("--password <password>").conflicts("passwordFile"),
+];
+
+const endpointOptions = (): Option[] => [
+  shown("--endpoints <list>", "use these endpoints, not a cluster file; repeatable").argParser(collect),
+  shown("--preset <kind>", "find endpoints and certificates on this node").choices(presets),
+  shown("--cacert <path>", "CA certificates that verify the servers"),
+  shown("--cert <path>", "client certificate"),
+  shown("--key <path>", "key of the client certificate"),
+  rare("--cluster [bool]").argParser(parseBoolean),
+  rare("-d, --discovery-srv <domain>").conflicts("preset"),
+  rare("--discovery-srv-name <name>"),
+  rare("--insecure-discovery [bool]").argParser(parseBoolean),
+  rare("--insecure-transport [bool]").argParser(parseBoolean),
+  rare("--insecure-skip-tls-verify [bool]").argParser(parseBoolean),
+  rare("--dial-timeout <time>").argParser(seconds),
+  rare("--command-timeout <time>").argParser(seconds),
+  rare("--keepalive-time <time>").argParser(seconds),
+  rare("--keepalive-timeout <time>").argParser(seconds),
+];
+
+export const accessOptions = (): Option[] => [...endpointOptions(), userOption(), ...passwordOptions()];
+
+const rareOnes = `
+Also as in etcdctl: --cluster, --password, --discovery-srv[-name],
+--dial-timeout, --command-timeout, --keepalive-time[out], --insecure-*, and
+the ETCDCTL_* variables. See docs/guides/any-etcd.md.`;
+
 /** @param options user: false for a verb in which `--user` has another meaning */
-export function declareConnection(command: Command, _options: { readonly user?: boolean } = {}): Command {
-  return command
-    .option("--endpoints <list>", "use these endpoints, not a cluster file (ETCDCTL_ENDPOINTS)", collect)
-    .option("--cacert <path>", "CA certificates that verify the servers")
-    .option("--cert <path>", "client certificate")
-    .option("--key <path>", "key of the client certificate");
+export function declareConnection(command: Command, { user = true }: { readonly user?: boolean } = {}): Command {
+  if (command.options.some(({ long }) => long === "--endpoints")) return command;
+  add(command, endpointOptions()).addHelpText("after", rareOnes);
+  return user ? declareUser(command) : command;
+}
+
+/** The login by password, which also works with a cluster file. */
+export const declareUser = (command: Command): Command => add(command, [userOption(), ...passwordOptions()]);
+
+function add(command: Command, options: readonly Option[]): Command {
+  for (const option of options) if (!command.options.some(({ long }) => long === option.long)) command.addOption(option);
+  return command;
+}
+
+/** The values of those of a command's options that are declared here. */
+export function accessFlagsOf(command: Command): AccessFlags {
+  const names = command.options.filter((option) => option instanceof AccessOption).map((one) => one.attributeName());
+  return Object.fromEntries(Object.entries(command.opts()).filter(([name]) => names.includes(name)));
 }

@@ -33,6 +33,7 @@ ${section("Options of every verb", [...commonOptions, ...otherOptions])}
 Begin with:
   $ quorate init --hosts local && quorate up    three members on this machine
   $ quorate status                              the verdict, and the next step
+  $ quorate status --endpoints HOST:2379        any etcd, with etcdctl's flags
   $ quorate help backup ls                      help for a verb or subcommand
 `;
 }

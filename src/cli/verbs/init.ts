@@ -4,6 +4,8 @@ import { warningLines } from "../../render/error-text.js";
 import { tutorialVariables } from "../../cluster-file/environment.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { init, type InitRequest } from "../../use-cases/set-up/init.js";
+import { declareConnection } from "../connection/flags.js";
+import { initConnection } from "../connection/init.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";
 import { exit, fileOption, type Session } from "../session.js";
 import { collect, examples, numberOf, type Verb } from "../verb.js";
@@ -43,10 +45,12 @@ export const verb: Verb = {
       .option("--etcd-csr <path>", "cfssl's etcd-csr.json")
       .option("--ca-config <path>", "cfssl's ca-config.json")
       .option("--profile <name>", "profile of that ca-config.json");
+    declareConnection(command);
     examples(command, [
       ["quorate init", "asks what it needs to know"],
       ["quorate init --hosts local", "three members on this machine"],
       ["quorate init --member a=10.64.3.7 --member b=10.64.3.8 --member c=10.66.3.86", "three hosts"],
+      ["quorate init --endpoints 127.0.0.1:2379", "a running etcd, without its hosts: for serve and schedules"],
       ["quorate init --environment environment.sh --etcd-csr etcd-csr.json", "from the tutorial's own files"],
       ["source environment.sh && quorate init", "from the variables of the calling shell, when they are exported"],
     ]);
@@ -54,6 +58,7 @@ export const verb: Verb = {
 
   async run(session, _args, options: InitOptions) {
     demandNoClusterFile(session);
+    if (Object.keys(session.access).length > 0) return initConnection(session, options);
     const { cwd, env } = session.terminal;
     const { text, spec, warnings } = await init(await requestOf(session, options), { file: session.file, cwd, env });
     createClusterFile(session, text);

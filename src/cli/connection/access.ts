@@ -1,0 +1,106 @@
+/** Decides whether flags, a file or variables name the cluster, in this order, and prints which one it is. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import { endpointIn } from "../../cluster-file/connection-to.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import type { UserLogin } from "../../cluster-file/login.js";
+import type { Access } from "../../library/cluster-source.js";
+import { fitted } from "../../render/wrap.js";
+import type { Session } from "../session.js";
+import type { AccessFlags } from "./flags.js";
+import { connectionFromFlags, timeoutsOf, wordsOf } from "./from-flags.js";
+import { userLoginOf } from "./user.js";
+import { variablesNameCluster } from "./variables.js";
+
+/** A verb may open several contexts, but asks for a password and names the cluster only once. */
+interface Memory {
+  connection?: Promise<Connection>;
+  user?: Promise<UserLogin | undefined>;
+  isFileNamed?: boolean;
+}
+const memories = new WeakMap<Session, Memory>();
+
+function memoryOf(session: Session): Memory {
+  const memory = memories.get(session) ?? {};
+  memories.set(session, memory);
+  return memory;
+}
+
+/** The flag that names the cluster instead of a file, if there is one. */
+export function namingFlag({ endpoints, preset, discoverySrv }: AccessFlags): string | undefined {
+  if (endpoints !== undefined) return "--endpoints";
+  if (preset !== undefined) return "--preset";
+  return discoverySrv ? "--discovery-srv" : undefined;
+}
+
+/** @throws QuorateError E_USAGE when both a flag and --file name a cluster */
+export function accessOf(session: Session): Access {
+  const flag = namingFlag(session.access);
+  if (flag !== undefined && session.fileFrom === "flag")
+    throw new QuorateError("E_USAGE", `${flag} and --file exclude each other: each names a cluster`, {
+      next: "leave one of them out",
+    });
+  const connect = (): Promise<Connection> => (memoryOf(session).connection ??= connectAndName(session));
+  if (flag !== undefined) return { connect };
+  const amend = async (ofFile: Connection): Promise<Connection> => {
+    nameFile(session, ofFile);
+    return withAccessFlags(session, ofFile);
+  };
+  const hasSettings = Object.keys(session.access).length > 0 || variablesNameCluster(session.terminal.env);
+  return session.fileFrom === "default" && hasSettings ? { connect, fileWins: true, amend } : { amend };
+}
+
+/**
+ * The connection of a file, with the user and the timeouts of the flags. No variable changes what a file says.
+ * @throws QuorateError E_USAGE for a flag whose subject the file decides; E_NO_TERMINAL
+ */
+export async function withAccessFlags<C extends Connection>(session: Session, ofFile: C): Promise<C> {
+  const flags = session.access;
+  if (Object.keys(flags).length === 0) return ofFile;
+  const { cacert, cert, key, insecureTransport, insecureSkipTlsVerify, insecureDiscovery, discoverySrvName } = flags;
+  const [flag] = wordsOf({ cacert, cert, key, insecureTransport, insecureSkipTlsVerify, insecureDiscovery, discoverySrvName });
+  if (flag !== undefined)
+    throw new QuorateError("E_USAGE", `${flag} does not apply to the cluster of a file`, {
+      where: ofFile.file,
+      next: "leave it out, or name the cluster with --endpoints",
+    });
+  const user = await (memoryOf(session).user ??= userLoginOf(session, flags, ownVariables(session)));
+  return {
+    ...ofFile,
+    ...(user !== undefined && { login: { ...ofFile.login, user } }),
+    timeouts: { ...ofFile.timeouts, ...timeoutsOf(flags) },
+    everyMember: flags.cluster,
+    words: [...(ofFile.words ?? []), ...wordsOf(flags)],
+  };
+}
+
+/** These only supply the password for a `--user` on the command line. */
+const ownVariables = ({ terminal: { env } }: Session): AccessFlags => ({
+  password: env["ETCDCTL_PASSWORD"] || undefined,
+  passwordFile: env["QUORATE_PASSWORD_FILE"] || undefined,
+});
+
+async function connectAndName(session: Session): Promise<Connection> {
+  const { connection, origin } = await connectionFromFlags(session);
+  const isFileThere = existsSync(resolve(session.terminal.cwd, session.file));
+  printCluster(session, `${urlsOf(connection)} (from ${origin}${isFileThere ? `, not ${session.file}` : ""})`);
+  return connection;
+}
+
+/** A cluster file is named only when a variable suggests another cluster: the output has its members' names. */
+function nameFile(session: Session, connection: Connection): void {
+  const memory = memoryOf(session);
+  const listed = (session.terminal.env["ETCDCTL_ENDPOINTS"] ?? "").split(",").filter((text) => text !== "");
+  const own = connection.members.map(({ client }) => endpointIn(client.url)?.name);
+  const isOther = listed.length > 0 && !listed.some((text) => own.includes(endpointIn(text)?.name));
+  if (memory.isFileNamed === true || (specBehind(connection) !== undefined && !isOther)) return;
+  memory.isFileNamed = true;
+  const origin = `${session.file}${isOther ? ", not ETCDCTL_ENDPOINTS" : ""}`;
+  printCluster(session, `${connection.name} at ${urlsOf(connection)} (from ${origin})`);
+}
+
+const urlsOf = ({ members }: Connection): string => members.map(({ client }) => client.url).join(", ");
+
+const printCluster = (session: Session, text: string): void =>
+  session.note(...fitted([`Cluster: ${text}`], session.layout.width));

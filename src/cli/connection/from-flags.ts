@@ -1,0 +1,92 @@
+/** Flags and variables → Connection. A flag wins over a preset, and both win over a variable. */
+import { QuorateError } from "../../base/errors/errors.js";
+import { connectionTo } from "../../cluster-file/connection-to.js";
+import type { Connection, ConnectionTimeouts } from "../../cluster-file/connection.js";
+import { discoverEndpoints, findPreset } from "../../world/discovery.js";
+import type { Session } from "../session.js";
+import { accessOptions, type AccessFlags } from "./flags.js";
+import { userLoginOf } from "./user.js";
+import { flagsInVariables } from "./variables.js";
+
+export interface Chosen {
+  readonly connection: Connection;
+  /** What named the endpoints, such as "--endpoints". */
+  readonly origin: string;
+}
+
+interface Found {
+  readonly endpoints: readonly string[];
+  readonly origin: string;
+  readonly serverName?: string | undefined;
+}
+
+const etcdctlDefault: Found = { endpoints: ["127.0.0.1:2379"], origin: "etcdctl's default" };
+
+/** @throws QuorateError E_USAGE, E_DISCOVERY, E_NO_TERMINAL */
+export async function connectionFromFlags(session: Session, name?: string): Promise<Chosen> {
+  const { cwd, env } = session.terminal;
+  const flags = session.access;
+  for (const flag of ["cacert", "cert", "key"] as const)
+    if (flags[flag] === "") throw new QuorateError("E_USAGE", `--${flag} is empty`);
+  const variables = flagsInVariables(env, flags);
+  const preset = flags.preset && (await findPreset(flags.preset));
+  const settings: AccessFlags = { ...variables, ...preset, ...flags };
+  const { endpoints, origin, serverName } = await findEndpoints(session, settings);
+  const request = {
+    name,
+    cwd,
+    endpoints,
+    serverName,
+    ca: settings.cacert,
+    cert: settings.cert,
+    key: settings.key,
+    insecureTransport: settings.insecureTransport,
+    insecureSkipTlsVerify: settings.insecureSkipTlsVerify,
+    everyMember: settings.cluster,
+    timeouts: timeoutsOf(settings),
+  };
+  // A mistake is reported before the password is asked for.
+  connectionTo(request);
+  const connection = connectionTo({ ...request, user: await userLoginOf(session, flags, variables) });
+  const ofVariable = origin === "ETCDCTL_ENDPOINTS" && { endpoints };
+  return { connection: { ...connection, words: wordsOf({ ...ofVariable, ...flags }) }, origin };
+}
+
+/** As in etcdctl, SRV records win over endpoints, except that no variable wins over a flag. */
+async function findEndpoints(session: Session, settings: AccessFlags): Promise<Found> {
+  const flags = session.access;
+  const byFlag = flags.endpoints === undefined ? flags.preset && `--preset ${flags.preset}` : "--endpoints";
+  const domain = byFlag === undefined ? settings.discoverySrv : flags.discoverySrv;
+  if (domain) {
+    const isSecure = settings.insecureDiscovery === false;
+    const endpoints = await discoverEndpoints({ domain, service: settings.discoverySrvName, isSecure });
+    return { endpoints, origin: `the SRV records of ${domain}`, serverName: isSecure ? domain : undefined };
+  }
+  if (settings.endpoints === undefined) return etcdctlDefault;
+  return { endpoints: settings.endpoints.join(",").split(","), origin: byFlag ?? "ETCDCTL_ENDPOINTS" };
+}
+
+export function timeoutsOf(flags: AccessFlags): ConnectionTimeouts {
+  const inSeconds = {
+    dialMs: flags.dialTimeout,
+    commandMs: flags.commandTimeout,
+    keepaliveMs: flags.keepaliveTime,
+    keepaliveAnswerMs: flags.keepaliveTimeout,
+  };
+  return Object.fromEntries(
+    Object.entries(inSeconds).flatMap(([key, time]) => (time === undefined ? [] : [[key, Math.ceil(time * 1000)]])),
+  );
+}
+
+/** The flags again as words, without a password. */
+export function wordsOf({ password, user, ...flags }: AccessFlags): string[] {
+  const name = password || flags.passwordFile ? user : user?.split(":")[0];
+  const values: Record<string, unknown> = { ...flags, user: name };
+  return accessOptions().flatMap((option) => {
+    const value = values[option.attributeName()];
+    const flag = `--${option.name()}`;
+    if (value === undefined) return [];
+    if (typeof value === "boolean") return [value ? flag : `${flag}=false`];
+    return [flag, typeof value === "number" ? `${value}s` : String(value)];
+  });
+}

@@ -1,0 +1,66 @@
+/** `quorate init --endpoints …`: write a connection file. Nothing is dialled, so the cluster may be down. */
+import { statSync } from "node:fs";
+import { resolve } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import { writeConnection } from "../../cluster-file/connection-file/write.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { readConnectionText } from "../../cluster-file/load-connection.js";
+import { count } from "../../render/plan-text.js";
+import { fitted } from "../../render/wrap.js";
+import { openClusterApi } from "../../world/open.js";
+import { exit, fileOption, type Session } from "../session.js";
+import { createClusterFile } from "../write-cluster-file.js";
+import { namingFlag } from "./access.js";
+import { connectionFromFlags } from "./from-flags.js";
+import { flagsInVariables } from "./variables.js";
+
+export async function initConnection(session: Session, options: { readonly name?: string | undefined }): Promise<number> {
+  demandOnlyAccessFlags(session, options);
+  const { cwd, env } = session.terminal;
+  const passwordFile = passwordFileOf(session);
+  const { connection: ofFlags } = await connectionFromFlags(session, options.name);
+  const text = writeConnection(ofFlags, passwordFile);
+  const { connection } = readConnectionText(text, { file: session.file, cwd, env });
+  // This checks the certificates, the key and the password file.
+  await (await openClusterApi(connection)).close();
+  createClusterFile(session, text);
+  print(session, connection);
+  return exit.done;
+}
+
+function demandOnlyAccessFlags(session: Session, options: object): void {
+  const flag = namingFlag(session.access);
+  if (flag === undefined)
+    throw new QuorateError("E_USAGE", "etcdctl's flags describe a running cluster, but none is named", {
+      next: "add --endpoints, --preset or --discovery-srv",
+    });
+  const other = Object.entries(options).find(
+    ([name, value]) => name !== "name" && !(name in session.access) && !(name === "tls" && value === true),
+  )?.[0];
+  if (other === undefined) return;
+  const written = other === "tls" ? "no-tls" : other.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  throw new QuorateError("E_USAGE", `--${written} is for a cluster that quorate builds, and ${flag} for a running one`, {
+    next: "leave one of them out",
+  });
+}
+
+/** @returns an absolute path; undefined without a user */
+function passwordFileOf({ access, terminal: { cwd, env } }: Session): string | undefined {
+  const { user, passwordFile } = { ...flagsInVariables(env, access), ...access };
+  if (!user) return undefined;
+  const path = passwordFile && resolve(cwd, passwordFile);
+  const isPipe = path && statSync(path, { throwIfNoEntry: false })?.isFile() === false;
+  if (path && !isPipe && access.password === undefined && !user.includes(":")) return path;
+  throw new QuorateError("E_USAGE", "a connection file has no password, but names a regular file that has it", {
+    next: "write the password in a file of mode 600, and give --user NAME --password-file FILE",
+  });
+}
+
+function print(session: Session, { file, name, members }: Connection): void {
+  session.answer({ file, cluster: name, endpoints: members.map(({ client }) => client.url) });
+  const lines = [
+    `Wrote ${session.file}: ${name}, ${count(members.length, "endpoint")}.`,
+    `Next: run \`quorate status${fileOption(session)}\`.`,
+  ];
+  session.print(...fitted(lines, session.layout.width));
+}
