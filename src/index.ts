@@ -98,6 +98,7 @@ export { explain, type Explanation } from "./use-cases/inspect/explain.js";
 export { QuorateError, QuorateErrors, type ErrorCode } from "./base/errors/errors.js";
 export type { MemberSpec } from "./cluster-file/spec.js";
 export type { Health, MemberHealth } from "./engine/observe/health.js";
+export type { ConnectionHealth, UnseenMember } from "./engine/observe/endpoint-health.js";
 export type { HashComparison } from "./engine/observe/hashes.js";
 export type { Advice } from "./diagnosis/advise/advise.js";
 export { isEmpty, isTransient, refused, type Goal, type Problem } from "./engine/plan/plan.js";

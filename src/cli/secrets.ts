@@ -82,7 +82,12 @@ export function secretsOf(session: Session, options: SecretOptions): Secrets {
 }
 
 /** @param flag names a file with the secret @throws QuorateError E_NO_TERMINAL, E_USAGE */
-export async function obtainSecret(session: Session, file: string | undefined, question: string, flag: string): Promise<Secret> {
+export async function obtainSecret(
+  session: Session,
+  file: string | undefined,
+  question: string,
+  flag: string,
+): Promise<Secret> {
   if (file !== undefined && file !== "") return readSecret(session, file);
   if (!session.terminal.interactive) throw noTerminal(question.replace(/: $/, ""), flag);
   return new Secret(await ask(session, question, { hidden: true }));

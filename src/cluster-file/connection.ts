@@ -1,12 +1,12 @@
 /** All that is needed to talk to a cluster: endpoints and a login. */
 import { adviceWord } from "../base/errors/advice.js";
 import type { BackupSpec } from "./backup-spec.js";
-import type { Login as FileLogin } from "./login.js";
+import type { Login } from "./login.js";
 import type { MaintenanceSpec } from "./maintenance.js";
 import type { ReleaseSpec } from "./release-spec.js";
 import type { Spec } from "./spec.js";
 
-export type Login = FileLogin & { readonly serverName?: string | undefined };
+export type { Login };
 
 /**
  * A `Spec` is one by its shape, so a changed copy of a spec never has stale endpoints. `connectionTo` makes one without

@@ -5,6 +5,7 @@ import { QuorateError } from "../base/errors/errors.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { readConnectionFile, type ConnectionReading } from "../cluster-file/load-connection.js";
 import { needsHosts } from "../cluster-file/needs-hosts.js";
+import type { Spec } from "../cluster-file/spec.js";
 import type { ClusterOptions, Context } from "./context.js";
 
 export interface Access {
@@ -13,11 +14,13 @@ export interface Access {
   /** `connect` counts only while the file does not exist. A restore may write that file. */
   readonly fileWins?: boolean | undefined;
   /** Changes what the file says. */
-  readonly amend?: ((ofFile: Connection) => Promise<Connection>) | undefined;
+  readonly amend?: (<C extends Connection>(ofFile: C) => Promise<C>) | undefined;
 }
 
 export interface ClusterSource extends Pick<Context, "readConnection" | "readSpec"> {
   usesFile(): boolean;
+  /** Gives the caller's login to a spec that a job has read itself, such as that of an earlier run. */
+  withLogin(spec: Spec): Promise<Spec>;
 }
 
 export function clusterSource(
@@ -29,14 +32,18 @@ export function clusterSource(
   const usesFile = (): boolean => connect === undefined || (fileWins && exists());
   let reading: Promise<ConnectionReading> | undefined;
   let connecting: Promise<Connection> | undefined;
+  async function amended<C extends Connection>(written: C): Promise<C> {
+    const connection = userLogin === undefined ? written : { ...written, login: { ...written.login, user: userLogin } };
+    return amend === undefined ? connection : amend(connection);
+  }
   const read = (): Promise<ConnectionReading> =>
-    (reading ??= readConnectionFile(file, { cwd, env }).then(async ({ connection: written, warnings }) => {
-      const connection =
-        userLogin === undefined ? written : { ...written, login: { ...written.login, user: userLogin } };
-      return { connection: (await amend?.(connection)) ?? connection, warnings };
-    }));
+    (reading ??= readConnectionFile(file, { cwd, env }).then(async ({ connection, warnings }) => ({
+      connection: await amended(connection),
+      warnings,
+    })));
   return {
     usesFile,
+    withLogin: async (spec) => (spec.login === undefined && spec.words === undefined ? amended(spec) : spec),
     async readConnection() {
       if (connect !== undefined && !usesFile()) return (connecting ??= connect());
       return (await read().catch((error: unknown) => Promise.reject(exists() ? error : withOtherWay(error))))

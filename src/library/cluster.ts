@@ -1,10 +1,10 @@
-/** The calls of a cluster that `open` returns. */
+/** The calls of a cluster that `open` and `connect` return. */
 import type { IssuedClient } from "../adapters/pki/issue-client.js";
 import type { DrillReport } from "../adapters/records/drill-report.js";
 import type { KeySet } from "../data/keys/key-set.js";
 import type { Advice } from "../diagnosis/advise/advise.js";
+import type { ConnectionHealth } from "../engine/observe/endpoint-health.js";
 import type { HashComparison } from "../engine/observe/hashes.js";
-import type { Health } from "../engine/observe/health.js";
 import type { MergedArchive } from "../use-cases/archive/archive-merge.js";
 import type { Round } from "../use-cases/backup/backup-round.js";
 import type { Pruned } from "../use-cases/backup/prune-backups.js";
@@ -35,9 +35,9 @@ export interface Cluster {
   undo(options?: job.UndoOptions): Promise<job.ChangeResult>;
 
   /** Check that every member can commit a proposal. An unhealthy cluster is a result, not an error. */
-  health(options?: job.HealthOptions): Promise<Health>;
+  health(options?: job.HealthOptions): Promise<ConnectionHealth>;
   /** Repeat that check until the signal is aborted. @returns the last result */
-  watchHealth(options: job.WatchHealthOptions): Promise<Health>;
+  watchHealth(options: job.WatchHealthOptions): Promise<ConnectionHealth>;
   /** The verdict on the cluster, what each host and member reports, and the state of the backups. */
   status(): Promise<job.Status>;
   /** Problems and risks, each with what to do. */

@@ -19,7 +19,7 @@ export interface ContextOptions extends ClusterOptions, Access {
 export function fileContext(file: string, options: ContextOptions): Context {
   const { cwd = process.cwd(), env = process.env, command } = options;
   const backup = { cwd, ...options.vaults };
-  const { usesFile, readConnection, readSpec } = clusterSource(file, { ...options, cwd, env });
+  const { usesFile, readConnection, readSpec, withLogin } = clusterSource(file, { ...options, cwd, env });
   const inConnection: Context["inConnection"] = async (work) => {
     const connection = await readConnection();
     const world = await openConnection(connection, { backup, env });
@@ -41,7 +41,7 @@ export function fileContext(file: string, options: ContextOptions): Context {
     readSpec,
     readText: async () => (usesFile() ? readFile(resolve(cwd, file), "utf8").catch(() => undefined) : undefined),
     async inWorld({ spec: other, check = false, ...needs }, work) {
-      const spec = other ?? (await readSpec({ warn: check }));
+      const spec = await (other === undefined ? readSpec({ warn: check }) : withLogin(other));
       if (check) await demandFitTrust(spec, options);
       const { sudoPassword, passphrase, userPassword, warn, notice } = options;
       const world = await openWorld(spec, { sudoPassword, passphrase, userPassword, warn, notice, backup, ...needs });

@@ -4,7 +4,7 @@ import type { HashComparison } from "../engine/observe/hashes.js";
 import { table } from "./table.js";
 import { wrap } from "./wrap.js";
 
-export function hashLines(compared: HashComparison, width: number): string[] {
+export function hashLines(compared: HashComparison, width: number, { hasHosts = true } = {}): string[] {
   const { members, odd } = compared;
   const rows = members.map(({ name, hash, compactRevision, why }) => [
     name,
@@ -14,14 +14,18 @@ export function hashLines(compared: HashComparison, width: number): string[] {
   ]);
   return [
     ...table([["MEMBER", "HASH", "COMPACTED", ""], ...rows], width),
-    ...hashSummary(compared).flatMap((sentence) => wrap(sentence, width)),
+    ...hashSummary(compared, hasHosts).flatMap((sentence) => wrap(sentence, width)),
   ];
 }
 
-function hashSummary({ revision, members, verdict: is, odd, majority }: HashComparison): string[] {
+function hashSummary({ revision, members, verdict: is, odd, majority }: HashComparison, hasHosts: boolean): string[] {
   if (is === "equal") return [`All ${members.length} members have the same data at revision ${revision}.`];
   if (is === "open") return ["Not every member could be compared; no difference between members was proven."];
   if (!majority) return ["The members have different data, and no majority of them agrees on any."];
+  if (!hasHosts)
+    return [
+      `${odd.join(", ")} differs from the majority; remove it from the cluster, and add it again with an empty data folder.`,
+    ];
   return [
     `${odd.join(", ")} differs from the majority; \`quorate rebuild ${adviceWord(odd[0] ?? "MEMBER")}\` takes its data from the others.`,
   ];

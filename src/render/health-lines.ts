@@ -1,5 +1,6 @@
 /** Health in the words of etcdctl (etcdctl/ctlv3/command/printer_simple.go, 3.5 and newer), with a summary. */
-import type { Health, MemberHealth } from "../engine/observe/health.js";
+import type { ConnectionHealth } from "../engine/observe/endpoint-health.js";
+import type { MemberHealth } from "../engine/observe/health.js";
 import { goDuration } from "./duration.js";
 import { widthOf } from "./width.js";
 import { hanging } from "./wrap.js";
@@ -18,20 +19,24 @@ export function healthLines(member: MemberHealth, width: number): string[] {
 }
 
 /** The summary: how many members are healthy, the leader, and remarks. */
-export function healthSummary({ members, leader, remarks }: Health): string[] {
+export function healthSummary({ members, leader, remarks, unseen }: ConnectionHealth): string[] {
   const healthy = members.filter((member) => member.healthy).length;
   const led = leader === undefined ? "" : `; ${leader} leads`;
-  return [`${healthy} of ${members.length} members healthy${led}`, ...remarks];
+  return [
+    `${healthy} of ${members.length} ${unseen === undefined ? "members" : "endpoints"} healthy${led}`,
+    ...remarks,
+  ];
 }
 
 /** Health as data, for --json. Numbers of 64 bits are strings, so that no reader rounds them. */
-export function healthJson(cluster: string, health: Health): object {
+export function healthJson(cluster: string, health: ConnectionHealth): object {
   return {
     cluster,
     healthy: health.healthy,
     leader: health.leader ?? null,
     remarks: health.remarks,
     verdict: health.verdict,
+    ...(health.unseen !== undefined && { unseen: health.unseen === "unknown" ? null : health.unseen }),
     members: health.members.map(({ name, url, healthy, tookMilliseconds, error, alarms, status }) => ({
       member: name,
       url,

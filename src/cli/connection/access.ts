@@ -43,7 +43,7 @@ export function accessOf(session: Session): Access {
     });
   const connect = (): Promise<Connection> => (memoryOf(session).connection ??= connectAndName(session));
   if (flag !== undefined) return { connect };
-  const amend = async (ofFile: Connection): Promise<Connection> => {
+  const amend = async <C extends Connection>(ofFile: C): Promise<C> => {
     nameFile(session, ofFile);
     return withAccessFlags(session, ofFile);
   };
@@ -59,7 +59,15 @@ export async function withAccessFlags<C extends Connection>(session: Session, of
   const flags = session.access;
   if (Object.keys(flags).length === 0) return ofFile;
   const { cacert, cert, key, insecureTransport, insecureSkipTlsVerify, insecureDiscovery, discoverySrvName } = flags;
-  const [flag] = wordsOf({ cacert, cert, key, insecureTransport, insecureSkipTlsVerify, insecureDiscovery, discoverySrvName });
+  const [flag] = wordsOf({
+    cacert,
+    cert,
+    key,
+    insecureTransport,
+    insecureSkipTlsVerify,
+    insecureDiscovery,
+    discoverySrvName,
+  });
   if (flag !== undefined)
     throw new QuorateError("E_USAGE", `${flag} does not apply to the cluster of a file`, {
       where: ofFile.file,

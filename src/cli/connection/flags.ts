@@ -91,7 +91,8 @@ export function declareConnection(command: Command, { user = true }: { readonly 
 export const declareUser = (command: Command): Command => add(command, [userOption(), ...passwordOptions()]);
 
 function add(command: Command, options: readonly Option[]): Command {
-  for (const option of options) if (!command.options.some(({ long }) => long === option.long)) command.addOption(option);
+  for (const option of options)
+    if (!command.options.some(({ long }) => long === option.long)) command.addOption(option);
   return command;
 }
 

@@ -14,7 +14,10 @@ import { namingFlag } from "./access.js";
 import { connectionFromFlags } from "./from-flags.js";
 import { flagsInVariables } from "./variables.js";
 
-export async function initConnection(session: Session, options: { readonly name?: string | undefined }): Promise<number> {
+export async function initConnection(
+  session: Session,
+  options: { readonly name?: string | undefined },
+): Promise<number> {
   demandOnlyAccessFlags(session, options);
   const { cwd, env } = session.terminal;
   const passwordFile = passwordFileOf(session);
@@ -39,9 +42,13 @@ function demandOnlyAccessFlags(session: Session, options: object): void {
   )?.[0];
   if (other === undefined) return;
   const written = other === "tls" ? "no-tls" : other.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-  throw new QuorateError("E_USAGE", `--${written} is for a cluster that quorate builds, and ${flag} for a running one`, {
-    next: "leave one of them out",
-  });
+  throw new QuorateError(
+    "E_USAGE",
+    `--${written} is for a cluster that quorate builds, and ${flag} for a running one`,
+    {
+      next: "leave one of them out",
+    },
+  );
 }
 
 /** @returns an absolute path; undefined without a user */

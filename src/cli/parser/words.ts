@@ -37,22 +37,30 @@ export interface Arranged {
 export function subcommandFirst(verb: Command, words: readonly string[], byDefault: string | undefined): Arranged {
   const subcommandNamed = (name: string | undefined): Command | undefined =>
     verb.commands.find((one) => one.name() === name);
-  const [first = words.length] = operandPositions(words, [...(verb.parent === null ? [] : [verb.parent]), ...verb.commands]);
+  const [first = words.length] = operandPositions(words, [
+    ...(verb.parent === null ? [] : [verb.parent]),
+    ...verb.commands,
+  ]);
   // An option may be a switch in one subcommand and take a value in others, as in `backup --user schedule`.
-  const afterSwitch = words.slice(0, first).findIndex((word, index) =>
-    subcommandNamed(word)?.options.some((own) => own.long === words[index - 1] && own.isBoolean() && !own.hidden),
-  );
+  const afterSwitch = words
+    .slice(0, first)
+    .findIndex((word, index) =>
+      subcommandNamed(word)?.options.some((own) => own.long === words[index - 1] && own.isBoolean() && !own.hidden),
+    );
   const at = afterSwitch === -1 ? first : afterSwitch;
   const named = subcommandNamed(words[at]);
-  if (named !== undefined)
-    return { command: named, words: [named.name(), ...words.toSpliced(at, 1)] };
+  if (named !== undefined) return { command: named, words: [named.name(), ...words.toSpliced(at, 1)] };
   const usual = subcommandNamed(byDefault);
   // A first word that is no subcommand is left to commander, which suggests a similar one.
   if (usual === undefined || (at === 0 && words.length > 0) || asksForHelp(words)) return { command: verb, words };
   return { command: usual, words: [usual.name(), ...words] };
 }
 
-const endpointVerbs = new Map([["health", "health"], ["status", "status"], ["hashkv", "hash-check"]]);
+const endpointVerbs = new Map([
+  ["health", "health"],
+  ["status", "status"],
+  ["hashkv", "hash-check"],
+]);
 
 /** Accept commands of other tools. `help VERB` becomes `VERB --help`, for which the verb declares its options. */
 export function withoutHabits(argv: readonly string[], isVerb: (word: string) => boolean): string[] {

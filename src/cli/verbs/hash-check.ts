@@ -1,4 +1,5 @@
 /** `quorate hash-check`: compare the members' data. */
+import { specBehind } from "../../cluster-file/connection.js";
 import { hashCheck } from "../../library/inspect/health.js";
 import { hashJson, hashLines } from "../../render/hash-lines.js";
 import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
@@ -19,8 +20,12 @@ export const verb: Verb = {
   async run(session, _args, options: ConnectionFlags) {
     const context = contextOf(session, options);
     const compared = await hashCheck(context);
-    session.answer(hashJson((await context.readConnection()).name, compared));
-    session[compared.verdict === "equal" ? "print" : "note"](...hashLines(compared, session.layout.width));
+    const connection = await context.readConnection();
+    const hasHosts = specBehind(connection) !== undefined;
+    session.answer(hashJson(connection.name, compared));
+    session[compared.verdict === "equal" ? "print" : "note"](
+      ...hashLines(compared, session.layout.width, { hasHosts }),
+    );
     return { equal: exit.done, differ: exit.degraded, open: exit.trouble }[compared.verdict];
   },
 };

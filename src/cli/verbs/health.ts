@@ -22,6 +22,7 @@ export const verb: Verb = {
     examples(command, [
       ["quorate health", "one line per member, in etcdctl's own words"],
       ["quorate health --json", "the same as data, with leader, alarms and learners"],
+      ["quorate health --endpoints 127.0.0.1:2379 --cluster", "every member of any etcd"],
       ["quorate health --watch 5", "every five seconds"],
     ]);
     notes(command, "Exit codes: 0 every member is healthy and all agree on the leader, 1 otherwise.");

@@ -46,17 +46,18 @@ const statusDeadline = 3_000;
 /** Milliseconds for one member to hash its database: about a second per gigabyte. */
 export const hashDeadline = 300_000;
 
-/** Never rejects because of a member: its error is part of the result. */
+/** Never rejects because of a member: its error is part of the result. @param flags for advised commands */
 export async function compareHashes(
   { members }: Endpoints,
   cluster: Cluster,
   clock: Pick<Clock, "sleep">,
+  flags = "",
 ): Promise<HashComparison> {
   for (let attempt = 1; ; attempt += 1) {
     const asked = await Promise.all(members.map((member) => askStatus(member, cluster)));
     const revision = lowest(asked);
     const hashes = await Promise.all(asked.map((one) => askHash(one, revision, cluster)));
-    if (areComparable(hashes) || attempt === attempts) return judgeHashes(revision, hashes.map(plain));
+    if (areComparable(hashes) || attempt === attempts) return judgeHashes(revision, hashes.map(plain), flags);
     await clock.sleep(pause);
   }
 }
@@ -111,7 +112,7 @@ function plain({ answer, ...rest }: Answer): MemberHash {
  * have compacted the same history and run the same version of etcd: what remains after a compaction differs between
  * versions, even between patch releases (etcd-io/etcd#18474).
  */
-export function judgeHashes(revision: bigint | undefined, members: readonly MemberHash[]): HashComparison {
+export function judgeHashes(revision: bigint | undefined, members: readonly MemberHash[], flags = ""): HashComparison {
   const hashed = members.filter(({ hash }) => hash !== undefined);
   const alike = (one: MemberHash): readonly MemberHash[] => hashed.filter(({ hash }) => hash === one.hash);
   const right = hashed.map(alike).find((group) => group.length >= quorumOf(members.length)) ?? [];
@@ -120,7 +121,7 @@ export function judgeHashes(revision: bigint | undefined, members: readonly Memb
   const equal = members.length > 0 && members.every(({ hash }) => hash !== undefined && hash === members[0]?.hash);
   return {
     revision,
-    members: members.map((one) => withReason(one, right.length > 0 ? right : hashed)),
+    members: members.map((one) => withReason(one, right.length > 0 ? right : hashed, flags)),
     verdict: different ? "differ" : equal ? "equal" : "open",
     odd: odd.map(({ name }) => name),
     agreeing: right.map(({ name }) => name),
@@ -132,13 +133,13 @@ const areProvenDifferent = (a: MemberHash, b: MemberHash): boolean =>
   a.hash !== b.hash && a.compactRevision === b.compactRevision && a.version === b.version;
 
 /** @param others members of the majority; all members with a hash when there is no majority */
-function withReason(member: MemberHash, others: readonly MemberHash[]): MemberHash {
+function withReason(member: MemberHash, others: readonly MemberHash[], flags: string): MemberHash {
   const other = others.find(({ hash }) => hash !== member.hash);
   if (member.hash === undefined || other === undefined || others.some((one) => areProvenDifferent(member, one)))
     return member;
   const why =
     member.version === other.version
-      ? `compacted at revision ${member.compactRevision}, ${other.name} at ${other.compactRevision}; write a key, run \`quorate compact --keep 0\`, and check again`
+      ? `compacted at revision ${member.compactRevision}, ${other.name} at ${other.compactRevision}; write a key, run \`quorate compact --keep 0${flags}\`, and check again`
       : `it runs etcd ${member.version}, ${other.name} ${other.version}, and versions may hash the same data differently; check again when all run one version`;
   return { ...member, why: `not comparable: ${why}` };
 }

@@ -1,7 +1,8 @@
 /** Checks that use only the members' API. They change nothing and issue no certificate. */
 import { QuorateError } from "../../base/errors/errors.js";
+import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
 import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
-import { proveHealth, type Endpoints, type Health } from "../../engine/observe/health.js";
+import { proveHealth, type Endpoints } from "../../engine/observe/health.js";
 import { endpointsIn, servingUrl, type EndpointObservation } from "../../engine/observe/observation.js";
 import { observeEndpoint, perMember, withPublished } from "../../engine/observe/observe.js";
 import { withFormer } from "../../cluster-file/former-members.js";
@@ -16,7 +17,9 @@ type Api = Pick<ConnectionWorld, "cluster" | "authority" | "ledger" | "clock">;
  * @param deadline milliseconds per member
  * @throws QuorateError E_NOT_SERVING when there is no client certificate yet, as before the first `up`
  */
-export async function health(connection: Connection, api: Api, deadline?: number): Promise<Health> {
+export async function health(connection: Connection, api: Api, deadline?: number): Promise<ConnectionHealth> {
+  if (specBehind(connection) === undefined)
+    return (await import("./endpoint-checks.js")).endpointHealth(connection, api, deadline);
   await demandClient(connection, api);
   const proved = await proveHealth(connection, api.cluster, deadline);
   const silent = proved.members.filter(({ status }) => status === undefined);
@@ -32,6 +35,8 @@ export async function health(connection: Connection, api: Api, deadline?: number
  * @throws QuorateError E_NOT_SERVING when there is no client certificate yet, as before the first `up`
  */
 export async function hashCheck(connection: Connection, api: Api): Promise<HashComparison> {
+  if (specBehind(connection) === undefined)
+    return (await import("./endpoint-checks.js")).endpointHashes(connection, api);
   await demandClient(connection, api);
   const compared = await compareHashes(connection, api.cluster, api.clock);
   const silent = compared.members.filter(({ memberId }) => memberId === undefined);

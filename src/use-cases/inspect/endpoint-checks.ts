@@ -1,0 +1,102 @@
+/** The checks of health and hashes without a cluster file, where only the ID in an answer tells whose it is. */
+import { ifEtcdFails, type Cluster, type ListedMember } from "../../adapters/etcd/cluster.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { connectionFlags, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
+import { withMembers, type ConnectionHealth } from "../../engine/observe/endpoint-health.js";
+import { compareHashes, judgeHashes, type HashComparison, type MemberHash } from "../../engine/observe/hashes.js";
+import { healthDeadline, proveHealth, type Health } from "../../engine/observe/health.js";
+import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import { observeMembers } from "../../engine/observe/observe-members.js";
+import { verdictOnMembers } from "../../engine/observe/verdict/of-members.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import { verdictOnHealth } from "./health-verdict.js";
+
+type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
+
+/** As `etcdctl endpoint health`, it checks the endpoints, or with `everyMember` all members. */
+export async function endpointHealth(
+  connection: Connection,
+  api: Api,
+  deadline: number = healthDeadline,
+): Promise<ConnectionHealth> {
+  const seen = connection.everyMember === true ? await observeMembers(connection, api) : undefined;
+  if (seen?.listing !== undefined) {
+    const isEndpoint = ({ client }: MemberEndpoint): boolean =>
+      connection.members.some((one) => one.client.url === client.url);
+    const members = seen.connection.members.filter((member) => isEndpoint(member) || serves(seen, member));
+    const proved = await proveHealth({ members }, api.cluster, deadline);
+    const found = withMembers(proved, seen.listing.members, (entry) => whyUnseen(seen, memberOf(seen, entry)));
+    return found.healthy ? found : { ...found, verdict: await verdictOnMembers(seen, api) };
+  }
+  const proved = await proveHealth(connection, api.cluster, deadline);
+  const found = withMembers(proved, await listAt(proved, api.cluster, deadline), seen && (() => "it was not listed"));
+  if (found.healthy) return found;
+  const verdict =
+    Array.isArray(found.unseen) && found.unseen.length > 0
+      ? await verdictOnMembers(await observeMembers(connection, api), api)
+      : await verdictOnHealth(connection, api, found, deadline);
+  return { ...found, verdict };
+}
+
+async function listAt(
+  health: Health,
+  cluster: Cluster,
+  deadline: number,
+): Promise<readonly ListedMember[] | undefined> {
+  for (const { url, status } of health.members) {
+    const listing = status && (await cluster.member(url).memberList(deadline, false).catch(ifEtcdFails(undefined)));
+    if (listing !== undefined) return listing.members;
+  }
+  return undefined;
+}
+
+/**
+ * Compares every member of etcd's list, once. One that is not reached leaves the result open.
+ * @throws QuorateError E_NOT_SERVING when there is no hash at all
+ */
+export async function endpointHashes(connection: Connection, api: Api): Promise<HashComparison> {
+  const seen = await observeMembers(connection, api);
+  const { listing } = seen;
+  const flags = connectionFlags(connection);
+  const isListed = ({ peer }: MemberEndpoint): boolean => peer !== undefined;
+  const reached = seen.connection.members.filter((member) => isListed(member) && serves(seen, member));
+  const compared = await compareHashes({ members: reached }, api.cluster, api.clock, flags);
+  const rows = seen.connection.members.flatMap((member): MemberHash[] => {
+    const hash = compared.members.find(({ name }) => name === member.name);
+    const id = listing?.members.find((entry) => memberOf(seen, entry) === member)?.id;
+    if (hash !== undefined && (hash.memberId ?? id) === id) return [hash];
+    if (hash !== undefined) return [withoutHash(member, id, "another member answered at its endpoint")];
+    if (isListed(member)) return [withoutHash(member, id, `not seen: ${whyUnseen(seen, member)}`)];
+    if (!serves(seen, member)) return listing ? [] : [withoutHash(member, id, whyUnseen(seen, member))];
+    return [withoutHash(member, id, listing ? "it is not in the member list" : "it did not return the member list")];
+  });
+  if (rows.every(({ hash }) => hash === undefined))
+    throw new QuorateError("E_NOT_SERVING", "no member gives the hash of its keys", {
+      found: rows.map(({ name, why }) => `${name}: ${why}`).join("\n"),
+      next: `see \`quorate status${flags}\``,
+    });
+  return judgeHashes(compared.revision, rows, flags);
+}
+
+const withoutHash = ({ name, client }: MemberEndpoint, memberId: string | undefined, why: string): MemberHash => ({
+  name,
+  url: client.url,
+  memberId,
+  version: undefined,
+  hash: undefined,
+  compactRevision: undefined,
+  why,
+});
+
+const serves = ({ observation }: SeenMembers, { name }: MemberEndpoint): boolean =>
+  observation.etcd[name]?.state === "serving";
+
+/** Peer URLs are unique in a member list. */
+const memberOf = ({ connection }: SeenMembers, entry: ListedMember): MemberEndpoint | undefined =>
+  connection.members.find(({ peer }) => peer !== undefined && entry.peerUrls.includes(peer.url));
+
+function whyUnseen({ observation }: SeenMembers, member: MemberEndpoint | undefined): string {
+  const name = member?.name ?? "";
+  const endpoint = observation.etcd[name];
+  return observation.unseen?.[name]?.why ?? (endpoint && "why" in endpoint ? endpoint.why : "it did not answer");
+}
