@@ -4,6 +4,7 @@ import { backup } from "./cases/backup.js";
 import { defragment } from "./cases/defragment.js";
 import { archive } from "./cases/archive.js";
 import { archiveMonth } from "./cases/archive-month.js";
+import { cat, du } from "./cases/files.js";
 import { formation } from "./cases/formation.js";
 import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
@@ -43,6 +44,8 @@ export const cases: readonly Case[] = [
   defragment,
   backup,
   restore,
+  du,
+  cat,
   hosts,
   scaling,
   serve,

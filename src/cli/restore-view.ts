@@ -5,9 +5,9 @@ import type { RestoreRecord } from "../engine/observe/restore-record.js";
 import { reachedLines } from "../render/archive-text.js";
 import { elapsed } from "../render/duration.js";
 import { restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
-import { wrap } from "../render/wrap.js";
 import { fitted } from "../render/wrap.js";
 import type { OnEvent } from "./follow-job.js";
+import { printSnapshotNotes } from "./keys/snapshot-options.js";
 import type { Session } from "./session.js";
 
 export function restoreView(session: Session, { dryRun = false }): OnEvent {
@@ -23,7 +23,7 @@ export function restoreView(session: Session, { dryRun = false }): OnEvent {
     if (event.type === "phase-started" && event.phase === "prepare") waiting = reportWait(session);
     if (event.type === "phase-ended" && event.phase === "prepare") clearInterval(waiting);
     if (event.type === "moment-reached") session.note(...reachedLines(event.reached));
-    if (event.type === "snapshot-notes") session.warn(...event.notes.flatMap((note) => noteLines(session, note)));
+    printSnapshotNotes(session, event);
     if (event.type === "restore-chosen") {
       ({ record } = event.restore);
       session.event({ type: "restore", ...restoreJson(event.spec, event.restore) });
@@ -48,6 +48,3 @@ function reportWait(session: Session): NodeJS.Timeout {
   const what = "the snapshot is fetched, and tried in a throw-away etcd";
   return setInterval(() => session.note(`${what} (${elapsed(Date.now() - begun)})`), longestSilenceMs);
 }
-
-const noteLines = ({ layout }: Session, note: string): string[] =>
-  wrap(note, layout.width - 2).map((line, at) => `${at === 0 ? "!" : " "} ${line}`);

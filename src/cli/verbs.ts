@@ -40,6 +40,7 @@ export const tasks: readonly Task[] = [
       entry("health", "check that every member can commit", () => import("./verbs/health.js")),
       entry("advise", "list problems and risks, and what to do about them", () => import("./verbs/advise.js")),
       entry("hash-check", "check that all members have the same data", () => import("./verbs/hash-check.js")),
+      entry("du", "show sizes by prefix, large and often rewritten keys", () => import("./verbs/du.js")),
       entry("logs", "print the last lines of a member's log", () => import("./verbs/logs.js")),
       entry("log", "list past runs, or show one", () => import("./verbs/log.js")),
       entry("serve", "monitor clusters, run their schedules, serve a web page", () => import("./verbs/serve.js")),

@@ -14,7 +14,48 @@ export const keyDifference = line({ type: z.literal("key-difference"), ...key, c
 const ofWriter = <S extends z.ZodRawShape>(type: string, shape: S) =>
   line({ type: z.literal(type), at: text, ...shape });
 
+const amounts = {
+  keys: number,
+  bytes: number,
+  writes: number,
+  revisions: number.nullable(),
+  storedBytes: number.nullable(),
+};
+const keyAmounts = z.array(z.strictObject({ ...key, ...amounts }));
+
+export const fileEvents = [
+  line({
+    type: z.literal("snapshot-verified"),
+    source: text,
+    revision: text,
+    keys: number,
+    hashKv: number,
+    version: text,
+    rtoMs: number,
+  }),
+  line({
+    type: z.literal("restored-folders"),
+    source: text,
+    token: text,
+    clusterId: text,
+    revision: text,
+    bumpedTo: text,
+    clusterVersion: text.nullable(),
+    v2Keys: number,
+    members: z.array(z.strictObject({ name: text, id: text, peerUrls: z.array(text), folder: text })),
+  }),
+] as const;
+
 export const keyAnswers = {
+  du: line({
+    source: text,
+    revision: text,
+    total: z.strictObject(amounts),
+    prefixes: z.array(z.strictObject({ prefix: text.optional(), prefixBase64: text.optional(), ...amounts })),
+    others: z.strictObject({ prefixes: number, ...amounts }),
+    largest: keyAmounts,
+    mostRewritten: keyAmounts,
+  }),
   "backup ls": line({ ...key, ...state }),
   "backup cat": line({ ...key, ...state, ...value }),
   "backup diff": keyDifference,

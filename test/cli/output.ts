@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { printedStepFields } from "../../src/library/deprecated/step-fields.js";
 import { verdict } from "./output-verdict.js";
-import { keyAnswers, keyDifference } from "./output-keys.js";
+import { fileEvents, keyAnswers, keyDifference } from "./output-keys.js";
 import { diagnosis } from "../recovery/output.js";
 import { backupAnswers } from "./backup-output.js";
 
@@ -233,6 +233,7 @@ export const events = [
   answers["hash-check"].extend({ type: z.literal("hashes") }),
   answer({ type: z.literal("drill"), ...drill }),
   keyDifference,
+  ...fileEvents,
   answer({
     ...{ type: z.literal("restore"), source: text, token: text, clusterId: text, revision: text, bumpedTo: text },
     ...{ keys: z.number(), version: text, continues: z.boolean() },

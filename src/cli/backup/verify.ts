@@ -1,16 +1,17 @@
 /** `quorate backup verify [NAME]`. */
 import { isStale } from "../../data/backup/backup.js";
 import { verify } from "../../library/backups/verify.js";
-import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
-import { elapsed } from "../../render/duration.js";
-import type { TextLayout } from "../../render/error-text.js";
-import type { Verified } from "../../use-cases/backup/verify-backup.js";
+import { demandOneSource } from "../../library/files/snapshot-file.js";
+import { provenLines, vaultProblemLines } from "../../render/backup-text.js";
 import { followJob } from "../follow-job.js";
+import type { SourceOptions } from "../keys/source.js";
+import { verifyFile } from "../keys/verify-snapshot.js";
 import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
 import { contextOf } from "../world.js";
 
-export async function run(session: Session, [which]: readonly string[], options: VaultOptions): Promise<number> {
+export async function run(session: Session, [which]: readonly string[], options: SourceOptions): Promise<number> {
+  demandOneSource({ snapshot: options.snapshot, skipHashCheck: options.skipHashCheck, backup: which });
+  if (options.snapshot !== undefined) return verifyFile(session, options.snapshot, options);
   const context = contextOf(session, options);
   const { backup, verified, problems } = await verify(context, { ...followJob(session), backup: which });
   const { revision, source } = backup.manifest;
@@ -23,13 +24,4 @@ export async function run(session: Session, [which]: readonly string[], options:
   session.note(...vaultProblemLines(problems, session.layout));
   if (verified.proven.length === 0) return exit.trouble;
   return problems.length === 0 ? exit.done : exit.degraded;
-}
-
-/** @param stale such a copy is only shown to be equal to its source, which proves nothing about the cluster */
-export function provenLines({ proven }: Verified, layout: TextLayout, stale = false): string[] {
-  if (proven.length === 0) return [`${layout.style.red("✗")} not proven`];
-  return proven.flatMap(({ vault, rtoMs }) => {
-    const text = `a throw-away etcd served the same revision, HashKV and key count after ${elapsed(rtoMs)}`;
-    return signedLines(layout.style.green("✓"), `${stale ? "restored" : "proven"} from ${vault}: ${text}`, layout);
-  });
 }

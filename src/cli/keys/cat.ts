@@ -1,18 +1,21 @@
 /** `quorate backup cat KEY`. */
+import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { stateOf } from "../../data/keys/differences.js";
 import { bytesField, parseKey } from "../../data/keys/key-text.js";
 import { keyJson } from "../../render/key-lines.js";
 import { exit, type Session } from "../session.js";
 import { written } from "./output.js";
-import { momentOf, withKeys, type SourceOptions } from "./source.js";
+import { sourceOf, withKeys, type SourceOptions } from "./source.js";
 
 export async function run(session: Session, [key = ""]: readonly string[], options: SourceOptions): Promise<number> {
   if (key === "") throw new QuorateError("E_USAGE", "`backup cat` needs a key");
-  return withKeys(session, options, momentOf(options), async (keys) => {
+  return withKeys(session, { ...options, prefix: key }, sourceOf(options), async (keys) => {
     const kv = await keys.get(parseKey(key));
     if (kv === undefined)
-      throw new QuorateError("E_NO_KEY", `${keys.source} has no key ${key} at revision ${keys.revision}`);
+      throw new QuorateError("E_NO_KEY", `${keys.source} has no key ${key} at revision ${keys.revision}`, {
+        next: options.snapshot && `list its keys with \`quorate backup ls --snapshot ${adviceWord(options.snapshot)}\``,
+      });
     if (session.json) session.answer({ ...keyJson(kv.key, stateOf(kv)), ...bytesField("value", kv.value) });
     // A terminal must not get control characters; a file or a pipe gets the exact bytes.
     else if ("isTTY" in session.terminal.out) session.print(Buffer.from(kv.value).toString());

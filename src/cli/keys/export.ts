@@ -7,11 +7,12 @@ import { parseKey } from "../../data/keys/key-text.js";
 import { jsonText } from "../../render/printable.js";
 import { exit, type Session } from "../session.js";
 import { printEach } from "./output.js";
-import { living, momentOf, withKeys, type SourceOptions } from "./source.js";
+import { living, sourceOf, withKeys, type SourceOptions } from "./source.js";
 
 export function run(session: Session, options: SourceOptions & { readonly out?: string }): Promise<number> {
   const { out, prefix = "", from = options.vault === undefined ? living : "latest" } = options;
-  return withKeys(session, options, momentOf({ ...options, from }), async (keys) => {
+  const source = sourceOf(options.snapshot === undefined ? { ...options, from } : options);
+  return withKeys(session, { ...options, checkHash: true }, source, async (keys) => {
     const lines = exportKeys(keys, parseKey(prefix));
     async function* text(): AsyncGenerator<string> {
       for await (const line of lines) yield `${jsonText(line)}\n`;

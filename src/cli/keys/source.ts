@@ -1,39 +1,58 @@
 /** Opens the keys that the operator has named. */
 import type { Moment } from "../../data/archive/moment.js";
 import type { KeySet } from "../../data/keys/key-set.js";
-import { readKeys, type ReadKeysOptions } from "../../library/keys/read-keys.js";
-import { reachedLines } from "../../render/archive-text.js";
+import { parseKey } from "../../data/keys/key-text.js";
+import { readKeysOfFile } from "../../library/files/read-file.js";
+import type { ReadKeysOptions } from "../../library/keys/read-keys.js";
+import type { ConnectionFlags } from "../connection/flags.js";
 import type { MomentOptions } from "../moment-options.js";
 import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import { printSnapshotNotes, type HashOptions, type SnapshotOptions } from "./snapshot-options.js";
 
-export interface SourceOptions extends VaultOptions, MomentOptions {
-  readonly from?: string;
+export interface ReadingOptions extends VaultOptions, ConnectionFlags, HashOptions {
   readonly prefix?: string;
 }
+
+export interface SourceOptions extends ReadingOptions, MomentOptions, SnapshotOptions {
+  readonly from?: string;
+}
+
+/** A moment of a backup, of the running cluster, or of a file. */
+export type KeySource = Moment & Pick<SnapshotOptions, "snapshot">;
 
 /** The name that stands for the running cluster. */
 export const living = "living";
 
-export const momentOf = ({ from, revision, time }: SourceOptions): Moment => ({ name: from, revision, time });
+export const sourceOf = ({ from, revision, time, snapshot }: SourceOptions): KeySource => ({
+  name: from,
+  revision,
+  time,
+  snapshot,
+});
 
-export const choiceOf = ({ name, revision, time }: Moment): ReadKeysOptions =>
-  name === living ? { living: true, revision, time } : { backup: name, revision, time };
+export const choiceOf = ({ name, ...rest }: KeySource): ReadKeysOptions =>
+  name === living ? { ...rest, living: true } : { ...rest, backup: name };
 
 /** Reports on standard error what was opened. */
-export function withKeys<T>(
+export async function withKeys<T>(
   session: Session,
-  options: VaultOptions,
-  moment: Moment,
+  options: ReadingOptions,
+  source: KeySource,
   work: (keys: KeySet) => Promise<T>,
 ): Promise<T> {
   const reading: ReadKeysOptions = {
-    ...choiceOf(moment),
-    onEvent: (event) => event.type === "moment-reached" && session.note(...reachedLines(event.reached)),
+    ...choiceOf(source),
+    prefix: parseKey(options.prefix ?? ""),
+    skipHashCheck: options.skipHashCheck,
+    quick: options.checkHash !== true,
+    onEvent: (event) => printSnapshotNotes(session, event),
   };
-  return readKeys(contextOf(session, options), reading, (keys) => {
-    if (reading.living === true) session.note(`Revision ${keys.revision} of ${keys.source}`);
+  const announced = (keys: KeySet): Promise<T> => {
+    session.note(`Revision ${keys.revision} of ${keys.source}`);
     return work(keys);
-  });
+  };
+  if (source.snapshot !== undefined) return readKeysOfFile(session.terminal.cwd, source.snapshot, reading, announced);
+  const { withClusterKeys } = await import("./cluster-source.js");
+  return withClusterKeys(session, options, reading, reading.living === true ? announced : work);
 }

@@ -1,19 +1,28 @@
 /** The subcommands of `quorate backup` that read a backup. */
 import type { Command } from "commander";
+import { declareConnection } from "../connection/flags.js";
 import { declareMoment } from "../moment-options.js";
 import { declareVault } from "../vault-options.js";
-import { examples, loading, notes, type Subcommand } from "../verb.js";
+import { collect, examples, loading, notes, type Subcommand } from "../verb.js";
+import { declareHashCheck, declareSnapshot } from "./snapshot-options.js";
 
 function declareSource(command: Command): void {
   command.option("--from <backup>", "a name, a number, proven, living, or latest (default)");
+  declareSnapshot(command, { onlyLooks: true });
   declareVault(declareMoment(command));
+  declareConnection(command);
 }
 
 export const verify: Subcommand = {
   summary: "prove a backup in a throw-away etcd",
   declare(command) {
-    declareVault(command.argument("[backup]", "a name, a number, proven, or latest (default)"));
-    examples(command, [["quorate backup verify 12", "prove backup number 12 again"]]);
+    declareSnapshot(command.argument("[backup]", "a name, a number, proven, or latest (default)"));
+    declareVault(command);
+    declareConnection(command);
+    examples(command, [
+      ["quorate backup verify 12", "prove backup number 12 again"],
+      ["quorate backup verify --snapshot a.db", "prove a file"],
+    ]);
   },
   run: loading(() => import("../backup/verify.js")),
 };
@@ -25,6 +34,7 @@ export const ls: Subcommand = {
     examples(command, [
       ["quorate backup ls /registry", "keys of the latest backup"],
       ["quorate backup ls --revision 500", "from the archive"],
+      ["quorate backup ls --snapshot a.db", "from a file"],
     ]);
   },
   run: loading(() => import("./ls.js")),
@@ -34,7 +44,10 @@ export const cat: Subcommand = {
   summary: "print the value of one key in a backup",
   declare(command) {
     declareSource(command.argument("<key>", "as `backup ls` prints it"));
-    examples(command, [["quorate backup cat /a --from 12", "from backup number 12"]]);
+    examples(command, [
+      ["quorate backup cat /a --from 12", "from backup number 12"],
+      ["quorate backup cat /a --snapshot a.db", "from a file"],
+    ]);
   },
   run: loading(() => import("./cat.js")),
 };
@@ -43,13 +56,17 @@ export const diff: Subcommand = {
   summary: "compare two backups, or one with the cluster",
   declare(command) {
     command
-      .argument("[from]", "BACKUP, @REVISION or @TIME; default: latest")
+      .argument("[from]", "BACKUP, FILE, @REVISION or @TIME; default: latest")
       .argument("[to]", "the same, or living (default)")
       .option("--prefix <prefix>", "only the keys that begin with this");
+    command.option("--snapshot <file>", "a file or data folder as the first side; repeatable", collect);
+    declareHashCheck(command, { onlyLooks: true });
     declareVault(command);
+    declareConnection(command);
     examples(command, [
       ["quorate backup diff 12 living", "what has changed since backup 12"],
       ["quorate backup diff @500 @600", "between two revisions, or times"],
+      ["quorate backup diff a.db b.db", "between two files"],
     ]);
     notes(command, "Exit codes: 0 no key differs, 2 keys differ.");
   },

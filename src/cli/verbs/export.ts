@@ -1,7 +1,9 @@
 /** `quorate export WHAT`: settings for other programs, as text to source or as files. */
 import type { Command } from "commander";
+import { declareConnection } from "../connection/flags.js";
 import { exportEtcdctl, exportTutorial } from "../export-environment.js";
 import { declareMonitoring, exportMonitoring } from "../export-monitoring.js";
+import { declareSnapshot } from "../keys/snapshot-options.js";
 import { declareMoment } from "../moment-options.js";
 import { declareSecrets } from "../secrets.js";
 import { declareVault } from "../vault-options.js";
@@ -53,8 +55,13 @@ const keys: Subcommand = {
       .option("--out <path>", "a new file; default: standard output")
       .option("--prefix <prefix>", "only the keys that begin with this")
       .option("--from <backup>", "read this backup, not the running cluster");
+    declareSnapshot(command);
     declareVault(declareMoment(command));
-    examples(command, [["quorate export keys --out keys.jsonl", "for `quorate import keys`"]]);
+    declareConnection(command);
+    examples(command, [
+      ["quorate export keys --out keys.jsonl", "for `quorate import keys`"],
+      ["quorate export keys --snapshot a.db", "from a file"],
+    ]);
   },
   run: async (session, _, options) => (await import("../keys/export.js")).run(session, options),
 };

@@ -1,7 +1,9 @@
 /** `quorate restore`: replace the whole cluster by one with the data of a backup. */
 import { Option } from "commander";
-import { restoreCluster, type RestoreOptions } from "../restore-cluster.js";
+import { declareConnection } from "../connection/flags.js";
+import { restoreCluster } from "../restore-cluster.js";
 import { choosesKeys, declareIntoLiving, intoLiving, type IntoLivingOptions } from "../restore-into-living.js";
+import { choosesFolder, declareToFolder, toFolder, type ToFolderOptions } from "../restore-to-folder.js";
 import { undoRestore } from "../restore-undo.js";
 import { declareMoment } from "../moment-options.js";
 import { declareSecrets } from "../secrets.js";
@@ -18,7 +20,7 @@ export const verb: Verb = {
     command
       .argument("[backup]", "its name or number, or `latest`; by default the latest proven one")
       .option("--from <vault>", "read this vault; without a cluster file, write that of the backup")
-      .addOption(snapshot.conflicts(["from", "revision", "time"]))
+      .addOption(snapshot.conflicts(["from", "time"]))
       .option("--skip-hash-check", "with --snapshot: accept a database without etcd's digest")
       .option("--dry-run", "check the backup, and print the plan with its expected time")
       .option("--drop-v2", "leave out the backup's keys of the v2 API")
@@ -41,9 +43,11 @@ export const verb: Verb = {
       );
     declareMoment(command);
     declareIntoLiving(command);
+    declareToFolder(command);
     declareChange(command);
     declareVault(command, { vault: false });
     declareSecrets(command, { ca: "make" });
+    declareConnection(command);
     examples(command, [
       ["quorate restore --dry-run", "the plan, and how long it takes"],
       ["quorate restore", "the latest proven backup; or continue"],
@@ -51,11 +55,14 @@ export const verb: Verb = {
       ["quorate restore --snapshot a.db", "a file of `etcdctl snapshot save`"],
       ["quorate restore --undo", "back to the old data, if the new cluster fails"],
       ["quorate restore --from /mnt/vault", "on a new machine, with --signing-key"],
+      ["quorate restore --snapshot a.db --into-living --prefix /app/", "only these keys; nothing restarts"],
+      ["quorate restore --to-folder new --initial-cluster a=https://a:2380", "to start etcd yourself"],
     ]);
   },
 
-  async run(session, [name], flags: RestoreOptions & IntoLivingOptions) {
+  async run(session, [name], flags: ToFolderOptions & IntoLivingOptions) {
     const options = { ...flags, vault: flags.from === undefined ? undefined : [flags.from] };
+    if (choosesFolder(options)) return toFolder(session, name, options);
     if (options.undo === true) return undoRestore(session, name, options);
     if (choosesKeys(options)) return intoLiving(session, name, options);
     return restoreCluster(session, name, options);

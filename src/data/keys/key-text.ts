@@ -18,7 +18,7 @@ export const parseKey = (text: string): Uint8Array =>
   );
 
 /** The field NAME for UTF-8, and NAMEBase64 for other bytes. */
-export const bytesField = (name: "key" | "value", bytes: Uint8Array): Record<string, string> =>
+export const bytesField = (name: "key" | "value" | "prefix", bytes: Uint8Array): Record<string, string> =>
   isUtf8(bytes)
     ? { [name]: Buffer.from(bytes).toString() }
     : { [`${name}Base64`]: Buffer.from(bytes).toString("base64") };

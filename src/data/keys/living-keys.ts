@@ -1,24 +1,26 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { prefixRange } from "../../adapters/etcd/keys/bytes.js";
+import { prefixRange, type Bytes } from "../../adapters/etcd/keys/bytes.js";
 import { isTooLarge } from "../../adapters/etcd/keys/error-names.js";
 import { endedLeaseTtl, type KeySet } from "./key-set.js";
 
 /** Pages grow towards this size, because etcd counts all remaining keys for each page. */
 const pageBytes = 8 << 20;
-const [firstPageKeys, mostPageKeys] = [32, 10_000];
+const firstPageKeys = 32;
+const mostPageKeys = 10_000;
 
 /**
  * The keys of a running cluster, read in pages that all have the same revision.
  * @param at the newest revision by default
+ * @param readable a prefix that the user may read
  * @throws QuorateError E_KEYS_READ, also from the methods
  */
-export async function livingKeys(member: Member, source: string, at?: bigint): Promise<KeySet> {
+export async function livingKeys(member: Member, source: string, at?: bigint, readable: Bytes = ""): Promise<KeySet> {
   const { kv, lease } = await member.keys();
   const failed = (error: unknown): never => {
     throw new QuorateError("E_KEYS_READ", `${source}: ${asEtcdError(error).message}`);
   };
-  const { header } = await kv.range("\0", { revision: at ?? 0n }).catch(failed);
+  const { header } = await kv.range(prefixRange(readable).key, { revision: at ?? 0n, keysOnly: true }).catch(failed);
   const revision = at ?? header?.revision ?? 0n;
   return {
     source,

@@ -1,6 +1,7 @@
 import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { livingKeys } from "../../data/keys/living-keys.js";
 import type { World } from "../../world/world.js";
@@ -21,4 +22,6 @@ export const clusterKeys = async (
   connection: Connection,
   world: Pick<World, "cluster">,
   revision?: bigint,
-): Promise<KeySet> => livingKeys(await currentMember(connection, world), `cluster ${connection.name}`, revision);
+  readable?: Bytes,
+): Promise<KeySet> =>
+  livingKeys(await currentMember(connection, world), `cluster ${connection.name}`, revision, readable);

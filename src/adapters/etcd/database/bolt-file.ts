@@ -1,19 +1,30 @@
 /** Reads a snapshot, or a copy of `member/snap/db`. Reads are synchronous, since there is one for each page. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { DamagedDatabase, headBytes, metaIn } from "./bolt-meta.js";
-import { bucketsIn, corrupt, entriesOf, type Entry, type Slice } from "./bolt-tree.js";
-import { u32, u64 } from "./pages.js";
+import { DamagedDatabase, headBytes, metaIn, type BoltMeta } from "./bolt-meta.js";
+import { bucketsIn, corrupt, entriesOf, leavesBelow, rootOf, type Entry, type Leaf, type Slice } from "./bolt-tree.js";
+import { PageClaims } from "./page-claims.js";
+import { elementBytes, headerBytes, pageKind, u16, u32, u64 } from "./pages.js";
+import { readingAhead } from "./read-ahead.js";
+
+/** A longer node is read only if its entries need that much, since one changed bit can make it gigabytes long. */
+const trustedNodeBytes = 4 * 2 ** 20;
 
 /** Every method throws DamagedDatabase. */
 export interface BoltFile {
   /** Bytes that are cut from the end of the file; 0 unless it was opened with `mayBeCut`. */
   readonly missingBytes: number;
+  readonly littleEndian: boolean;
   buckets(): string[];
   /** In the order of the keys; none when there is no such bucket. */
   entries(bucket: string, backwards?: boolean): Generator<Entry, void>;
+  /** The leaves of a bucket in order, for a fast scan. Each is overwritten when the next is read. */
+  leaves(bucket: string): Generator<Leaf, void>;
   read(position: number, length: number): Buffer;
-  /** Reads every page in use. bbolt has no checksums for data, so only a hash can show a changed bit in a value. */
-  check(): void;
+  /**
+   * Reads every page in use. bbolt has no checksums for data, so only a hash can show a changed bit in a value.
+   * @param except a bucket that the caller checks in another way
+   */
+  check(except?: string): void;
   close(): void;
 }
 
@@ -58,28 +69,40 @@ function boltFile(descriptor: number, { mayBeCut = false }: BoltOptions): BoltFi
   const cut = (): DamagedDatabase =>
     new DamagedDatabase("truncated", `the database file has ${size} of ${pages * pageBytes} bytes`);
   if (missingBytes > 0 && !mayBeCut) throw cut();
-  const page = (number: number): Slice => {
+  const pageBy = (readBytes: BoltFile["read"], number: number): Slice => {
     const position = number * pageBytes;
     if (number < 2 || number >= pages) throw corrupt(position, "a page is outside of the data");
     if (position + pageBytes > size) throw cut();
-    const first = read(position, pageBytes);
+    const first = readBytes(position, pageBytes);
+    if (first.length < pageBytes) throw cut();
     const length = 1 + u32(meta, first, 12);
     if (Number(u64(meta, first, 0)) !== number || number + length > pages)
       throw corrupt(position, "a page has a wrong header");
     if (position + length * pageBytes > size) throw cut();
-    return { value: length === 1 ? first : read(position, length * pageBytes), position };
+    if (length === 1) return { value: first, position };
+    if (length * pageBytes > trustedNodeBytes && !fillsNode(meta, first, position, read))
+      throw corrupt(position, "a page is longer than its entries");
+    return { value: readBytes(position, length * pageBytes), position };
   };
-  const source = { ...meta, page };
+  const source = { ...meta, page: (number: number): Slice => pageBy(read, number) };
   const buckets = (): string[] => bucketsIn(source).map(({ key }) => key.toString("latin1"));
   return {
     missingBytes,
+    littleEndian: meta.littleEndian,
     buckets,
     read,
     entries: (bucket, backwards) => entriesOf(source, bucket, backwards),
-    check() {
-      for (const bucket of buckets()) {
+    *leaves(bucket) {
+      const root = rootOf(source, bucket);
+      if (root === undefined) return;
+      const readAhead = readingAhead(descriptor);
+      yield* leavesBelow({ ...meta, page: (number) => pageBy(readAhead, number) }, root);
+    },
+    check(except) {
+      const claims = new PageClaims();
+      for (const bucket of buckets().filter((name) => name !== except)) {
         let before: Buffer | undefined;
-        for (const { key, position, isBucket } of entriesOf(source, bucket)) {
+        for (const { key, position, isBucket } of entriesOf(source, bucket, false, claims)) {
           if (isBucket)
             throw new DamagedDatabase(
               "unknown-format",
@@ -92,4 +115,17 @@ function boltFile(descriptor: number, { mayBeCut = false }: BoltOptions): BoltFi
     },
     close: () => closeSync(descriptor),
   };
+}
+
+/** Whether the last entry of a node ends in one of its last two pages, as bbolt allocates them. */
+function fillsNode(meta: BoltMeta, first: Buffer, position: number, read: BoltFile["read"]): boolean {
+  const bytes = (1 + u32(meta, first, 12)) * meta.pageBytes;
+  const count = u16(meta, first, 10);
+  if (count === 0 || bytes >= 2 ** 31) return false;
+  const at = headerBytes + (count - 1) * elementBytes;
+  const element = read(position + at, elementBytes);
+  if (element.length < elementBytes) return false;
+  const sizesAt = u16(meta, first, 8) === pageKind.leaf ? [4, 8, 12] : [0, 4];
+  const end = sizesAt.reduce((sum, offset) => sum + u32(meta, element, offset), at);
+  return end <= bytes && end > bytes - 2 * meta.pageBytes;
 }

@@ -1,17 +1,20 @@
 /** The bucket `lease`. Its values have the ID in field 1 and the granted TTL in field 2 (server/lease/leasepb). */
 import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
 import type { BoltFile } from "./bolt-file.js";
-import type { Entry } from "./bolt-tree.js";
+import { decoded, type Entry } from "./bolt-tree.js";
 
-/** The granted TTL in seconds by lease ID. @throws RangeError for a damaged file */
+/** The granted TTL in seconds by lease ID. @throws DamagedDatabase */
 export function leasesIn(file: Pick<BoltFile, "entries">): Map<bigint, bigint> {
   const leases = new Map<bigint, bigint>();
-  for (const { key, value } of file.entries("lease"))
-    for (const reader = new BinaryReader(value); reader.pos < reader.len;) {
-      // Every field is an integer.
-      const [[field], number] = [reader.tag(), BigInt(reader.int64())];
-      if (field === 2) leases.set(key.readBigInt64BE(), number);
-    }
+  for (const entry of file.entries("lease"))
+    decoded(entry, "a lease", (value) => {
+      for (const reader = new BinaryReader(value); reader.pos < reader.len;) {
+        // Every field is an integer.
+        const [field] = reader.tag();
+        const number = BigInt(reader.int64());
+        if (field === 2) leases.set(entry.key.readBigInt64BE(), number);
+      }
+    });
   return leases;
 }
 

@@ -1,7 +1,7 @@
 /** What etcd keeps in the buckets `key` and `meta` (server/storage/mvcc, server/storage/schema). */
 import { KeyValue } from "../proto/kv.js";
 import type { BoltFile } from "./bolt-file.js";
-import { corrupt, type Entry } from "./bolt-tree.js";
+import { corrupt, decoded, type Entry } from "./bolt-tree.js";
 
 export interface StoreState {
   readonly revision: bigint;
@@ -59,14 +59,9 @@ const larger = (one: bigint, other: bigint): bigint => (one > other ? one : othe
 /** All changes that are not compacted, the oldest first. @throws DamagedDatabase */
 export function* changesIn(file: BoltFile, backwards = false): Generator<StoredChange, void> {
   for (const entry of file.entries("key", backwards)) {
-    const { key, value, position } = entry;
+    const { key, position } = entry;
     if (key.length < revisionBytes) throw corrupt(position, "a revision is too short");
-    let kv: KeyValue;
-    try {
-      kv = KeyValue.decode(value);
-    } catch {
-      throw corrupt(position, "a key cannot be decoded");
-    }
+    const kv = decoded(entry, "a key", (value) => KeyValue.decode(value));
     yield { revision: key.readBigInt64BE(), deleted: key.length > revisionBytes, kv, entry };
   }
 }

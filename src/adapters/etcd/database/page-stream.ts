@@ -40,7 +40,10 @@ export class PageStream {
     const number = Math.floor((position + length - 1) / this.pageBytes);
     const wanted = { end: position + length - number * this.pageBytes, length, use };
     if (number === this.#number) this.#deliver(wanted);
-    else if (number > this.#number) this.#wanted.set(number, [...(this.#wanted.get(number) ?? []), wanted]);
+    if (number <= this.#number) return;
+    const waiting = this.#wanted.get(number) ?? [];
+    waiting.push(wanted);
+    this.#wanted.set(number, waiting);
   }
 
   #turnTo(page: Buffer): void {

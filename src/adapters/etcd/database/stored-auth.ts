@@ -3,6 +3,7 @@ import type { Grant } from "../../../cluster-file/grant.js";
 import { grantOf } from "../member-auth.js";
 import { Role, User } from "../proto/auth.js";
 import type { BoltFile } from "./bolt-file.js";
+import { decoded } from "./bolt-tree.js";
 
 export interface StoredAuth {
   readonly enabled: boolean;
@@ -14,13 +15,13 @@ export interface StoredAuth {
 export function authIn(file: Pick<BoltFile, "entries">): StoredAuth {
   return {
     enabled: [...file.entries("auth")].some(({ key, value }) => key.toString() === "authEnabled" && value[0] === 1),
-    users: Array.from(file.entries("authUsers"), ({ key, value }) => ({
-      name: key.toString(),
-      roles: User.decode(value).roles.toSorted(),
+    users: Array.from(file.entries("authUsers"), (entry) => ({
+      name: entry.key.toString(),
+      roles: decoded(entry, "a user", (value) => User.decode(value).roles.toSorted()),
     })),
-    roles: Array.from(file.entries("authRoles"), ({ key, value }) => ({
-      name: key.toString(),
-      grants: Role.decode(value).keyPermission.map((permission) => grantOf(permission)),
+    roles: Array.from(file.entries("authRoles"), (entry) => ({
+      name: entry.key.toString(),
+      grants: decoded(entry, "a role", (value) => Role.decode(value).keyPermission.map((one) => grantOf(one))),
     })),
   };
 }

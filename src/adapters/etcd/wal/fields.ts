@@ -36,6 +36,7 @@ export function numbersIn(message: Uint8Array, wanted: number): bigint[] {
   while (reader.pos < reader.len) {
     const [field, type] = reader.tag();
     const end = type === WireType.LengthDelimited ? reader.uint32() + reader.pos : reader.pos + 1;
+    if (end > reader.len) throw new RangeError("a list of numbers is longer than its message");
     while (reader.pos < end) {
       const number = BigInt(reader.uint64());
       if (field === wanted) numbers.push(number);

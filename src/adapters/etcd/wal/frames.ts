@@ -18,23 +18,49 @@ export function frameSizes(bytes: Buffer, at: number): { length: number; size: n
   return { length, size: 8 + length + (top >= 0x80 ? top & 7 : 0) };
 }
 
-/** Ends at the zeros with which etcd preallocates a segment. */
+/** etcd's members do not accept a longer message from each other (rafthttp, readBytesLimit). */
+const longestRecord = 512 * 2 ** 20;
+
+/** Ends at the zeros with which etcd preallocates a segment, and at a length that no record can have. */
 export async function* framesIn(segment: AsyncIterable<Uint8Array>): AsyncGenerator<Frame> {
-  let rest = Buffer.alloc(0);
+  let pieces: Uint8Array[] = [];
+  let held = 0;
+  let needed = 8;
   let start = 0;
   for await (const bytes of segment) {
-    rest = Buffer.concat([rest, bytes]);
+    pieces.push(bytes);
+    held += bytes.length;
+    // Joining the pieces for each chunk would take quadratic time after a damaged length.
+    if (held < needed) continue;
+    let rest = Buffer.concat(pieces);
+    needed = 8;
     while (rest.length >= 8) {
       const { length, size } = frameSizes(rest, 0);
       if (length === 0) return;
-      if (size > rest.length) break;
+      if (length > longestRecord) {
+        yield cutFrame(rest, start);
+        return;
+      }
+      if (size > rest.length) {
+        needed = size;
+        break;
+      }
       yield { record: rest.subarray(8, 8 + length), start, end: start + size, whole: true };
       rest = rest.subarray(size);
       start += size;
     }
+    pieces = [rest];
+    held = rest.length;
   }
-  if (rest.length > 0) yield { record: rest.subarray(8), start, end: start + rest.length, whole: false };
+  if (held > 0) yield cutFrame(Buffer.concat(pieces), start);
 }
+
+const cutFrame = (bytes: Buffer, start: number): Frame => ({
+  record: bytes.subarray(8),
+  start,
+  end: start + bytes.length,
+  whole: false,
+});
 
 const sectorBytes = 512;
 

@@ -36,13 +36,17 @@ export function parseSnapshot(file: Uint8Array): RaftSnapshot | undefined {
   const metadata = fieldsOf(bytesAt(snapshot, 2));
   if (metadata === undefined) return undefined;
   const idsAt = (field: number): string[] => numbersIn(bytesAt(metadata, 1), field).map((id) => id.toString(16));
-  return {
-    index: numberAt(metadata, 2),
-    term: numberAt(metadata, 3),
-    voters: idsAt(1),
-    learners: idsAt(2),
-    v2Store: bytesAt(snapshot, 1),
-  };
+  try {
+    return {
+      index: numberAt(metadata, 2),
+      term: numberAt(metadata, 3),
+      voters: idsAt(1),
+      learners: idsAt(2),
+      v2Store: bytesAt(snapshot, 1),
+    };
+  } catch {
+    return undefined;
+  }
 }
 
 /** raftpb.ConfState. */

@@ -103,8 +103,10 @@ function addEntry(log: RaftLog, entry: LogEntry, onEntry: ((entry: LogEntry) => 
 }
 
 function setState(log: RaftLog, fields: Fields | undefined): void {
-  [log.term, log.commit] = [numberAt(fields, 1), numberAt(fields, 3)];
-  log.tail = log.tail.filter(({ index }) => index > log.commit);
+  log.term = numberAt(fields, 1);
+  log.commit = numberAt(fields, 3);
+  const firstOpen = log.tail.findIndex(({ index }) => index > log.commit);
+  if (firstOpen !== 0) log.tail = firstOpen === -1 ? [] : log.tail.slice(firstOpen);
 }
 
 function snapshotOf(log: RaftLog, fields: Fields | undefined): SnapshotRecord {

@@ -38,7 +38,12 @@ export function requestIn({ index, isChange, data }: LogEntry): LoggedRequest {
   const other = numbers.some((one) => one >= 1_000 && one < 1_300) ? "request about users or roles" : "internal entry";
   const [what, number] = Object.entries(field).find(([, one]) => numbers.includes(one)) ?? [other, 0];
   const body = bytesAt(fields, number);
-  const keys = keysOf([PutRequest, DeleteRangeRequest, TxnRequest][number - field.put]?.decode(body));
+  let keys: string[];
+  try {
+    keys = keysOf([PutRequest, DeleteRangeRequest, TxnRequest][number - field.put]?.decode(body));
+  } catch {
+    return { index, what: `${what} that cannot be decoded`, keys: [], writes: true };
+  }
   return { index, what, keys: [...new Set(keys)], writes: keys.length > 0 || number === field["lease revocation"] };
 }
 

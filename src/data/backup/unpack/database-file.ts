@@ -4,7 +4,9 @@ import { createReadStream } from "node:fs";
 import { appendFile, stat, truncate } from "node:fs/promises";
 import { withBoltFile, type BoltFile } from "../../../adapters/etcd/database/bolt-file.js";
 import { DamagedDatabase, metaIn, type BoltMeta } from "../../../adapters/etcd/database/bolt-meta.js";
-import { changesIn, storeState } from "../../../adapters/etcd/database/mvcc.js";
+import { leasesIn } from "../../../adapters/etcd/database/leases.js";
+import { storeState } from "../../../adapters/etcd/database/mvcc.js";
+import { scanChanges } from "../../../adapters/etcd/database/scan-changes.js";
 import { digestBytes } from "../../../base/files/snapshot-digest.js";
 import { writeStream } from "../../../base/files/write-stream.js";
 import { withinRoom } from "./extract.js";
@@ -29,7 +31,7 @@ export async function checkDatabase(file: FoundFile): Promise<CheckedDatabase | 
   let meta: BoltMeta | undefined;
   try {
     meta = metaIn(await readHead(file.path));
-    const { index, unchecked } = readWhole(file.path);
+    const { index, unchecked } = await readWhole(file.path);
     const rest = (await stat(file.path)).size % sectorBytes;
     if (rest !== 0 && rest !== digestBytes)
       return new DamagedDatabase("truncated", "the file ends neither with a page nor with a digest");
@@ -41,20 +43,28 @@ export async function checkDatabase(file: FoundFile): Promise<CheckedDatabase | 
   }
 }
 
-function readWhole(path: string): Pick<CheckedDatabase, "index" | "unchecked"> {
+async function readWhole(path: string): Promise<Pick<CheckedDatabase, "index" | "unchecked">> {
+  const { authIn } = await import("../../../adapters/etcd/database/stored-auth.js");
   return withBoltFile(path, (bolt) => {
-    if (!["key", "meta"].every((bucket) => bolt.buckets().includes(bucket)))
-      throw new DamagedDatabase("not-a-database", "it is a bbolt file of another program, without etcd's buckets");
+    demandEtcdBuckets(bolt);
     const unchecked = checkPages(bolt);
-    for (const _ of changesIn(bolt));
+    scanChanges(bolt, () => undefined);
+    leasesIn(bolt);
+    authIn(bolt);
     return { index: storeState(bolt).consistentIndex, unchecked };
   });
+}
+
+/** @throws DamagedDatabase */
+export function demandEtcdBuckets(bolt: BoltFile): void {
+  if (["key", "meta"].every((bucket) => bolt.buckets().includes(bucket))) return;
+  throw new DamagedDatabase("not-a-database", "it is a bbolt file of another program, without etcd's buckets");
 }
 
 /** What a newer etcd may have written is no damage. @returns what that is */
 function checkPages(bolt: BoltFile): string | undefined {
   try {
-    bolt.check();
+    bolt.check("key");
     return undefined;
   } catch (error) {
     if (error instanceof DamagedDatabase && error.damage === "unknown-format") return error.message;
@@ -89,7 +99,7 @@ export async function makeSnapshot({ file, meta }: CheckedDatabase, folder: stri
 }
 
 /** A running etcd reuses pages, so a copy could mix several states. @throws Unusable */
-async function demandUnchanged({ path }: FoundFile, { transaction }: BoltMeta): Promise<void> {
+export async function demandUnchanged({ path }: FoundFile, { transaction }: BoltMeta): Promise<void> {
   if (metaIn(await readHead(path)).transaction === transaction) return;
   throw new Unusable("has changed while it was read", "stop the etcd that uses it, and run the same command again");
 }

@@ -1,6 +1,6 @@
 /** The files of a folder or an archive that may hold etcd's data. */
 import { open } from "node:fs/promises";
-import { QuorateError } from "../../../base/errors/errors.js";
+import { QuorateError, type ErrorCode } from "../../../base/errors/errors.js";
 import { formBytes, type Form } from "./form.js";
 
 export interface FoundFile {
@@ -31,8 +31,8 @@ export class Unusable extends Error {
     this.next = next;
   }
 
-  about(input: string): QuorateError {
-    return new QuorateError("E_RESTORE_SOURCE", `${input} ${this.message}`, { where: input, next: this.next });
+  about(input: string, code: ErrorCode): QuorateError {
+    return new QuorateError(code, `${input} ${this.message}`, { where: input, next: this.next });
   }
 }
 

@@ -2,8 +2,7 @@
 import { createReadStream } from "node:fs";
 import { posix } from "node:path";
 import type { RaftLog } from "../../../adapters/etcd/wal/raft-log.js";
-import { readLog, segmentsAmong } from "../../../adapters/etcd/wal/read-log.js";
-import { requestIn, type LoggedRequest } from "../../../adapters/etcd/wal/requests.js";
+import type { LoggedRequest } from "../../../adapters/etcd/wal/requests.js";
 import { listed, type FoundFile } from "./found-file.js";
 
 export interface ReadLog {
@@ -15,6 +14,9 @@ export interface ReadLog {
 /** @returns undefined without segments */
 export async function readLogAfter(segments: readonly FoundFile[], index: bigint): Promise<ReadLog | undefined> {
   if (segments.length === 0) return undefined;
+  // Loaded here, since the messages of etcd's API take longer to load than a small snapshot takes to read.
+  const { readLog, segmentsAmong } = await import("../../../adapters/etcd/wal/read-log.js");
+  const { requestIn } = await import("../../../adapters/etcd/wal/requests.js");
   const paths = new Map(segments.map(({ name, path }) => [posix.basename(name), path]));
   const requests: LoggedRequest[] = [];
   const log = await readLog(
@@ -34,6 +36,9 @@ export async function readLogAfter(segments: readonly FoundFile[], index: bigint
 const changesWithoutKeys = ["lease grant", "request about users or roles"];
 
 const useTheLog = "`quorate recover` also uses the log, if this folder is put back as its member's data";
+
+/** For an operator who may have no cluster file. */
+export const withoutHostAdvice = (notes: readonly string[]): string[] => notes.filter((note) => note !== useTheLog);
 
 /** Sentences for the operator. @param index the last entry that the database contains */
 export function describeLog(read: ReadLog | undefined, index: bigint): string[] {

@@ -1,0 +1,62 @@
+/** `quorate du`: where the bytes of a database are. */
+import { parseKey } from "../../data/keys/key-text.js";
+import type { DuOptions } from "../../library/files/du.js";
+import { duOfFile } from "../../library/files/read-file.js";
+import { usageJson, usageLines } from "../../render/usage-text.js";
+import { declareConnection } from "../connection/flags.js";
+import { declareSnapshot, printSnapshotNotes } from "../keys/snapshot-options.js";
+import { living, type SourceOptions } from "../keys/source.js";
+import { exit } from "../session.js";
+import { declareVault } from "../vault-options.js";
+import { examples, notes, numberOf, type Verb } from "../verb.js";
+
+interface DuFlags extends SourceOptions {
+  readonly depth?: number;
+  readonly top?: number;
+}
+
+const wholeNumber = (least: number, most: number): ((text: string) => number) =>
+  numberOf(`a whole number from ${least} to ${most}`, (n) => Number.isInteger(n) && n >= least && n <= most);
+
+export const verb: Verb = {
+  declare(command) {
+    command
+      .argument("[prefix]", "only the keys that begin with this")
+      .option("--depth <number>", "group by this many parts between slashes; default: 2", wholeNumber(0, 100))
+      .option("--top <number>", "rows of each list; default: 10", wholeNumber(1, 10_000))
+      .option("--from <backup>", "read this backup, not the running cluster");
+    declareSnapshot(command, { onlyLooks: true });
+    declareVault(command);
+    declareConnection(command);
+    examples(command, [
+      ["quorate du --snapshot a.db", "what fills a file, with its history"],
+      ["quorate du --endpoints 10.0.0.1:2379", "the keys of a running cluster"],
+      ["quorate du /registry/pods/ --from latest", "one prefix of a backup"],
+    ]);
+    notes(
+      command,
+      "SIZE, KEYS: the keys that exist, with their values. WRITES: their versions.",
+      "STORED, REVISIONS: all changes that are not compacted; not of a running cluster.",
+    );
+  },
+
+  async run(session, [prefix = ""], options: DuFlags) {
+    const { from = options.vault === undefined ? living : "latest", snapshot, skipHashCheck, depth, top } = options;
+    const choice: DuOptions = {
+      onEvent: (event) => printSnapshotNotes(session, event),
+      backup: from === living ? undefined : from,
+      skipHashCheck,
+      quick: options.checkHash !== true,
+      prefix: parseKey(prefix),
+      depth,
+      top,
+    };
+    const usage =
+      snapshot === undefined
+        ? await (await import("../keys/cluster-source.js")).duOfCluster(session, options, choice)
+        : await duOfFile(session.terminal.cwd, snapshot, choice);
+    session.answer(usageJson(usage));
+    session.print(...usageLines(usage, session.layout));
+    return exit.done;
+  },
+};

@@ -1,0 +1,48 @@
+/** Finds the database or the member's data in a file, a folder or an archive. */
+import { stat } from "node:fs/promises";
+import { basename } from "node:path";
+import { filesOfFolder, memberDataIn, type MemberData } from "./data-folder.js";
+import type { Extraction } from "./extract.js";
+import { describeOther, formOf } from "./form.js";
+import { listed, readHead, Unusable, type FoundFile } from "./found-file.js";
+
+export interface Content {
+  readonly content: FoundFile | MemberData;
+  readonly isPacked: boolean;
+  readonly notes: readonly string[];
+}
+
+/** @throws Unusable; errors of the file system */
+export async function findContent(input: string, extraction: Extraction): Promise<Content> {
+  const found = await stat(input);
+  if (found.isDirectory()) {
+    const content = memberDataIn(await filesOfFolder(input));
+    if (content === undefined) throw new Unusable("has no member/snap/db", "name a member's data folder, or a file");
+    return { content, isPacked: false, notes: [] };
+  }
+  if (!found.isFile()) throw new Unusable("is neither a regular file nor a folder", "save its content to a file first");
+  const head = await readHead(input);
+  const file = { name: basename(input), path: input, form: formOf(head), at: found.mtimeMs, isCopy: false };
+  if (file.form === "database") return { content: file, isPacked: false, notes: [] };
+  if (file.form !== "other") return findInArchive(file, extraction);
+  const other = describeOther(head);
+  if (other !== undefined) throw new Unusable(`${other}, which quorate does not read`, "unpack it first");
+  throw new Unusable(found.size === 0 ? "is empty" : "is no snapshot, etcd database, gz, zip or tar");
+}
+
+async function findInArchive(archive: FoundFile, extraction: Extraction): Promise<Content> {
+  const files = await extraction.extract(archive);
+  const databases = files.filter(({ form }) => form === "database");
+  const member = memberDataIn(files);
+  if (member !== undefined) {
+    const unused = databases.filter((file) => file !== member.database && !member.pending.includes(file));
+    const notes = unused.length === 0 ? [] : [`not used: ${listed(unused.map(({ name }) => name))}`];
+    return { content: member, isPacked: true, notes };
+  }
+  const candidates = databases.length > 0 ? databases : files.filter(({ form }) => form !== "other");
+  const [only, ...others] = candidates;
+  if (only === undefined) throw new Unusable("holds no snapshot, etcd database or data folder");
+  if (others.length > 0)
+    throw new Unusable(`holds several: ${listed(candidates.map(({ name }) => name))}`, "unpack it, and name one");
+  return only.form === "database" ? { content: only, isPacked: true, notes: [] } : findInArchive(only, extraction);
+}

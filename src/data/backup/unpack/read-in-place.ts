@@ -1,0 +1,42 @@
+/** Opens the database in any form of input where it lies. Only an archive is unpacked first. */
+import { openBoltFile, type BoltFile } from "../../../adapters/etcd/database/bolt-file.js";
+import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.js";
+import { inWorkFolder } from "../../../base/files/work-folder.js";
+import type { OpenDatabase } from "../../keys/open-database.js";
+import { demandEtcdBuckets, demandUnchanged } from "./database-file.js";
+import { explained } from "./explained.js";
+import { findDatabase, type Demands } from "./find-database.js";
+import { withoutHostAdvice } from "./log-beyond.js";
+
+/**
+ * @param input absolute path, as for `unpackSnapshot`
+ * @param work also gets what the operator has to know, one sentence each
+ * @throws QuorateError E_SNAPSHOT_FILE; the errors of `work`
+ */
+export const readInPlace = <T>(
+  input: string,
+  demands: Demands,
+  work: (database: OpenDatabase, notes: readonly string[]) => Promise<T>,
+): Promise<T> =>
+  inWorkFolder(async (folder) => {
+    const refuse = (error: unknown): never => {
+      throw explained(error, input, "E_SNAPSHOT_FILE");
+    };
+    const found = await findDatabase(input, folder, demands).catch(refuse);
+    const confirm = async (): Promise<void> => {
+      if (found.checked !== undefined) await demandUnchanged(found.file, found.checked.meta).catch(refuse);
+    };
+    let file: BoltFile | undefined;
+    try {
+      file = openBoltFile(found.file.path);
+      demandEtcdBuckets(file);
+      return await work({ source: found.title, file, confirm }, withoutHostAdvice(found.notes));
+    } catch (error) {
+      if (!(error instanceof DamagedDatabase)) throw error;
+      // A running etcd reuses pages, which looks like damage.
+      await confirm();
+      return refuse(error);
+    } finally {
+      file?.close();
+    }
+  });

@@ -1,0 +1,33 @@
+/** The database of a backup, in a work folder. */
+import { join } from "node:path";
+import { openBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { Backup } from "../backup/backup.js";
+import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
+import type { Store } from "../backup/store.js";
+import type { OpenDatabase } from "./open-database.js";
+
+/** @param work also gets the work folder @throws like `fetchSnapshot`; the errors of `work` */
+export const withBackupDatabase = <T>(
+  store: Store,
+  backup: Backup,
+  transfer: Transfer,
+  work: (database: OpenDatabase, folder: string) => Promise<T>,
+): Promise<T> =>
+  inWorkFolder(async (folder) => {
+    const path = join(folder, "snapshot.db");
+    await fetchSnapshot(store, backup, path, transfer);
+    let file: BoltFile | undefined;
+    try {
+      file = openBoltFile(path);
+      return await work({ source: `backup ${backup.name}`, file, confirm: async () => undefined }, folder);
+    } catch (error) {
+      throw error instanceof DamagedDatabase
+        ? new QuorateError("E_BACKUP_DAMAGED", error.message, { where: backup.name })
+        : error;
+    } finally {
+      file?.close();
+    }
+  });

@@ -1,0 +1,92 @@
+/** Sums keys up by their prefixes. Its memory grows with the number of prefixes only. */
+import { bytesOf } from "../../../adapters/etcd/keys/bytes.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { NameTable } from "../name-table.js";
+import { Ranking } from "./ranking.js";
+import type { Amounts, Usage, UsageChoice } from "./usage.js";
+
+const slash = 0x2f;
+const column = { keys: 0, bytes: 1, writes: 2, revisions: 3, storedBytes: 4 } as const;
+
+export class Tally {
+  readonly prefix: Uint8Array;
+  readonly #depth: number;
+  readonly #top: number;
+  readonly #hasHistory: boolean;
+  readonly #prefixes = new NameTable(Object.keys(column).length);
+  readonly #largest: Ranking;
+  readonly #mostRewritten: Ranking;
+
+  /** @param hasHistory the amounts have `revisions` and `storedBytes` @throws QuorateError E_USAGE */
+  constructor({ prefix = "", depth = 2, top = 10 }: UsageChoice, hasHistory: boolean) {
+    if (!Number.isInteger(depth) || depth < 0 || !Number.isInteger(top) || top < 1)
+      throw new QuorateError("E_USAGE", "--depth takes a whole number from 0, and --top one from 1");
+    this.prefix = bytesOf(prefix);
+    this.#depth = depth;
+    this.#top = top;
+    this.#hasHistory = hasHistory;
+    this.#largest = new Ranking(top, (one, other) => one.bytes - other.bytes);
+    this.#mostRewritten = new Ranking(
+      top,
+      (one, other) => (one.revisions ?? 0) - (other.revisions ?? 0) || one.writes - other.writes,
+    );
+  }
+
+  /** Count one key, whose name is in `bytes` from `start` to before `end`. No argument is kept. */
+  add(key: Amounts, bytes: DataView, start: number, end: number): void {
+    const table = this.#prefixes;
+    const row = table.rowOf(bytes, start, this.#prefixEnd(bytes, start, end));
+    table.add(row, column.keys, key.keys);
+    table.add(row, column.bytes, key.bytes);
+    table.add(row, column.writes, key.writes);
+    table.add(row, column.revisions, key.revisions ?? 0);
+    table.add(row, column.storedBytes, key.storedBytes ?? 0);
+    if (key.keys > 0) this.#largest.offer(key, bytes, start, end);
+    if (key.writes > 1 || (key.revisions ?? 0) > 1) this.#mostRewritten.offer(key, bytes, start, end);
+  }
+
+  result(): Omit<Usage, "source" | "revision"> {
+    const table = this.#prefixes;
+    const ranking = new Ranking(
+      this.#top,
+      (one, other) => (one.storedBytes ?? one.bytes) - (other.storedBytes ?? other.bytes),
+    );
+    let total = this.#amounts(() => 0);
+    table.forEach((row) => {
+      const amounts = this.#amounts((name) => table.get(row, column[name]));
+      total = this.#amounts((name) => (total[name] ?? 0) + (amounts[name] ?? 0));
+      ranking.offer(amounts, table.bytesOf(row), table.nameAt(row), table.nameEnd(row));
+    });
+    const prefixes = ranking.highest();
+    const others = this.#amounts((name) => prefixes.reduce((rest, one) => rest - (one[name] ?? 0), total[name] ?? 0));
+    return {
+      total,
+      prefixes,
+      others: { ...others, prefixes: table.size - prefixes.length },
+      largest: this.#largest.highest(),
+      mostRewritten: this.#mostRewritten.highest(),
+    };
+  }
+
+  #amounts(valueOf: (name: keyof Amounts) => number): Amounts {
+    return {
+      keys: valueOf("keys"),
+      bytes: valueOf("bytes"),
+      writes: valueOf("writes"),
+      revisions: this.#hasHistory ? valueOf("revisions") : undefined,
+      storedBytes: this.#hasHistory ? valueOf("storedBytes") : undefined,
+    };
+  }
+
+  /** Behind the last slash that counts. A slash right after the chosen prefix begins no part. */
+  #prefixEnd(bytes: DataView, start: number, end: number): number {
+    const first = start + this.prefix.length;
+    let prefixEnd = first;
+    for (let at = first, parts = 0; at < end && parts < this.#depth; at += 1) {
+      if (bytes.getUint8(at) !== slash) continue;
+      prefixEnd = at + 1;
+      if (at > first) parts += 1;
+    }
+    return prefixEnd;
+  }
+}

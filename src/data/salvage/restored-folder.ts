@@ -1,0 +1,48 @@
+/** Writes the data folder that `etcdutl snapshot restore` would, without any program of etcd. */
+import { constants } from "node:fs";
+import { copyFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
+import { clusterIdOf } from "../../adapters/etcd/identity.js";
+import { raftSnapshotWith } from "../../adapters/etcd/v2/raft-snapshot.js";
+import { emptyV2Store, v2StoreJson, withMembership, type Membership } from "../../adapters/etcd/wal/v2-store.js";
+import { writeCleanSnapshot } from "../backup/restore-edits.js";
+import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
+
+export interface RestoredCluster {
+  readonly members: readonly ListedMember[];
+  readonly token: string;
+  /** The new revision, which is marked as compacted; undefined keeps the revision and the history. */
+  readonly bumpTo: bigint | undefined;
+  /** Only for members with one peer URL each. */
+  readonly v2Keys: readonly V2Key[] | undefined;
+  /** Milliseconds since the epoch, from which the TTLs of `v2Keys` run. */
+  readonly now: number;
+}
+
+/** Nothing is synced. @param folders by member; they are replaced @throws DamagedDatabase */
+export async function writeRestoredFolders(
+  snapshot: string,
+  { members, token, bumpTo, v2Keys, now }: RestoredCluster,
+  folders: ReadonlyMap<ListedMember, string>,
+): Promise<void> {
+  const membership: Membership = { members, removed: [], clusterVersion: undefined };
+  const voters = members.map(({ id }) => id);
+  // As if each member had been added by one entry, and a snapshot had been taken then.
+  const position = { term: 1n, index: BigInt(members.length) };
+  const v2Store = v2StoreJson(withMembership(emptyV2Store, membership));
+  const peerUrls = members.flatMap((member) => member.peerUrls);
+  const withV2Keys = v2Keys && raftSnapshotWith(v2Keys, { peerUrls, token }, now);
+  let database: string | undefined;
+  for (const [{ id }, folder] of folders) {
+    await makeDataFolder(folder);
+    if (database === undefined) {
+      database = databaseIn(folder);
+      await writeCleanSnapshot(snapshot, database, bumpTo);
+      setDatabaseState(database, { ...position, membership });
+    } else await copyFile(database, databaseIn(folder), constants.COPYFILE_FICLONE);
+    const identity = { clusterId: clusterIdOf(voters), memberId: id };
+    await writeRaftFiles(folder, identity, { ...position, voters, learners: [], v2Store });
+    if (withV2Keys !== undefined) await writeFile(join(partOf(folder, "snap"), withV2Keys.name), withV2Keys.bytes);
+  }
+}

@@ -1,0 +1,39 @@
+import { resolve } from "node:path";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import {
+  planFolders,
+  writeFolders,
+  type FolderChoice,
+  type RestoredFolders,
+} from "../../use-cases/files/restore-to-folder.js";
+import type { Context } from "../context.js";
+import { inTransfer, type JobOptions } from "../job.js";
+import { sourceOf, type SourceChoice } from "../restore/source.js";
+import { demandOneSource } from "./snapshot-file.js";
+import { withUnpacked } from "./unpacked.js";
+
+/** By default from the latest proven backup. */
+export interface RestoreToFolderOptions extends FolderChoice, SourceChoice, JobOptions {}
+
+/** Write a data folder for each member of a new cluster. Nothing is started, and no name is resolved. */
+export async function restoreToFolder(context: Context, options: RestoreToFolderOptions): Promise<RestoredFolders> {
+  const { snapshot, revision } = options;
+  demandOneSource(options);
+  if (snapshot !== undefined && revision !== undefined)
+    throw new QuorateError("E_USAGE", "only chosen keys can be restored from an earlier revision of a file", {
+      next: "leave out --revision",
+    });
+  const plan = planFolders({ ...options, folder: resolve(context.cwd, options.folder) });
+  if (snapshot !== undefined)
+    return withUnpacked(context.cwd, snapshot, options, (unpacked) =>
+      writeFolders(plan, { ...unpacked, others: [] }, Date.now()),
+    );
+  return context.inVaults((world) =>
+    inWorkFolder(async (folder) => {
+      const source = sourceOf(world, context.cwd, options);
+      const fetched = await inTransfer(options, (transfer) => source.fetch(folder, transfer));
+      return writeFolders(plan, fetched, world.clock.now());
+    }),
+  );
+}

@@ -1,0 +1,41 @@
+/** The data folders that a restore has written, as text and as JSON. */
+import { lineOf } from "../base/versions/versions.js";
+import type { RestoredFolders } from "../use-cases/files/restore-to-folder.js";
+import type { TextLayout } from "./error-text.js";
+import { titledTable } from "./table.js";
+import { fitted } from "./wrap.js";
+
+export function foldersLines(restored: RestoredFolders, layout: TextLayout): string[] {
+  const { source, revision, bumpedTo, clusterId, clusterVersion, v2Keys } = restored;
+  const rows = restored.members.map(({ name, id, peerUrls, folder }) => ({
+    MEMBER: name,
+    ID: id,
+    "PEER URLS": peerUrls.join(","),
+    FOLDER: folder,
+  }));
+  const etcd = clusterVersion === undefined ? "etcd" : `etcd ${lineOf(clusterVersion)}`;
+  const head = [
+    `Restored revision ${revision} of ${source}.`,
+    `Cluster ${clusterId} continues at revision ${bumpedTo}${bumpedTo === revision ? ", without a bump" : ""}.`,
+  ];
+  const next = [
+    "1. Stop every member of the old cluster.",
+    "2. Make each folder its member's --data-dir, owned by etcd's user.",
+    `3. Start ${etcd} on all of them, with these names and peer URLs.`,
+    ...(v2Keys === 0 ? [] : ["   Add --enable-v2, since the folders have keys of the v2 API."]),
+  ];
+  return [
+    ...fitted(head, layout.width),
+    "",
+    ...titledTable(rows, layout, ["PEER URLS", "FOLDER"]),
+    "",
+    ...fitted(next, layout.width),
+  ];
+}
+
+export const foldersJson = (restored: RestoredFolders): object => ({
+  ...restored,
+  revision: String(restored.revision),
+  bumpedTo: String(restored.bumpedTo),
+  clusterVersion: restored.clusterVersion ?? null,
+});

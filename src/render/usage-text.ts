@@ -1,0 +1,66 @@
+/** The result of `du`, as text and as JSON. */
+import { bytesField, keyText } from "../data/keys/key-text.js";
+import type { Amounts, NamedAmounts, Usage } from "../data/keys/usage/usage.js";
+import type { TextLayout } from "./error-text.js";
+import { size } from "./size.js";
+import { wrap } from "./wrap.js";
+
+type Row = readonly [amounts: Amounts, name: string];
+
+const cells: Readonly<Record<string, (amounts: Amounts) => string>> = {
+  STORED: ({ storedBytes = 0 }) => size(storedBytes),
+  REVISIONS: ({ revisions = 0 }) => String(revisions),
+  SIZE: ({ bytes }) => size(bytes),
+  KEYS: ({ keys }) => String(keys),
+  WRITES: ({ writes }) => String(writes),
+};
+
+export function usageLines(usage: Usage, layout: TextLayout): string[] {
+  const { total, others } = usage;
+  const history = total.revisions === undefined ? [] : ["STORED", "REVISIONS"];
+  const prefixes = usage.prefixes.map((one): Row => [one, keyText(one.name) || "(no prefix)"]);
+  if (others.prefixes > 0) prefixes.push([others, `(${others.prefixes} more)`]);
+  const keyLines = (title: string, keys: readonly NamedAmounts[]): string[] =>
+    keys.length === 0 ? [] : ["", ...columnLines([...history, "SIZE", "WRITES"], title, keys.map(keyRow), layout)];
+  return [
+    ...wrap(`Revision ${usage.revision} of ${usage.source}`, layout.width),
+    "",
+    ...columnLines([...history, "SIZE", "KEYS", "WRITES"], "PREFIX", [...prefixes, [total, "(total)"]], layout),
+    ...keyLines("LARGEST KEYS", usage.largest),
+    ...keyLines("MOST REWRITTEN KEYS", usage.mostRewritten),
+  ];
+}
+
+const keyRow = (key: NamedAmounts): Row => [key, `${keyText(key.name)}${key.keys === 0 ? " (deleted)" : ""}`];
+
+/** The name comes last and stays whole, since it is copied into other commands. */
+function columnLines(headings: readonly string[], title: string, rows: readonly Row[], layout: TextLayout): string[] {
+  const columns = headings.map((heading) => {
+    const texts = [heading, ...rows.map(([amounts]) => cells[heading]?.(amounts) ?? "")];
+    const width = texts.reduce((widest, { length }) => Math.max(widest, length), 0);
+    return texts.map((text) => text.padStart(width));
+  });
+  const names = [title, ...rows.map(([, name]) => name)];
+  const [heading = "", ...lines] = names.map((name, at) => [...columns.map((column) => column[at]), name].join("  "));
+  return [layout.style.dim(heading), ...lines];
+}
+
+export const usageJson = ({ source, revision, total, prefixes, others, largest, mostRewritten }: Usage): object => ({
+  source,
+  revision: String(revision),
+  total: amountsJson(total),
+  prefixes: prefixes.map((one) => ({ ...bytesField("prefix", one.name), ...amountsJson(one) })),
+  others: { prefixes: others.prefixes, ...amountsJson(others) },
+  largest: largest.map(keyJson),
+  mostRewritten: mostRewritten.map(keyJson),
+});
+
+const keyJson = (key: NamedAmounts): object => ({ ...bytesField("key", key.name), ...amountsJson(key) });
+
+const amountsJson = ({ keys, bytes, writes, revisions, storedBytes }: Amounts): object => ({
+  keys,
+  bytes,
+  writes,
+  revisions: revisions ?? null,
+  storedBytes: storedBytes ?? null,
+});

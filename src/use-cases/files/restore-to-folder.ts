@@ -1,0 +1,95 @@
+/** A restore for those who start etcd themselves: one data folder for each member. */
+import { randomBytes } from "node:crypto";
+import { join } from "node:path";
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { clusterIdOf } from "../../adapters/etcd/identity.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { snapshotContent } from "../../data/backup/restore-edits.js";
+import { createFolders, demandAbsent } from "../../data/salvage/new-folders.js";
+import { newMembers } from "../../data/salvage/new-members.js";
+import { writeRestoredFolders } from "../../data/salvage/restored-folder.js";
+import { revisionAfter } from "../../engine/plan/revision-bump.js";
+import type { RestoreChoices } from "../restore/prepare-restore.js";
+import type { FetchedSnapshot } from "../restore/restore-source.js";
+
+export interface FolderChoice extends Pick<RestoreChoices, "bumpRevision" | "dropV2"> {
+  /** Gets one folder for each member, with the member's name. */
+  readonly folder: string;
+  /** All members, as for etcd: NAME=PEER-URL,NAME=PEER-URL. */
+  readonly initialCluster: string;
+  /** Gives the cluster and its members their IDs. By default a new one, so that no old member can join. */
+  readonly initialClusterToken?: string | undefined;
+  /** Write only the folders of these members. It needs `bumpRevision` and the token, which all runs must share. */
+  readonly names?: readonly string[] | undefined;
+}
+
+export interface FolderPlan extends FolderChoice {
+  readonly token: string;
+  readonly members: readonly ListedMember[];
+  readonly written: readonly ListedMember[];
+}
+
+export interface RestoredFolders {
+  /** In words: "the snapshot a.db". */
+  readonly source: string;
+  readonly token: string;
+  readonly clusterId: string;
+  /** Of the source, and the one at which the new cluster continues. */
+  readonly revision: bigint;
+  readonly bumpedTo: bigint;
+  /** The cluster's version in the source, such as "3.5.0", if it has one. */
+  readonly clusterVersion: string | undefined;
+  /** The number of v2 keys, which etcd serves only with `--enable-v2`. */
+  readonly v2Keys: number;
+  readonly members: readonly (Pick<ListedMember, "name" | "id" | "peerUrls"> & { readonly folder: string })[];
+}
+
+/** Checks the choice before any source is read. @throws QuorateError E_USAGE, E_FILE_EXISTS */
+export function planFolders(choice: FolderChoice): FolderPlan {
+  const { initialClusterToken, bumpRevision } = choice;
+  const token = initialClusterToken ?? `restore-${randomBytes(8).toString("hex")}`;
+  const members = newMembers(choice.initialCluster, token);
+  const all = members.map(({ name }) => name);
+  const { names = all } = choice;
+  const unknown = names.find((name) => !all.includes(name));
+  if (unknown !== undefined || names.length === 0)
+    throw new QuorateError("E_USAGE", `--name ${JSON.stringify(unknown ?? "")} is not in --initial-cluster`, {
+      expected: all.join(", "),
+    });
+  if (bumpRevision !== undefined && bumpRevision < 0n) throw new QuorateError("E_USAGE", "a bump cannot be negative");
+  const written = members.filter(({ name }) => names.includes(name));
+  if (written.length < members.length && (initialClusterToken === undefined || bumpRevision === undefined))
+    throw new QuorateError("E_USAGE", "separate runs would give the members different IDs or revisions", {
+      next: "give each run the same --initial-cluster-token and --bump-revision, such as 1000000000; or leave out --name",
+    });
+  demandAbsent(choice.folder, names);
+  return { ...choice, token, members, written };
+}
+
+/** @param now milliseconds since the epoch @throws DamagedDatabase; QuorateError E_USAGE, E_FILE_EXISTS */
+export async function writeFolders(plan: FolderPlan, fetched: FetchedSnapshot, now: number): Promise<RestoredFolders> {
+  const { folder, token, members, written, bumpRevision } = plan;
+  const v2Keys = plan.dropV2 === true || fetched.v2Keys?.length === 0 ? undefined : fetched.v2Keys;
+  if (v2Keys !== undefined && members.some(({ peerUrls }) => peerUrls.length > 1))
+    throw new QuorateError("E_USAGE", "keys of the v2 API are restored only for members with one peer URL", {
+      next: "name one URL for each member, or add --drop-v2",
+    });
+  const { revision, clusterVersion } = snapshotContent(fetched.file);
+  const known = [{ revision, at: fetched.at }, ...fetched.others];
+  const bumpedTo = bumpRevision === undefined ? revisionAfter(known, now) : revision + bumpRevision;
+  const cluster = { members, token, bumpTo: bumpedTo === revision ? undefined : bumpedTo, v2Keys, now };
+  const names = written.map(({ name }) => name);
+  await createFolders(folder, names, (pathOf) =>
+    writeRestoredFolders(fetched.file, cluster, new Map(written.map((member) => [member, pathOf(member.name)]))),
+  );
+  return {
+    source: fetched.title,
+    token,
+    clusterId: clusterIdOf(members.map(({ id }) => id)),
+    revision,
+    bumpedTo,
+    clusterVersion,
+    v2Keys: v2Keys?.length ?? 0,
+    members: written.map(({ name, id, peerUrls }) => ({ name, id, peerUrls, folder: join(folder, name) })),
+  };
+}

@@ -1,0 +1,43 @@
+/** Proves a snapshot file, which has no manifest: a throw-away etcd must serve what quorate reads in the file. */
+import { contentOfFile } from "../../data/backup/unpack/file-content.js";
+import { compareWithManifest } from "../../data/backup/proof.js";
+import type { UnpackedSnapshot } from "../../data/backup/unpack/unpack-snapshot.js";
+import { lineOf } from "../../base/versions/versions.js";
+import type { BackupWorld } from "../../world/world.js";
+
+export interface VerifiedSnapshot {
+  /** In words: "the snapshot a.db". */
+  readonly source: string;
+  readonly revision: bigint;
+  readonly keys: number;
+  readonly hashKv: number;
+  /** Of the etcd that has served it. */
+  readonly version: string;
+  /** From the start of the restore to a serving etcd. */
+  readonly rtoMs: number;
+}
+
+/** Tried for a file that names no version of etcd, since it opens the files of all earlier ones. */
+const usualVersion = "3.5.0";
+const deadlineMs = 60_000;
+
+/** @throws DamagedDatabase; QuorateError E_BACKUP_PROOF, E_SCRATCH_ETCD, E_RELEASE_* */
+export async function proveSnapshot(world: BackupWorld, { file, title }: UnpackedSnapshot): Promise<VerifiedSnapshot> {
+  const { revision, compactRevision, keys, hashKv, clusterVersion = usualVersion } = contentOfFile(file);
+  const claims = {
+    version: clusterVersion,
+    revision: String(revision),
+    compactRevision: String(compactRevision),
+    source: { revision: String(revision), hashKv, keys },
+  };
+  const begun = world.clock.elapsed();
+  const scratch = await world.scratchEtcd(file, lineOf(clusterVersion));
+  const rtoMs = Math.round(world.clock.elapsed() - begun);
+  try {
+    await compareWithManifest(scratch.member, claims, file);
+    const { version } = await scratch.member.status(deadlineMs);
+    return { source: title, revision, keys, hashKv, version, rtoMs };
+  } finally {
+    await scratch.stop();
+  }
+}
