@@ -16,6 +16,7 @@ import { withWorldAliases, type AliasedWorld } from "./library/deprecated/world.
 import { openWorld as openTodaysWorld, type OpenOptions } from "./world/open.js";
 
 export { connect, open, type ConnectOptions } from "./library/open.js";
+export { openSnapshot, type Snapshot, type SnapshotOptions } from "./library/files/open-snapshot.js";
 export type { Cluster } from "./library/cluster.js";
 export type * from "./library/types.js";
 export { ChangeError } from "./library/change/result.js";

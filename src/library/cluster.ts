@@ -78,6 +78,10 @@ export interface Cluster {
   restoreKeys(options: job.RestoreKeysOptions): Promise<job.ChangeResult>;
   /** Call `work` with the keys of a backup or of the running cluster. They can be read only until it ends. */
   readKeys<T>(options: job.ReadKeysOptions, work: (keys: KeySet) => Promise<T>): Promise<T>;
+  /** Bytes, keys and revisions by prefix: of the running cluster, a backup or a file. */
+  du(options?: job.DuOptions): Promise<job.Usage>;
+  /** Write a data folder for each member of a new cluster. Nothing is started. */
+  restoreToFolder(options: job.RestoreToFolderOptions): Promise<job.RestoredFolders>;
   /** Write keys into the running cluster, where they differ. */
   writeKeys(options: job.WriteKeysOptions): Promise<job.ChangeResult>;
 

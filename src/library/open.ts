@@ -29,6 +29,8 @@ import type { Access } from "./cluster-source.js";
 import type { Cluster } from "./cluster.js";
 import type { ClusterOptions, Context } from "./context.js";
 import { fileContext } from "./file-context.js";
+import { du } from "./files/du.js";
+import { restoreToFolder } from "./files/restore-to-folder.js";
 import { advise } from "./inspect/advise.js";
 import { drills } from "./inspect/drills.js";
 import { hashCheck, health, watchHealth } from "./inspect/health.js";
@@ -120,6 +122,8 @@ export function clusterOf(calls: Calls): Cluster {
     undoRestore: bindChange("undoRestore", undoRestore),
     restoreKeys: bindChange("restoreKeys", restoreKeys),
     readKeys: (options, work) => calls.run("readKeys", undefined, (context) => readKeys(context, options, work)),
+    du: bind("du", du),
+    restoreToFolder: bind("restoreToFolder", restoreToFolder),
     writeKeys: bindChange("writeKeys", writeKeys),
     recover: bindChange("recover", recover),
     rebuild: bindChange("rebuild", rebuild),

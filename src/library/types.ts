@@ -1,5 +1,8 @@
 /** The options and results of the jobs. */
 export type { Replayed } from "../data/archive/snapshot-at.js";
+export type { Amounts, NamedAmounts, Usage, UsageChoice } from "../data/keys/usage/usage.js";
+export type { FolderChoice, RestoredFolders } from "../use-cases/files/restore-to-folder.js";
+export type { VerifiedSnapshot } from "../use-cases/files/verify-snapshot.js";
 export type { FollowOptions } from "./backups/archive.js";
 export type { ArchiveStatus } from "./backups/archive-status.js";
 export type { BackupOptions } from "./backups/backup.js";
@@ -23,6 +26,8 @@ export type { UpgradeOptions } from "./change/upgrade.js";
 export type { Question } from "./consent.js";
 export type { ClusterOptions } from "./context.js";
 export type { JobEvent } from "./events.js";
+export type { DuOptions } from "./files/du.js";
+export type { RestoreToFolderOptions } from "./files/restore-to-folder.js";
 export type { HealthOptions, WatchHealthOptions } from "./inspect/health.js";
 export type { JournalsOptions, LogsOptions } from "./inspect/logs.js";
 export type { Status } from "./inspect/status.js";

@@ -18,6 +18,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   health: ["health"],
   status: ["observe"],
   serve: ["openMonitor", "metricsText"],
+  du: ["openSnapshot"],
   logs: ["memberLog"],
   advise: ["advise"],
   "hash-check": ["hashCheck"],

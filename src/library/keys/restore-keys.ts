@@ -11,7 +11,7 @@ export interface RestoreKeysOptions extends Omit<WriteKeysOptions, "keys">, Read
 
 /** Put chosen keys of a backup back into the running cluster. */
 export function restoreKeys(context: Context, options: RestoreKeysOptions): Promise<ChangeResult> {
-  const isChosen = options.living === true || (options.revision ?? options.time) !== undefined;
+  const isChosen = options.living === true || (options.snapshot ?? options.revision ?? options.time) !== undefined;
   const backup = options.backup ?? (isChosen ? undefined : "proven");
   return readKeys(context, { ...options, backup }, (keys) => writeKeys(context, { ...options, keys }));
 }
