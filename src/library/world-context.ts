@@ -2,11 +2,11 @@
 import { dirname } from "node:path";
 import { invariant } from "../base/errors/errors.js";
 import type { Connection } from "../cluster-file/connection.js";
+import { needsHosts } from "../cluster-file/needs-hosts.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { connectedWorld } from "../world/connected.js";
 import type { ConnectedWorld, World } from "../world/world.js";
 import type { Context } from "./context.js";
-import { needsHosts } from "./needs-hosts.js";
 
 /**
  * The world stays open. Jobs that need a world of another kind, such as one behind the fence, cannot use this context.

@@ -2,39 +2,52 @@
 import { once } from "node:events";
 import type { Log, MonitorOptions } from "../../serve/monitor/monitor.js";
 import { openMonitor } from "../../serve/monitor/open-monitor.js";
-import type { ServeConfig } from "../../serve/web/config.js";
 import { auditFileOf, serve } from "../../serve/web/serve.js";
-import { openWorld } from "../../world/open.js";
+import { openConnection, openWorld } from "../../world/open.js";
+import { withAccessFlags } from "../connection/access.js";
 import { onInterrupt } from "../interrupt.js";
 import { secretsOf } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { storeOptionsOf } from "../vault-options.js";
 import { demandFitTrust } from "../world.js";
-import type { ServeOptions } from "./options.js";
+import type { Configured, ServeOptions } from "./options.js";
 import { openBrowser, reachLines } from "./reach.js";
 
 /** For the current stage of a run, after SIGTERM. systemd kills after 90 s. */
 const graceMs = 80_000;
 
-export async function runInForeground(session: Session, config: ServeConfig, options: ServeOptions): Promise<number> {
+export async function runInForeground(
+  session: Session,
+  configured: Configured,
+  options: ServeOptions,
+): Promise<number> {
+  const { config } = configured;
   const { env, interactive } = session.terminal;
   const log = logOf(session);
+  const connection = await configured.connect?.();
+  // A password is asked for, and files that cannot be used are refused, before the page is served.
+  if (connection === undefined) await withAccessFlags(session, { name: "", members: [] });
+  else await (await openConnection(connection, { env })).close();
   // A question at the terminal would stop a scheduled run until somebody comes by.
   const unattended = { ...session, terminal: { ...session.terminal, interactive: false } };
   const open: MonitorOptions["open"] = async (spec, how) => {
     const secrets = secretsOf(unattended, options);
     if (!how.observing) await demandFitTrust(spec, secrets);
     const warn = (message: string): void => log({ level: "warn", cluster: spec.name, message });
-    return openWorld(spec, { ...secrets, ...how, warn, backup: storeOptionsOf(unattended, options) });
+    const backup = storeOptionsOf(unattended, options);
+    return openWorld(await withAccessFlags(session, spec), { ...secrets, ...how, warn, backup });
   };
+  const connect: MonitorOptions["connect"] = async (one) =>
+    openConnection(one === connection ? one : await withAccessFlags(session, one), {
+      env,
+      backup: storeOptionsOf(unattended, options),
+    });
   const { cwd, stateDir, monitor: settings, url, tokenDir: tokens } = config;
   const { signal, release } = onInterrupt(session, undefined, graceMs);
   const stopped = once(signal, "abort");
   try {
-    const serving = await serve(config, () => openMonitor({ settings, cwd, env, stateDir, open, log }), {
-      log,
-      signal,
-    });
+    const monitor: MonitorOptions = { settings, cwd, env, stateDir, open, connect, connection, log };
+    const serving = await serve(config, () => openMonitor(monitor), { log, signal });
     const { fingerprint } = serving;
     const link = serving.signInLink();
     session.event({ type: "serving", url, tokens, audit: auditFileOf(config), fingerprint });

@@ -3,10 +3,12 @@ import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { demandLinux } from "../../base/files/demand-linux.js";
+import { connectionFlags } from "../../cluster-file/connection.js";
 import { makeFolders, ownerOf } from "../../adapters/schedule/account.js";
 import { sandboxOf } from "../../adapters/schedule/sandbox.js";
 import { needsOf } from "../../serve/web/needs.js";
 import { pageAnswers } from "../../serve/web/probe.js";
+import { wordsOf } from "../connection/from-flags.js";
 import { runJobVerb } from "../install-job.js";
 import { exit, type Session } from "../session.js";
 import { keyArguments } from "../vault-options.js";
@@ -17,12 +19,16 @@ const startTimeoutMs = 60_000;
 
 export async function install(
   session: Session,
-  { config, file, args }: Configured,
+  { config, file, args, connect }: Configured,
   options: ServeOptions,
 ): Promise<number> {
   demandLinux("a unit of systemd");
   const { cwd, env } = session.terminal;
   const { dryRun = false, show = false, remove = false } = options;
+  if (connect !== undefined && !remove)
+    throw new QuorateError("E_USAGE", "a unit needs a file that names the cluster", {
+      next: `write one with \`quorate init${connectionFlags(await connect())}\`, and run this command without these flags`,
+    });
   if (!dryRun && !show && process.getuid?.() !== 0)
     throw new QuorateError("E_PERMISSION", "only root may change the units of the system", {
       next: "run the same command with sudo; the service runs as the owner of the cluster's records",
@@ -32,6 +38,7 @@ export async function install(
     ...{ name: "quorate-serve", description: "quorate: monitor of etcd clusters", file, records: config.stateDir },
     args: [
       ...["serve", ...args, ...keyArguments(session, options)],
+      ...(remove || show ? [] : accessArguments(session)),
       ...named("--passphrase-file", options.passphraseFile),
       ...named("--sudo-password-file", options.sudoPasswordFile),
     ],
@@ -54,4 +61,14 @@ export async function install(
   if (config.monitor.notify?.mail !== undefined)
     session.warn("! The unit forbids setuid and setgid, which the sendmail of Postfix and Exim needs; use msmtp.");
   return exit.done;
+}
+
+/** The user and the timeouts. A unit can be read by everybody, so its password must be in a file. */
+function accessArguments({ access, terminal }: Session): string[] {
+  const passwordFile = access.passwordFile ?? (access.user && terminal.env["QUORATE_PASSWORD_FILE"]);
+  if (access.user !== undefined && (!passwordFile || access.password !== undefined))
+    throw new QuorateError("E_USAGE", "a unit can neither contain a password nor ask for one", {
+      next: "give --user NAME with --password-file",
+    });
+  return wordsOf({ ...access, passwordFile: passwordFile ? resolve(terminal.cwd, passwordFile) : undefined });
 }

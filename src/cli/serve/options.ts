@@ -1,8 +1,12 @@
 /** The options of `quorate serve`, and the configuration that results from them and from its file. */
 import { existsSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import { userStateFolder } from "../../base/files/user-state-folder.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { readConfigFile } from "../../serve/web/config-file.js";
 import { resolveConfig, type ServeConfig } from "../../serve/web/config.js";
+import { accessOf, namingFlag } from "../connection/access.js";
 import type { JobOptions } from "../install-job.js";
 import type { SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
@@ -22,6 +26,8 @@ export interface Configured {
   readonly file: string;
   /** Arguments that give the same configuration in the folder of that file. */
   readonly args: readonly string[];
+  /** Present when flags or variables name the cluster instead of files. */
+  readonly connect?: (() => Promise<Connection>) | undefined;
 }
 
 /** The command line overrides the file. @throws the errors of `readConfigFile` and `resolveConfig` */
@@ -32,9 +38,25 @@ export function configure(session: Session, named: readonly string[], { config, 
   const written = config !== undefined || existsSync(file) ? readConfigFile(cwd, name, env) : {};
   const isDefault = session.file === "cluster.yaml" || written.clusters !== undefined;
   const clusters = (named.length > 0 || isDefault ? named : [session.file]).map((path) => resolve(cwd, path));
+  const connect = connectorOf(session, named, written.clusters !== undefined);
+  const defaults = connect === undefined ? {} : { state: join(userStateFolder(env), "serve") };
   const overrides = { ...(listen !== undefined && { listen }), ...(clusters.length > 0 && { clusters }) };
   return {
-    ...{ file, config: resolveConfig({ ...written, ...overrides }, dirname(file)) },
+    file,
+    connect,
+    config: resolveConfig({ ...defaults, ...written, ...overrides }, dirname(file)),
     args: [...(config ? ["--config", file] : []), ...(listen ? ["--listen", listen] : []), ...clusters],
   };
+}
+
+/** As for other verbs, a flag wins over files that are merely there, and files win over variables. */
+function connectorOf(session: Session, named: readonly string[], isConfigured: boolean): Configured["connect"] {
+  const flag = namingFlag(session.access);
+  if (flag !== undefined && named.length > 0)
+    throw new QuorateError("E_USAGE", `${flag} and ${named[0]} exclude each other: each names what to observe`, {
+      next: `to observe both, write a file with \`quorate init -f FILE ${flag} …\`, and name it too`,
+    });
+  const { connect, fileWins = false } = accessOf(session);
+  const hasFiles = named.length > 0 || isConfigured || existsSync(resolve(session.terminal.cwd, session.file));
+  return fileWins && hasFiles ? undefined : connect;
 }

@@ -19,7 +19,11 @@ export async function openBrowser(session: Session, { listenerDir }: ServeConfig
   await replaceFile(file, `<!doctype html><title>quorate</title><meta http-equiv="refresh" content="0;url=${link}">\n`);
   const { env } = session.terminal;
   const failed = (): void => session.warn(`! No browser was started. To sign in once, open ${file}`);
-  spawn(env["BROWSER"] || "xdg-open", [file], { env, stdio: "ignore", detached: true })
+  spawn(env["BROWSER"] || (process.platform === "darwin" ? "open" : "xdg-open"), [file], {
+    env,
+    stdio: "ignore",
+    detached: true,
+  })
     .on("error", failed)
     .on("exit", (code) => code !== 0 && failed())
     .unref();

@@ -4,6 +4,7 @@ import { Option } from "commander";
 import { QuorateError } from "../../base/errors/errors.js";
 import { readAudit } from "../../serve/web/audit.js";
 import { auditFileOf } from "../../serve/web/serve.js";
+import { declareConnection } from "../connection/flags.js";
 import { declareSecrets } from "../secrets.js";
 import { runInForeground } from "../serve/foreground.js";
 import { install } from "../serve/install.js";
@@ -16,7 +17,7 @@ export const verb: Verb = {
   declare(command) {
     const ofUnit = (flag: string, text: string): Option => new Option(flag, text).implies({ install: true });
     command
-      .argument("[clusters...]", "cluster files, or folders of them")
+      .argument("[clusters...]", "cluster files and connection files, or folders of them")
       .option("--config <path>", "the configuration; default: serve.yaml, if it exists")
       .option("--listen <address>", "ADDRESS:PORT or PORT; default: 127.0.0.1:9379")
       .option("--open", "open the page in a browser, signed in")
@@ -26,10 +27,12 @@ export const verb: Verb = {
       .addOption(ofUnit("--show", "with --install: only show the state of the unit").conflicts(["remove", "dryRun"]))
       .addOption(ofUnit("--remove", "with --install: stop and remove the unit").conflicts("dryRun"));
     declareSecrets(command, { ca: "use" });
+    declareConnection(command);
     declareVault(command, { vault: false });
     examples(command, [
       ["quorate serve --open", "the page of cluster.yaml"],
       ["quorate serve clusters/", "every cluster file in a folder"],
+      ["quorate serve --endpoints 127.0.0.1:2379", "any etcd, without what needs its hosts"],
       ["sudo quorate serve --install", "keep it running, also after a reboot"],
     ]);
   },
@@ -38,7 +41,7 @@ export const verb: Verb = {
     const configured = configure(session, clusters, options);
     if (options.install === true) return install(session, configured, options);
     if (options.audit === true) return checkAudit(session, auditFileOf(configured.config));
-    return runInForeground(session, configured.config, options);
+    return runInForeground(session, configured, options);
   },
 };
 

@@ -29,8 +29,7 @@ export async function status(context: Context): Promise<Status> {
 
 const statusOfConnection = (context: Context): Promise<Status> =>
   context.inConnection(async (connection, world) => {
-    const seen = await observeMembers(connection, world);
-    const backup = undefined;
+    const [seen, backup] = await Promise.all([observeMembers(connection, world), backupSummary(connection, world)]);
     const verdict = await verdictOnMembers(seen, world);
     return { verdict, observation: seen.observation, backup, members: seen.connection.members };
   });

@@ -2,22 +2,25 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
-import { readNamed, readSpec } from "../../cluster-file/load.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { readConnectionText } from "../../cluster-file/load-connection.js";
+import { readNamed } from "../../cluster-file/load.js";
 import { decodeText } from "../../cluster-file/text/document.js";
 import { largestFile } from "../../cluster-file/text/named-file.js";
 import { readStart } from "../../base/files/bounded-file.js";
 import type { MonitorOptions } from "./monitor.js";
 
 export interface ClusterFile {
-  readonly spec: Spec;
+  /** A Spec, unless the file has only endpoints. */
+  readonly connection: Connection;
   readonly text: string;
   /** What was found at the paths that it names. */
   readonly named: Readonly<Record<string, FileState>>;
 }
 
 /**
- * The path itself; or for a folder, its YAML files that have `members`, and the `cluster.yaml` of its subfolders.
+ * The path itself; or for a folder, its YAML files that have `members` or `endpoints`, and the `cluster.yaml` of its
+ * subfolders.
  * @param known files that were found before; they count whatever their content is now
  * @param wasValid the same for files that an earlier process has observed
  */
@@ -44,7 +47,7 @@ function mayBeClusterFile(file: string): boolean {
   try {
     return (
       basename(file) === "cluster.yaml" ||
-      /(^|[{,]\s*)["']?members["']?\s*:/m.test(
+      /(^|[{,]\s*)["']?(members|endpoints)["']?\s*:/m.test(
         readStart(file, largestFile)
           .toString()
           .replace(/^\uFEFF/, ""),
@@ -70,5 +73,5 @@ export function readClusterFile(file: string, { cwd, env }: Pick<MonitorOptions,
   const text = decodeText(readNamed(cwd, file), file);
   const named: Record<string, FileState> = {};
   const inspect = (path: string): FileState => (named[path] = inspectFile(path));
-  return { text, named, spec: readSpec(text, { file, cwd, env, inspect }).spec };
+  return { text, named, connection: readConnectionText(text, { file, cwd, env, inspect }).connection };
 }

@@ -35,10 +35,10 @@ export async function claimDuty(spec: Spec, world: World, self: LockHolder, ever
   return { role: "standby", holder: { operator, machine, pid, since } };
 }
 
-export function dutyLine({ role, holder }: Duty): string {
+export function dutyLine({ role, holder }: Duty, hasHosts: boolean): string {
   if (holder !== undefined)
     return `standing by: ${holder.operator} on ${holder.machine} (pid ${holder.pid}, started ${holder.since}) is first`;
   return role === "active"
     ? "active: this process notifies and runs the schedules"
-    : "no lease on a majority of the hosts: this process notifies, but runs no schedules";
+    : `no lease ${hasHosts ? "on a majority of the hosts" : "in the records"}: this process notifies, but runs no schedules`;
 }

@@ -1,5 +1,6 @@
 /** The clusters of a monitor, which come and go with their files. */
 import { digestOf } from "../../base/files/digest.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { clusterFilesAt } from "./cluster-files.js";
 import { hasLastValid } from "./last-valid-file.js";
 import { watch } from "./watch.js";
@@ -36,6 +37,16 @@ export class Fleet {
       watch(watched, index * spacingMs);
     }
     for (const watched of this.#byFile.values()) this.#identify(watched);
+  }
+
+  /** Observes a cluster that no file describes, instead of scanning. */
+  connect(connection: Connection): void {
+    const endpoints = connection.members.map(({ client }) => client.url).join(",");
+    const watched = new Watched(endpoints, this.shared, connection);
+    this.#byFile.set(endpoints, watched);
+    watched.log("info", `observing ${endpoints}`);
+    watch(watched, 0);
+    this.#identify(watched);
   }
 
   #identify(watched: Watched): void {

@@ -1,11 +1,11 @@
 /** The world that stays open for observing one cluster. Its connections reconnect by themselves. */
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { World } from "../../world/world.js";
+import type { OpenCluster } from "./open-cluster.js";
 
 interface Opened {
-  readonly spec: Spec;
-  readonly world: Promise<World>;
+  readonly connection: Connection;
+  readonly world: Promise<OpenCluster>;
   users: number;
 }
 
@@ -14,22 +14,26 @@ export class KeptWorld {
   readonly #all = new Set<Opened>();
   #closed = false;
 
-  constructor(private readonly open: (spec: Spec) => Promise<World>) {}
+  constructor(private readonly open: (connection: Connection) => Promise<OpenCluster>) {}
 
-  /** Opens a world first if there is none for this spec. */
-  async use<T>(spec: Spec, work: (world: World) => Promise<T>): Promise<T> {
+  /** Opens a world first if there is none for this connection. */
+  async use<T>(connection: Connection, work: (cluster: OpenCluster) => Promise<T>): Promise<T> {
     this.#demandOpen();
-    if (this.#current?.spec !== spec) this.#all.add((this.#current = { spec, world: this.open(spec), users: 0 }));
+    if (this.#current?.connection !== connection)
+      this.#all.add((this.#current = { connection, world: this.open(connection), users: 0 }));
     const opened = this.#current;
     opened.users += 1;
     try {
-      const world = await opened.world.catch((error: unknown) => {
+      const cluster = await opened.world.catch((error: unknown) => {
         this.#all.delete(opened);
         this.renew();
         throw error;
       });
+      if (cluster.hosts === undefined) return await work(cluster);
+      const { spec, world } = cluster.hosts;
       // A closed host would connect again, and keep this process alive.
-      return await work({ ...world, host: (name) => (this.#demandOpen(), world.host(name)) });
+      const host: typeof world.host = (name) => (this.#demandOpen(), world.host(name));
+      return await work({ ...cluster, hosts: { spec, world: { ...world, host } } });
     } finally {
       opened.users -= 1;
     }

@@ -3,7 +3,8 @@ import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as z from "zod/mini";
-import { readSpec } from "../../cluster-file/load.js";
+import type { FileState } from "../../cluster-file/file-context.js";
+import { readConnectionText } from "../../cluster-file/load-connection.js";
 import { digestOf } from "../../base/files/digest.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
@@ -36,8 +37,8 @@ export function readLastValid(
   if (data === undefined) throw new Error(`${path} is damaged`);
   const { text, named } = data;
   // A file that it names may be what makes it invalid now.
-  const { spec } = readSpec(text, { file, cwd, env, inspect: (one) => named[one] ?? { kind: "missing" } });
-  return { text, named, spec };
+  const inspect = (one: string): FileState => named[one] ?? { kind: "missing" };
+  return { text, named, connection: readConnectionText(text, { file, cwd, env, inspect }).connection };
 }
 
 export async function writeLastValid(stateDir: string, file: string, { text, named }: ClusterFile): Promise<void> {

@@ -1,6 +1,7 @@
 /** The resident part of `quorate serve`, as an interface. `open-monitor.ts` implements it. */
+import type { Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
+import type { ConnectedWorld, World } from "../../world/world.js";
 import type { MonitorSettings } from "./settings.js";
 import type { Action, Change, ClusterState, History, Prepared, RunRow, RunView } from "./state.js";
 
@@ -37,6 +38,10 @@ export interface MonitorOptions {
   readonly stateDir: string;
   /** Opens one world for observing, which stays open, and one for each run. Pass the options on to `openWorld`. */
   readonly open: (spec: Spec, options: { readonly observing: boolean }) => Promise<World>;
+  /** The same for a cluster that has only endpoints: `openConnection`. Without it, such a cluster is not observed. */
+  readonly connect?: ((connection: Connection) => Promise<ConnectedWorld & Pick<World, "close">>) | undefined;
+  /** A cluster that no file describes. It is observed instead of `settings.clusters`. */
+  readonly connection?: Connection | undefined;
   readonly log: Log;
 }
 

@@ -19,9 +19,9 @@ import type { Shared, Watched } from "./watched.js";
  * @throws QuorateError E_NO_FILE when none of the files and folders exists
  */
 export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
-  const { settings, cwd, log } = options;
+  const { settings, cwd, log, connection } = options;
   const paths = (settings.clusters ?? ["cluster.yaml"]).map((path) => resolve(cwd, path));
-  if (!paths.some((path) => existsSync(path)))
+  if (connection === undefined && !paths.some((path) => existsSync(path)))
     throw new QuorateError("E_NO_FILE", `there is no file ${paths.join(", ") || "to observe"}`);
   const listeners = new Set<(change: Change) => void>();
   const logged = async (work: () => void): Promise<void> => {
@@ -37,10 +37,11 @@ export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
     emit: (change) => listeners.forEach((listener) => void logged(() => listener(change))),
   };
   const fleet = new Fleet(paths, shared);
-  fleet.scan();
+  if (connection === undefined) fleet.scan();
+  else fleet.connect(connection);
   const all = (): Watched[] => [...fleet.byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   const scan = (): Promise<void> => logged(() => fleet.scan());
-  const loops = [repeat(scan, () => shared.paces.api, shared.paces.api)];
+  const loops = connection === undefined ? [repeat(scan, () => shared.paces.api, shared.paces.api)] : [];
   if (settings.notify?.ping !== undefined) loops.push(startPing(settings.notify.ping, shared, all));
   const named = (id: string): Watched => {
     const watched = fleet.byId.get(id);
@@ -57,8 +58,8 @@ export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
-    runs: async (id, before) => loaded(id)?.observing((spec, world) => named(id).runs.page(spec, world, before)) ?? [],
-    run: async (id, run) => loaded(id)?.observing((spec, world) => named(id).runs.view(spec, world, run)),
+    runs: async (id, before) => loaded(id)?.asking((cluster) => named(id).runs.page(cluster, before)) ?? [],
+    run: async (id, run) => loaded(id)?.asking((cluster) => named(id).runs.view(cluster, run)),
     prepare: async (id, action) => prepare(named(id), action),
     perform: async (id, action, digest, who) => perform(named(id), action, digest, who),
     close: async () => void (await (closed ??= Promise.all([...loops.map((loop) => loop.stop()), fleet.close()]))),

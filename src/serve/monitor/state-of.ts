@@ -1,5 +1,6 @@
 /** Puts the state of a cluster together. Stale observations are left out, so that they are unknown and not wrong. */
 import { mostSevereFirst } from "../../diagnosis/advise/advise.js";
+import { connectionFlags, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { driftOf } from "./drift.js";
 import { withoutLogins } from "./problems.js";
@@ -10,13 +11,15 @@ import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 
 export function stateOf(watched: Watched): ClusterState {
   const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, archiver } = watched;
-  const spec = watched.loaded?.spec;
+  const { spec } = watched;
+  const connection = watched.loaded?.connection;
   const { hosts: hostStates, certificates, advice, plan } = hosts.fresh ?? {};
   const members: readonly MemberState[] | undefined =
     api.fresh?.members ??
-    spec?.members.map(({ name, client: { url } }) => ({ name, url, role: "unknown", desired: true }));
+    connection?.members.map(({ name, client: { url } }) => ({ name, url, role: "unknown", desired: true }));
   return {
     ...{ id, name, file, fileProblems, health: "unknown", ...api.fresh },
+    ...(connection !== undefined && spec === undefined && { withoutHosts: { flags: connectionFlags(connection) } }),
     observed: { api: api.freshness, hosts: hosts.freshness, hashes: hashes.freshness, backups: backups.freshness },
     members: (members ?? []).map((one) => ({
       ...{ ...one, learnerSince: memory.learners[one.name], host: hostStates?.[one.name] },
@@ -35,14 +38,14 @@ export function stateOf(watched: Watched): ClusterState {
       ({ run, unfinished }) => unfinished !== true || !watched.runs.isRunning(run ?? ""),
     ),
     schedules: schedulesOf(watched),
-    settings: spec === undefined ? [] : settingsOf(spec),
+    settings: spec === undefined ? connectionSettingsOf(connection) : settingsOf(spec),
     duty: watched.duty ?? { role: "undecided" },
   };
 }
 
 /** Only chosen fields, since others may hold secrets. */
 const settingsOf = ({ members, etcd, tls, service, maintenance, stateDir }: Spec): ClusterState["settings"] =>
-  Object.entries({
+  settingRows({
     "etcd.version": etcd.version,
     ...Object.fromEntries(Object.entries(etcd.settings).map(([name, value]) => [`etcd.settings.${name}`, value])),
     hosts: isLocalCluster({ members }) ? "local" : "ssh",
@@ -53,4 +56,18 @@ const settingsOf = ({ members, etcd, tls, service, maintenance, stateDir }: Spec
     "maintenance.zone": maintenance?.zone,
     "maintenance.renew": maintenance?.renew,
     state: stateDir,
-  }).flatMap(([name, value]) => (value === undefined ? [] : [{ name, value: withoutLogins(String(value)) }]));
+  });
+
+const connectionSettingsOf = (connection: Connection | undefined): ClusterState["settings"] =>
+  settingRows({
+    endpoints: connection?.members.map(({ client }) => client.url).join(", "),
+    cacert: connection?.login?.ca,
+    cert: connection?.login?.cert,
+    user: connection?.login?.user?.name,
+    state: connection?.records,
+  });
+
+const settingRows = (values: Readonly<Record<string, string | boolean | undefined>>): ClusterState["settings"] =>
+  Object.entries(values).flatMap(([name, value]) =>
+    value === undefined ? [] : [{ name, value: withoutLogins(String(value)) }],
+  );

@@ -12,7 +12,13 @@ export interface ClusterState {
   /** Unique and safe in a URL: the cluster's name, with a suffix when several files have the same name. */
   readonly id: string;
   readonly name: string;
+  /** Its path; the endpoints when no file describes the cluster. */
   readonly file: string;
+  /**
+   * Present when only endpoints are known: there are no hosts, no plan and no drills. `flags` follow the verb of an
+   * advised command.
+   */
+  readonly withoutHosts?: { readonly flags: string } | undefined;
   /** Why the cluster file cannot be used. The last usable one is still observed, but nothing is run. */
   readonly fileProblems: readonly ProblemView[];
   /** down: no member answers a linearizable read. unknown: not observed, not lately, or without permission. */
@@ -80,6 +86,8 @@ export interface MemberState {
   readonly readOnly?: boolean | undefined;
   /** Why it is not healthy, or why that is unknown. */
   readonly why?: string | undefined;
+  /** No endpoint leads to it, so its health is unknown. connected: another member reports a connection to it. */
+  readonly unseen?: "connected" | "unconfirmed" | undefined;
   /** The member that it reports as the leader. */
   readonly follows?: string | undefined;
   readonly version?: string | undefined;
@@ -236,7 +244,7 @@ export interface Alert {
 
 /** Only the active `quorate serve` of a cluster runs its schedules. One on standby observes, and notifies nobody. */
 export interface Duty {
-  /** undecided: too few hosts answer. It then notifies, but runs no schedules. */
+  /** undecided: too few hosts answer, or the records cannot be written. It then notifies, but runs no schedules. */
   readonly role: "active" | "standby" | "undecided";
   /** The error of a host, when undecided. */
   readonly why?: string | undefined;

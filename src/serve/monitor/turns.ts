@@ -1,18 +1,22 @@
 /** One turn of each loop that observes a cluster. */
 import { digestOf } from "../../base/files/digest.js";
 import { gatherEvidence } from "../../engine/observe/causes/gather.js";
+import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import { observeMembers } from "../../engine/observe/observe-members.js";
 import type { Goal } from "../../engine/plan/plan.js";
 import { hashCheck } from "../../use-cases/inspect/health.js";
 import { claimDuty, dutyLine } from "./duty.js";
 import { addPoint } from "./history.js";
 import { without } from "./notify/alerts.js";
 import { messageOf } from "./problems.js";
-import { observeApi, type ApiState, type Clues } from "./observe/api.js";
+import { apiOfMembers, observeApi, type ApiState, type Clues } from "./observe/api.js";
 import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
 import { drillsOf } from "./observe/drills.js";
+import { compareSeenMembers, observeWithoutHosts } from "./observe/without-hosts.js";
+import type { OpenCluster } from "./open-cluster.js";
 import { driftLine, hasDrifted } from "./drift.js";
-import type { Duty } from "./state.js";
+import type { DrillState, Duty, HashState } from "./state.js";
 import type { Watched } from "./watched.js";
 
 const healthLine = ({ health, verdict, leader = "none" }: ApiState): string =>
@@ -21,10 +25,20 @@ const healthLine = ({ health, verdict, leader = "none" }: ApiState): string =>
 /** Changes when a member's state does, which makes what its host showed outdated. */
 const memberStates = ({ members }: ApiState): string => members.map(({ role, healthy }) => `${role} ${healthy}`).join();
 
+async function seeMembers(watched: Watched, { connection, world }: OpenCluster): Promise<SeenMembers> {
+  const seen = await observeMembers(connection, world, watched.listing);
+  if (connection === watched.loaded?.connection) watched.listing = seen.listing;
+  return seen;
+}
+
 export async function apiTurn(watched: Watched): Promise<void> {
   const before = watched.api.value;
   const observe = (clues?: Clues): Promise<ApiState> =>
-    watched.observing((spec, world) => observeApi(spec, world, clues));
+    watched.asking(async (cluster) =>
+      cluster.hosts === undefined
+        ? apiOfMembers(await seeMembers(watched, cluster), cluster.world)
+        : observeApi(cluster.hosts.spec, cluster.hosts.world, clues),
+    );
   const now = await watched.api.take(async () => {
     const clues = watched.clues.fresh;
     const first = await observe(clues);
@@ -38,6 +52,12 @@ export async function apiTurn(watched: Watched): Promise<void> {
   if (watched.signal.aborted) return;
   if (now.health !== "healthy" && watched.clues.value === undefined) watched.wake("clues");
   if (now.clusterId !== undefined && now.clusterId !== (watched.clusterId ?? now.clusterId)) forgetHashes(watched);
+  const hasHosts = watched.spec !== undefined;
+  if (!hasHosts && now.clusterId !== undefined && now.clusterId !== watched.clusterId) {
+    // The records are found by the cluster's ID, which a world asks for only once.
+    if (before !== undefined) watched.kept.renew();
+    watched.wake("duty", "runs", "backups");
+  }
   watched.clusterId = now.clusterId ?? watched.clusterId;
   const [{ memory }, at] = [watched, Date.now()];
   const { members, leader = memory.leader } = now;
@@ -48,7 +68,9 @@ export async function apiTurn(watched: Watched): Promise<void> {
       role === "learner" || (voter === undefined ? name in memory.learners : !voter && memberId !== undefined),
   );
   memory.learners = Object.fromEntries(learners.map(({ name }) => [name, memory.learners[name] ?? at]));
-  addPoint(memory.points, { at, leaderChanges: memory.leaderChanges, members }, watched.api.staleAfterMs);
+  // Endpoints alone would replace the members in the history.
+  if (hasHosts || watched.listing !== undefined)
+    addPoint(memory.points, { at, leaderChanges: memory.leaderChanges, members }, watched.api.staleAfterMs);
   if (before !== undefined && healthLine(before) === healthLine(now)) return;
   watched.log(now.health === "healthy" ? "info" : "warn", healthLine(now));
   if (before === undefined) return;
@@ -58,7 +80,7 @@ export async function apiTurn(watched: Watched): Promise<void> {
 
 /** Reads the hosts with the members' logs, in which the next verdict finds its causes. */
 export async function cluesTurn(watched: Watched): Promise<void> {
-  if ((watched.api.fresh?.health ?? "healthy") === "healthy") return;
+  if (watched.spec === undefined || (watched.api.fresh?.health ?? "healthy") === "healthy") return;
   await watched.clues.take(async () => {
     const { observation } = await watched.shared.limits.surveys(() => watched.observing(gatherEvidence));
     return observation;
@@ -73,7 +95,13 @@ function forgetHashes(watched: Watched): void {
 
 export async function hostsTurn(watched: Watched): Promise<void> {
   const { plan } = await watched.hosts.take(() =>
-    watched.shared.limits.surveys(() => watched.observing(observeHostsState)),
+    watched.shared.limits.surveys(() =>
+      watched.asking(async (cluster) =>
+        cluster.hosts === undefined
+          ? observeWithoutHosts(await seeMembers(watched, cluster), cluster.world)
+          : observeHostsState(cluster.hosts.spec, cluster.hosts.world),
+      ),
+    ),
   );
   const { memory } = watched;
   if (plan === undefined || watched.signal.aborted || hasDrifted(plan) === (memory.pendingSince !== undefined)) return;
@@ -83,32 +111,37 @@ export async function hostsTurn(watched: Watched): Promise<void> {
 }
 
 export async function hashesTurn(watched: Watched): Promise<void> {
-  await watched.hashes.take(async () => {
-    const { verdict, revision, odd } = await watched.shared.limits.surveys(() => watched.observing(hashCheck));
+  const compare = async (cluster: OpenCluster): Promise<HashState> => {
+    if (cluster.hosts === undefined) return compareSeenMembers(await seeMembers(watched, cluster), cluster.world);
+    const { verdict, revision, odd } = await hashCheck(cluster.hosts.spec, cluster.hosts.world);
     return { verdict, revision: revision?.toString(), odd };
-  });
+  };
+  await watched.hashes.take(() => watched.shared.limits.surveys(() => watched.asking(compare)));
 }
 
 export async function backupsTurn(watched: Watched): Promise<void> {
   await watched.backups.take(() =>
-    watched.observing((spec, world) => observeVaults(spec, world, watched.backups.value)),
+    watched.asking(({ connection, world }) => observeVaults(connection, world, watched.backups.value)),
   );
 }
 
-export const journalsTurn = (watched: Watched) =>
-  watched.observing((spec, world) => watched.runs.readHosts(spec, world));
+export const journalsTurn = (watched: Watched): Promise<void> =>
+  watched.asking((cluster) => watched.runs.readHosts(cluster));
+
+const drillsIn = async ({ hosts }: OpenCluster): Promise<DrillState[]> =>
+  hosts === undefined ? [] : drillsOf(hosts.spec, hosts.world);
 
 const replacesData: readonly Goal[] = ["restored", "recovered", "rebuilt"];
 
 export async function runsTurn(watched: Watched): Promise<void> {
   const isFirst = watched.drills === undefined;
   if (isFirst) await journalsTurn(watched);
-  const changed = await watched.observing((spec, world) => watched.runs.refresh(spec, world));
+  const changed = await watched.asking((cluster) => watched.runs.refresh(cluster));
   const drills = changed.filter(
     ({ events: [first] }) => first?.type === "run-started" && first.plan?.goal === "drilled",
   );
   watched.memory.drilledAt = drills[0]?.row.at ?? watched.memory.drilledAt;
-  if (isFirst) watched.drills = await watched.observing(drillsOf);
+  if (isFirst) watched.drills = await watched.asking(drillsIn);
   if (isFirst || changed.length === 0) return;
   for (const { row } of changed) watched.shared.emit({ type: "run", id: watched.id, run: row.run });
   watched.changed();
@@ -124,7 +157,9 @@ export async function runsTurn(watched: Watched): Promise<void> {
 export function recordsTurn(): (watched: Watched) => Promise<void> {
   let before: string | undefined;
   return (watched) =>
-    watched.observing(async (spec, world) => {
+    watched.asking(async ({ hosts }) => {
+      if (hosts === undefined) return;
+      const { spec, world } = hosts;
       watched.drills &&= await drillsOf(spec, world);
       const [members, client] = [await world.ledger.knownMembers(), await world.authority.storedClient()];
       const now = digestOf(JSON.stringify([members, client?.ca, client?.cert]));
@@ -137,8 +172,13 @@ export function recordsTurn(): (watched: Watched) => Promise<void> {
 }
 
 export async function dutyTurn(watched: Watched): Promise<void> {
+  const everyMs = watched.shared.paces.standby;
   const duty = await watched
-    .observing((spec, world) => claimDuty(spec, world, watched.self, watched.shared.paces.standby))
+    .asking(async ({ hosts, world }) =>
+      hosts === undefined
+        ? watched.folderLease.claim(await world.recordsFolder(), everyMs)
+        : claimDuty(hosts.spec, hosts.world, watched.self, everyMs),
+    )
     .catch((error: unknown): Duty => ({ role: "undecided", why: messageOf(error) }));
   if (watched.signal.aborted) return;
   const before = watched.duty;
@@ -156,8 +196,9 @@ export async function dutyTurn(watched: Watched): Promise<void> {
   }
   if (duty.role === "standby" && watched.memory.reported.length + watched.memory.outbox.length === 0)
     watched.ownsMemory = false;
-  if (before === undefined || dutyLine(before) !== dutyLine(duty)) {
-    watched.log(duty.role === "undecided" ? "warn" : "info", [dutyLine(duty), duty.why ?? []].flat().join("; "));
+  const lineOf = (one: Duty): string => dutyLine(one, watched.loaded === undefined || watched.spec !== undefined);
+  if (before === undefined || lineOf(before) !== lineOf(duty)) {
+    watched.log(duty.role === "undecided" ? "warn" : "info", [lineOf(duty), duty.why ?? []].flat().join("; "));
     watched.wake("schedules", "archive");
   }
   await watched.kept.closeReplaced();

@@ -2,12 +2,16 @@
 import { randomUUID } from "node:crypto";
 import { basename, dirname, join } from "node:path";
 import { holderOf } from "../../engine/apply/lock.js";
+import type { MemberListing } from "../../adapters/etcd/cluster.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { needsHosts } from "../../cluster-file/needs-hosts.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { digestOf } from "../../base/files/digest.js";
 import type { World } from "../../world/world.js";
 import { isTooNew } from "../../base/files/record-format.js";
 import { readClusterFile, stampOf, type ClusterFile } from "./cluster-files.js";
+import { FolderLease } from "./folder-lease.js";
 import { KeptWorld } from "./kept-world.js";
 import { readLastValid, removeLastValid, writeLastValid } from "./last-valid-file.js";
 import { limitOf, type Limit, type Loop } from "./loop.js";
@@ -18,6 +22,7 @@ import type { ApiState, Clues } from "./observe/api.js";
 import type { VaultsState } from "./observe/backups.js";
 import type { HostsState } from "./observe/hosts.js";
 import { Reading } from "./observe/reading.js";
+import { openCluster, type OpenCluster } from "./open-cluster.js";
 import { fileProblemsOf, messageOf } from "./problems.js";
 import { RunList } from "./runs/run-list.js";
 import { Archiver } from "./schedule/archive.js";
@@ -43,6 +48,8 @@ export class Watched {
   readonly clues: Reading<Clues>;
   /** The last ID that a member reported. */
   clusterId: string | undefined;
+  /** Without a cluster file: the last member list, by which the others are found when the endpoints fail. */
+  listing: MemberListing | undefined;
   readonly hashes: Reading<HashState>;
   readonly backups: Reading<VaultsState>;
   readonly archiver: Archiver = new Archiver(this);
@@ -52,7 +59,8 @@ export class Watched {
   busy: { readonly command: string; readonly ended: Promise<unknown> } | undefined;
   job: Job | undefined;
   readonly self = holderOf("quorate serve", randomUUID(), Date.now());
-  /** undefined until the hosts were asked. */
+  readonly folderLease: FolderLease = new FolderLease(this.self);
+  /** undefined until the lease was asked for. */
   duty: Duty | undefined;
   memory: Memory = emptyMemory();
   /** false on standby, once nothing is left to report: the active one may use the same folder. */
@@ -66,9 +74,11 @@ export class Watched {
   readonly #saving = limitOf(1);
   #stamp = "";
 
+  /** @param given a cluster that no file describes; `file` then only names it */
   constructor(
     readonly file: string,
     readonly shared: Shared,
+    private readonly given?: Connection,
   ) {
     const { paces } = shared;
     this.api = new Reading(paces.api);
@@ -76,7 +86,8 @@ export class Watched {
     this.clues = new Reading(paces.clues);
     this.hashes = new Reading(paces.hashes);
     this.backups = new Reading(paces.backups);
-    this.kept = new KeptWorld((spec) => shared.open(spec, { observing: true }));
+    this.kept = new KeptWorld((connection) => openCluster(shared, connection, { observing: true }));
+    if (given !== undefined) this.loaded = { connection: given, text: "", named: {} };
     this.reload();
     this.loaded ??= this.#lastValid();
     this.memory = this.stored() ?? this.memory;
@@ -85,11 +96,17 @@ export class Watched {
   /** Until the file is valid, its path gives the name. */
   get name(): string {
     const stem = basename(this.file).replace(/\.ya?ml$/, "");
-    return this.loaded?.spec.name ?? (stem === "cluster" ? basename(dirname(this.file)) : stem);
+    return this.loaded?.connection.name ?? (stem === "cluster" ? basename(dirname(this.file)) : stem);
+  }
+
+  /** undefined without a cluster file, and until it is valid. */
+  get spec(): Spec | undefined {
+    return this.loaded && specBehind(this.loaded.connection);
   }
 
   /** Reads the file if it has changed. An invalid one is always read, since the cause may be a file that it names. */
   reload(): void {
+    if (this.given !== undefined) return;
     const stamp = stampOf(this.file);
     if (stamp === this.#stamp && this.fileProblems.length === 0) return;
     this.#stamp = stamp;
@@ -99,6 +116,7 @@ export class Watched {
       if (read.text === this.loaded?.text) return;
       if (this.loaded !== undefined) this.log("info", `${this.file} has changed`);
       this.loaded = read;
+      this.listing = undefined;
       void this.#store("the last valid file", () => writeLastValid(this.shared.stateDir, this.file, read));
       this.wake(...this.loops.keys());
     } catch (error) {
@@ -127,9 +145,16 @@ export class Watched {
   }
 
   /** Calls `work` with the world that is kept open. @throws QuorateError E_SPEC when the file was never valid */
-  async observing<T>(work: (spec: Spec, world: World) => Promise<T>): Promise<T> {
-    const { spec } = this.loaded ?? this.demandFile();
-    return this.kept.use(spec, (world) => work(spec, world));
+  async asking<T>(work: (cluster: OpenCluster) => Promise<T>): Promise<T> {
+    return this.kept.use((this.loaded ?? this.demandFile()).connection, work);
+  }
+
+  /** The same for work on hosts. @throws QuorateError E_NEEDS_HOSTS without a cluster file */
+  observing<T>(work: (spec: Spec, world: World) => Promise<T>): Promise<T> {
+    return this.asking(async ({ connection, hosts }) => {
+      if (hosts === undefined) throw needsHosts(connection.file);
+      return work(hosts.spec, hosts.world);
+    });
   }
 
   wake(...loops: readonly string[]): void {
@@ -184,6 +209,7 @@ export class Watched {
     await Promise.all([...[...this.loops.values()].map((loop) => loop.stop()), this.kept.close()]);
     await this.save();
     await this.finishSaving();
+    await this.folderLease.release();
   }
 
   async #stop(loop: string): Promise<void> {

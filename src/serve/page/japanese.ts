@@ -51,6 +51,14 @@ export const japanese = {
   "What quorate up would do now": "quorate up を今実行した場合の変更",
   "Expiries by month": "月ごとの有効期限",
 
+  // A cluster without a cluster file
+  "Only endpoints are known. Hosts, plans and drills need a cluster file.":
+    "エンドポイントのみで接続しています。ホストの情報、計画、障害訓練にはクラスターファイルが必要です。",
+  Connection: "接続",
+  "Advice and certificates": "アドバイスと証明書",
+  "not seen": "未確認",
+  "Not seen": "未確認のメンバー",
+
   // Names of values
   Name: "名前",
   Value: "値",

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { backupOf } from "../../cluster-file/backup-spec.js";
+import { specBehind } from "../../cluster-file/connection.js";
 import type { Environment } from "../../cluster-file/text/document.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { packageFile } from "../../base/files/package-file.js";
@@ -16,7 +17,8 @@ import type { ServeConfig } from "./config.js";
 export function needsOf({ cwd, monitor, stateDir, port }: ServeConfig, env: Environment): Needs & { records: string } {
   const paths = (monitor.clusters ?? ["cluster.yaml"]).map((path) => resolve(cwd, path));
   const files = paths.flatMap((path) => clusterFilesAt(path, new Set()));
-  const specs = files.map((file) => readClusterFile(file, { cwd, env }).spec);
+  const connections = files.map((file) => readClusterFile(file, { cwd, env }).connection);
+  const specs = connections.flatMap((connection) => specBehind(connection) ?? []);
   const local = specs.flatMap(({ members }) => members.filter(({ host }) => host.kind === "local"));
   // systemd removes a unit's private /tmp when the unit stops, also for the members that outlive it.
   const temporary = local.map(({ paths: own }) => own.data).find(isTemporary);
@@ -25,16 +27,22 @@ export function needsOf({ cwd, monitor, stateDir, port }: ServeConfig, env: Envi
       ...{ expected: "local members outside of /tmp and /var/tmp", found: temporary },
       next: "run `quorate serve` in the foreground, or create the cluster in another folder",
     });
-  const records = specs.map((spec) => spec.stateDir);
+  const records = connections.flatMap((connection) => specBehind(connection)?.stateDir ?? connection.records ?? []);
+  const vaults = connections.flatMap((connection) => {
+    const spec = specBehind(connection);
+    // The default vault of a connection file is in its records.
+    return (spec === undefined ? connection.backup : backupOf(spec))?.to ?? [];
+  });
+  const logins = connections.flatMap(({ login }) => [login?.ca, login?.cert, login?.key].flatMap((file) => file ?? []));
   const folders = [
     ...[stateDir, ...records],
     // Clusters that are added to a folder later have their records there.
     ...paths.filter((path) => !files.includes(path)),
-    ...specs.flatMap((spec) => backupOf(spec).to.flatMap((vault) => (vault.kind === "folder" ? [vault.path] : []))),
+    ...vaults.flatMap((vault) => (vault.kind === "folder" ? [vault.path] : [])),
   ];
   return {
     ...{ port, hasLocalMembers: local.length > 0, records: [...records, ...files].find(existsSync) ?? cwd },
     writable: [...new Set(folders)].filter((folder) => !folders.some((above) => folder.startsWith(`${above}/`))),
-    readable: [packageFile(), cwd, ...[process.execPath, ...files].map(dirname)],
+    readable: [packageFile(), cwd, ...[process.execPath, ...files, ...logins].map(dirname)],
   };
 }

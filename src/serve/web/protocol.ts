@@ -15,6 +15,7 @@ export interface FleetRow extends Pick<ClusterState, "id" | "health" | "leader" 
   readonly alerts: number;
   readonly versions: readonly string[];
   readonly drifted: boolean | undefined;
+  readonly withoutHosts?: true | undefined;
   readonly provenBackupAt: number | undefined;
 }
 

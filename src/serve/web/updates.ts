@@ -49,10 +49,21 @@ export const clusterView = async (monitor: Monitor, id: string, run: string | un
   ...(run === undefined ? { history: monitor.history(id) ?? null } : { run: (await monitor.run(id, run)) ?? null }),
 });
 
-const rowOf = ({ id, health, leader, quorum, alerts, members, drift, backups }: ClusterState): FleetRow => ({
+const rowOf = ({
+  id,
+  health,
+  leader,
+  quorum,
+  alerts,
+  members,
+  drift,
+  backups,
+  withoutHosts,
+}: ClusterState): FleetRow => ({
   ...{ id, health, leader, quorum },
   alerts: alerts.length,
   versions: [...new Set(members.flatMap(({ version }) => version ?? []))],
   drifted: drift?.drifted,
+  withoutHosts: withoutHosts && true,
   provenBackupAt: backups?.latestProven?.at,
 });

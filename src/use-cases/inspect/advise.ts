@@ -40,8 +40,7 @@ export async function adviceOfConnection(
   connection: Connection,
   world: ConnectionWorld & BackupWorld,
 ): Promise<Advice[]> {
-  const seen = await observeMembers(connection, world);
-  const backup = undefined;
+  const [seen, backup] = await Promise.all([observeMembers(connection, world), backupSummary(connection, world)]);
   return adviceOnMembers(seen, await connectionCertificates(seen, world), world, backup);
 }
 

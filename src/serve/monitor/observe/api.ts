@@ -1,5 +1,6 @@
 /** The frequent observation: status, member list and one linearizable read of each member. It needs no host. */
 import type { Connection } from "../../../cluster-file/connection.js";
+import type { SeenMembers } from "../../../engine/observe/identify-members.js";
 import { freshest, readListing } from "../../../engine/observe/member-list.js";
 import { servingUrl, type Observation } from "../../../engine/observe/observation.js";
 import { observeEndpoints, withPublished } from "../../../engine/observe/observe.js";
@@ -25,6 +26,12 @@ export async function observeApi(connection: Connection, world: ConnectionWorld,
   const answers = await observeAnswers(connection, world, observation);
   return apiStateOf(clues === undefined ? answers : { ...answers, observation: withClues(observation, clues) });
 }
+
+/** The same without a cluster file. */
+export const apiOfMembers = async (
+  { connection, observation }: SeenMembers,
+  world: ConnectionWorld,
+): Promise<ApiState> => apiStateOf(await observeAnswers(connection, world, observation));
 
 function withClues(observation: Observation, { at, hosts, etcd: earlier }: Clues): Observation {
   const etcd = Object.entries(observation.etcd).map(([name, endpoint]) => {

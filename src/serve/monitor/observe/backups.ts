@@ -1,12 +1,11 @@
 /** The backups in the vaults. */
 import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { adviseOnBackups } from "../../../diagnosis/advise/judges/backups.js";
 import type { BackupRow as CatalogueRow } from "../../../data/backup/rows.js";
-import { backupOf, defaultVault } from "../../../cluster-file/backup-spec.js";
-import type { Spec } from "../../../cluster-file/spec.js";
+import { backupOf, type BackupSpec } from "../../../cluster-file/backup-spec.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { backupState } from "../../../use-cases/backup/backup-state.js";
-import type { World } from "../../../world/world.js";
+import type { BackupWorld } from "../../../world/world.js";
 import type { AdviceState, BackupRow, BackupsState } from "../state.js";
 
 export interface VaultsState {
@@ -23,17 +22,29 @@ export interface VaultsState {
 const mostListed = 50;
 const listAgainMs = 3_600_000;
 
+/** The settings with their defaults. Without a cluster file, the store chooses the default vault. */
+export async function backupSettings(connection: Connection, world: BackupWorld): Promise<BackupSpec> {
+  const spec = specBehind(connection);
+  return spec === undefined ? (await world.backups()).settings : backupOf(spec);
+}
+
 /** Each listed backup costs requests, so the older ones are read only hourly, or when the newest have changed. */
-export async function observeVaults(spec: Spec, world: World, before: VaultsState = {}): Promise<VaultsState> {
-  if (spec.backup === undefined && !existsSync(join(spec.stateDir, defaultVault))) return {};
+export async function observeVaults(
+  connection: Connection,
+  world: BackupWorld,
+  before: VaultsState = {},
+): Promise<VaultsState> {
+  const { everyMs, to } = await backupSettings(connection, world);
+  const isUsed =
+    connection.backup !== undefined || to.some((vault) => vault.kind === "folder" && existsSync(vault.path));
+  if (!isUsed) return {};
   const { backups, latest, proven, due, overdue, problems } = await backupState(world, { recent: true });
   const known = before.state?.list ?? [];
   const isSame = JSON.stringify(backups.slice(0, 1).map(rowOf)) === JSON.stringify(known.slice(0, 1));
   const keeps = isSame && Date.now() - (before.listedAt ?? 0) < listAgainMs;
-  const { everyMs, to } = backupOf(spec);
   return {
     ...{ due, listedAt: keeps ? before.listedAt : Date.now() },
-    advice: spec.backup === undefined ? [] : adviseOnBackups({ overdue, problems }),
+    advice: connection.backup === undefined ? [] : adviseOnBackups({ overdue, problems }),
     error: problems.find(({ code }) => !code.startsWith("E_BACKUP_"))?.message,
     state: {
       ...{

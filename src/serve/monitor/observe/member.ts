@@ -1,8 +1,7 @@
 /** The answers of one member as its state. */
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { EtcdError, type MemberStatus } from "../../../adapters/etcd/cluster.js";
-import { quotaOf } from "../../../engine/observe/database.js";
-import { highest, servingIn } from "../../../engine/observe/observation.js";
+import { EtcdError } from "../../../adapters/etcd/cluster.js";
+import { knownQuota } from "../../../engine/observe/known-quota.js";
+import { highest, lagOf, servingIn } from "../../../engine/observe/observation.js";
 import { nameOfId } from "../../../engine/observe/verdict/alarms.js";
 import type { Answers } from "../../../engine/observe/verdict/answers.js";
 import type { MemberVerdict } from "../../../engine/observe/verdict/verdict.js";
@@ -12,9 +11,13 @@ import type { MemberState } from "../state.js";
 
 export function memberState(
   { spec, observation, reads }: Answers,
-  { name, voter, state, why }: MemberVerdict,
+  { name, voter, state, why, unseen }: MemberVerdict,
 ): Omit<MemberState, "url" | "desired"> {
   const endpoint = observation.etcd[name];
+  if (unseen !== undefined) {
+    const leaders = servingIn(observation.etcd).map(({ status }) => nameOfId(spec, observation, status.leaderId));
+    return { name, voter, why, unseen, role: leaders.includes(name) ? "leader" : "unknown" };
+  }
   if (state === "unknown") return { name, voter, why, role: "unknown" };
   if (endpoint?.state !== "serving") return { name, voter, why, role: "silent", healthy: false };
   const { status } = endpoint;
@@ -22,6 +25,7 @@ export function memberState(
   const read = reads[name];
   const quota = knownQuota(spec, status);
   const newest = highest(servingIn(observation.etcd).map((one) => one.status.raftIndex));
+  const lag = lagOf(status, newest);
   return {
     name,
     voter,
@@ -34,20 +38,13 @@ export function memberState(
     follows: leaderId === "0" ? undefined : nameOfId(spec, observation, leaderId),
     versionVerdict: verdictOn(version),
     latencyMs: read instanceof EtcdError ? undefined : read && Math.round(read.tookMilliseconds * 100) / 100,
-    lag: Math.max(0, Number(newest - status.raftAppliedIndex)),
+    lag: lag === undefined ? undefined : Math.max(0, Number(lag)),
     dbBytes: Number(status.dbSize),
-    dbInUseBytes: Number(status.dbSizeInUse),
+    dbInUseBytes: status.dbSizeInUse === 0n && status.dbSize > 0n ? undefined : Number(status.dbSizeInUse),
     quotaBytes: quota === undefined ? undefined : Number(quota),
     revision: String(status.revision),
     raftTerm: String(status.raftTerm),
   };
-}
-
-/** Without a cluster file the settings are unknown, so only a quota that the member reports counts. */
-function knownQuota(connection: Connection, status: MemberStatus): bigint | undefined {
-  const spec = specBehind(connection);
-  if (spec !== undefined) return quotaOf(spec, status);
-  return status.dbSizeQuota > 0n ? status.dbSizeQuota : undefined;
 }
 
 /** Remembered, since judging a version costs more than the rest of a member's state. */

@@ -16,8 +16,8 @@ const actions: Readonly<Record<Action, { readonly command: string; readonly task
 };
 
 export async function prepare(watched: Watched, action: Action): Promise<Prepared> {
-  const { spec } = watched.demandFile();
-  const { plan, digest } = await inOwnWorld(watched, spec, (world) => actions[action].task.plan(spec, world));
+  const { connection } = watched.demandFile();
+  const { plan, digest } = await inOwnWorld(watched, connection, (cluster) => actions[action].task.plan(cluster));
   return { action, plan, digest };
 }
 
@@ -40,7 +40,7 @@ export async function perform(watched: Watched, action: Action, digest: string, 
   });
   // The first event is announced before it is on the disk.
   const isWritten = async (): Promise<boolean> =>
-    watched.observing(async (_, { ledger }) => (await ledger.read(run)).includes("\n")).catch(() => false);
+    watched.asking(async (cluster) => (await (await cluster.ledger()).read(run)).includes("\n")).catch(() => false);
   for (let tries = 0; tries < 250 && !(await isWritten()); tries += 1) await pause(20);
   watched.wake("runs");
   return { run };

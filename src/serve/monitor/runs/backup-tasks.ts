@@ -1,36 +1,38 @@
 /** The tasks of `quorate backup`: a backup with its proof and retention, or a proof alone. */
 import { sha256Of } from "../../../base/files/digest.js";
-import { backupOf, type BackupSpec } from "../../../cluster-file/backup-spec.js";
+import type { BackupSpec } from "../../../cluster-file/backup-spec.js";
 import { errorOf } from "../../../data/backup/failure.js";
 import { backup as takeBackup } from "../../../library/backups/backup.js";
 import { verify } from "../../../library/backups/verify.js";
 import type { Context } from "../../../library/context.js";
 import type { JobOptions } from "../../../library/job.js";
-import { worldContext } from "../../../library/world-context.js";
 import { backupWarnings } from "../../../render/backup-text.js";
 import { elapsed } from "../../../render/duration.js";
 import type { Round } from "../../../use-cases/backup/backup-round.js";
 import { backupState } from "../../../use-cases/backup/backup-state.js";
+import { backupSettings } from "../observe/backups.js";
+import { contextIn } from "../open-cluster.js";
 import type { PlanView, StepView } from "../state.js";
 import { journalled } from "./journalled.js";
 import type { Task } from "./task.js";
 
 function taskOf(job: (context: Context, options: JobOptions) => Promise<Round>, onlyIfDue?: "backup" | "proof"): Task {
-  const plan: Task["plan"] = async (spec, world) => {
+  const plan: Task["plan"] = async ({ connection, world }) => {
     // A timer or an operator may have done it since the vaults were last read.
     const isDone = onlyIfDue !== undefined && (await backupState(world, { recent: true })).due !== onlyIfDue;
-    const view = planOf(spec.name, backupOf(spec));
+    const settings = await backupSettings(connection, world);
+    const view = planOf(connection.name, settings);
     return {
       plan: isDone ? { ...view, stages: [], summary: "Nothing to do: it is not due." } : view,
-      digest: sha256Of(JSON.stringify(backupOf(spec))),
+      digest: sha256Of(JSON.stringify(settings)),
     };
   };
   return {
     plan,
-    async run(spec, world, context, admit) {
-      if (!admit(await plan(spec, world))) return undefined;
-      return journalled(spec, world, context, async (note) => {
-        const done = await job(worldContext(spec, world, context), { signal: context.signal });
+    async run(cluster, context, admit) {
+      if (!admit(await plan(cluster))) return undefined;
+      return journalled(cluster, context, async (note) => {
+        const done = await job(contextIn(cluster, context), { signal: context.signal });
         for (const line of linesOf(done)) note(line);
         return done.problems[0] && errorOf(done.problems[0]);
       });
@@ -41,8 +43,8 @@ function taskOf(job: (context: Context, options: JobOptions) => Promise<Round>, 
 export const backup = taskOf(takeBackup);
 export const dueBackup = taskOf(takeBackup, "backup");
 export const dueProof = taskOf(async (context, options) => {
-  const spec = await context.readSpec();
-  if (spec.backup?.everyMs !== undefined) return takeBackup(context, { ...options, ifDue: true });
+  const connection = await context.readConnection();
+  if (connection.backup?.everyMs !== undefined) return takeBackup(context, { ...options, ifDue: true });
   const { verified } = await verify(context, { ...options, recent: true });
   return { verified, problems: verified.problems };
 }, "proof");

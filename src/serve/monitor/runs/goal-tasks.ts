@@ -8,8 +8,8 @@ import { up } from "../../../library/change/up.js";
 import type { Context } from "../../../library/context.js";
 import { defrag } from "../../../library/upkeep/defrag.js";
 import { drill as runDrill } from "../../../library/upkeep/drill.js";
-import { worldContext } from "../../../library/world-context.js";
 import type { Survey } from "../../../use-cases/change/survey.js";
+import { contextIn } from "../open-cluster.js";
 import { planView } from "./plan-view.js";
 import { endOf, type PlannedTask, type Task } from "./task.js";
 
@@ -27,14 +27,14 @@ function taskOf<Result extends ChangeResult>(
   remark: (result: Result) => string = () => "",
 ): Task {
   return {
-    async plan(spec, world) {
-      const context = worldContext(spec, world, { command: "quorate serve" });
+    async plan(cluster) {
+      const context = contextIn(cluster, { command: "quorate serve" });
       const { plan, survey } = await job(context, { ...asMonitor, dryRun: true });
       return shown(plan, survey);
     },
-    async run(spec, world, { command, file, listen, signal }, admit) {
+    async run(cluster, { command, file, listen, signal }, admit) {
       let isAdmitted = false;
-      const result = await job(worldContext(spec, world, { command, text: file }), {
+      const result = await job(contextIn(cluster, { command, text: file }), {
         ...asMonitor,
         signal,
         confirm: () => isAdmitted,

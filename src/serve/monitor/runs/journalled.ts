@@ -4,10 +4,9 @@ import type { Emit, Failure } from "../../../engine/apply/events.js";
 import { Journal } from "../../../engine/apply/journal.js";
 import { holderOf } from "../../../engine/apply/lock.js";
 import { failureOf } from "../../../engine/apply/step-events.js";
-import type { Spec } from "../../../cluster-file/spec.js";
 import { QuorateError, QuorateErrors } from "../../../base/errors/errors.js";
 import { stateOwnerOf } from "../../../engine/plan/desired.js";
-import type { World } from "../../../world/world.js";
+import type { OpenCluster } from "../open-cluster.js";
 import { endOf, type Ended, type RunContext } from "./task.js";
 
 /**
@@ -15,13 +14,14 @@ import { endOf, type Ended, type RunContext } from "./task.js";
  * @throws QuorateError E_JOURNAL
  */
 export async function journalled(
-  spec: Spec,
-  { ledger, clock }: World,
+  cluster: OpenCluster,
   { command, listen, signal }: Omit<RunContext, "file">,
   work: (note: (message: string) => void) => Promise<QuorateError | void>,
 ): Promise<Ended> {
+  const { clock } = cluster.world;
+  const ledger = await cluster.ledger();
   const [run, begun] = [runName(clock.now()), clock.elapsed()];
-  const journal = new Journal(ledger, run, stateOwnerOf(spec));
+  const journal = new Journal(ledger, run, cluster.hosts ? stateOwnerOf(cluster.hosts.spec) : { owner: "", group: "" });
   const emit: Emit = (body) => {
     const event = { at: new Date(clock.now()).toISOString(), run, ...body };
     journal.record(event);

@@ -1,13 +1,12 @@
 /** The runs of a cluster, whoever started them: from the operator's records, and from the hosts. */
 import type { RunEvent } from "../../../engine/apply/events.js";
 import { parseJournal } from "../../../engine/apply/journal.js";
-import type { Spec } from "../../../cluster-file/spec.js";
 import { textNow } from "../../../base/files/if-there.js";
 import { processRuns } from "../../../base/files/process-runs.js";
 import { runsIndex } from "../../../engine/observe/question.js";
 import { lockHolders } from "../../../use-cases/change/locking.js";
 import { readJournals } from "../../../use-cases/inspect/log.js";
-import type { World } from "../../../world/world.js";
+import type { OpenCluster } from "../open-cluster.js";
 import type { RunRow, RunView } from "../state.js";
 import { ifReadable, runRow, runView } from "./run-view.js";
 
@@ -29,7 +28,10 @@ export class RunList {
   }
 
   /** Learns of the runs of other operators. */
-  async readHosts(spec: Spec, world: World): Promise<void> {
+  async readHosts({ hosts }: OpenCluster): Promise<void> {
+    this.#readsUnfinished ||= hosts === undefined;
+    if (hosts === undefined) return;
+    const { spec, world } = hosts;
     const names = new Set<string>();
     const answer = (text: string): void => text.match(/^[\w-]{1,80}$/gm)?.forEach((name) => names.add(name));
     await Promise.allSettled(
@@ -40,8 +42,8 @@ export class RunList {
   }
 
   /** Reads the journals that are new or may have grown. @returns the runs that have changed, with their events */
-  async refresh(spec: Spec, world: World): Promise<{ row: RunRow; events: RunEvent[] }[]> {
-    const local = await world.ledger.runs();
+  async refresh(cluster: OpenCluster): Promise<{ row: RunRow; events: RunEvent[] }[]> {
+    const local = await (await cluster.ledger()).runs();
     const names = this.#names(local).slice(0, newest);
     const open = names.filter((name) => {
       const outcome = this.#known.get(name)?.row.outcome ?? "running";
@@ -51,16 +53,17 @@ export class RunList {
     const known = new Map(this.#known);
     const changed = [];
     let locks: ReturnType<typeof lockHolders> | undefined;
-    for (const [run, events] of await journals(spec, world, open, local)) {
+    for (const [run, events] of await journals(cluster, open, local)) {
       const before = known.get(run);
       if (before?.row.outcome === "unfinished" && before.events === events.length) continue;
       let row = ifReadable(() => runRow(run, events, true)) ?? runRow(run, [], false);
       let aliveAt = before === undefined ? 0 : before.events === events.length ? before.aliveAt : Date.now();
       if (row.outcome === "running" && !this.own.has(run) && Date.now() - aliveAt > quietMs) {
-        const held = await (locks ??= lockHolders(spec, world).catch(() => []));
-        if (isJobOfOther(events[0]) || held.some(({ holder }) => holder.run === run)) aliveAt = Date.now();
+        const { hosts } = cluster;
+        const held = hosts && (await (locks ??= lockHolders(hosts.spec, hosts.world).catch(() => [])));
+        if (isJobOfOther(events[0]) || held?.some(({ holder }) => holder.run === run)) aliveAt = Date.now();
         // It may have ended since its journal was read.
-        else row = runRow(run, (await journals(spec, world, [run], local)).get(run) ?? events, false);
+        else row = runRow(run, (await journals(cluster, [run], local)).get(run) ?? events, false);
       }
       known.set(run, { row, events: events.length, aliveAt });
       if (before?.events !== events.length || before.row.outcome !== row.outcome) changed.push({ row, events });
@@ -69,18 +72,18 @@ export class RunList {
     return changed;
   }
 
-  async page(spec: Spec, world: World, before: string | undefined): Promise<RunRow[]> {
-    const local = await world.ledger.runs();
+  async page(cluster: OpenCluster, before: string | undefined): Promise<RunRow[]> {
+    const local = await (await cluster.ledger()).runs();
     const names = this.#names(local).filter((name) => before === undefined || name < before);
-    const found = await journals(spec, world, names.slice(0, perPage), local);
+    const found = await journals(cluster, names.slice(0, perPage), local);
     return [...found].flatMap(([run, events]) => ifReadable(() => runRow(run, events, this.isRunning(run))) ?? []);
   }
 
-  async view(spec: Spec, world: World, run: string): Promise<RunView | undefined> {
-    const local = await world.ledger.runs();
+  async view(cluster: OpenCluster, run: string): Promise<RunView | undefined> {
+    const local = await (await cluster.ledger()).runs();
     // The name comes from a request, and becomes part of a path.
     if (!this.#names(local).includes(run)) return undefined;
-    const events = (await journals(spec, world, [run], local)).get(run) ?? [];
+    const events = (await journals(cluster, [run], local)).get(run) ?? [];
     return ifReadable(() => runView(run, events, this.isRunning(run)));
   }
 
@@ -96,14 +99,16 @@ const isJobOfOther = (first: RunEvent | undefined): boolean =>
 const isServe = (pid: number): boolean =>
   ifReadable(() => textNow(`/proc/${Math.trunc(pid)}/cmdline`))?.includes("\0serve\0") ?? processRuns(pid);
 
-async function journals(spec: Spec, world: World, runs: readonly string[], local: readonly string[]) {
+async function journals(cluster: OpenCluster, runs: readonly string[], local: readonly string[]) {
   const elsewhere = runs.filter((run) => !local.includes(run));
-  const onHosts = await readJournals(spec, world, () => elsewhere);
+  const { hosts } = cluster;
+  const onHosts = hosts && (await readJournals(hosts.spec, hosts.world, () => elsewhere));
+  const ledger = await cluster.ledger();
   const found = new Map<string, RunEvent[]>();
   for (const run of runs)
     found.set(
       run,
-      parseJournal(elsewhere.includes(run) ? (onHosts.get(run) ?? "") : await world.ledger.read(run).catch(() => "")),
+      parseJournal(elsewhere.includes(run) ? (onHosts?.get(run) ?? "") : await ledger.read(run).catch(() => "")),
     );
   return found;
 }

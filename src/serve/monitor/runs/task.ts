@@ -1,17 +1,17 @@
 /** What the page and the schedules can start. */
 import type { Report } from "../../../engine/apply/apply.js";
 import type { Listener } from "../../../engine/apply/events.js";
-import type { Spec } from "../../../cluster-file/spec.js";
+import type { Connection } from "../../../cluster-file/connection.js";
 import { invariant, QuorateError } from "../../../base/errors/errors.js";
-import type { World } from "../../../world/world.js";
+import { openCluster, type OpenCluster } from "../open-cluster.js";
 import type { JobResult, PlanView } from "../state.js";
 import type { Watched } from "../watched.js";
 
 export interface Task {
   /** Changes nothing. */
-  plan(spec: Spec, world: World): Promise<PlannedTask>;
+  plan(cluster: OpenCluster): Promise<PlannedTask>;
   /** Plans, and runs the plan if it is admitted. @returns undefined when nothing was run */
-  run(spec: Spec, world: World, context: RunContext, admit: Admit): Promise<Ended | undefined>;
+  run(cluster: OpenCluster, context: RunContext, admit: Admit): Promise<Ended | undefined>;
 }
 
 /** @returns false when the plan has nothing to do @throws QuorateError when it must not be run */
@@ -38,12 +38,16 @@ export const endOf = ({ run, outcome, failure }: Pick<Report, "run" | "outcome" 
 });
 
 /** A run has connections of its own: its lock ends with them, and observing goes on beside it. */
-export async function inOwnWorld<T>({ shared }: Watched, spec: Spec, work: (world: World) => Promise<T>): Promise<T> {
-  const world = await shared.open(spec, { observing: false });
+export async function inOwnWorld<T>(
+  { shared }: Watched,
+  connection: Connection,
+  work: (cluster: OpenCluster) => Promise<T>,
+): Promise<T> {
+  const cluster = await openCluster(shared, connection, { observing: false });
   try {
-    return await work(world);
+    return await work(cluster);
   } finally {
-    await world.close();
+    await cluster.close();
   }
 }
 
@@ -61,7 +65,7 @@ export async function runTask(
   const { signal, runs, busy } = watched;
   if (busy !== undefined)
     throw new QuorateError("E_LOCKED", `another run has not ended: ${busy.command}`, { next: "wait for its end" });
-  const { spec, text: file } = watched.demandFile();
+  const { connection, text: file } = watched.demandFile();
   const listen: Listener = ({ run, type }) => {
     if (type !== "step-progress") watched.wake("runs");
     if (runs.own.has(run)) return;
@@ -79,8 +83,8 @@ export async function runTask(
     withoutRun = { ok: rest === undefined, message: rest?.message ?? summary };
     return stages.length > 0;
   };
-  const ended = inOwnWorld(watched, spec, async (world): Promise<Ended> => {
-    const end = await task.run(spec, world, { command, file, listen, signal }, admit);
+  const ended = inOwnWorld(watched, connection, async (cluster): Promise<Ended> => {
+    const end = await task.run(cluster, { command, file, listen, signal }, admit);
     invariant(withoutRun !== undefined, "a task has its plan admitted");
     if (end === undefined) return withoutRun;
     watched.log(end.ok ? "info" : "error", `run ${end.run} ended: ${end.message}`);

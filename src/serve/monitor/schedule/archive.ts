@@ -1,23 +1,25 @@
 /** Keeps the archive's writer running while the cluster file asks for it and no other `quorate serve` is active. */
 import { QuorateError } from "../../../base/errors/errors.js";
-import type { Spec } from "../../../cluster-file/spec.js";
+import type { Connection } from "../../../cluster-file/connection.js";
 import type { ArchiveEvent } from "../../../data/archive/events.js";
 import { archive } from "../../../library/backups/archive.js";
-import { worldContext } from "../../../library/world-context.js";
+import { contextIn, openCluster } from "../open-cluster.js";
 import { messageOf } from "../problems.js";
 import { journalled } from "../runs/journalled.js";
 import type { ArchiveState } from "../state.js";
 import type { Watched } from "../watched.js";
 
 export class Archiver {
-  #writer: { readonly spec: Spec; readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
+  #writer:
+    | { readonly connection: Connection; readonly stop: AbortController; readonly ended: Promise<void> }
+    | undefined;
   #lag: (Extract<ArchiveEvent, { type: "archive-lag" }> & { readonly at: number }) | undefined;
   #error: string | undefined;
 
   constructor(private readonly watched: Watched) {}
 
   get state(): ArchiveState | undefined {
-    if (this.watched.loaded?.spec.backup?.archive !== true) return undefined;
+    if (this.watched.loaded?.connection.backup?.archive !== true) return undefined;
     const [lag, error] = [this.#lag, this.#error];
     return {
       ...{ running: this.#writer !== undefined, error, revision: lag?.revision },
@@ -29,15 +31,16 @@ export class Archiver {
 
   async turn(): Promise<void> {
     const { loaded, duty, backups, signal } = this.watched;
-    const spec = loaded?.spec.backup?.archive === true && duty && duty.role !== "standby" ? loaded.spec : undefined;
-    if (this.#writer?.spec !== spec) await this.stop();
-    if (spec === undefined) this.#lag = this.#error = undefined;
-    if (spec === undefined || this.#writer !== undefined || signal.aborted) return;
+    const connection =
+      loaded?.connection.backup?.archive === true && duty && duty.role !== "standby" ? loaded.connection : undefined;
+    if (this.#writer?.connection !== connection) await this.stop();
+    if (connection === undefined) this.#lag = this.#error = undefined;
+    if (connection === undefined || this.#writer !== undefined || signal.aborted) return;
     // The writer would take a first backup at the same time as the schedule.
-    if (spec.backup?.everyMs !== undefined && backups.value?.state?.latest === undefined) return;
+    if (connection.backup?.everyMs !== undefined && backups.value?.state?.latest === undefined) return;
     const stop = new AbortController();
-    const written = this.#write(spec, stop.signal).catch((error: unknown) => this.#fail(error));
-    this.#writer = { spec, stop, ended: written.finally(() => (this.#writer = undefined)) };
+    const written = this.#write(connection, stop.signal).catch((error: unknown) => this.#fail(error));
+    this.#writer = { connection, stop, ended: written.finally(() => (this.#writer = undefined)) };
   }
 
   /** Resolves when the changes that were received are stored. */
@@ -46,15 +49,15 @@ export class Archiver {
     await this.#writer?.ended;
   }
 
-  async #write(spec: Spec, signal: AbortSignal): Promise<void> {
-    const world = await this.watched.shared.open(spec, { observing: true });
+  async #write(connection: Connection, signal: AbortSignal): Promise<void> {
+    const cluster = await openCluster(this.watched.shared, connection, { observing: true });
     const context = { command: "quorate archive (serve: schedule)", signal, listen: () => undefined };
     let [recorded, following] = [Promise.resolve<unknown>(undefined), ""];
     // A writer has no end, so each of its decisions is a short run in the journal.
     const record = (message: string): void => {
       this.watched.log("info", message);
       recorded = recorded
-        .then(() => journalled(spec, world, context, async (note) => note(message)))
+        .then(() => journalled(cluster, context, async (note) => note(message)))
         .catch((error: unknown) => this.watched.log("error", messageOf(error)));
     };
     const listen = (event: ArchiveEvent): void => {
@@ -65,8 +68,8 @@ export class Archiver {
       following = event.backup;
       record(`the archive continues backup ${event.backup} after revision ${event.revision}`);
     };
-    const written = archive(worldContext(spec, world, context), { signal, onEvent: listen });
-    await written.finally(() => recorded.then(() => world.close()));
+    const written = archive(contextIn(cluster, context), { signal, onEvent: listen });
+    await written.finally(() => recorded.then(() => cluster.close()));
   }
 
   #fail(error: unknown): void {

@@ -17,11 +17,15 @@ export function dueAt(everyMs: number, doneAt: number, last: Memory["jobs"][stri
 }
 
 export function schedulesOf(watched: Watched, now = Date.now()): ScheduleState[] {
-  const spec = watched.loaded?.spec;
+  const connection = watched.loaded?.connection;
   return jobs.flatMap(({ job, inWindow, ...kind }) => {
-    const everyMs = spec && kind.everyMs(spec);
+    const everyMs = connection && kind.everyMs(connection);
     if (everyMs === undefined) return [];
-    const [doneAt, last, maintenance] = [kind.doneAt(watched), watched.memory.jobs[job], inWindow && spec?.maintenance];
+    const [doneAt, last, maintenance] = [
+      kind.doneAt(watched),
+      watched.memory.jobs[job],
+      inWindow && connection?.maintenance,
+    ];
     const due = doneAt === undefined ? undefined : dueAt(everyMs, doneAt, last, now);
     const window = maintenance?.window && `${maintenance.window} ${maintenance.zone}`;
     const nextAt = due && window ? nextOpen(maintenance, Math.max(due, now)) : due;

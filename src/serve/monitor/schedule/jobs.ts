@@ -1,5 +1,5 @@
 /** The jobs that a cluster file can schedule, in the order in which they run when several are due. */
-import type { Spec } from "../../../cluster-file/spec.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { dueBackup, dueProof } from "../runs/backup-tasks.js";
 import { drill, renewal } from "../runs/goal-tasks.js";
 import type { Task } from "../runs/task.js";
@@ -14,7 +14,7 @@ export interface JobKind {
   /** It changes the cluster, so it starts only in the maintenance window. */
   readonly inWindow?: true;
   /** undefined: the file does not schedule it. */
-  everyMs(spec: Spec): number | undefined;
+  everyMs(connection: Connection): number | undefined;
   /** When anybody last did it, as observed: 0 for never, undefined when it has to wait for an observation. */
   doneAt(watched: Watched): number | undefined;
 }
@@ -34,12 +34,13 @@ export const jobs: readonly JobKind[] = [
   },
   {
     ...{ job: "renewal", command: "quorate certs renew", task: renewal, inWindow: true },
-    everyMs: ({ maintenance, tls }) => (maintenance?.renew === true && tls !== undefined ? hourMs : undefined),
+    everyMs: (connection) =>
+      connection.maintenance?.renew === true && specBehind(connection)?.tls !== undefined ? hourMs : undefined,
     doneAt: () => 0,
   },
   {
     ...{ job: "drill", command: "quorate drill", task: drill, inWindow: true },
-    everyMs: (spec) => spec.drill?.everyMs,
+    everyMs: (connection) => specBehind(connection)?.drill?.everyMs,
     doneAt: ({ drills, memory }) => drills && Math.max(drills[0]?.at ?? 0, memory.drilledAt ?? 0),
   },
 ];

@@ -1,14 +1,18 @@
 import type { ClusterState, Source } from "../../web/protocol.js";
 import { relative } from "../format.js";
-import { t } from "../words.js";
+import { t, type Word } from "../words.js";
 import { Notice } from "./status.js";
 
 export const sourceNames = { api: "Members", hosts: "Hosts", hashes: "Data hashes", backups: "Vaults" } as const;
 
+/** Without hosts, their turn still reads the advice and the certificates. */
+export const sourceName = ({ withoutHosts }: ClusterState, source: Source): Word =>
+  source === "hosts" && withoutHosts !== undefined ? "Advice and certificates" : sourceNames[source];
+
 /** How old the values of a view are; a warning when they are too old, or could not be read. */
 export function Freshness({ cluster, source }: { cluster: ClusterState; source: Source }) {
   const { at, stale, error } = cluster.observed[source];
-  const age = `${t(sourceNames[source])}: ${at === undefined ? t("not observed yet") : t("observed {0}", relative(at))}`;
+  const age = `${t(sourceName(cluster, source))}: ${at === undefined ? t("not observed yet") : t("observed {0}", relative(at))}`;
   if (error === undefined && (!stale || at === undefined)) return <p class="dim">{age}</p>;
   return <Notice is="warning" message={error === undefined ? age : `${age}; ${error}`} />;
 }

@@ -60,7 +60,8 @@ export const failureNotice = (failure: Refusal | undefined) =>
     </div>
   );
 
-export const healthOf = ({ healthy, readOnly }: MemberState): Word => {
+export const healthOf = ({ healthy, readOnly, unseen }: MemberState): Word => {
+  if (unseen !== undefined) return "not seen";
   if (healthy === undefined) return "unknown";
   if (readOnly === true) return "rejects writes";
   return healthy ? "healthy" : "unhealthy";

@@ -9,7 +9,13 @@ export const Backups = ({ cluster, cluster: { backups, archive } }: ViewProps) =
   <>
     <Card title="Backups">
       <Freshness cluster={cluster} source="backups" />
-      {backups?.overdue && <Notice is="overdue" message={t("The last backup is too old.")} next="`quorate backup`" />}
+      {backups?.overdue && (
+        <Notice
+          is="overdue"
+          message={t("The last backup is too old.")}
+          next={`\`quorate backup${cluster.withoutHosts?.flags ?? ""}\``}
+        />
+      )}
       {backups?.vaults.map(({ name, error }) => error && <Notice is="unreachable" message={`${name}: ${error}`} />)}
       <Table
         rows={backups?.list}

@@ -20,10 +20,14 @@ import type { ViewProps } from "./view.js";
 const tabs = { Overview, Plan: Drift, Runs, Backups, Drills, Certificates, Advice, Settings };
 const tabNames = Object.keys(tabs) as (keyof typeof tabs)[];
 
+const needHosts: readonly (Action | keyof typeof tabs)[] = ["apply", "drill", "Plan", "Drills"];
+
 export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined }) {
   const { cluster, live, item } = props;
   const [action, setAction] = useState<Action>();
-  const current = tabNames.find((name) => name.toLowerCase() === tab) ?? "Overview";
+  const isOffered = (one: Action | keyof typeof tabs): boolean =>
+    cluster.withoutHosts === undefined || !needHosts.includes(one);
+  const current = tabNames.filter(isOffered).find((name) => name.toLowerCase() === tab) ?? "Overview";
   const View = item === undefined ? tabs[current] : current === "Runs" ? Run : Member;
   const running = cluster.runs.filter(({ outcome, run }) => outcome === "running" && run !== item);
   const button = (one: Action) => (
@@ -39,16 +43,19 @@ export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined
           <Status is={live.lost ? "unknown" : cluster.health} />
         </span>
         {live.user?.role === "operator" && (
-          <div class="row end">{(Object.keys(actionNames) as Action[]).map(button)}</div>
+          <div class="row end">{(Object.keys(actionNames) as Action[]).filter(isOffered).map(button)}</div>
         )}
       </div>
       <nav class="row tabs" aria-label={cluster.id}>
-        {tabNames.map((name) => (
+        {tabNames.filter(isOffered).map((name) => (
           <a href={linkTo(cluster.id, name.toLowerCase())} aria-current={name === current ? "page" : undefined}>
             {t(name)}
           </a>
         ))}
       </nav>
+      {cluster.withoutHosts && (
+        <p class="dim">{t("Only endpoints are known. Hosts, plans and drills need a cluster file.")}</p>
+      )}
       {cluster.fileProblems.map(problemNotice)}
       {cluster.fileProblems.length > 0 && cluster.members.length > 0 && (
         <p class="dim">{t("The cluster is observed with the last valid file. Nothing is run.")}</p>

@@ -59,7 +59,7 @@ const card = (row: FleetRow) => (
         Quorum: ifKnown(row.quorum, quorumText),
         Leader: row.leader,
         Version: row.versions.join(", ") || undefined,
-        Drift: ifKnown(row.drifted, driftStatus),
+        ...(row.withoutHosts !== true && { Drift: ifKnown(row.drifted, driftStatus) }),
         "Proven backup": when(row.provenBackupAt) ?? t("none known"),
       }}
     />

@@ -35,20 +35,22 @@ export function Member({ cluster, live, item }: ViewProps) {
             }}
           />
         </Card>
-        <Card title="Host">
-          <Facts
-            of={{
-              State: host && <Status is={host.reachable ? "reachable" : "unreachable"} />,
-              Process: host?.unit && t(host.unit),
-              Restarts: host?.restarts,
-              Architecture: host?.arch,
-              Memory: bytes(host?.memoryBytes),
-              "Free disk space": bytes(host?.diskFreeBytes),
-              "Clock skew": ifKnown(host?.clockSkewMs, duration),
-            }}
-          />
-          <Freshness cluster={cluster} source="hosts" />
-        </Card>
+        {cluster.withoutHosts === undefined && (
+          <Card title="Host">
+            <Facts
+              of={{
+                State: host && <Status is={host.reachable ? "reachable" : "unreachable"} />,
+                Process: host?.unit && t(host.unit),
+                Restarts: host?.restarts,
+                Architecture: host?.arch,
+                Memory: bytes(host?.memoryBytes),
+                "Free disk space": bytes(host?.diskFreeBytes),
+                "Clock skew": ifKnown(host?.clockSkewMs, duration),
+              }}
+            />
+            <Freshness cluster={cluster} source="hosts" />
+          </Card>
+        )}
       </div>
       <Charts history={live.history} only={member.name} />
       {cluster.advice?.filter((advice) => advice.member === member.name).map(adviceNotice)}

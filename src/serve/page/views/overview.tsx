@@ -26,7 +26,7 @@ export const Overview = ({ cluster, live }: ViewProps) => (
         <Topology cluster={cluster} />
       </Card>
       <Card title="Now">
-        <Facts of={factsOf(cluster)} />
+        <Facts of={cluster.withoutHosts ? factsWithoutHosts(cluster) : factsOf(cluster)} />
       </Card>
     </div>
     <Card title="Members">
@@ -48,6 +48,12 @@ export const Overview = ({ cluster, live }: ViewProps) => (
     <Freshness cluster={cluster} source="api" />
   </>
 );
+
+function factsWithoutHosts(cluster: ClusterState) {
+  const { Drift: _drift, "Last drill": _drill, ...facts } = factsOf(cluster);
+  const unseen = cluster.members.filter((member) => member.unseen !== undefined).map(({ name }) => name);
+  return { ...facts, ...(unseen.length > 0 && { "Not seen": unseen.join(", ") }) };
+}
 
 const factsOf = ({ observed, quorum, leader, alarms, hashes, drift, backups, drills, certificates }: ClusterState) => ({
   Quorum: ifKnown(quorum, quorumText),

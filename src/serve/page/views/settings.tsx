@@ -1,12 +1,12 @@
 import type { Source } from "../../web/protocol.js";
 import { duration } from "../format.js";
-import { sourceNames } from "../parts/freshness.js";
+import { sourceName, sourceNames } from "../parts/freshness.js";
 import { Card, Facts, Message, Table, when } from "../parts/layout.js";
 import { Status } from "../parts/status.js";
 import { t } from "../words.js";
 import type { ViewProps } from "./view.js";
 
-export const Settings = ({ cluster: { schedules, settings, observed, duty, file, clusterId } }: ViewProps) => (
+export const Settings = ({ cluster, cluster: { schedules, settings, observed, duty, file, clusterId } }: ViewProps) => (
   <>
     <Card title="Schedules">
       <Facts
@@ -35,7 +35,7 @@ export const Settings = ({ cluster: { schedules, settings, observed, duty, file,
         }}
       />
     </Card>
-    <Card title="Cluster file">
+    <Card title={cluster.withoutHosts ? "Connection" : "Cluster file"}>
       <Facts of={{ Name: <code>{file}</code>, ID: clusterId }} />
       <Table rows={settings} columns={{ Name: ({ name }) => name, Value: ({ value }) => <code>{value}</code> }} />
     </Card>
@@ -43,7 +43,7 @@ export const Settings = ({ cluster: { schedules, settings, observed, duty, file,
       <Table
         rows={Object.keys(sourceNames) as Source[]}
         columns={{
-          Name: (source) => t(sourceNames[source]),
+          Name: (source) => t(sourceName(cluster, source)),
           Interval: (source) => duration(observed[source].everyMs),
           Time: (source) => when(observed[source].at) ?? t("not observed yet"),
           Error: (source) => observed[source].error ?? "–",

@@ -1,0 +1,52 @@
+/** The outside things of one cluster, whether it has a cluster file or only endpoints. */
+import { openLedger } from "../../adapters/records/folder-ledger.js";
+import type { Ledger } from "../../adapters/records/ledger.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Context } from "../../library/context.js";
+import { connectionContext, worldContext } from "../../library/world-context.js";
+import { connectedWorld } from "../../world/connected.js";
+import type { ConnectedWorld, World } from "../../world/world.js";
+import type { MonitorOptions } from "./monitor.js";
+
+export interface OpenCluster {
+  readonly connection: Connection;
+  readonly world: ConnectedWorld;
+  /** Absent without a cluster file. */
+  readonly hosts?: { readonly spec: Spec; readonly world: World } | undefined;
+  /** The operator's records. @throws QuorateError E_NOT_SERVING while the ID by which they are found is unknown */
+  ledger(): Promise<Ledger>;
+  close(): Promise<void>;
+}
+
+export async function openCluster(
+  { open, connect }: Pick<MonitorOptions, "open" | "connect">,
+  connection: Connection,
+  how: { readonly observing: boolean },
+): Promise<OpenCluster> {
+  const spec = specBehind(connection);
+  if (spec !== undefined) {
+    const world = await open(spec, how);
+    return {
+      connection,
+      world: connectedWorld(spec, world),
+      hosts: { spec, world },
+      ledger: async () => world.ledger,
+      close: () => world.close(),
+    };
+  }
+  if (connect === undefined)
+    throw new QuorateError("E_USAGE", `${connection.name} has only endpoints, and the monitor has no \`connect\``, {
+      next: "observe it with `quorate serve`",
+    });
+  const world = await connect(connection);
+  return { connection, world, ledger: async () => openLedger(await world.recordsFolder()), close: () => world.close() };
+}
+
+/** For a job of the library. Without hosts, a job that needs them throws E_NEEDS_HOSTS. */
+export const contextIn = (
+  { connection, world, hosts }: OpenCluster,
+  run: { readonly command: string; readonly text?: string },
+): Context =>
+  hosts === undefined ? connectionContext(connection, world, run) : worldContext(hosts.spec, hosts.world, run);
