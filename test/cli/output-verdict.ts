@@ -4,6 +4,8 @@ import { z } from "zod";
 const text = z.string();
 const count = z.number();
 
+export const unseen = z.enum(["connected", "unconfirmed"]);
+
 export const verdict = z.strictObject({
   state: z.enum(["healthy", "degraded", "down", "unknown"]),
   summary: text,
@@ -25,6 +27,7 @@ export const verdict = z.strictObject({
       voter: z.boolean().optional(),
       state: z.enum(["healthy", "read-only", "failing", "silent", "unknown"]),
       why: text.optional(),
+      unseen: unseen.optional(),
     }),
   ),
 });

@@ -1,7 +1,7 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
 import { printedStepFields } from "../../src/library/deprecated/step-fields.js";
-import { verdict } from "./output-verdict.js";
+import { unseen, verdict } from "./output-verdict.js";
 import { fileEvents, keyAnswers, keyDifference } from "./output-keys.js";
 import { diagnosis } from "../recovery/output.js";
 import { backupAnswers } from "./backup-output.js";
@@ -99,6 +99,7 @@ export const answers = {
         ...{ rttMilliseconds: z.number().optional(), alarms: texts },
         certificate: z.strictObject({ state: text, notAfter: text.optional(), reasons: texts }).optional(),
         revocations: text.optional(),
+        unseen: unseen.optional(),
         unit: z.strictObject({ state: text, enabled: z.boolean(), restarts: z.number() }).optional(),
       }),
     ),

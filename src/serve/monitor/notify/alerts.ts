@@ -4,7 +4,7 @@ import { digestOf } from "../../../base/files/digest.js";
 import { printable } from "../../../render/printable.js";
 import type { Notification } from "../memory.js";
 import type { Alert, ClusterState } from "../state.js";
-import { conditions } from "./conditions.js";
+import { commandOf, conditions } from "./conditions.js";
 
 /**
  * An alert starts or ends only when its condition has said so for `afterMs` without a break.
@@ -13,7 +13,9 @@ import { conditions } from "./conditions.js";
 export function nextAlerts(state: ClusterState, turning: Map<string, number>, now: number, afterMs: number): Alert[] {
   const before = new Map(turning);
   turning.clear();
-  return Object.entries(conditions).flatMap(([kind, { severity, next, find }]) => {
+  return Object.entries(conditions).flatMap(([kind, condition]) => {
+    const { severity, find } = condition;
+    const next = commandOf(condition, state);
     const active = state.alerts.filter((alert) => alert.kind === kind);
     const found = find(state, now);
     if (found === undefined) return active;

@@ -39,6 +39,17 @@ function withCauses(message: string, verdict: ClusterState["verdict"], member?: 
   return [message, ...causes.map(({ what }) => what)].join("; ");
 }
 
+/** By the command of a condition: the one to use where it needs hosts. */
+const insteadOf: Readonly<Record<string, string>> = {
+  "quorate plan": "quorate status",
+  "quorate certs": "quorate advise",
+  "quorate log": "quorate backups",
+};
+
+/** The command of a condition, as it works for this cluster. */
+export const commandOf = ({ next }: Condition, { withoutHosts }: ClusterState): string =>
+  withoutHosts === undefined ? next : `${insteadOf[next] ?? next}${withoutHosts.flags}`;
+
 export const conditions: Readonly<Record<string, Condition>> = {
   "cluster-down": critical("quorate status", ({ health, verdict }) =>
     health === "unknown" ? undefined : health === "down" && withCauses(verdict?.summary ?? "no member serves", verdict),
@@ -47,7 +58,8 @@ export const conditions: Readonly<Record<string, Condition>> = {
     // While the cluster is down, a message for each member would add nothing.
     state.health === "down"
       ? undefined
-      : ofMembers(({ name, healthy, readOnly, why }) => {
+      : ofMembers(({ name, healthy, readOnly, why, unseen }) => {
+          if (unseen === "connected") return false;
           if (healthy === undefined) return undefined;
           // The alarm has its own alert.
           return !healthy && readOnly !== true && withCauses(`${name} is not healthy: ${why}`, state.verdict, name);
@@ -106,7 +118,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
   ),
   "not-observed": warning("quorate status", ({ observed, members, verdict }) =>
     Object.entries(observed).map(([source, { at, stale, error }]) => {
-      const hidden = source === "api" ? members.find(({ role }) => role === "unknown") : undefined;
+      const hidden = source === "api" ? members.find(({ role, unseen }) => role === "unknown" && !unseen) : undefined;
       const denied = hidden?.why && withCauses(hidden.why, verdict, hidden.name);
       const why = error ?? denied ?? (at === undefined ? undefined : stale && "the last observation is too old");
       return [source, why && `the ${source} cannot be observed: ${why}`];

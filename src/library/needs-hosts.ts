@@ -1,1 +1,0 @@
-export { needsHosts } from "../cluster-file/needs-hosts.js";
