@@ -1,6 +1,6 @@
 /** A member that fails after its restart gets its earlier settings back, or the error says why not. */
 import { describe, expect, it } from "vitest";
-import type { StageContext } from "../../src/engine/apply/perform-stage.js";
+import type { HostStageContext } from "../../src/engine/apply/perform-stage.js";
 import { putBack } from "../../src/engine/apply/restore-member.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { digestOf } from "../../src/base/files/digest.js";
@@ -38,7 +38,7 @@ async function reported(
     of: { ...of, b: { listedPeerUrl: url, ...of["b"] } },
   });
   const stage = stubs({ facts: () => facts, hosts: kept(unit("old")), ...change });
-  const context = { ...stage, emit: () => undefined } as unknown as StageContext;
+  const context = { ...stage, emit: () => undefined } as unknown as HostStageContext;
   const one = { id: "1", step: { ...step, ...change.step }, since: 0 } as never;
   return ((await putBack(one, error, context)) as Error).message.replace("it failed. ", "");
 }

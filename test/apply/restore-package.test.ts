@@ -1,7 +1,7 @@
 /** A member that was adopted with a package's unit gets that unit and its drop-ins back if its first change fails. */
 import { expect, test } from "vitest";
 import { putBack } from "../../src/engine/apply/restore-member.js";
-import type { StageContext } from "../../src/engine/apply/perform-stage.js";
+import type { HostStageContext } from "../../src/engine/apply/perform-stage.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import type { RestartMember } from "../../src/engine/steps/restart-member.js";
@@ -32,7 +32,7 @@ test("the unit of quorate is removed, so that the unit of the package is used ag
       clock: { elapsed: () => 0, sleep: async () => undefined },
     },
     ...{ emit: () => undefined },
-  } as unknown as StageContext;
+  } as unknown as HostStageContext;
   const failure = await putBack({ id: "1", step } as never, new QuorateError("E_NOT_CONNECTED", "no"), stage);
   expect(String(failure)).toContain("a was restored to its earlier settings, and is healthy again");
   expect(done).toMatchObject([

@@ -1,5 +1,6 @@
 /** `quorate compact`: remove superseded revisions. */
 import { compact, defaultKeep } from "../../library/upkeep/compact.js";
+import { declareConnection } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
 import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
@@ -17,10 +18,12 @@ export const verb: Verb = {
       .option("--keep <revisions>", `keep so many of the newest revisions (default: ${defaultKeep})`, revision)
       .option("--revision <revision>", "compact up to this revision, which can still be read", revision);
     declareUpkeep(command);
+    declareConnection(command);
     examples(command, [
       ["quorate compact", "keep the newest 1000 revisions"],
       ["quorate compact --keep 0", "keep no history at all"],
       ["quorate compact --revision 81234", "up to there"],
+      ["quorate compact --endpoints 127.0.0.1:2379", "without a cluster file"],
     ]);
     notes(command, "Database files do not become smaller: etcd reuses the space, and `quorate defrag` frees it.");
   },

@@ -1,5 +1,6 @@
 /** `quorate defrag`: defragment the members' database files. */
 import { defrag } from "../../library/upkeep/defrag.js";
+import { declareConnection } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
 import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
@@ -14,9 +15,11 @@ export const verb: Verb = {
   declare(command) {
     command.option("--force", "every member, even if little is free or its version has known faults in this");
     declareUpkeep(command, { pauses: true });
+    declareConnection(command);
     examples(command, [
       ["quorate defrag", "members with much free space, one at a time, the leader last"],
       ["quorate defrag --force", "all members"],
+      ["quorate defrag --endpoints 127.0.0.1:2379", "without a cluster file"],
     ]);
     notes(command, "Much means: more than 45 % of a file that is larger than 100 MiB or near its quota.");
   },

@@ -1,4 +1,5 @@
 /** `quorate import WHAT`: write what `quorate export` wrote into the running cluster. */
+import { declareConnection } from "../connection/flags.js";
 import { declareKeyChoice } from "../keys/write.js";
 import { declareSecrets } from "../secrets.js";
 import { declareChange, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
@@ -13,6 +14,7 @@ const keys: Subcommand = {
         command.createOption("--partial", "accept a file from which lines were removed").conflicts("deleteExtra"),
       );
     declareSecrets(declareChange(declareKeyChoice(command)));
+    declareConnection(command);
     examples(command, [
       ["quorate import keys keys.jsonl", "show each difference, and ask"],
       ["quorate import keys --yes < keys.jsonl", "from standard input"],

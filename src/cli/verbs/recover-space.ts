@@ -1,5 +1,7 @@
 /** `quorate recover-space`: compact, defragment, and only then disarm the NOSPACE alarm. */
+import { specBehind } from "../../cluster-file/connection.js";
 import { recoverSpace } from "../../library/upkeep/recover-space.js";
+import { declareConnection } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
 import { exit } from "../session.js";
@@ -18,6 +20,7 @@ export const verb: Verb = {
       .option("--keep <revisions>", "keep so many of the newest revisions (default: 0)", revision)
       .option("--force", "even if the members' version has known faults in this");
     declareUpkeep(command, { pauses: true });
+    declareConnection(command);
     examples(command, [
       ["quorate recover-space", "compact, defragment every member, disarm the alarm"],
       ["quorate recover-space --keep 1000", "and keep some history"],
@@ -35,8 +38,9 @@ export const verb: Verb = {
     session.print(`${result.plan.cluster} is writable again.`);
     if (result.nearlyFull.length === 0) return exit.done;
     const names = result.nearlyFull.join(", ");
+    const where = specBehind(await context.readConnection()) === undefined ? "" : " in the file";
     session.warn(
-      `! More than 80 % of the quota of ${names} is in use: delete keys, or raise quota-backend-bytes in the file.`,
+      `! More than 80 % of the quota of ${names} is in use: delete keys, or raise quota-backend-bytes${where}.`,
     );
     return exit.degraded;
   },

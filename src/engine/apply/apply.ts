@@ -1,40 +1,39 @@
 /** Applies a plan, and reports everything as events. */
 import { randomBytes } from "node:crypto";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { Host, HostObservation } from "../../adapters/host/host.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { hasHosts, type RunWorld, type UpkeepWorld } from "../../world/upkeep-world.js";
+import type { World } from "../../world/world.js";
 import { equal } from "../observe/facts.js";
-import { completed, observeEndpoints } from "../observe/observe.js";
 import type { Observation } from "../observe/observation.js";
 import { formatQuorum, observedQuorum } from "../observe/quorum.js";
-import { questionFor } from "../observe/question.js";
-import { stateOwnerOf } from "../plan/desired.js";
 import type { Deviation } from "../conformance/deviation.js";
 import type { Expectation } from "../conformance/expectation.js";
 import { goals } from "../plan/goals/goals.js";
-import type { Plan } from "../plan/plan.js";
-import { refused } from "../plan/plan.js";
-import { everyPlace, memberNamed, type Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
+import { refused, type Plan } from "../plan/plan.js";
+import { endpointKeeper } from "./endpoint-keeper.js";
 import type { Emit, Failure, Listener, Outcome } from "./events.js";
 import { causeNow } from "./explain-failure.js";
+import { hostKeeper } from "./host-keeper.js";
 import { Journal } from "./journal.js";
-import { holderOf, takeLock } from "./lock.js";
+import type { Keeper, RunLock } from "./keeper.js";
+import { holderOf } from "./lock.js";
 import { observeFinally } from "./final-observation.js";
 import { confirm, performStage, type StageContext } from "./perform-stage.js";
-import { recordReached, recordKnownMembers, recordUnexpectedMembers } from "./known-members.js";
 import { keepsQuorum, reportRestoredQuorum } from "./quorum-watch.js";
 import { Silence } from "./silence.js";
 import { failureOf, emitRest, type Begun } from "./step-events.js";
 import { Watcher } from "./watcher.js";
 
-export interface ApplyOptions {
-  readonly spec: Spec;
-  readonly world: World;
+export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = World> {
+  readonly spec: C;
+  readonly world: W;
   readonly plan: Plan;
   /** Releases that were checked on the hosts when the plan was made. */
   readonly versions: readonly string[];
   /** The state with which the cluster is compared at the end. */
-  readonly expected: Expectation;
+  readonly expected: Expectation<C>;
   /** Plans again from a new observation, under the lock. The plan is applied only if the stages are the same. */
   readonly replan: (observation: Observation) => Promise<Plan>;
   /** The operator's command line, for the lock and the journal. */
@@ -62,7 +61,12 @@ export interface Report {
   readonly milliseconds: number;
 }
 
-const finalCheck = { title: "compare the cluster with its file", steps: [] };
+type AnyRun = ApplyOptions | ApplyOptions<Connection, UpkeepWorld>;
+
+const keeperOf = (run: AnyRun): Keeper =>
+  isOnHosts(run) ? hostKeeper(run) : endpointKeeper(run.spec, run.world, run.plan);
+
+const isOnHosts = (run: AnyRun): run is ApplyOptions => hasHosts(run);
 
 export type Ending = Pick<Report, "outcome" | "failure">;
 
@@ -73,43 +77,33 @@ export type StagesResult = Pick<Report, "outcome" | "failure" | "stagesDone">;
  * @throws QuorateError before any step: E_REFUSED, E_LOCKED, E_CHANGED, E_JOURNAL, and errors of taking the lock;
  * E_JOURNAL also at the end, when the record could not be completed
  */
-export async function apply(options: ApplyOptions): Promise<Report> {
+export async function apply(options: AnyRun): Promise<Report> {
   const { spec, world, plan, signal } = options;
   if (refused(plan)) throw new QuorateError("E_REFUSED", "the plan has problems that must be resolved first");
   const begun = world.clock.now();
   const started = world.clock.elapsed();
   const run = runName(begun);
-  const journal = new Journal(world.ledger, run, stateOwnerOf(spec));
+  const keeper = keeperOf(options);
+  const journal = new Journal(world.ledger, run, keeper.owner);
   const emit: Emit = (body) => {
     const event = { at: new Date(world.clock.now()).toISOString(), run, ...body };
     journal.record(event);
     silence.hear(body);
     options.listen?.(event);
   };
-  const silence = new Silence({ emit, findCause: () => causeNow(spec, world) });
+  const silence = new Silence({ emit, findCause: async () => (isOnHosts(options) ? causeNow(options.spec, options.world) : undefined) });
   const holder = holderOf(options.command, run, begun);
-  const hosts = reachableHosts(options);
-  const observed: Record<string, HostObservation> = {};
-  const lock = await takeLock(hosts, holder, {
-    steal: options.steal ?? false,
-    alongside: (host) => observeHost(host, options, observed),
-  });
+  const lock = await keeper.lock(holder);
   let acting = false;
   try {
-    await lock.alongside;
-    const observation = await observeLocked(options, observed);
+    const observation = await lock.observe();
     const again = await options.replan(observation);
     if (refused(again) || !equal(again.stages, plan.stages))
       throw new QuorateError("E_CHANGED", "hosts or members have changed since the plan was made");
     const { command, file } = options;
     const { operator, machine } = holder;
     emit({ type: "run-started", command, operator, machine, plan, file });
-    const formed = await world.ledger.formed();
-    await recordUnexpectedMembers(world, spec, observation);
-    if (goals[plan.goal].fulfilsFile === true) {
-      if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
-      await recordKnownMembers(world, spec, plan);
-    }
+    const formed = await keeper.recordStart?.(observation);
     await journal.synced();
     acting = true;
     const watcher = new Watcher({
@@ -133,11 +127,13 @@ export async function apply(options: ApplyOptions): Promise<Report> {
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
         },
         silence,
+        lock,
         signal,
       );
     const result = await (options.around?.(stages, run) ?? stages());
     const { versions, expected } = options;
     const look = { world, watcher, expected, versions, before: observation };
+    const finalCheck = { title: `compare the cluster with its ${isOnHosts(options) ? "file" : "goal"}`, steps: [] };
     const deviations = result.outcome === "done" ? await silence.during(finalCheck, () => observeFinally(look)) : [];
     const isShort = deviations.length > 0 || plan.problems.some(({ severity }) => severity === "degraded");
     const ending: Ending = {
@@ -145,9 +141,7 @@ export async function apply(options: ApplyOptions): Promise<Report> {
       failure: result.failure,
     };
     const { outcome, failure } = (await options.conclude?.({ ...ending, run, deviations })) ?? ending;
-    if (outcome === "done" && goals[plan.goal].fulfilsFile === true)
-      await recordReached(world, spec, plan, watcher.facts());
-    if (outcome === "done" && goals[plan.goal].clearsHosts === true) await world.ledger.forget();
+    if (outcome === "done") await keeper.recordDone?.(watcher.facts());
     const milliseconds = world.clock.elapsed() - started;
     emit({
       type: "run-finished",
@@ -160,7 +154,7 @@ export async function apply(options: ApplyOptions): Promise<Report> {
     return { run, outcome, failure, deviations, stagesDone: result.stagesDone, milliseconds };
   } finally {
     // The lock is released after the last journal lines, in the same round trip.
-    const sent = acting ? sendJournal(options, hosts, journal) : undefined;
+    const sent = acting ? keeper.sendJournal?.(journal) : undefined;
     await Promise.allSettled([journal.synced(), sent, lock.release()]);
   }
 }
@@ -169,6 +163,7 @@ async function runStages(
   plan: Plan,
   stageContext: StageContext,
   silence: Silence,
+  lock: RunLock,
   signal: AbortSignal | undefined,
 ): Promise<StagesResult> {
   let stagesDone = 0;
@@ -188,6 +183,7 @@ async function runStages(
         await confirmAll();
         return { outcome: "interrupted", failure: undefined, stagesDone };
       }
+      if (lock.confirm !== undefined) await lock.confirm();
       stageContext.emit({ type: "stage-started", stage: index, title: stage.title });
       const before = unconfirmed.length;
       await silence.during(stage, async () => {
@@ -203,48 +199,6 @@ async function runStages(
     await emitRest(unconfirmed, new Map(), stageContext);
     return { outcome: "failed", failure: failureOf(error), stagesDone };
   }
-}
-
-function reachableHosts({ spec, world, plan }: ApplyOptions): Host[] {
-  return everyPlace(spec)
-    .filter(({ name }) => plan.before.members[name]?.reachable === "yes")
-    .map(({ name }) => world.host(name));
-}
-
-async function observeHost(
-  host: Host,
-  { spec, versions }: ApplyOptions,
-  observed: Record<string, HostObservation>,
-): Promise<void> {
-  observed[host.name] = await host.observe(questionFor(spec, memberNamed(spec, host.name), versions));
-}
-
-async function observeLocked(
-  { spec, world, plan }: ApplyOptions,
-  observed: Record<string, HostObservation>,
-): Promise<Observation> {
-  const at = world.clock.now();
-  const hosts: Record<string, HostObservation> = {};
-  for (const { name } of everyPlace(spec)) {
-    hosts[name] = observed[name] ?? { reach: "unreachable", error: unreachableBefore(plan, name) };
-  }
-  return completed(spec, world, { at, hosts, etcd: await observeEndpoints(spec, world) });
-}
-
-function unreachableBefore(plan: Plan, name: string): QuorateError {
-  const problem = plan.problems.find(({ member }) => member === name);
-  return new QuorateError(
-    "E_HOST_UNREACHABLE",
-    problem?.message ?? `the host of ${name} was unreachable when the plan was made`,
-    {
-      where: name,
-    },
-  );
-}
-
-async function sendJournal({ spec, plan }: ApplyOptions, hosts: readonly Host[], journal: Journal): Promise<void> {
-  if (goals[plan.goal].clearsHosts === true) return;
-  await Promise.allSettled(hosts.map((host) => host.act(journal.outstanding(memberNamed(spec, host.name)))));
 }
 
 /** Names sort by time; the random suffix separates runs that start at the same time. */

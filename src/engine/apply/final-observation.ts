@@ -1,4 +1,5 @@
 /** The check at the end of a run: observes everything again, and compares it with the desired state. */
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { EtcdError } from "../../adapters/etcd/cluster.js";
 import type { Deviation } from "../conformance/deviation.js";
@@ -7,7 +8,7 @@ import { deviationsFrom } from "../conformance/judge.js";
 import { unexpectedMembersIn } from "../conformance/unexpected-members.js";
 import { servingUrl, type Observation } from "../observe/observation.js";
 import { observe, observeEndpoint, peersIn } from "../observe/observe.js";
-import type { World } from "../../world/world.js";
+import { hasHosts, type RunWorld } from "../../world/upkeep-world.js";
 import type { Watcher } from "./watcher.js";
 
 /** Milliseconds for elections, for connections and for members to catch up. */
@@ -18,9 +19,9 @@ const pauseAfter = (waited: number): number => Math.min(1_000, Math.max(50, wait
 const deadline = 2_000;
 
 export interface FinalObservation {
-  readonly world: World;
+  readonly world: RunWorld;
   readonly watcher: Watcher;
-  readonly expected: Expectation;
+  readonly expected: Expectation<Connection>;
   /** Releases to check on the hosts. */
   readonly versions: readonly string[];
   /** Observation from the start of the run; needed for unexpected members when etcd no longer serves at the end. */
@@ -41,26 +42,33 @@ export async function observeFinally(look: FinalObservation): Promise<Deviation[
   }
 }
 
-async function gather({ world, watcher, expected, versions, before }: FinalObservation): Promise<Evidence> {
-  const observed = await observe(expected.spec, world, versions, { streams: watcher.needsStreams });
-  const etcd = watcher.proven(observed.etcd, observed.hosts);
-  const observation = { ...observed, etcd, peers: peersIn(expected.spec, etcd) };
-  const unexpectedMembers = new Map(
-    [...unexpectedMembersIn(expected.spec, before), ...unexpectedMembersIn(expected.spec, observation)].map((one) => [
-      one.id,
-      one,
-    ]),
-  );
+async function gather(look: FinalObservation): Promise<Evidence> {
+  const { world, expected } = look;
+  const { observation, unexpectedMembers } = await observeEveryone(look);
   return {
     observation,
-    unexpectedMembers: await Promise.all([...unexpectedMembers.values()].map((one) => askUnexpectedMember(world, one))),
+    unexpectedMembers,
     unwritten: await unwritten(world, expected, observation),
     uncompacted: await uncompacted(world, expected, observation),
   };
 }
 
+async function observeEveryone({ world, watcher, expected, versions, before }: FinalObservation): Promise<Evidence> {
+  const site = { spec: expected.spec, world };
+  if (!hasHosts(site)) {
+    await watcher.observeCluster();
+    return { observation: watcher.observation(), unexpectedMembers: [] };
+  }
+  const observed = await observe(site.spec, site.world, versions, { streams: watcher.needsStreams });
+  const etcd = watcher.proven(observed.etcd, observed.hosts);
+  const observation = { ...observed, etcd, peers: peersIn(site.spec, etcd) };
+  const listed = [...unexpectedMembersIn(site.spec, before), ...unexpectedMembersIn(site.spec, observation)];
+  const unexpected = [...new Map(listed.map((one) => [one.id, one])).values()];
+  return { observation, unexpectedMembers: await Promise.all(unexpected.map((one) => askUnexpectedMember(world, one))) };
+}
+
 async function askUnexpectedMember(
-  { cluster }: World,
+  { cluster }: RunWorld,
   unexpected: UnexpectedMember & { readonly clientUrls: readonly string[] },
 ): Promise<UnexpectedMember> {
   for (const url of unexpected.clientUrls) {
@@ -71,8 +79,8 @@ async function askUnexpectedMember(
 }
 
 async function unwritten(
-  { cluster, keyWriter }: World,
-  { spec }: Expectation,
+  { cluster, keyWriter }: RunWorld,
+  { spec }: Expectation<Connection>,
   { etcd }: Observation,
 ): Promise<Evidence["unwritten"]> {
   if (keyWriter === undefined) return undefined;
@@ -87,8 +95,8 @@ async function unwritten(
 }
 
 async function uncompacted(
-  { cluster }: World,
-  { spec, compactTo = "" }: Expectation,
+  { cluster }: RunWorld,
+  { spec, compactTo = "" }: Expectation<Connection>,
   { etcd }: Observation,
 ): Promise<Evidence["uncompacted"]> {
   if (compactTo === "") return undefined;

@@ -24,16 +24,16 @@ export function parseJournal(text: string, run: string = "a run"): RunEvent[] {
 }
 
 export class Journal {
-  readonly #ledger: Ledger;
+  readonly #ledger: Pick<Ledger, "append">;
   readonly #run: string;
-  readonly #owner: Owner;
+  readonly #owner: Owner | undefined;
   readonly #lines: string[] = [];
   readonly #sent = new Map<string, number>();
   #written = 0;
   #writing: Promise<void> = Promise.resolve();
 
-  /** @param owner owner of quorate's records on the hosts */
-  constructor(ledger: Ledger, run: string, owner: Owner) {
+  /** @param owner owner of quorate's records on the hosts; without one, they get no copy */
+  constructor(ledger: Pick<Ledger, "append">, run: string, owner?: Owner) {
     this.#ledger = ledger;
     this.#run = run;
     this.#owner = owner;
@@ -68,7 +68,7 @@ export class Journal {
   /** Actions that append the lines not yet sent to this host; these lines count as sent afterwards. */
   outstanding(member: MemberSpec): HostAction[] {
     const from = this.#sent.get(member.name) ?? 0;
-    if (from === this.#lines.length) return [];
+    if (this.#owner === undefined || from === this.#lines.length) return [];
     this.#sent.set(member.name, this.#lines.length);
     const text = `${this.#lines.slice(from).join("\n")}\n`;
     const line: HostAction = { do: "append", path: journalPath(member, this.#run), text };

@@ -1,10 +1,14 @@
 /** Performs one stage: members in parallel, each member's steps in order, then a check that all steps took effect. */
 import type { Stage } from "../plan/plan.js";
 import { servingUrl } from "../observe/observation.js";
-import { everyone, memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { invariant } from "../../base/errors/errors.js";
+import { withConnectionAdvice } from "../../cluster-file/connection-advice.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { everyone, memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
+import { hasHosts, type HostSite } from "../../world/upkeep-world.js";
 import { failsAs } from "../steps/ask-cluster.js";
-import { effectOf, kindOf, type Step } from "../steps/kinds.js";
-import { affectsMember, type StepContext } from "../steps/step.js";
+import { effectOf, kindOf, needsNoHost, type Step } from "../steps/kinds.js";
+import { affectsMember, type RequestContext } from "../steps/step.js";
 import type { Clock } from "../../base/time/clock.js";
 import type { Emit } from "./events.js";
 import type { Journal } from "./journal.js";
@@ -15,10 +19,12 @@ import { missing, waitForEffect, waitForGuard } from "./wait.js";
 import { emitDone, emitRest, type Begun } from "./step-events.js";
 
 export interface StageContext extends Waiting {
-  readonly spec: Spec;
+  readonly spec: Connection;
   readonly journal: Journal;
   readonly emit: Emit;
 }
+
+export type HostStageContext = StageContext & HostSite;
 
 /** Sources in which the effect of a step is checked. */
 const elsewhere = ["peer", "client", "cluster", "connections", "auth"] as const;
@@ -60,8 +66,8 @@ async function performMember(
   if (failures.size === 0) await seeAll(begun, failures, stageContext);
   if (failures.size > 0) {
     for (const [one, error] of failures) {
-      const explained = await explainFailure(error, stageContext.spec, stageContext.world);
-      failures.set(one, await putBack(one, explained, stageContext));
+      const explained = await explain(error, stageContext);
+      failures.set(one, hasHosts(stageContext) ? await putBack(one, explained, stageContext) : explained);
     }
     await emitRest(begun, failures, stageContext);
     throw [...failures.values()][0];
@@ -71,6 +77,12 @@ async function performMember(
     else emitDone(one, stageContext);
   }
 }
+
+/** The causes of a failure are in the members' logs, which only hosts have. */
+const explain = async (error: unknown, stageContext: StageContext): Promise<unknown> =>
+  hasHosts(stageContext)
+    ? explainFailure(error, stageContext.spec, stageContext.world)
+    : withConnectionAdvice(stageContext.spec, error);
 
 /** Sends steps on the host without waiting for each one: a host executes commands in the order of sending. */
 async function actAll(
@@ -132,7 +144,9 @@ async function prefetchAll(
   await Promise.all(
     steps.map(async (one) => {
       try {
-        prefetched.set(one, await kindOf(one.step).prefetch?.(one.step, doingOf(one, stageContext)));
+        const context = doingOf(one, stageContext);
+        invariant(hasHosts(context), "only steps on hosts prefetch");
+        prefetched.set(one, await kindOf(one.step).prefetch?.(one.step, context));
       } catch (error) {
         failures.set(one, error);
       }
@@ -154,7 +168,7 @@ function emitStarted({ id, step }: Begun, { emit }: StageContext): void {
   emit({ type: "step-started", step: id, member: step.member, title: kindOf(step).title(step) });
 }
 
-function doingOf({ id, step }: Begun, stageContext: StageContext): StepContext {
+function doingOf({ id, step }: Begun, stageContext: StageContext): RequestContext {
   const { spec, world, emit, watcher } = stageContext;
   const quorumWatch = new QuorumWatch(step.member, stageContext);
   // A step that polls the cluster sleeps between its requests; the quorum is checked at these moments.
@@ -166,10 +180,18 @@ function doingOf({ id, step }: Begun, stageContext: StageContext): StepContext {
     spec,
     world: { ...world, clock: { ...world.clock, sleep } },
     hostOf: (member) => watcher.host(member),
-    urlOf: (member) => servingUrl(watcher.observation(), memberNamed(spec, member)),
+    urlOf: (member) => urlOf(member, stageContext),
     progress: (done, total, what) => emit({ type: "step-progress", step: id, member: step.member, done, total, what }),
     warn: (message) => emit({ type: "step-warning", step: id, member: step.member, message }),
   };
+}
+
+function urlOf(name: string, stageContext: StageContext): string {
+  const member = hasHosts(stageContext)
+    ? memberNamed(stageContext.spec, name)
+    : stageContext.spec.members.find((one) => one.name === name);
+  invariant(member !== undefined, `no member is called ${name}`);
+  return servingUrl(stageContext.watcher.observation(), member);
 }
 
 const startsProcess = (step: Step): boolean => ["starts", "restarts"].includes(kindOf(step).process ?? "");
@@ -189,19 +211,28 @@ async function seeAll(begun: readonly Begun[], failures: Failures, stageContext:
 
 async function performStep(one: Begun, stageContext: StageContext, prefetched: Prefetched): Promise<void> {
   const { step } = one;
-  const { spec, world, journal } = stageContext;
-  const kind = kindOf(step);
   if (prefetched === undefined) emitStarted(one, stageContext);
-  const member = everyone(spec).find(({ name }) => name === step.member);
-  // The host may be unreachable, for example when that is why its member is removed.
-  const isThere = stageContext.watcher.host(step.member)?.reach === "reachable";
-  const lines = member === undefined || !isThere || kind.clearsHost === true ? [] : journal.outstanding(member);
-  const journalled = lines.length === 0 ? undefined : world.host(step.member).act(lines);
+  const journalled = hasHosts(stageContext) ? sendJournal(step, stageContext) : undefined;
   if (startsProcess(step)) stageContext.watcher.expectStart(step.member);
-  const acted = kind.run(step, doingOf(one, stageContext), prefetched?.get(one));
+  const acted = runStep(step, doingOf(one, stageContext), prefetched?.get(one));
   // The member may have just failed. That is a failed step, not an internal error of quorate.
   const failed = failsAs("E_CHANGE_REFUSED", "the request to etcd failed", step.member);
   await Promise.all([journalled, acted]).catch(failed);
+}
+
+function sendJournal(step: Step, { spec, world, journal, watcher }: HostStageContext): Promise<unknown> | undefined {
+  const member = everyone<MemberSpec>(spec).find(({ name }) => name === step.member);
+  // The host may be unreachable, for example when that is why its member is removed.
+  const isThere = watcher.host(step.member)?.reach === "reachable";
+  const lines = member === undefined || !isThere || kindOf(step).clearsHost === true ? [] : journal.outstanding(member);
+  return lines.length === 0 ? undefined : world.host(step.member).act(lines);
+}
+
+function runStep(step: Step, context: RequestContext, prefetched: unknown): Promise<void> {
+  const kind = kindOf(step);
+  if (hasHosts(context)) return kind.run(step, context, prefetched);
+  invariant(needsNoHost(kind), `${step.kind} runs without hosts`);
+  return kind.run(step, context);
 }
 
 /**
@@ -217,7 +248,7 @@ export async function confirm(unconfirmed: readonly Begun[], stageContext: Stage
       try {
         await waitForEffect(one.step, everywhere, stageContext);
       } catch (failure) {
-        const error = await explainFailure(failure, stageContext.spec, stageContext.world);
+        const error = await explain(failure, stageContext);
         await emitRest([one], new Map([[one, error]]), stageContext);
         throw error;
       }

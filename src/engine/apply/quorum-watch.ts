@@ -3,7 +3,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { Facts, MemberFacts } from "../observe/facts.js";
 import { isLive, isVoter, quorumOf, runningQuorum } from "../observe/quorum.js";
 import type { Plan } from "../plan/plan.js";
-import type { World } from "../../world/world.js";
+import type { RunWorld } from "../../world/upkeep-world.js";
 import type { Emit } from "./events.js";
 import type { Watcher } from "./watcher.js";
 
@@ -11,12 +11,15 @@ import type { Watcher } from "./watcher.js";
 const pause = 1_000;
 const timeout = 15_000;
 
-/** Whether the cluster has a quorum before and after the plan. If so, losing the quorum in between ends the run. */
+/**
+ * Whether the cluster has a quorum before and after the plan. If so, losing the quorum in between ends the run. Voters
+ * that are not seen may keep it, so it is not watched then.
+ */
 export const keepsQuorum = ({ before, after }: Plan): boolean =>
-  [before, after].every((facts) => runningQuorum(facts).spare >= 0);
+  [before, after].map(runningQuorum).every(({ spare, unseen }) => spare >= 0 && unseen === undefined);
 
 export interface RunContext {
-  readonly world: World;
+  readonly world: RunWorld;
   readonly watcher: Watcher;
   readonly emit: Emit;
 }
@@ -35,6 +38,11 @@ interface Missing {
 function servingQuorum({ members }: Facts): boolean {
   const voters = Object.values(members).filter(isVoter);
   return voters.filter(({ serving }) => serving === "yes").length >= quorumOf(voters.length);
+}
+
+function whyGone(name: string, member: MemberFacts | undefined): string {
+  if (member?.reachable === "unknown") return `${name} does not answer`;
+  return member?.reachable === "yes" ? `${name} does not run` : `the host of ${name} cannot be reached`;
 }
 
 /** Reports that a lost quorum is back, if the last observation shows that. */
@@ -76,9 +84,7 @@ export class QuorumWatch {
     this.#lostSince ??= now;
     if (now - this.#lostSince < timeout) return;
     const { members } = watcher.facts();
-    const reasons = gone.names.map((name) =>
-      members[name]?.reachable === "yes" ? `${name} does not run` : `the host of ${name} cannot be reached`,
-    );
+    const reasons = gone.names.map((name) => whyGone(name, members[name]));
     const message = `the cluster has lost its quorum during this step: ${reasons.join(", ")}`;
     throw new QuorateError("E_NO_QUORUM", message, {
       where: this.#member,

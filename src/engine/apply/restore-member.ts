@@ -8,7 +8,7 @@ import { installing } from "../steps/install-unit.js";
 import { bringBack } from "../steps/drop-ins.js";
 import { kindOf } from "../steps/kinds.js";
 import { isUnitOf, stopAndStart, type RestartWithUnit } from "../steps/restart-member.js";
-import type { StageContext } from "./perform-stage.js";
+import type { HostStageContext } from "./perform-stage.js";
 import type { Begun } from "./step-events.js";
 
 /** Failures of the member itself; others, such as a lost connection to its host, leave no way to restore it. */
@@ -18,7 +18,7 @@ const curable: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_MEMBER_FAILED", "E_
 const pause = 500;
 
 /** @returns the error to report: the original one with the result of the restore. Never throws errors of the host. */
-export async function putBack(one: Begun, error: unknown, stageContext: StageContext): Promise<unknown> {
+export async function putBack(one: Begun, error: unknown, stageContext: HostStageContext): Promise<unknown> {
   const step = kindOf(one.step).restart?.(one.step);
   if (step === undefined || !(error instanceof QuorateError) || !curable.includes(error.code)) return error;
   const { member } = step;
@@ -46,7 +46,7 @@ const withOutcome = ({ code, message, details }: QuorateError, outcome: string):
  */
 async function unitBefore(
   { member, version, file, before }: RestartWithUnit,
-  { watcher }: StageContext,
+  { watcher }: HostStageContext,
 ): Promise<{ readonly text: string | undefined } | { readonly reason: string }> {
   if (before === undefined) return { reason: "this change cannot be reverted" };
   await watcher.look(member, "host");
@@ -78,7 +78,7 @@ const anotherRuns = (line: string, facts: Facts, member: string): boolean =>
 async function startAsBefore(
   { member, unit, file }: RestartWithUnit,
   text: string | undefined,
-  stageContext: StageContext,
+  stageContext: HostStageContext,
 ): Promise<void> {
   await stageContext.world
     .host(member)
@@ -91,7 +91,7 @@ async function startAsBefore(
     ]);
 }
 
-async function isHealthyAgain(member: string, { world, watcher }: StageContext): Promise<boolean> {
+async function isHealthyAgain(member: string, { world, watcher }: HostStageContext): Promise<boolean> {
   const until = world.clock.elapsed() + watcher.connectTimeout;
   watcher.forget(member);
   for (;;) {

@@ -3,7 +3,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { brokenLinks } from "../observe/connections.js";
 import { everyone } from "../../cluster-file/spec.js";
 import type { FactSource } from "../steps/step.js";
-import type { World } from "../../world/world.js";
+import type { RunWorld } from "../../world/upkeep-world.js";
 import type { Watcher } from "./watcher.js";
 
 /** Milliseconds between two requests for connections while other effects are missing too. */
@@ -11,13 +11,13 @@ const pause = 1_000;
 
 export class Connecting {
   readonly #member: string;
-  readonly #world: World;
+  readonly #world: RunWorld;
   readonly #watcher: Watcher;
   #askedAt: number;
   /** Monotonic milliseconds of the member's first answer. */
   #answersSince: number | undefined;
 
-  constructor(member: string, world: World, watcher: Watcher) {
+  constructor(member: string, world: RunWorld, watcher: Watcher) {
     this.#member = member;
     this.#world = world;
     this.#watcher = watcher;
@@ -56,7 +56,7 @@ export class Connecting {
 
   #tlsError(): string | undefined {
     const { spec } = this.#watcher;
-    const url = everyone(spec).find(({ name }) => name === this.#member)?.peer.url;
+    const url = everyone(spec).find(({ name }) => name === this.#member)?.peer?.url;
     return url === undefined ? undefined : this.#world.cluster.peerTlsError(url);
   }
 

@@ -1,5 +1,7 @@
 /** Waits until a guard allows a step, and until the effect of a step is observed. */
+import { specBehind } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { hasHosts } from "../../world/upkeep-world.js";
 import { failureIn } from "../observe/etcd-failure.js";
 import { equal, type Facts } from "../observe/facts.js";
 import { restartsTolerated } from "../plan/crash-looping.js";
@@ -56,7 +58,8 @@ export async function waitForGuard(step: Step, before: Facts, waiting: Waiting):
         await watcher.look(member, "host");
         throwIfGivenUp(member, watcher);
       }
-      if (await hasLastingCause(watcher.spec, world)) break;
+      const site = { spec: watcher.spec, world };
+      if (hasHosts(site) && (await hasLastingCause(site.spec, site.world))) break;
     }
     await world.clock.sleep(Math.min(1_000, 4 * networkPause(world.clock.elapsed() - started)));
   }
@@ -119,7 +122,8 @@ export function missing(step: Step, now: Facts): FactSource[] {
 
 function throwIfGivenUp(member: string, watcher: Watcher): void {
   const service = watcher.service(member);
-  if (service === undefined) return;
+  const spec = specBehind(watcher.spec);
+  if (service === undefined || spec === undefined) return;
   const { state, restarts } = service;
   if (state !== "failed" && restarts < restartsTolerated) return;
   const what =
@@ -127,7 +131,7 @@ function throwIfGivenUp(member: string, watcher: Watcher): void {
       ? `etcd on ${member} ended right after its start`
       : `etcd on ${member} was restarted ${restarts} times`;
   const found = logOf(member, watcher);
-  const { cause, next } = failureIn(found.split("\n"), watcher.spec, member) ?? {};
+  const { cause, next } = failureIn(found.split("\n"), spec, member) ?? {};
   const message = cause === undefined ? what : `${what}: ${cause}`;
   throw new QuorateError("E_MEMBER_FAILED", message, { where: member, found, ...(next !== undefined && { next }) });
 }

@@ -10,9 +10,12 @@ import { servingIn, servingUrl, type Observation } from "../observe/observation.
 import { observeEndpoint, observeTrust, perMember, withAuth, withLinks, withPublished } from "../observe/observe.js";
 import { runningQuorum } from "../observe/quorum.js";
 import { questionFor } from "../observe/question.js";
-import { everyone, everyPlace, type Spec } from "../../cluster-file/spec.js";
+import { listedFacts } from "../observe/listed-facts.js";
+import { observeListed } from "../observe/observe-listed.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { everyone, everyPlace } from "../../cluster-file/spec.js";
 import type { FactSource } from "../steps/step.js";
-import type { World } from "../../world/world.js";
+import { hasHosts, type HostSite, type Site } from "../../world/upkeep-world.js";
 import type { Emit } from "./events.js";
 import { dialTimeoutOf, Restarts } from "./restarts.js";
 import { StreamLogs } from "./stream-logs.js";
@@ -50,9 +53,7 @@ export function changedSources(now: MemberFacts | undefined, expected: MemberFac
   return sources;
 }
 
-interface WatcherContext {
-  readonly spec: Spec;
-  readonly world: World;
+interface WatcherContext extends Site {
   readonly versions: readonly string[];
   readonly observation: Observation;
   readonly formed: Formed | undefined;
@@ -61,17 +62,19 @@ interface WatcherContext {
 }
 
 export class Watcher {
-  readonly spec: Spec;
+  readonly spec: Connection;
   /** A lost quorum was reported and has not been restored yet. */
   quorumLost = false;
   /** Milliseconds for a member to be connected after its first answer. */
   readonly connectTimeout: number;
-  readonly #world: World;
+  readonly #world: Site["world"];
+  /** undefined with endpoints alone: then every source is observed by asking all members. */
+  readonly #hosts: HostSite | undefined;
   readonly #context: WatcherContext;
   #observation: Observation;
   readonly #peers = new Map<string, boolean>();
   readonly #restarts: Restarts;
-  readonly #streamLogs: StreamLogs;
+  readonly #streamLogs: StreamLogs | undefined;
   readonly #earlierStarts = new Map<string, string | undefined>();
   /** By member: whether enough voters ran for a quorum right before the member was started. */
   readonly #hadQuorum = new Map<string, boolean>();
@@ -80,9 +83,11 @@ export class Watcher {
 
   constructor(context: WatcherContext) {
     this.spec = context.spec;
-    const dialTimeout = dialTimeoutOf(context.spec, context.observation.hosts);
+    const hosts: HostSite | undefined = hasHosts(context) ? context : undefined;
+    this.#hosts = hosts;
+    const dialTimeout = hosts === undefined ? 0 : dialTimeoutOf(hosts.spec, context.observation.hosts);
     this.#restarts = new Restarts(dialTimeout);
-    this.#streamLogs = new StreamLogs({ ...context, dialTimeout });
+    this.#streamLogs = hosts && new StreamLogs({ ...hosts, emit: context.emit, dialTimeout });
     this.connectTimeout = timeToDial + dialTimeout;
     this.#world = context.world;
     this.#context = context;
@@ -95,8 +100,9 @@ export class Watcher {
   }
 
   #fold(): Facts {
+    if (this.#hosts === undefined) return listedFacts(this.spec, this.#observation);
     const { versions, formed, saved } = this.#context;
-    let facts = factsOf(this.spec, this.#observation, versions, formed, saved);
+    let facts = factsOf(this.#hosts.spec, this.#observation, versions, formed, saved);
     for (const [name, serves] of this.#peers) {
       if (serves) facts = withMember(facts, name, { peer: "yes" });
     }
@@ -130,7 +136,7 @@ export class Watcher {
   /** To be called after a member was started: discards its earlier answers and connections. */
   forget(name: string): void {
     this.#peers.delete(name);
-    this.#streamLogs.forget(name);
+    this.#streamLogs?.forget(name);
     this.#restarts.note(name, this.#observation.etcd, this.#hadQuorum.get(name));
     const silence = { state: "silent", why: "it has just been started", kind: "unreachable" } as const;
     this.#observation = { ...this.#observation, etcd: { ...this.#observation.etcd, [name]: silence } };
@@ -139,14 +145,20 @@ export class Watcher {
 
   /** Observes the member's host, including the log of its process. */
   async readLog(name: string): Promise<HostObservation | undefined> {
-    const member = everyone(this.spec).find((candidate) => candidate.name === name);
+    if (this.#hosts === undefined) return undefined;
+    const { spec, world } = this.#hosts;
+    const member = everyone(spec).find((candidate) => candidate.name === name);
     if (member === undefined) return undefined;
-    const question = { ...questionFor(this.spec, member, this.#context.versions), log: true };
-    return this.#world.host(name).observe(question);
+    return world.host(name).observe({ ...questionFor(spec, member, this.#context.versions), log: true });
   }
 
   /** Observes the client APIs of all members in parallel. */
   async observeCluster(): Promise<void> {
+    if (this.#hosts === undefined) {
+      this.#observation = await observeListed(this.spec, this.#world, this.#observation);
+      this.#facts = undefined;
+      return;
+    }
     const etcd = await perMember(everyone(this.spec), ({ client }) =>
       observeEndpoint(this.#world.cluster.member(client.url), observationDeadline),
     );
@@ -158,12 +170,13 @@ export class Watcher {
 
   /** Reads the connections that all members report. @param relied whether a step depends on them */
   async observeConnections(relied = false): Promise<void> {
+    if (this.#hosts === undefined) return this.observeCluster();
     const { clock } = this.#world;
-    const reported = (await withLinks(this.spec, this.#world, this.#observation)).etcd;
+    const reported = (await withLinks(this.#hosts.spec, this.#hosts.world, this.#observation)).etcd;
     let etcd = this.#restarts.proven(reported, clock.elapsed(), relied);
     if (!equal(linksOf(etcd), linksOf(reported))) {
       const at = clock.elapsed();
-      const hosts = await this.#streamLogs.read(this.#restarts.unproven(at));
+      const hosts = await this.#streamLogs?.read(this.#restarts.unproven(at));
       etcd = this.#restarts.proven(reported, at, relied, hosts);
     }
     this.#observation = { ...this.#observation, etcd };
@@ -172,7 +185,7 @@ export class Watcher {
 
   /** Whether an observation of the hosts should include their members' Raft streams. */
   get needsStreams(): boolean {
-    return this.#restarts.hasStarted && !isLocalCluster(this.spec);
+    return this.#restarts.hasStarted && !this.#isLocal;
   }
 
   /**
@@ -181,40 +194,46 @@ export class Watcher {
    * @param hosts observed together with the answers
    */
   proven(etcd: Observation["etcd"], hosts: Observation["hosts"] = {}): Observation["etcd"] {
-    return this.#restarts.proven(etcd, this.#world.clock.elapsed(), !isLocalCluster(this.spec), hosts);
+    return this.#restarts.proven(etcd, this.#world.clock.elapsed(), !this.#isLocal, hosts);
   }
 
   /** Whether `proven` withholds connections that are active. A wait for the timer is reported. */
   awaitsProof(): boolean {
-    if (isLocalCluster(this.spec)) return false;
+    if (this.#isLocal) return false;
     const unproven = this.#restarts.unproven(this.#world.clock.elapsed());
-    this.#streamLogs.reportTimer(unproven);
+    this.#streamLogs?.reportTimer(unproven);
     return unproven.size > 0;
   }
 
+  get #isLocal(): boolean {
+    return this.#hosts !== undefined && isLocalCluster(this.#hosts.spec);
+  }
+
   async look(name: string, source: FactSource): Promise<void> {
+    if (this.#hosts === undefined) return source === "host" ? undefined : this.observeCluster();
+    const { spec, world } = this.#hosts;
     if (source === "cluster") {
       await this.observeCluster();
       return this.observeConnections(true);
     }
     if (source === "connections") return this.observeConnections(true);
     if (source === "auth") {
-      this.#observation = await withAuth(this.spec, this.#world, this.#observation);
+      this.#observation = await withAuth(spec, world, this.#observation);
       this.#facts = undefined;
       return undefined;
     }
-    const member = everyPlace(this.spec).find((candidate) => candidate.name === name);
+    const member = everyPlace(spec).find((candidate) => candidate.name === name);
     if (member === undefined) return undefined;
     if (source === "host") {
-      const host = await this.#world.host(name).observe(questionFor(this.spec, member, this.#context.versions));
+      const host = await world.host(name).observe(questionFor(spec, member, this.#context.versions));
       const hosts = { ...this.#observation.hosts, [name]: host };
-      const trust = await observeTrust(this.spec, this.#world, hosts, this.#world.clock.now());
+      const trust = await observeTrust(spec, world, hosts, world.clock.now());
       this.#observation = { ...this.#observation, hosts: { ...this.#observation.hosts, [name]: host }, ...trust };
     } else if (source === "peer") {
-      this.#peers.set(name, await this.#world.cluster.peerServes(member.peer.url, observationDeadline));
+      this.#peers.set(name, await world.cluster.peerServes(member.peer.url, observationDeadline));
     } else {
       const url = servingUrl(this.#observation, member);
-      const endpoint = { ...(await observeEndpoint(this.#world.cluster.member(url), observationDeadline)), url };
+      const endpoint = { ...(await observeEndpoint(world.cluster.member(url), observationDeadline)), url };
       this.#observation = {
         ...this.#observation,
         etcd: { ...this.#observation.etcd, ...keepLinks({ [name]: endpoint }, this.#observation.etcd) },

@@ -1,11 +1,12 @@
 /** The desired state that a cluster is compared with, and the observations that are used. */
+import type { Connection } from "../../cluster-file/connection.js";
 import type { EndpointObservation, Observation } from "../observe/observation.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Goal } from "../plan/plan.js";
 
-export interface Expectation {
-  /** The cluster file, with the former members of the operator's records. */
-  readonly spec: Spec;
+export interface Expectation<C extends Connection = Spec> {
+  /** The cluster file, with the former members of the operator's records; without one, the voters that were seen. */
+  readonly spec: C;
   readonly goal: Goal;
   /** Exact version of etcd that every member is to run. */
   readonly version: string;

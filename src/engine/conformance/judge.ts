@@ -3,6 +3,10 @@
  * "nothing to do", and how a run ends. No code is shared with the planning rules, so that each finds faults of the
  * other.
  */
+import { connectionAdvice } from "../../cluster-file/connection-advice.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { needsHosts } from "../../cluster-file/needs-hosts.js";
+import type { Spec } from "../../cluster-file/spec.js";
 import { remainderDeviations, processDeviations, formerDeviations } from "./absent.js";
 import { configurationDeviations } from "./configuration.js";
 import type { Deviation } from "./deviation.js";
@@ -18,16 +22,17 @@ import {
   keyDeviations,
   renewalDeviations,
   alarmDeviations,
+  unseenFileDeviations,
 } from "./upkeep.js";
 import { restoreDeviations, undoDeviations } from "./restored.js";
 import { recoveryDeviations } from "./recovered.js";
 import { userDeviations } from "./users.js";
 
-type Check = (expected: Expectation, evidence: Evidence) => Deviation[];
+type Check<C extends Connection = Spec> = (expected: Expectation<C>, evidence: Evidence) => Deviation[];
 
-const service: Check = ({ spec }, { observation }) => serviceDeviations(spec, observation);
+const service: Check<Connection> = ({ spec }, { observation }) => serviceDeviations(spec, observation);
 const membership: Check = ({ spec }, { observation }) => membershipDeviations(spec, observation);
-const alarms: Check = (_expected, { observation }) => alarmDeviations(observation);
+const alarms: Check<Connection> = (_expected, { observation }) => alarmDeviations(observation);
 
 /** Users and roles are those of the backup, and the usual advice, to repeat the command, would restore again. */
 const asFileSays: Check = (expected, evidence) =>
@@ -35,6 +40,19 @@ const asFileSays: Check = (expected, evidence) =>
     next: "the data is restored; `quorate plan` shows what is left to do",
     ...deviation,
   }));
+
+const files: Check<Connection> = (_expected, { observation }) => [
+  ...fragmentDeviations(observation),
+  ...unseenFileDeviations(observation),
+];
+
+/** The goals whose checks need no hosts. */
+const upkeepJudges = {
+  compacted: [service, alarms, compactionDeviations],
+  defragmented: [service, alarms, files],
+  "keys-written": [service, alarms, (_expected, evidence) => keyDeviations(evidence)],
+  writable: [service, alarms],
+} satisfies Partial<Record<Goal, readonly Check<Connection>[]>>;
 
 /** The checks of each goal of `plan/goals`, separate from its rules. */
 export const judges: Readonly<Record<Goal, readonly Check[]>> = {
@@ -53,16 +71,21 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   restored: [asFileSays, restoreDeviations],
   "restore-undone": [undoDeviations],
   restarted: [service],
-  compacted: [service, alarms, compactionDeviations],
-  defragmented: [service, alarms, (_expected, { observation }) => fragmentDeviations(observation)],
-  "keys-written": [service, alarms, (_expected, evidence) => keyDeviations(evidence)],
+  ...upkeepJudges,
   recovered: [recoveryDeviations],
-  writable: [service, alarms],
   rebuilt: [service, membership, alarms, (_expected, evidence) => dataDeviations(evidence)],
 };
 
 /** @returns every difference, and everything that could not be observed; empty in the desired state */
-export const deviationsFrom = (expected: Expectation, evidence: Evidence): Deviation[] =>
-  (expected.marked === undefined ? judges[expected.goal] : [markerDeviations]).flatMap((check) =>
-    check(expected, evidence),
-  );
+export function deviationsFrom(expected: Expectation<Connection>, evidence: Evidence): Deviation[] {
+  if (isOfFile(expected)) return judges[expected.goal].flatMap((check) => check(expected, evidence));
+  const withoutHosts: Partial<Record<Goal, readonly Check<Connection>[]>> = upkeepJudges;
+  const checks = withoutHosts[expected.goal];
+  if (checks === undefined) throw needsHosts(expected.spec.file);
+  const inGeneral = "see `quorate status`, and run the same command again";
+  return checks
+    .flatMap((check) => check(expected, evidence))
+    .map((one) => ({ ...one, next: connectionAdvice(expected.spec, "E_NOT_AS_WANTED", one.next ?? inGeneral) }));
+}
+
+const isOfFile = (expected: Expectation<Connection>): expected is Expectation => specBehind(expected.spec) !== undefined;

@@ -1,20 +1,20 @@
 /** Whether the desired members serve as one cluster: they answer, have caught up, have one leader and are connected. */
 import type { MemberStatus } from "../../adapters/etcd/cluster.js";
 import { type EndpointObservation, type Observation, highest } from "../observe/observation.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Connection } from "../../cluster-file/connection.js";
 import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
 
 /** Log entries that a busy cluster may write between two answers, which are taken milliseconds apart. */
 const tolerableLag = 1_000n;
 
-export function serviceDeviations(spec: Spec, observation: Observation): Deviation[] {
+export function serviceDeviations(spec: Connection, observation: Observation): Deviation[] {
   const statuses = spec.members.flatMap(({ name }) => {
     const endpoint = observation.etcd[name];
     return endpoint?.state === "serving" ? [{ name, status: endpoint.status }] : [];
   });
   return [
     ...spec.members.flatMap(({ name }) => answerDeviations(name, observation.etcd[name])),
-    ...agreementDeviations(statuses),
+    ...agreementDeviations(statuses, Object.keys(observation.unseen ?? {}).length === 0),
     ...statuses.flatMap(({ name, status }) => lagDeviations(name, status, statuses)),
     ...connectionDeviations(statuses, observation),
   ];
@@ -30,18 +30,20 @@ function answerDeviations(name: string, endpoint: EndpointObservation | undefine
 
 type Answer = { readonly name: string; readonly status: MemberStatus };
 
-function agreementDeviations(answers: readonly Answer[]): Deviation[] {
+/** @param areAllSeen if not, the leader may be a member that no endpoint leads to */
+function agreementDeviations(answers: readonly Answer[], areAllSeen: boolean): Deviation[] {
   const clusters = new Set(answers.map(({ status }) => status.clusterId));
   const leaders = new Set(answers.map(({ status }) => status.leaderId));
   const leaderless = answers.filter(({ status }) => status.leaderId === "0");
   const [leader = ""] = leaders;
+  const isMissed = areAllSeen && !answers.some(({ status }) => status.memberId === leader);
   return [
     ...(clusters.size > 1 ? [deviates(undefined, "one cluster", `the IDs ${[...clusters].join(", ")}`)] : []),
     ...leaderless.map(({ name }) => transient(deviates(name, "to know a leader", "none"))),
     ...(leaderless.length === 0 && leaders.size > 1
       ? [transient(deviates(undefined, "one leader", `the leaders ${[...leaders].join(", ")}`))]
       : []),
-    ...(leaderless.length === 0 && leaders.size === 1 && !answers.some(({ status }) => status.memberId === leader)
+    ...(leaderless.length === 0 && leaders.size === 1 && isMissed
       ? [transient(deviates(undefined, "a leader that answers", `${leader} leads and did not answer`))]
       : []),
   ];

@@ -1,4 +1,5 @@
 /** The expected results of renewing certificates and maintaining the database. */
+import type { Connection } from "../../cluster-file/connection.js";
 import { type Observation, servingIn } from "../observe/observation.js";
 import { deviates, notSeen, type Deviation, transient } from "./deviation.js";
 import type { Evidence, Expectation } from "./expectation.js";
@@ -15,7 +16,7 @@ export function renewalDeviations({ spec, only }: Expectation, { trust, hosts }:
   });
 }
 
-export const compactionDeviations = ({ compactTo }: Expectation, { uncompacted = {} }: Evidence): Deviation[] =>
+export const compactionDeviations = ({ compactTo }: Expectation<Connection>, { uncompacted = {} }: Evidence): Deviation[] =>
   Object.entries(uncompacted).map(([name, answer]) =>
     answer === "unknown"
       ? notSeen(name, `no history before revision ${compactTo ?? ""}`, "it did not answer")
@@ -46,6 +47,12 @@ export const fragmentDeviations = ({ etcd }: Observation): Deviation[] =>
     if (dbSize <= smallFile || (dbSize - dbSizeInUse) * 100n <= dbSize * freeShare) return [];
     return [deviates(name, "a database file that is mostly in use", `${dbSizeInUse} of ${dbSize} bytes in use`)];
   });
+
+export const unseenFileDeviations = ({ unseen = {} }: Observation): Deviation[] =>
+  Object.keys(unseen).map((name) => ({
+    ...notSeen(name, "a database file that is mostly in use", "no endpoint leads to it"),
+    next: "name an endpoint of this member, and run the same command again",
+  }));
 
 /** What the operator can do about an alarm, by kind. */
 const ends: Readonly<Record<string, string>> = {

@@ -1,7 +1,8 @@
 /** The state of a member's database file: how much of it is free, and how near it is to its quota. */
+import type { Connection } from "../../cluster-file/connection.js";
 import type { MemberStatus } from "../../adapters/etcd/cluster.js";
 import { parseSize } from "../../cluster-file/quantities.js";
-import type { EtcdSpec, Spec } from "../../cluster-file/spec.js";
+import type { EtcdSpec } from "../../cluster-file/spec.js";
 import type { TriState } from "./facts.js";
 
 /** etcd's default quota in bytes (server/etcdserver DefaultQuotaBytes). */
@@ -10,11 +11,15 @@ const defaultQuota = 2n << 30n;
 const worthwhile = 100n << 20n;
 
 type Sizes = Pick<MemberStatus, "dbSize" | "dbSizeInUse" | "dbSizeQuota">;
-type Asked = { readonly etcd: Pick<EtcdSpec, "settings"> };
+type Asked = { readonly etcd: Pick<EtcdSpec, "settings"> } | Connection;
 
-/** Maximum size of the database file in bytes; undefined when the cluster file disables the limit. */
-export function quotaOf({ etcd }: Asked, { dbSizeQuota }: Pick<Sizes, "dbSizeQuota">): bigint | undefined {
-  const asked = etcd.settings["quota-backend-bytes"];
+/**
+ * Maximum size of the database file in bytes; undefined when there is no limit. Without a cluster file no default is
+ * assumed, so it is also undefined when the member does not report it.
+ */
+export function quotaOf(spec: Asked, { dbSizeQuota }: Pick<Sizes, "dbSizeQuota">): bigint | undefined {
+  if (!("etcd" in spec)) return dbSizeQuota > 0n ? dbSizeQuota : undefined;
+  const asked = spec.etcd.settings["quota-backend-bytes"];
   if (asked?.startsWith("-") === true) return undefined;
   const bytes = BigInt(parseSize(asked ?? "0") ?? 0);
   if (bytes > 0n) return bytes;
@@ -32,7 +37,7 @@ export function isFragmented(spec: Asked, status: Sizes): TriState {
 }
 
 /** The data in use exceeds 80 per cent of the quota, so defragmenting helps only for a short time. */
-export function isNearlyFull(spec: Spec, status: Sizes): boolean {
+export function isNearlyFull(spec: Asked, status: Sizes): boolean {
   const quota = quotaOf(spec, status);
   return quota !== undefined && status.dbSizeInUse * 100n > quota * 80n;
 }
@@ -41,8 +46,8 @@ export function isNearlyFull(spec: Spec, status: Sizes): boolean {
 export const isTight = ({ dbSize, dbSizeInUse }: Sizes): boolean => (dbSize - dbSizeInUse) * 10n <= dbSize;
 
 /** etcd raises the NOSPACE alarm when the file, including its free pages, reaches the quota. */
-export function isBelowQuota(spec: Spec, status: Sizes): TriState {
-  if (status.dbSize === 0n) return "unknown";
+export function isBelowQuota(spec: Asked, status: Sizes): TriState {
+  if (status.dbSize === 0n || (!("etcd" in spec) && status.dbSizeQuota === 0n)) return "unknown";
   const quota = quotaOf(spec, status);
   return quota === undefined || status.dbSize < quota ? "yes" : "no";
 }

@@ -1,4 +1,5 @@
 /** Derives facts from an observation. */
+import type { Connection } from "../../cluster-file/connection.js";
 import type { HostObservation, Reachable } from "../../adapters/host/host.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
@@ -48,7 +49,7 @@ export function factsOf(
   );
   return withRecovery(spec, observation, formed, {
     formed: clusterId,
-    alarms: alarmsOf(spec, observation, listing),
+    alarms: alarmsOf(observation, [...listing.entries, ...listing.unexpectedMembers]),
     downgrade: downgradeOf(observation),
     ...anchorFacts(observation),
     saved,
@@ -96,8 +97,9 @@ const isUsedByOther = (
     (other) => reachableHost(observation, other.name)?.machineId === machineId && other.paths.data === paths.data,
   );
 
-function alarmsOf(spec: Spec, observation: Observation, { entries, unexpectedMembers }: Listing): readonly string[] {
-  const names = new Map([...entries, ...unexpectedMembers].map(([name, { id }]) => [id, name]));
+/** @param entries of the member list, by name */
+export function alarmsOf(observation: Observation, entries: readonly [string, ListedMember][]): readonly string[] {
+  const names = new Map(entries.map(([name, { id }]) => [id, name]));
   const alarmLists = servingIn(observation.etcd).map(({ alarms }) => alarms);
   const alarms = alarmLists.flatMap((list) => (list === "unknown" ? [] : list));
   // All members have the same alarms, so one list is enough. Without a list, it is unknown which alarms are raised.
@@ -105,12 +107,12 @@ function alarmsOf(spec: Spec, observation: Observation, { entries, unexpectedMem
   return [...new Set(alarms.map(({ kind, memberId }) => `${kind} ${names.get(memberId) ?? memberId}`))].sort();
 }
 
-const downgradeOf = ({ etcd }: Observation): string =>
+export const downgradeOf = ({ etcd }: Observation): string =>
   servingIn(etcd).find(({ status }) => status.downgradeTarget !== "")?.status.downgradeTarget ?? "";
 
 function unexpectedMemberFacts(context: FactsContext, name: string, entry: ListedMember): MemberFacts {
   const { spec, observation, listing } = context;
-  const endpoint = endpointFacts(spec, observation.etcd, listing, name);
+  const endpoint = endpointFacts(spec, observation.etcd, awaitedMembers(spec, listing), name);
   const corrupt = isSuspect(observation, entry);
   return {
     membership: "unexpected",
@@ -144,7 +146,7 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
     membership: spec.members.includes(member) ? "desired" : "former",
     ...hostFacts,
     ...restoreFacts(observation, member),
-    ...endpointFacts(spec, observation.etcd, listing, member.name),
+    ...endpointFacts(spec, observation.etcd, awaitedMembers(spec, listing), member.name),
     ...listFacts(spec, listing.known, listing.entries.get(member.name)),
     corrupt: isSuspect(observation, listing.entries.get(member.name)),
   };
@@ -239,7 +241,8 @@ function dataFact({ data, service }: Reachable, up: boolean, clusterId: string, 
   return up || !listing.known || listing.ids.has(data.memberId) ? "ours" : "foreign";
 }
 
-function endpointFacts(spec: Spec, all: Observation["etcd"], listing: Listing, name: string): EndpointFacts {
+/** @param awaited as for `connectedMembers` */
+export function endpointFacts(spec: Connection, all: Observation["etcd"], awaited: readonly string[], name: string): EndpointFacts {
   const own: EndpointObservation | undefined = all[name];
   const serving = own?.state === "serving" ? "yes" : own?.state === "silent" ? "no" : "unknown";
   const status = own?.state === "serving" ? own.status : undefined;
@@ -252,14 +255,14 @@ function endpointFacts(spec: Spec, all: Observation["etcd"], listing: Listing, n
     storage: status?.storageVersion ?? "",
     caughtUp: caughtUp(own, all),
     connected:
-      serving === "yes" ? (connectedMembers(all, awaitedMembers(spec, listing)).get(name) ?? "unknown") : serving,
+      serving === "yes" ? (connectedMembers(all, awaited).get(name) ?? "unknown") : serving,
     fragmented: status === undefined ? "unknown" : isFragmented(spec, status),
     belowQuota: status === undefined ? "unknown" : isBelowQuota(spec, status),
   };
 }
 
 /** Whether a CORRUPT alarm names this member. */
-const isSuspect = (observation: Observation, entry: ListedMember | undefined): true | undefined =>
+export const isSuspect = (observation: Observation, entry: ListedMember | undefined): true | undefined =>
   servingIn(observation.etcd)
     .flatMap(({ alarms }) => (alarms === "unknown" ? [] : alarms))
     .some(({ kind, memberId }) => kind === "CORRUPT" && memberId === entry?.id) || undefined;

@@ -28,6 +28,8 @@ export interface Facts {
   readonly keysWritten?: string;
   /** Members whose database files are known to have next to no free space; absent when not observed. */
   readonly defragmented?: readonly string[] | undefined;
+  /** A linearizable read was answered. Only observed without hosts, where members may not be seen. */
+  readonly quorumProven?: true;
   /** Users and roles; absent when the file has no section `auth`, or they could not be read. */
   readonly auth?: AuthFacts | undefined;
   /** The latest recovery of this cluster; absent when there was none. */
@@ -173,6 +175,8 @@ export interface MemberFacts {
   readonly belowQuota?: TriState | undefined;
   /** A CORRUPT alarm or a comparison of hashes shows that the member's data differs from the others'; else absent. */
   readonly corrupt?: true | undefined;
+  /** No endpoint leads to the member, so its state is unknown. Only without a cluster file. */
+  readonly unseen?: true;
   readonly leader: boolean;
   readonly learner: boolean;
   /** State in etcd's member list. unstarted: added, but never started. */

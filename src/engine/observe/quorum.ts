@@ -15,6 +15,8 @@ export interface Quorum {
   readonly connected?: boolean;
   /** No member returned the member list, so former members are counted that may not be voters. */
   readonly uncertain?: true;
+  /** Voters that no endpoint leads to. They are not among `live`. */
+  readonly unseen?: number;
 }
 
 /**
@@ -61,6 +63,9 @@ export function canSpare(facts: Facts, name: string): boolean {
 /** Voters whose process runs, connected or not: whether there are enough to form or keep a cluster. */
 export const runningQuorum = (facts: Facts): Quorum => countVoters(facts, isLive);
 
+/** Whether the cluster can agree on a request, as far as is known. */
+export const canAgree = (facts: Facts): boolean => facts.quorumProven === true || runningQuorum(facts).spare >= 0;
+
 /** The quorum that a change of members may rely on. A process that runs but hangs does not count: it cannot vote. */
 export const answeringQuorum = (facts: Facts): Quorum => countVoters(facts, answers);
 
@@ -91,10 +96,20 @@ function countVoters(facts: Facts, counts: (member: MemberFacts) => boolean): Qu
   const live = counted.length;
   const connected = live > 0 && counted.every((member) => member.connected === "yes");
   const uncertain = voters.some(({ listed, membership }) => listed === "unknown" && membership !== "desired");
-  return { voters: voters.length, needed, live, spare: live - needed, connected, ...(uncertain && { uncertain }) };
+  const unseen = voters.filter((member) => member.unseen === true).length;
+  return {
+    voters: voters.length,
+    needed,
+    live,
+    spare: live - needed,
+    connected,
+    ...(uncertain && { uncertain }),
+    ...(unseen > 0 && { unseen }),
+  };
 }
 
-export function formatQuorum({ voters, needed, live, spare, connected, uncertain }: Quorum): string {
+export function formatQuorum({ voters, needed, live, spare, connected, uncertain, unseen }: Quorum): string {
   const counted = `${live} of ${uncertain === true ? "at most " : ""}${voters} voters ${connected === true ? "serve and are connected" : "run"}`;
+  if (unseen !== undefined) return `${counted}, ${unseen} not seen, ${Math.max(0, spare)} known to spare`;
   return spare < 0 ? `${counted}, ${needed} needed` : `${counted}, ${needed} needed, ${spare} to spare`;
 }

@@ -2,12 +2,13 @@
  * Planning is simulation: the stage of the first rule that proposes one is appended, its effects are applied to the
  * facts, and so on until no rule proposes anything.
  */
+import type { Connection } from "../../cluster-file/connection.js";
 import { invariant } from "../../base/errors/errors.js";
 import { quorum, formatQuorum } from "../observe/quorum.js";
 import type { Facts } from "../observe/facts.js";
 import { effectOf } from "../steps/kinds.js";
 import { goals } from "./goals/goals.js";
-import type { Plan, Problem, Stage } from "./plan.js";
+import { refused, type Plan, type Problem, type Stage } from "./plan.js";
 import { inPhase } from "./trust-phase.js";
 import type { Rule, PlanRequest } from "./request.js";
 
@@ -21,12 +22,31 @@ export function converge(
   problems: readonly Problem[],
   inOrder: readonly Rule[] = goals[request.goal].rules,
 ): Plan {
+  const phased = (now: Facts): PlanRequest => inPhase(request, now);
+  const plan = simulate(request, before, problems, inOrder, phased);
+  if (refused(plan)) return plan;
+  const { after, stages } = plan;
+  const unmet = goals[request.goal].unmetGoals?.(phased(after), after, stages.length > 0, before) ?? [];
+  const blocked = problems.filter(({ code }) => code === "E_DATA_FOREIGN").map(({ member }) => member);
+  // E_DATA_FOREIGN already explains why such a member has not joined.
+  const short = unmet.filter(({ code, member }) => code !== "E_NOT_JOINED" || !blocked.includes(member));
+  return { ...plan, problems: [...problems, ...short] };
+}
+
+/** The stages, unless a problem refuses the plan. @param requestAt for a request that depends on the facts */
+export function simulate<C extends Connection>(
+  request: PlanRequest<C>,
+  before: Facts,
+  problems: readonly Problem[],
+  inOrder: readonly Rule<C>[],
+  requestAt: (now: Facts) => PlanRequest<C> = () => request,
+): Plan {
   const stages: Stage[] = [];
   const isRefused = problems.some(({ severity }) => severity === "refuse");
   let now = before;
   if (!isRefused) {
     for (;;) {
-      const proposed = firstProposed(inOrder, request, now);
+      const proposed = firstProposed(inOrder, requestAt(now), now);
       if (proposed === undefined) break;
       invariant(stages.length !== stageLimit, `planning does not end; the last stage was "${proposed.title}"`);
       now = proposed.steps.reduce((facts, step) => effectOf(step, facts), now);
@@ -34,27 +54,14 @@ export function converge(
     }
   }
   const { spec, goal, version, clusterId } = request;
-  const unmet = isRefused
-    ? []
-    : (goals[goal].unmetGoals?.(inPhase(request, now), now, stages.length > 0, before) ?? []);
-  const blocked = problems.filter(({ code }) => code === "E_DATA_FOREIGN").map(({ member }) => member);
-  // E_DATA_FOREIGN already explains why such a member has not joined.
-  const short = unmet.filter(({ code, member }) => code !== "E_NOT_JOINED" || !blocked.includes(member));
-  return {
-    format: 1,
-    cluster: spec.name,
-    goal,
-    version,
-    clusterId,
-    before,
-    stages,
-    after: now,
-    problems: [...problems, ...short],
-  };
+  return { format: 1, cluster: spec.name, goal, version, clusterId, before, stages, after: now, problems };
 }
 
-function firstProposed(inOrder: readonly Rule[], original: PlanRequest, now: Facts): ReturnType<Rule> {
-  const request = inPhase(original, now);
+function firstProposed<C extends Connection>(
+  inOrder: readonly Rule<C>[],
+  request: PlanRequest<C>,
+  now: Facts,
+): ReturnType<Rule> {
   for (const rule of inOrder) {
     const stage = rule(request, now);
     if (stage !== undefined && stage.steps.length > 0) return stage;

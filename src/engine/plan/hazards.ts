@@ -1,4 +1,5 @@
 /** What may prevent a plan, found in the observation before planning. One small check per hazard; all are run. */
+import type { Connection } from "../../cluster-file/connection.js";
 import type { Observation } from "../observe/observation.js";
 import type { Facts } from "../observe/facts.js";
 import type { Spec } from "../../cluster-file/spec.js";
@@ -9,9 +10,9 @@ import { unfinishedHazards } from "./hazards/unfinished.js";
 import type { Goal, Problem } from "./plan.js";
 import type { PlanRequest } from "./request.js";
 
-export interface HazardContext {
-  readonly spec: Spec;
-  readonly request: PlanRequest;
+export interface HazardContext<C extends Connection = Spec> {
+  readonly spec: C;
+  readonly request: PlanRequest<C>;
   readonly goal: Goal;
   readonly version: string;
   readonly clusterId: string;
@@ -24,7 +25,7 @@ export interface HazardContext {
   readonly adopts?: boolean | undefined;
 }
 
-export type HazardCheck = (context: HazardContext) => Problem[];
+export type HazardCheck<C extends Connection = Spec> = (context: HazardContext<C>) => Problem[];
 
 export function hazards(context: HazardContext): Problem[] {
   const goal = goals[context.goal];

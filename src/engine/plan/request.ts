@@ -1,4 +1,5 @@
 /** The input of the rules. */
+import type { Connection } from "../../cluster-file/connection.js";
 import type { Diagnosis } from "../recovery/diagnosis.js";
 import type { Fault } from "../../cluster-file/drill.js";
 import type { Facts } from "../observe/facts.js";
@@ -9,8 +10,9 @@ import type { Goal } from "./plan.js";
 import type { Restoration } from "./restoration.js";
 import type { Upkeep } from "./upkeep.js";
 
-export interface PlanRequest {
-  readonly spec: Spec;
+/** @typeParam C `Connection` for the rules that need no hosts */
+export interface PlanRequest<C extends Connection = Spec> {
+  readonly spec: C;
   readonly goal: Goal;
   readonly version: string;
   readonly clusterId: string;
@@ -58,7 +60,7 @@ export interface ProposedStage {
 }
 
 /** Proposes a stage when the projected facts need one. */
-export type Rule = (request: PlanRequest, now: Facts) => ProposedStage | undefined;
+export type Rule<C extends Connection = Spec> = (request: PlanRequest<C>, now: Facts) => ProposedStage | undefined;
 
 /** A rule that handles one member at a time, of all in the file unless `members` is supplied. */
 export type RuleFor = (...given: [...Parameters<Rule>, members?: readonly MemberSpec[]]) => ReturnType<Rule>;

@@ -1,4 +1,5 @@
 /** Requests that change a running cluster. They go to the leader: followers only forward them, and may stop soon. */
+import { hasHosts } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import {
   asEtcdError,
@@ -10,7 +11,7 @@ import {
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { everyone } from "../../cluster-file/spec.js";
 import { otherClientUrls } from "../observe/question.js";
-import type { StepContext } from "./step.js";
+import type { RequestContext, StepContext } from "./step.js";
 
 /** Timeout of one call in milliseconds. etcd answers these calls within a few milliseconds, or not at all. */
 export const callDeadline = 3_000;
@@ -31,7 +32,7 @@ export const failsAs =
   };
 
 /** The leader's API, member ID and URL. @throws QuorateError E_NO_LEADER when no member reports that it leads */
-export async function leaderOf(context: StepContext): Promise<{ member: Member; id: string; url: string }> {
+export async function leaderOf(context: RequestContext): Promise<{ member: Member; id: string; url: string }> {
   const { spec, world } = context;
   const urls = await knownUrls(context);
   const answers = await Promise.all(
@@ -46,7 +47,10 @@ export async function leaderOf(context: StepContext): Promise<{ member: Member; 
 }
 
 /** Client URLs from the cluster file, records, units and member lists, since an unexpected member may lead. */
-async function knownUrls({ spec, world, hostOf }: StepContext): Promise<string[]> {
+async function knownUrls(context: RequestContext): Promise<string[]> {
+  // Behind a port-forward, another etcd may listen at a published URL.
+  if (!hasHosts(context)) return context.spec.members.map(({ client }) => client.url);
+  const { spec, world, hostOf }: StepContext = context;
   const own = everyone(spec).flatMap((member) => [member.client.url, ...otherClientUrls(member, hostOf(member.name))]);
   const lists = await listsAt(world, own);
   const published = lists.flatMap((list) => list?.members.flatMap(({ clientUrls }) => clientUrls.slice(0, 1)) ?? []);
@@ -65,7 +69,7 @@ const listsAt = ({ cluster }: World, urls: readonly string[]): Promise<(MemberLi
   );
 
 /** The entry with this peer URL in the leader's current member list. */
-export async function entryAt(context: StepContext, peerUrl: string): Promise<ListedMember | undefined> {
+export async function entryAt(context: RequestContext, peerUrl: string): Promise<ListedMember | undefined> {
   const { member } = await leaderOf(context);
   const { members } = await member.memberList(callDeadline, true);
   return members.find(({ peerUrls }) => peerUrls.includes(peerUrl));

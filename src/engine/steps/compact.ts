@@ -1,8 +1,8 @@
 import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { runningQuorum } from "../observe/quorum.js";
+import { canAgree } from "../observe/quorum.js";
 import { callDeadline } from "./ask-cluster.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
+import type { StepBase, RequestContext, RequestKind } from "./step.js";
 
 /** Compact history up to a revision, on every member. Earlier revisions can no longer be read or watched. */
 export interface Compact extends StepBase<"compact"> {
@@ -17,16 +17,17 @@ export interface Compact extends StepBase<"compact"> {
 /** Milliseconds: removing 60,000 superseded revisions took 4 s, and a database may have a thousand times as many. */
 const deadline = 1_800_000;
 
-export const compact: StepKind<Compact> = {
+export const compact: RequestKind<Compact> = {
   kind: "compact",
   risk: "data",
   actsOn: "cluster",
+  needsNoHost: true,
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
   title: (step) => `compact history up to revision ${step.revision}`,
   final: (step) => `what was superseded before revision ${step.revision}`,
   guard(_step, now) {
-    if (runningQuorum(now).spare >= 0) return undefined;
+    if (canAgree(now)) return undefined;
     return { code: "E_NO_QUORUM", message: "the cluster has no quorum, so it cannot compact" };
   },
   effect(step, now) {
@@ -47,7 +48,7 @@ export const compact: StepKind<Compact> = {
   },
 };
 
-async function compactAt({ world }: StepContext, url: string, to: bigint, where: string): Promise<void> {
+async function compactAt({ world }: RequestContext, url: string, to: bigint, where: string): Promise<void> {
   const member: Member = world.cluster.member(url);
   try {
     await member.compact(to, deadline);

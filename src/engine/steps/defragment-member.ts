@@ -1,8 +1,9 @@
+import { invariant } from "../../base/errors/errors.js";
 import { withMember, type Facts, type MemberFacts } from "../observe/facts.js";
 import { isHealthy, isVoter, quorum } from "../observe/quorum.js";
 import { hazardsOf } from "../../base/versions/hazards.js";
 import { failsAs } from "./ask-cluster.js";
-import type { StepBase, Refusal, StepKind } from "./step.js";
+import type { StepBase, Refusal, RequestKind } from "./step.js";
 
 /** Defragment a member's database file. The member is unavailable meanwhile. */
 export interface DefragmentMember extends StepBase<"defragment-member"> {
@@ -13,10 +14,11 @@ export interface DefragmentMember extends StepBase<"defragment-member"> {
 /** Milliseconds: 3 to 6 s per GB of file were measured, and disks can be ten times slower. */
 const deadline = 1_800_000;
 
-export const defragmentMember: StepKind<DefragmentMember> = {
+export const defragmentMember: RequestKind<DefragmentMember> = {
   kind: "defragment-member",
   risk: "pause",
   actsOn: "cluster",
+  needsNoHost: true,
   guardedBy: ["cluster"],
   timeoutMs: 60_000,
   title: () => "defragment the database",
@@ -30,11 +32,13 @@ export const defragmentMember: StepKind<DefragmentMember> = {
     const defragmented = done.includes(step.member) ? done : [...done, step.member].sort();
     return { ...withMember(now, step.member, { fragmented: "no" }), defragmented };
   },
-  run: ({ member }, { world, urlOf }) =>
-    world.cluster
-      .member(urlOf(member))
-      .defragment(deadline)
-      .catch(failsAs("E_DEFRAGMENT", `${member} was not defragmented`, member)),
+  run({ member }, { spec, world, urlOf }) {
+    const asked = world.cluster.member(urlOf(member));
+    const id = spec.members.find(({ name }) => name === member)?.memberId;
+    const request = id === undefined ? asked.defragment(deadline) : asked.defragmentOnly?.(id, deadline);
+    invariant(request !== undefined, "a member that is known by its ID is defragmented by it");
+    return request.catch(failsAs("E_DEFRAGMENT", `${member} was not defragmented`, member));
+  },
 };
 
 /** Some versions corrupt their data when they defragment while receiving a snapshot, as a member that lags does. */

@@ -1,7 +1,7 @@
 import type { Facts } from "../observe/facts.js";
 import { isVoter } from "../observe/quorum.js";
 import { callDeadline, failsAs, leaderOf } from "./ask-cluster.js";
-import type { StepBase, Refusal, StepKind } from "./step.js";
+import type { StepBase, Refusal, RequestKind } from "./step.js";
 
 /** Disarm an alarm of the cluster, for every member that it names. */
 export interface DisarmAlarm extends StepBase<"disarm-alarm"> {
@@ -12,10 +12,11 @@ export interface DisarmAlarm extends StepBase<"disarm-alarm"> {
   readonly cleared: readonly string[];
 }
 
-export const disarmAlarm: StepKind<DisarmAlarm> = {
+export const disarmAlarm: RequestKind<DisarmAlarm> = {
   kind: "disarm-alarm",
   risk: "none",
   actsOn: "cluster",
+  needsNoHost: true,
   guardedBy: ["cluster"],
   timeoutMs: 15_000,
   title: (step) => `disarm the ${step.alarm} alarm`,

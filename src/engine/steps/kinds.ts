@@ -1,6 +1,6 @@
 /** The steps that a plan can have: the kinds of `every-kind.ts`, by name. */
 import * as everyKind from "./every-kind.js";
-import type { StepKind } from "./step.js";
+import type { RequestKind, StepKind } from "./step.js";
 import { equal, type Facts } from "../observe/facts.js";
 
 type Kind = (typeof everyKind)[keyof typeof everyKind];
@@ -14,6 +14,9 @@ export const kinds: Readonly<Record<Step["kind"], StepKind<Step, unknown>>> = Ob
 ) as unknown as Record<Step["kind"], StepKind<Step, unknown>>;
 
 export const kindOf = (step: Step): StepKind<Step, unknown> => kinds[step.kind];
+
+export const needsNoHost = (kind: StepKind<Step, unknown>): kind is StepKind<Step, unknown> & RequestKind<Step> =>
+  "needsNoHost" in kind;
 
 export const effectOf = (step: Step, now: Facts): Facts => kindOf(step).effect(step, now);
 

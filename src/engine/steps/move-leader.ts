@@ -1,7 +1,7 @@
 import { withFindings, withMember } from "../observe/facts.js";
 import { isHealthy } from "../observe/quorum.js";
 import { entryAt, leaderOf } from "./ask-cluster.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { StepBase, RequestKind } from "./step.js";
 
 /** Transfer leadership, which clients do not notice. Losing the leader instead would cause an election. */
 export interface MoveLeader extends StepBase<"move-leader"> {
@@ -16,10 +16,11 @@ export interface MoveLeader extends StepBase<"move-leader"> {
 /** Milliseconds. etcd checks the transfer once per tick, and gives up after an election timeout. */
 const deadline = 5_000;
 
-export const moveLeader: StepKind<MoveLeader> = {
+export const moveLeader: RequestKind<MoveLeader> = {
   kind: "move-leader",
   risk: "leadership",
   actsOn: "cluster",
+  needsNoHost: true,
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
   title: (step) => `transfer leadership to ${step.to}`,

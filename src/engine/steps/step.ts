@@ -2,9 +2,11 @@
  * The step contract. A kind of step defines when it may run, the facts afterwards, and how it is done. The dry run, the
  * checks "already done?" and "has it worked?", and the proof that a plan converges all follow from `effect`.
  */
+import type { Connection } from "../../cluster-file/connection.js";
 import type { HostObservation } from "../../adapters/host/host.js";
 import type { Facts } from "../observe/facts.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import type { RunWorld } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import type { ErrorCode } from "../../base/errors/errors.js";
 import type { RestartWithUnit } from "./restart-member.js";
@@ -45,9 +47,9 @@ export interface Refusal {
 }
 
 /** What a running step may use. */
-export interface StepContext {
-  readonly spec: Spec;
-  readonly world: World;
+export interface StepContext<C extends Connection = Spec, W extends RunWorld = World> {
+  readonly spec: C;
+  readonly world: W;
   /** The last observation of a member's host. */
   readonly hostOf: (member: string) => HostObservation | undefined;
   /** The URL at which a member serves clients now. It may differ from the one in the cluster file. */
@@ -56,6 +58,15 @@ export interface StepContext {
   progress(done: number, total: number | undefined, what: string): void;
   /** Warn the operator. The step continues. */
   warn(message: string): void;
+}
+
+/** What a step may use that only sends requests to etcd. */
+export type RequestContext = StepContext<Connection, RunWorld>;
+
+/** A kind of step that also runs without hosts. */
+export interface RequestKind<S extends StepBase> extends StepKind<S> {
+  readonly needsNoHost: true;
+  readonly run: (step: S, context: RequestContext, prefetched?: undefined) => Promise<void>;
 }
 
 /** @typeParam G what `prefetch` returns for `run` */

@@ -1,6 +1,6 @@
 import { invariant } from "../../base/errors/errors.js";
-import { runningQuorum } from "../observe/quorum.js";
-import type { StepBase, StepKind } from "./step.js";
+import { canAgree } from "../observe/quorum.js";
+import type { StepBase, RequestKind } from "./step.js";
 
 /** What a plan and the journal contain of keys that are written. */
 export interface KeySummary {
@@ -16,17 +16,18 @@ export interface KeySummary {
 /** Create, overwrite and delete keys through one member. */
 export interface WriteKeys extends StepBase<"write-keys">, KeySummary {}
 
-export const writeKeys: StepKind<WriteKeys> = {
+export const writeKeys: RequestKind<WriteKeys> = {
   kind: "write-keys",
   risk: "data",
   actsOn: "cluster",
+  needsNoHost: true,
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
   title: ({ created, overwritten, deleted }) =>
     `create ${created}, overwrite ${overwritten} and delete ${deleted} keys`,
   final: () => "values that are overwritten or deleted",
   guard: (_step, now) =>
-    runningQuorum(now).spare >= 0
+    canAgree(now)
       ? undefined
       : { code: "E_NO_QUORUM", message: "the cluster has no quorum, so it cannot write" },
   effect: ({ digest }, now) => ({ ...now, keysWritten: digest }),

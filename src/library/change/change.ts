@@ -1,6 +1,7 @@
 /** Plan, ask and apply: what all jobs share that change a cluster. */
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import type { ApplyOptions, Report } from "../../engine/apply/apply.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
 import { proveHealth } from "../../engine/observe/health.js";
 import { isEmpty, refused, type Plan } from "../../engine/plan/plan.js";
@@ -8,6 +9,7 @@ import { applyPlan } from "../../use-cases/change/apply-plan.js";
 import { planAgain } from "../../use-cases/change/plan-again.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import type { PlanOptions, Survey } from "../../use-cases/change/survey.js";
+import type { Site } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import { obtainConsent, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
@@ -41,24 +43,55 @@ const healthAfterFailureMs = 2_000;
 /** Plans and asks again when the cluster changed between planning and applying. */
 export function makeChange(context: Context, change: Change, options: Options): Promise<ChangeResult> {
   const { spec, world, planning, closer } = change;
-  const once = async (): Promise<ChangeResult> =>
-    carryOut(context, change, options, await settledPlan(spec, world, planning, closer));
+  return withPlanningAgain(options, async () =>
+    carryOut(context, change, options, await settledPlan(spec, world, planning, closer)),
+  );
+}
+
+/** @param once plans, asks and applies */
+export function withPlanningAgain(options: Options, once: () => Promise<ChangeResult>): Promise<ChangeResult> {
   if (options.planAgain === false) return once();
   return planAgain(once, () => void options.onEvent?.({ type: "planning-again" }));
 }
 
 /** Ask for one plan, and apply it. @throws QuorateError E_CHANGED when it has to be made again */
-export async function carryOut(
+export function carryOut(
   context: Context,
   change: Change,
   options: Options,
   { surveyed: survey, plan }: { readonly surveyed: Survey; readonly plan: Plan },
 ): Promise<ChangeResult> {
+  const { spec, world, planning, rewrite, apply = applyPlan } = change;
+  let file = rewrite;
+  return askAndRun(context, options, {
+    ...change,
+    plan,
+    survey,
+    async prepare() {
+      const written = await context.readText();
+      // The file first: if this run is interrupted, `up` continues it.
+      if (rewrite !== undefined && rewrite !== written) await replaceClusterFile(spec.file, rewrite);
+      file ??= written;
+    },
+    apply: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, steal: options.stealLock ?? false }),
+  });
+}
+
+/** A plan, and the way to apply it. */
+interface PlannedChange extends Site, Pick<Change, "question" | "needsName">, Pick<ChangeResult, "plan" | "survey"> {
+  /** Called once the caller agrees. */
+  prepare?(): Promise<void>;
+  apply(run: Pick<ApplyOptions, "command" | "listen" | "signal">): Promise<Report>;
+}
+
+/** Like `carryOut`, with or without hosts. */
+export async function askAndRun(context: Context, options: Options, change: PlannedChange): Promise<ChangeResult> {
+  const { plan, survey } = change;
   options.onEvent?.({ type: "planned", plan, survey });
   const outcome = outcomeOf(plan);
   const planned: ChangeResult = { outcome, plan, survey, report: undefined, problems: plan.problems };
   const isToRun = outcome === "planned" && options.dryRun !== true;
-  const result = isToRun ? await askAndApply(context, change, options, planned) : planned;
+  const result = isToRun ? await askAndApply(context, change, options) : planned;
   options.onEvent?.({ type: "result", result });
   return result;
 }
@@ -69,31 +102,17 @@ function outcomeOf(plan: Plan): ChangeResult["outcome"] {
   return plan.problems.some(({ severity }) => severity === "degraded") ? "degraded" : "done";
 }
 
-async function askAndApply(
-  context: Context,
-  change: Change,
-  options: Options,
-  { plan, survey }: ChangeResult,
-): Promise<ChangeResult> {
-  const { spec, world, planning, question, needsName = false, rewrite, apply = applyPlan } = change;
+async function askAndApply(context: Context, change: PlannedChange, options: Options): Promise<ChangeResult> {
+  const { spec, world, plan, survey, question, needsName = false } = change;
   demandNotAborted(options);
   await obtainConsent(options, { cluster: spec.name, text: question, plan, needsName });
   demandNotAborted(options);
-  const written = await context.readText();
-  // The file first: if this run is interrupted, `up` continues it.
-  if (rewrite !== undefined && rewrite !== written) await replaceClusterFile(spec.file, rewrite);
+  await change.prepare?.();
   const report = await inPhase(options, "apply", () =>
-    apply({
-      ...planning,
-      spec,
-      world,
-      survey,
-      plan,
-      file: rewrite ?? written,
+    change.apply({
       command: context.command,
       listen: (event) => void options.onEvent?.({ type: "run", event }),
       signal: options.signal,
-      steal: options.stealLock ?? false,
     }),
   );
   const { outcome, deviations } = report;

@@ -1,7 +1,8 @@
 import { invariant } from "../../base/errors/errors.js";
 import type { KeySet } from "../../data/keys/key-set.js";
-import { applyKeys, surveyKeys, type KeyChoice, type KeySurvey } from "../../use-cases/keys/write-keys.js";
-import { makeChange, type Change } from "../change/change.js";
+import type { KeyWrites } from "../../data/keys/key-writes.js";
+import { keyWriterOf, surveyKeys, type KeyChoice } from "../../use-cases/keys/write-keys.js";
+import { maintain } from "../change/maintain.js";
 import type { ChangeOptions } from "../change/options.js";
 import type { ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
@@ -12,24 +13,20 @@ export interface WriteKeysOptions extends ChangeOptions, KeyChoice {
 }
 
 /** Write keys into the running cluster, where they differ. Nothing restarts. */
-export const writeKeys = (context: Context, options: WriteKeysOptions): Promise<ChangeResult> =>
-  context.inWorld({}, (spec, world) => {
-    let compared: KeySurvey | undefined;
-    const change: Change = {
-      spec,
-      world,
-      planning: { goal: "keys-written" },
-      question: `Write these keys to ${spec.name}?`,
-      async closer(surveyed) {
-        compared = await surveyKeys(surveyed, world, options.keys, options);
-        const { writes, extra } = compared;
-        await options.onEvent?.({ type: "keys-compared", differences: writes.differences, extra });
-        return compared;
-      },
-      apply(run) {
-        invariant(compared !== undefined, "keys are compared before they are written");
-        return applyKeys({ ...run, survey: compared });
-      },
-    };
-    return makeChange(context, change, options);
+export function writeKeys(context: Context, options: WriteKeysOptions): Promise<ChangeResult> {
+  let writes: KeyWrites | undefined;
+  return maintain(context, options, {
+    planning: { goal: "keys-written" },
+    question: (cluster) => `Write these keys to ${cluster}?`,
+    async closer(surveyed, world) {
+      const compared = await surveyKeys(surveyed, world, options.keys, options);
+      writes = compared.writes;
+      await options.onEvent?.({ type: "keys-compared", differences: writes.differences, extra: compared.extra });
+      return compared;
+    },
+    keyWriter() {
+      invariant(writes !== undefined, "keys are compared before they are written");
+      return keyWriterOf(writes);
+    },
   });
+}

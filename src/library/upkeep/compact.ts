@@ -1,6 +1,6 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import { surveyDatabase } from "../../use-cases/change/survey-database.js";
-import { makeChange, type Change } from "../change/change.js";
+import { maintain } from "../change/maintain.js";
 import type { ChangeOptions } from "../change/options.js";
 import type { ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
@@ -21,14 +21,9 @@ export async function compact(context: Context, options: CompactOptions = {}): P
   if (keep !== undefined && revision !== undefined)
     throw new QuorateError("E_USAGE", "--keep and --revision exclude each other");
   const history = revision === undefined ? { keep: keep ?? defaultKeep } : { revision };
-  return context.inWorld({}, (spec, world) => {
-    const change: Change = {
-      spec,
-      world,
-      planning: { goal: "compacted" },
-      closer: (surveyed) => surveyDatabase(surveyed, world, history),
-      question: `Compact the history of ${spec.name}? It can no longer be read or watched.`,
-    };
-    return makeChange(context, change, options);
+  return maintain(context, options, {
+    planning: { goal: "compacted" },
+    closer: (surveyed, world) => surveyDatabase(surveyed, world, history),
+    question: (cluster) => `Compact the history of ${cluster}? It can no longer be read or watched.`,
   });
 }

@@ -1,7 +1,9 @@
 import { isNearlyFull } from "../../engine/observe/database.js";
+import { observeListed } from "../../engine/observe/observe-listed.js";
 import { observeEndpoints } from "../../engine/observe/observe.js";
 import { surveyDatabase } from "../../use-cases/change/survey-database.js";
-import { makeChange, type Change } from "../change/change.js";
+import { hasHosts, type Site } from "../../world/upkeep-world.js";
+import { maintain } from "../change/maintain.js";
 import type { ChangeOptions, DowntimeOptions } from "../change/options.js";
 import type { ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
@@ -19,22 +21,22 @@ export interface RecoverSpaceResult extends ChangeResult {
 }
 
 /** Compact, defragment, and only then disarm the NOSPACE alarm. */
-export const recoverSpace = (context: Context, options: RecoverSpaceOptions = {}): Promise<RecoverSpaceResult> =>
-  context.inWorld({}, async (spec, world) => {
-    const { keep = 0n, force, acceptDowntime } = options;
-    const change: Change = {
-      spec,
-      world,
-      planning: { goal: "writable", downtime: acceptDowntime },
-      closer: (surveyed) => surveyDatabase(surveyed, world, { keep, force }),
-      question: `Compact the whole history of ${spec.name} and defragment it?`,
-    };
-    const result = await makeChange(context, change, options);
-    if (result.report?.outcome !== "done") return result;
-    const etcd = await observeEndpoints(spec, world);
-    const close = spec.members.filter(({ name }) => {
-      const endpoint = etcd[name];
-      return endpoint?.state === "serving" && isNearlyFull(spec, endpoint.status);
-    });
-    return { ...result, nearlyFull: close.map(({ name }) => name) };
+export function recoverSpace(context: Context, options: RecoverSpaceOptions = {}): Promise<RecoverSpaceResult> {
+  const { keep = 0n, force, acceptDowntime } = options;
+  return maintain(context, options, {
+    planning: { goal: "writable", downtime: acceptDowntime },
+    closer: (surveyed, world) => surveyDatabase(surveyed, world, { keep, force }),
+    question: (cluster) => `Compact the whole history of ${cluster} and defragment it?`,
+    afterDone: async (site) => ({ nearlyFull: await nearlyFullMembers(site) }),
   });
+}
+
+async function nearlyFullMembers(site: Site): Promise<string[]> {
+  const { spec, world } = site;
+  // Only the second reads the quota from the metrics.
+  const etcd = hasHosts(site) ? await observeEndpoints(spec, world) : (await observeListed(spec, world)).etcd;
+  return spec.members.flatMap(({ name }) => {
+    const endpoint = etcd[name];
+    return endpoint?.state === "serving" && isNearlyFull(spec, endpoint.status) ? [name] : [];
+  });
+}

@@ -1,4 +1,5 @@
 /** Survey and plan, and repeat that while the problems may end within seconds. */
+import type { Clock } from "../../base/time/clock.js";
 import { parseJournal } from "../../engine/apply/journal.js";
 import type { Ledger } from "../../adapters/records/ledger.js";
 import { isTransient, type Plan } from "../../engine/plan/plan.js";
@@ -17,12 +18,19 @@ export async function settledPlan(
   options: PlanOptions = {},
   closer: (surveyed: Survey) => Promise<Survey> = async (surveyed) => surveyed,
 ): Promise<{ readonly surveyed: Survey; readonly plan: Plan }> {
-  for (let surveys = 1; ; surveys += 1) {
+  return untilSettled(world.clock, async () => {
     const found = await closer(await survey(spec, world, options.goal));
     const surveyed = { ...found, past: await pastMembers(options.remove ?? [], world.ledger) };
-    const plan = planOf(surveyed, options);
-    if (surveys >= mostSurveys || !isTransient(plan)) return { surveyed, plan };
-    await world.clock.sleep(pauseMs);
+    return { surveyed, plan: planOf(surveyed, options) };
+  });
+}
+
+/** @param once surveys and plans */
+export async function untilSettled<T extends { readonly plan: Plan }>(clock: Clock, once: () => Promise<T>): Promise<T> {
+  for (let surveys = 1; ; surveys += 1) {
+    const planned = await once();
+    if (surveys >= mostSurveys || !isTransient(planned.plan)) return planned;
+    await clock.sleep(pauseMs);
   }
 }
 

@@ -1,5 +1,7 @@
 /** Add to a survey what maintaining the database needs. Only the members' API is asked. */
+import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import type { Spec } from "../../cluster-file/spec.js";
 import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
 import { isTight } from "../../engine/observe/database.js";
 import { endpointsIn, servingUrl } from "../../engine/observe/observation.js";
@@ -18,6 +20,8 @@ export interface DatabaseSurveyOptions {
   readonly rebuild?: string;
 }
 
+type Api = Pick<World, "cluster" | "clock">;
+
 /** Timeout of one request in milliseconds. */
 const deadline = 5_000;
 
@@ -25,7 +29,7 @@ const deadline = 5_000;
  * Changes nothing. The result is reused when the plan is made again under the lock.
  * @throws QuorateError E_USAGE for a revision that has not been written yet, or a member that the file does not name
  */
-export async function surveyDatabase(surveyed: Survey, world: World, options: DatabaseSurveyOptions): Promise<Survey> {
+export async function surveyDatabase<C extends Connection = Spec>(surveyed: Survey<C>, world: Api, options: DatabaseSurveyOptions): Promise<Survey<C>> {
   const { force = false, rebuild = "" } = options;
   const [history, suspicion] = await Promise.all([
     historyOf(surveyed, world, options),
@@ -35,8 +39,8 @@ export async function surveyDatabase(surveyed: Survey, world: World, options: Da
 }
 
 async function historyOf(
-  { observation, spec }: Survey,
-  world: World,
+  { observation, spec }: Survey<Connection>,
+  world: Api,
   { keep, revision }: DatabaseSurveyOptions,
 ): Promise<Pick<Upkeep, "compactTo" | "compacted" | "tight"> | undefined> {
   if (keep === undefined && revision === undefined) return undefined;
@@ -63,8 +67,8 @@ async function historyOf(
 }
 
 async function suspicionOf(
-  { spec, observation }: Survey,
-  world: World,
+  { spec, observation }: Survey<Connection>,
+  world: Api,
   rebuild: string,
   force: boolean,
 ): Promise<Pick<Upkeep, "condemned" | "cleared" | "doubt">> {

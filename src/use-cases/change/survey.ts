@@ -4,6 +4,7 @@
  * the newest that a source offers and the rules allow. The hosts are observed once more if other versions' binaries
  * matter.
  */
+import type { Connection } from "../../cluster-file/connection.js";
 import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -37,9 +38,12 @@ import { findUpgradePath, type UpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 
-export interface Survey {
-  /** The cluster file's spec, with the former members and places of the operator's records. */
-  readonly spec: Spec;
+export interface Survey<C extends Connection = Spec> {
+  /**
+   * The cluster file's spec, with the former members and places of the operator's records. Without a cluster file it is
+   * only the `Connection`, with the voters that serve.
+   */
+  readonly spec: C;
   readonly observation: Observation;
   /** @deprecated Use `observation`. */
   readonly seen: Observation;

@@ -1,4 +1,6 @@
 /** Put keys of a backup or an export into a running cluster: `surveyKeys`, a plan for "keys-written", `applyKeys`. */
+import type { Connection } from "../../cluster-file/connection.js";
+import type { Spec } from "../../cluster-file/spec.js";
 import type { Report } from "../../engine/apply/apply.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { commitKeys, unwrittenKeys, type KeyWrites } from "../../data/keys/key-writes.js";
@@ -10,19 +12,19 @@ import type { Survey } from "../change/survey.js";
 
 export type { KeyChoice };
 
-export interface KeySurvey extends Survey {
+export interface KeySurvey<C extends Connection = Spec> extends Survey<C> {
   readonly writes: KeyWrites;
   /** Number of keys with the prefix that only the cluster has, and that stay. */
   readonly extra: number;
 }
 
 /** Compares the cluster with the source. @throws QuorateError E_NO_KEY, E_KEYS_READ, E_NO_QUORUM */
-export async function surveyKeys(
-  surveyed: Survey,
+export async function surveyKeys<C extends Connection = Spec>(
+  surveyed: Survey<C>,
   world: Pick<World, "cluster">,
   from: KeySet,
   choice: KeyChoice = {},
-): Promise<KeySurvey> {
+): Promise<KeySurvey<C>> {
   const { writes, summary, extra } = await compareKeys(surveyed.spec, world, from, choice);
   const upkeep = writes.differences.length === 0 ? noUpkeep : { ...noUpkeep, keys: summary };
   return { ...surveyed, upkeep, writes, extra };
@@ -30,10 +32,10 @@ export async function surveyKeys(
 
 /** Like `apply`: under the lock, with a journal, and with a check of the keys at the end. */
 export function applyKeys(options: ApplyPlanOptions & { readonly survey: KeySurvey }): Promise<Report> {
-  const { writes } = options.survey;
-  const keyWriter: KeyWriter = {
-    write: (member, progress) => commitKeys(member, writes, progress),
-    unwritten: (member) => unwrittenKeys(member, writes),
-  };
-  return applyPlan({ ...options, world: { ...options.world, keyWriter } });
+  return applyPlan({ ...options, world: { ...options.world, keyWriter: keyWriterOf(options.survey.writes) } });
 }
+
+export const keyWriterOf = (writes: KeyWrites): KeyWriter => ({
+  write: (member, progress) => commitKeys(member, writes, progress),
+  unwritten: (member) => unwrittenKeys(member, writes),
+});

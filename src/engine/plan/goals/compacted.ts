@@ -1,9 +1,10 @@
+import type { Connection } from "../../../cluster-file/connection.js";
 import { accessHazards, soundHazards } from "../hazards/upkeep.js";
 import { compact } from "../rules/compact.js";
 import type { GoalKind } from "./goal.js";
 
 /** The history before a revision is compacted. */
-export const compacted: GoalKind<"compacted"> = {
+export const compacted: GoalKind<"compacted", Connection> = {
   goal: "compacted",
   rules: [compact],
   hazards: [accessHazards, soundHazards],

@@ -1,9 +1,10 @@
+import type { Connection } from "../../../cluster-file/connection.js";
 import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.js";
 import { defragment } from "../rules/defragment.js";
 import type { GoalKind } from "./goal.js";
 
 /** No database file holds much free space. */
-export const defragmented: GoalKind<"defragmented"> = {
+export const defragmented: GoalKind<"defragmented", Connection> = {
   goal: "defragmented",
   rules: [defragment],
   hazards: [accessHazards, soundHazards, pauseHazards],

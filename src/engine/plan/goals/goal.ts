@@ -1,4 +1,5 @@
 /** The goal contract: everything that planning, applying and printing need to know about a goal. */
+import type { Connection } from "../../../cluster-file/connection.js";
 import type { Facts } from "../../observe/facts.js";
 import type { Observation } from "../../observe/observation.js";
 import type { Spec } from "../../../cluster-file/spec.js";
@@ -6,12 +7,12 @@ import type { HazardCheck } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
 import type { Rule, PlanRequest } from "../request.js";
 
-export interface GoalKind<N extends string = string> {
+export interface GoalKind<N extends string = string, C extends Connection = Spec> {
   readonly goal: N;
   /** In order: the first one that proposes a stage is applied. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly Rule<C>[];
   /** Checks that run before anything is planned. */
-  readonly hazards: readonly HazardCheck[];
+  readonly hazards: readonly HazardCheck<C>[];
   /**
    * What a finished plan does not reach, and why.
    * @param begun the plan has stages, so that the run ends as a partial success instead of being refused

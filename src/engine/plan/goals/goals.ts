@@ -2,7 +2,7 @@
 import * as everyGoal from "./every-goal.js";
 import type { GoalKind } from "./goal.js";
 
-type NameOf<K> = K extends GoalKind<infer N> ? N : never;
+type NameOf<K> = K extends { readonly goal: infer N } ? N : never;
 
 export type Goal = NameOf<(typeof everyGoal)[keyof typeof everyGoal]>;
 

@@ -1,3 +1,4 @@
+import type { Connection } from "../../../cluster-file/connection.js";
 import type { HazardCheck } from "../hazards.js";
 import { accessHazards, soundHazards } from "../hazards/upkeep.js";
 import { refuse } from "../plan.js";
@@ -5,18 +6,18 @@ import type { Rule } from "../request.js";
 import { fitMembers, isFull } from "../rules/reliable-members.js";
 import type { GoalKind } from "./goal.js";
 
-const write: Rule = ({ spec, upkeep }, now) => {
+const write: Rule<Connection> = ({ spec, upkeep }, now) => {
   const [member] = fitMembers(spec, now);
   const keys = upkeep?.keys;
   if (keys === undefined || member === undefined || now.keysWritten === keys.digest) return undefined;
   return { title: `write keys from ${keys.source}`, steps: [{ kind: "write-keys", member, ...keys }] };
 };
 
-const fullHazards: HazardCheck = ({ facts }) =>
+const fullHazards: HazardCheck<Connection> = ({ facts }) =>
   isFull(facts) ? [refuse("E_FULL", undefined, "the alarm NOSPACE is raised", "run `quorate recover-space`")] : [];
 
 /** Chosen keys have the values and leases of a backup or an export. */
-export const keysWritten: GoalKind<"keys-written"> = {
+export const keysWritten: GoalKind<"keys-written", Connection> = {
   goal: "keys-written",
   rules: [write],
   hazards: [accessHazards, soundHazards, fullHazards],

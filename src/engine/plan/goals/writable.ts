@@ -1,3 +1,4 @@
+import type { Connection } from "../../../cluster-file/connection.js";
 import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.js";
 import { compactWhenFull } from "../rules/compact.js";
 import { defragmentAll } from "../rules/defragment.js";
@@ -5,7 +6,7 @@ import { disarmSpace } from "../rules/disarm.js";
 import type { GoalKind } from "./goal.js";
 
 /** No database file has reached its quota, and no NOSPACE alarm is raised. */
-export const writable: GoalKind<"writable"> = {
+export const writable: GoalKind<"writable", Connection> = {
   goal: "writable",
   rules: [compactWhenFull, defragmentAll, disarmSpace],
   hazards: [accessHazards, soundHazards, pauseHazards],

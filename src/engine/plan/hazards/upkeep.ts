@@ -1,9 +1,10 @@
 /** Preconditions for maintaining the database. */
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import type { Facts, MemberFacts } from "../../observe/facts.js";
-import { canRemove, formatQuorum, isVoter, quorum, runningQuorum, without } from "../../observe/quorum.js";
+import { canAgree, canRemove, formatQuorum, isVoter, quorum, runningQuorum, without } from "../../observe/quorum.js";
 import { hazardsOf } from "../../../base/versions/hazards.js";
 import { reachableHost } from "../../observe/observation.js";
-import { memberNamed, type Spec } from "../../../cluster-file/spec.js";
+import { memberNamed } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
 import { isDowntime, isOpen, isWorthIt } from "../rules/defragment.js";
@@ -13,19 +14,27 @@ import { isGivenUp } from "../rules/remove-members.js";
 import { noUpkeep } from "../upkeep.js";
 import { deniedHazards } from "./auth.js";
 import { isDiskMounted } from "./data.js";
+import { nameEachMember, unseenHazards } from "./endpoints.js";
 import { reachHazards } from "./reach.js";
 import { tlsOffHazards } from "./trust.js";
 
 const nobodyFit = "no voter in the cluster file serves and is known to have caught up with the others";
+const nobodyReads = "no voter that was seen answers a linearizable read and has caught up with the others";
 
 /** What keeps quorate from the hosts, or from the members' API. */
-export const accessHazards: HazardCheck = (context) =>
-  [reachHazards, tlsOffHazards, deniedHazards].flatMap((check) => check(context));
+export const accessHazards: HazardCheck<Connection> = (context) =>
+  isOfFile(context)
+    ? [reachHazards, tlsOffHazards, deniedHazards].flatMap((check) => check(context))
+    : unseenHazards(context);
+
+const isOfFile = (context: HazardContext<Connection>): context is HazardContext => specBehind(context.spec) !== undefined;
 
 /** Maintenance needs a quorum, and no sign that the members' data differs. */
-export const soundHazards: HazardCheck = ({ spec, facts }) => {
-  const { live, voters, needed, spare } = runningQuorum(facts);
-  if (spare < 0)
+export const soundHazards: HazardCheck<Connection> = ({ spec, facts }) => {
+  if (specBehind(spec) === undefined && fitMembers(spec, facts).length === 0)
+    return [{ ...refuse("E_NO_QUORUM", undefined, nobodyReads), passing: true }];
+  const { live, voters, needed } = runningQuorum(facts);
+  if (!canAgree(facts))
     return [refuse("E_NO_QUORUM", undefined, `${live} of ${voters} voters run and ${needed} are needed to agree`)];
   if (fitMembers(spec, facts).length === 0) return [refuse("E_NO_QUORUM", undefined, nobodyFit)];
   if (facts.alarms.includes("UNKNOWN")) {
@@ -39,7 +48,7 @@ export const soundHazards: HazardCheck = ({ spec, facts }) => {
 };
 
 /** While a member pauses, the others must serve without it; its version must be safe to defragment. */
-export const pauseHazards: HazardCheck = ({ spec, request, facts }) => {
+export const pauseHazards: HazardCheck<Connection> = ({ spec, request, facts }) => {
   const paused =
     request.goal === "writable"
       ? isFull(facts)
@@ -55,9 +64,15 @@ export const pauseHazards: HazardCheck = ({ spec, request, facts }) => {
         refuse("E_DEFRAGMENT_UNSAFE", name, `${name} runs ${version}: ${text} (${source})`, `${next}; or give --force`),
       );
   });
+  const unseen = members.find(([, member]) => member.unseen === true)?.[0];
+  if (unseen !== undefined && request.goal === "writable") {
+    const message = `${unseen} was not seen, so it cannot be defragmented; if it stays full, the alarm returns`;
+    return [...unsafe, refuse("E_DEFRAGMENT", unseen, message, nameEachMember)];
+  }
   const closed = request.goal === "writable" ? stayingFull(spec, facts) : undefined;
   if (closed !== undefined) {
-    const message = `${closed} is full and cannot be defragmented: it is a learner, not in the cluster file, or its host cannot be reached`;
+    const others = specBehind(spec) === undefined ? "" : ", not in the cluster file, or its host cannot be reached";
+    const message = `${closed} is full and cannot be defragmented: it is a learner${others}`;
     return [...unsafe, refuse("E_DEFRAGMENT", closed, message, "run `quorate up`, and then the same command again")];
   }
   if (isDowntime(request, facts)) {
@@ -65,6 +80,10 @@ export const pauseHazards: HazardCheck = ({ spec, request, facts }) => {
     if (late === undefined) return unsafe;
     const message = `${late} is not known to have caught up with the others, so it cannot be defragmented yet`;
     return [...unsafe, { ...refuse("E_NOT_CAUGHT_UP", late, message), passing: true }];
+  }
+  if (unseen !== undefined) {
+    const message = `${unseen} was not seen; a member that pauses needs all the others`;
+    return [...unsafe, refuse("E_NO_SPARE", unseen, message, `${nameEachMember}; or give --accept-downtime`)];
   }
   const unhealthy = members.find(([name]) => !isFit(facts, name));
   if (unhealthy !== undefined) {
@@ -77,7 +96,7 @@ export const pauseHazards: HazardCheck = ({ spec, request, facts }) => {
 };
 
 /** A full member that cannot be defragmented: it would raise NOSPACE again with the next write. Stopped ones do not. */
-const stayingFull = (spec: Spec, facts: Facts): string | undefined =>
+const stayingFull = (spec: Connection, facts: Facts): string | undefined =>
   Object.keys(facts.members).find(
     (name) =>
       facts.members[name]?.belowQuota === "no" &&

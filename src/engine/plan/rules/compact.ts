@@ -1,9 +1,10 @@
+import type { Connection } from "../../../cluster-file/connection.js";
 import { noUpkeep } from "../upkeep.js";
 import type { Rule } from "../request.js";
 import { fitMembers, isFit, isFull } from "./reliable-members.js";
 
 /** One request compacts the history of all members: it is an entry in their common log. */
-export const compact: Rule = ({ spec, upkeep = noUpkeep }, now) => {
+export const compact: Rule<Connection> = ({ spec, upkeep = noUpkeep }, now) => {
   const { compactTo } = upkeep;
   // `compactTo` is "" when there is nothing to compact, and BigInt("") is 0.
   if (BigInt(now.compactedTo ?? "0") >= BigInt(compactTo)) return undefined;
@@ -18,4 +19,4 @@ export const compact: Rule = ({ spec, upkeep = noUpkeep }, now) => {
   return { title: "compact history", steps: [step] };
 };
 
-export const compactWhenFull: Rule = (request, now) => (isFull(now) ? compact(request, now) : undefined);
+export const compactWhenFull: Rule<Connection> = (request, now) => (isFull(now) ? compact(request, now) : undefined);

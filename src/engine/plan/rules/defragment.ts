@@ -1,24 +1,25 @@
+import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { isVoter, quorum } from "../../observe/quorum.js";
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
+import { everyone } from "../../../cluster-file/spec.js";
 import { noUpkeep } from "../upkeep.js";
 import type { Rule, ProposedStage, PlanRequest } from "../request.js";
 import { isFull, transferFirst, leaderLast } from "./reliable-members.js";
 
 /** Defragments the members with enough free space to be worth a pause, or all members with `--force`. */
-export const defragment: Rule = (request, now) => inTurn(request, now, ({ name }) => isWorthIt(request, now, name));
+export const defragment: Rule<Connection> = (request, now) => inTurn(request, now, ({ name }) => isWorthIt(request, now, name));
 
-export const isWorthIt = ({ upkeep = noUpkeep }: PlanRequest, now: Facts, name: string): boolean =>
+export const isWorthIt = ({ upkeep = noUpkeep }: PlanRequest<Connection>, now: Facts, name: string): boolean =>
   upkeep.force || now.members[name]?.fragmented === "yes";
 
 /** On a full cluster every member is defragmented: compaction alone does not make a database file smaller. */
-export const defragmentAll: Rule = (request, now) => (isFull(now) ? inTurn(request, now, () => true) : undefined);
+export const defragmentAll: Rule<Connection> = (request, now) => (isFull(now) ? inTurn(request, now, () => true) : undefined);
 
 /**
  * One member at a time, since it is unavailable meanwhile: followers first; the leader goes last, after it has
  * transferred leadership to a member that is done.
  */
-function inTurn(request: PlanRequest, now: Facts, isMeant: (member: MemberSpec) => boolean): ProposedStage | undefined {
+function inTurn(request: PlanRequest<Connection>, now: Facts, isMeant: (member: MemberEndpoint) => boolean): ProposedStage | undefined {
   const done = now.defragmented ?? [];
   const open = request.spec.members.filter(
     (member) => isOpen(now, member) && !done.includes(member.name) && isMeant(member),
@@ -37,11 +38,11 @@ function inTurn(request: PlanRequest, now: Facts, isMeant: (member: MemberSpec) 
 }
 
 /** Whether an accepted pause stops the cluster. A single member that is full rejects writes anyway. */
-export const isDowntime = ({ downtime, goal }: PlanRequest, now: Facts): boolean =>
+export const isDowntime = ({ downtime, goal }: PlanRequest<Connection>, now: Facts): boolean =>
   quorum(now).spare < 1 && (downtime || (goal === "writable" && quorum(now).voters === 1));
 
 /** Whether the member can be defragmented now. Learners cannot: etcd refuses it, and their files are new. */
-export function isOpen(now: Facts, { name }: MemberSpec): boolean {
+export function isOpen(now: Facts, { name }: MemberEndpoint): boolean {
   const member = factsAbout(now, { name });
-  return isVoter(member) && member.serving === "yes" && member.reachable === "yes";
+  return isVoter(member) && member.serving === "yes" && member.reachable !== "no";
 }

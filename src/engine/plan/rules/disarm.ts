@@ -1,3 +1,4 @@
+import type { Connection } from "../../../cluster-file/connection.js";
 import type { Facts } from "../../observe/facts.js";
 import { isVoter } from "../../observe/quorum.js";
 import type { DisarmAlarm } from "../../steps/disarm-alarm.js";
@@ -6,10 +7,10 @@ import type { Rule, ProposedStage, PlanRequest } from "../request.js";
 import { isFit } from "./reliable-members.js";
 
 /** Last, when every file has room: an alarm that is disarmed too early returns with the next write. */
-export const disarmSpace: Rule = (request, now) => disarm(request, now, "NOSPACE");
+export const disarmSpace: Rule<Connection> = (request, now) => disarm(request, now, "NOSPACE");
 
 /** As soon as the member with different data is removed: until then all members reject writes. */
-export const disarmCorrupt: Rule = (request, now) => {
+export const disarmCorrupt: Rule<Connection> = (request, now) => {
   const { rebuild, cleared } = request.upkeep ?? noUpkeep;
   const known = Object.entries(now.members).filter(([, member]) => isVoter(member));
   // If the suspected member has the majority's data, the alarm is false only if all voters have it.
@@ -18,7 +19,7 @@ export const disarmCorrupt: Rule = (request, now) => {
   return isFound && isGone ? disarm(request, now, "CORRUPT") : undefined;
 };
 
-function disarm({ spec, upkeep }: PlanRequest, now: Facts, alarm: DisarmAlarm["alarm"]): ProposedStage | undefined {
+function disarm({ spec, upkeep }: PlanRequest<Connection>, now: Facts, alarm: DisarmAlarm["alarm"]): ProposedStage | undefined {
   const asked = spec.members.find(({ name }) => isFit(now, name));
   if (asked === undefined || !now.alarms.some((raised) => raised.startsWith(`${alarm} `))) return undefined;
   return {

@@ -1,7 +1,8 @@
 /** Members that can carry out requests and take over leadership. */
+import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
 import type { Facts } from "../../observe/facts.js";
 import { isHealthy, isVoter } from "../../observe/quorum.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import type { Spec } from "../../../cluster-file/spec.js";
 import type { ProposedStage } from "../request.js";
 
 /** A voter that serves, has caught up and is connected with the others. */
@@ -14,7 +15,7 @@ export function isFit(now: Facts, name: string): boolean {
 export const firstOf = ({ members }: Spec): string => members[0]?.name ?? "";
 
 /** Names of the desired members that are fit. */
-export const fitMembers = (spec: Spec, now: Facts): readonly string[] =>
+export const fitMembers = (spec: Connection, now: Facts): readonly string[] =>
   spec.members.map(({ name }) => name).filter((name) => isFit(now, name));
 
 /**
@@ -23,12 +24,12 @@ export const fitMembers = (spec: Spec, now: Facts): readonly string[] =>
  * @param why "before it is restarted", for example
  * @param isReady whether a member can take over and remain the leader
  */
-export function transferFirst(
-  members: readonly MemberSpec[],
+export function transferFirst<M extends MemberEndpoint>(
+  members: readonly M[],
   now: Facts,
   name: string,
   why: string,
-  isReady: (member: MemberSpec) => boolean,
+  isReady: (member: M) => boolean,
 ): ProposedStage | undefined {
   const heir = members.find((member) => isFit(now, member.name) && isReady(member));
   return leads(now, name) && heir !== undefined ? transferLeadership(now, name, heir.name, why) : undefined;
@@ -42,7 +43,7 @@ export const isFull = (now: Facts): boolean =>
 export const leads = (now: Facts, name: string): boolean => now.members[name]?.leader === true;
 
 /** In the order in which members may be stopped or restarted: the leader last, after it has transferred leadership. */
-export const leaderLast = (now: Facts, members: readonly MemberSpec[]): readonly MemberSpec[] =>
+export const leaderLast = <M extends MemberEndpoint>(now: Facts, members: readonly M[]): readonly M[] =>
   members.toSorted((a, b) => Number(leads(now, a.name)) - Number(leads(now, b.name)));
 
 /** @param why "before it is restarted", for example */

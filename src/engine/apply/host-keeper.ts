@@ -1,0 +1,76 @@
+/** With a cluster file, a run locks the hosts, copies its journal to them, and records the members. */
+import type { Host, HostObservation } from "../../adapters/host/host.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { everyPlace, memberNamed } from "../../cluster-file/spec.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import type { Observation } from "../observe/observation.js";
+import { completed, observeEndpoints } from "../observe/observe.js";
+import { questionFor } from "../observe/question.js";
+import { stateOwnerOf } from "../plan/desired.js";
+import { goals } from "../plan/goals/goals.js";
+import type { Plan } from "../plan/plan.js";
+import type { Keeper } from "./keeper.js";
+import { recordKnownMembers, recordReached, recordUnexpectedMembers } from "./known-members.js";
+import { takeLock } from "./lock.js";
+
+interface HostRun extends HostSite {
+  readonly plan: Plan;
+  readonly versions: readonly string[];
+  readonly steal?: boolean;
+}
+
+export function hostKeeper(run: HostRun): Keeper {
+  const { spec, world, plan, versions } = run;
+  const { fulfilsFile, clearsHosts } = goals[plan.goal];
+  const hosts: readonly Host[] = everyPlace(spec)
+    .filter(({ name }) => plan.before.members[name]?.reachable === "yes")
+    .map(({ name }) => world.host(name));
+  return {
+    owner: stateOwnerOf(spec),
+    async lock(holder) {
+      const observed: Record<string, HostObservation> = {};
+      const lock = await takeLock(hosts, holder, {
+        steal: run.steal ?? false,
+        async alongside(host) {
+          observed[host.name] = await host.observe(questionFor(spec, memberNamed(spec, host.name), versions));
+        },
+      });
+      return { observe: () => lock.alongside.then(() => observeLocked(run, observed)), release: lock.release };
+    },
+    async recordStart(observation) {
+      const formed = await world.ledger.formed();
+      await recordUnexpectedMembers(world, spec, observation);
+      if (fulfilsFile === true) {
+        if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
+        await recordKnownMembers(world, spec, plan);
+      }
+      return formed;
+    },
+    async recordDone(reached) {
+      if (fulfilsFile === true) await recordReached(world, spec, plan, reached);
+      if (clearsHosts === true) await world.ledger.forget();
+    },
+    async sendJournal(journal) {
+      if (clearsHosts === true) return;
+      await Promise.allSettled(hosts.map((host) => host.act(journal.outstanding(memberNamed(spec, host.name)))));
+    },
+  };
+}
+
+async function observeLocked(
+  { spec, world, plan }: HostRun,
+  observed: Record<string, HostObservation>,
+): Promise<Observation> {
+  const at = world.clock.now();
+  const hosts: Record<string, HostObservation> = {};
+  for (const { name } of everyPlace(spec)) {
+    hosts[name] = observed[name] ?? { reach: "unreachable", error: unreachableBefore(plan, name) };
+  }
+  return completed(spec, world, { at, hosts, etcd: await observeEndpoints(spec, world) });
+}
+
+function unreachableBefore(plan: Plan, name: string): QuorateError {
+  const problem = plan.problems.find(({ member }) => member === name);
+  const message = problem?.message ?? `the host of ${name} was unreachable when the plan was made`;
+  return new QuorateError("E_HOST_UNREACHABLE", message, { where: name });
+}

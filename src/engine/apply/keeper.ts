@@ -1,0 +1,27 @@
+/** What a run keeps besides its steps: the lock, the records and the copies of its journal. */
+import type { LockHolder, Owner } from "../../adapters/host/host.js";
+import type { Formed } from "../../adapters/records/ledger.js";
+import type { Facts } from "../observe/facts.js";
+import type { Observation } from "../observe/observation.js";
+import type { Journal } from "./journal.js";
+
+export interface Keeper {
+  /** Owner of the journal's copies; absent when there are none. */
+  readonly owner?: Owner;
+  /** @throws QuorateError E_LOCKED; no lock is held then */
+  lock(holder: LockHolder): Promise<RunLock>;
+  /** Called before the first step. @returns the cluster in the operator's records */
+  recordStart?(observation: Observation): Promise<Formed | undefined>;
+  /** Called when the run has reached its goal. */
+  recordDone?(reached: Facts): Promise<void>;
+  /** Sends what the copies still lack. */
+  sendJournal?(journal: Journal): Promise<void>;
+}
+
+export interface RunLock {
+  /** The cluster, observed under the lock. */
+  observe(): Promise<Observation>;
+  /** Called before each stage, for a lock that can end while its run goes on. @throws QuorateError E_LOCKED */
+  confirm?(): Promise<void>;
+  release(): Promise<void>;
+}

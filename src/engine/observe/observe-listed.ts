@@ -1,0 +1,93 @@
+/** The observation from which maintenance is planned without hosts: etcd's member list takes the place of the file. */
+import { ifEtcdFails, type Cluster, type ListedMember, type MemberListing } from "../../adapters/etcd/cluster.js";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import { healthDeadline } from "./health.js";
+import type { EndpointObservation, Observation, ServingEndpoint } from "./observation.js";
+import { observeMembers } from "./observe-members.js";
+import { perMember } from "./observe.js";
+
+/** `etcd` and `unseen` have the members of the list, and nothing else. */
+export interface ListedObservation extends Observation {
+  /** Absent with a cluster file. */
+  readonly listed?: {
+    /** undefined when no endpoint returns it. */
+    readonly listing: MemberListing | undefined;
+    /** By the member's name. */
+    readonly entries: Readonly<Record<string, ListedMember>>;
+    /** Members that have answered a linearizable read: they are not paused, and reach a leader with a quorum. */
+    readonly reading: readonly string[];
+    /** By URL: endpoints that lead to none of the members. */
+    readonly unmatched: Readonly<Record<string, EndpointObservation>>;
+  };
+}
+
+type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
+
+/** Never rejects because of a member. @param earlier its member list counts when no endpoint returns one */
+export async function observeListed(
+  connection: Connection,
+  world: Api,
+  earlier?: ListedObservation,
+): Promise<ListedObservation> {
+  // An endpoint that no longer leads to its member must not keep that member's name.
+  const endpoints = connection.members.map(({ client }) => ({ name: client.url, client }));
+  const seen = await observeMembers({ ...connection, members: endpoints }, world, earlier?.listed?.listing);
+  const { listing, observation } = seen;
+  const entries: Record<string, ListedMember> = {};
+  const unmatched: Record<string, EndpointObservation> = {};
+  const serving: (MemberEndpoint & { readonly endpoint: ServingEndpoint })[] = [];
+  const etcd: Record<string, EndpointObservation> = {};
+  for (const member of seen.connection.members) {
+    const endpoint = observation.etcd[member.name];
+    const entry = listing?.members.find(({ peerUrls }) => (peerUrls[0] ?? "") === member.peer?.url);
+    if (entry !== undefined) entries[member.name] = entry;
+    if (endpoint === undefined) continue;
+    if (entry === undefined) unmatched[member.client.url] = endpoint;
+    else etcd[member.name] = endpoint;
+    if (entry !== undefined && endpoint.state === "serving") serving.push({ ...member, endpoint });
+  }
+  const [linked, reads] = await Promise.all([
+    perMember(serving, ({ client, endpoint }) => withOwnLinks(world.cluster, client.url, endpoint)),
+    perMember(serving, ({ client }) => answersRead(world.cluster, client.url)),
+  ]);
+  const reading = Object.keys(reads).filter((name) => reads[name]);
+  return {
+    ...observation,
+    etcd: { ...etcd, ...linked },
+    peers: peersOf(linked),
+    listed: { listing, entries, reading, unmatched },
+  };
+}
+
+/** The voters that serve, each with its ID and the URL at which it has answered. Only these get requests. */
+export const servingVoters = ({ etcd }: Observation): MemberEndpoint[] =>
+  Object.entries(etcd).flatMap(([name, endpoint]) =>
+    endpoint.state === "serving" && endpoint.url !== undefined && !endpoint.status.isLearner
+      ? [{ name, client: { url: endpoint.url }, memberId: endpoint.status.memberId }]
+      : [],
+  );
+
+/** Behind a balancer the metrics may be another member's, and a proxy has none. The connections are unknown then. */
+async function withOwnLinks(cluster: Cluster, url: string, endpoint: ServingEndpoint): Promise<ServingEndpoint> {
+  const isAlone = endpoint.listing?.members.length === 1;
+  const links = isAlone ? [] : ((await cluster.peerLinks(url, healthDeadline)) ?? []);
+  const areOwn = links.length > 0 && links.every(({ from }) => from === endpoint.status.memberId);
+  return { ...endpoint, url, links: areOwn ? links : undefined };
+}
+
+const answersRead = (cluster: Cluster, url: string): Promise<boolean> =>
+  cluster
+    .member(url)
+    .proveQuorum(healthDeadline)
+    .then(() => true, ifEtcdFails(false));
+
+/** @returns undefined unless every member reports its connections */
+function peersOf(serving: Readonly<Record<string, ServingEndpoint>>): Observation["peers"] {
+  const peers: Record<string, readonly string[]> = {};
+  for (const [name, { links }] of Object.entries(serving)) {
+    if (links === undefined) return undefined;
+    peers[name] = links.filter(({ active }) => active).map(({ to }) => to);
+  }
+  return peers;
+}

@@ -1,0 +1,54 @@
+/** What endpoints alone do not show. Each is said, and none is taken for absent. */
+import type { Connection } from "../../../cluster-file/connection.js";
+import type { ListedObservation } from "../../observe/observe-listed.js";
+import type { HazardCheck } from "../hazards.js";
+import type { Plan, Problem } from "../plan.js";
+import { isFull } from "../rules/reliable-members.js";
+
+export const nameEachMember = "name an endpoint for each member; behind a port-forward, forward one port for each";
+
+const notSeen = (member: string | undefined, message: string, next: string): Problem => ({
+  code: "E_NOT_SEEN",
+  member,
+  message,
+  severity: "warn",
+  next,
+});
+
+/** Members that no endpoint leads to, and endpoints that lead to no member. */
+export const unseenHazards: HazardCheck<Connection> = ({ goal, observation }) => {
+  const { unseen = {}, listed }: ListedObservation = observation;
+  const names = Object.keys(unseen);
+  const unanswered = Object.entries(listed?.unmatched ?? {}).map(([url, endpoint]) =>
+    notSeen(undefined, `${url} leads to no member${"why" in endpoint ? `: ${endpoint.why}` : ""}`, "check the endpoint"),
+  );
+  if (names.length === 0) return unanswered;
+  const found = Object.entries(unseen).map(([name, { why }]) => `${name}: ${why}`);
+  const message = `${names.join(", ")} ${names.length === 1 ? "was" : "were"} not seen`;
+  const problem = { ...notSeen(undefined, message, nameEachMember), found: found.join("\n") };
+  // History and keys are the same on all members, but the size of the file is not.
+  return [goal === "writable" ? { ...problem, limits: true } : problem, ...unanswered];
+};
+
+/** Warnings about what a finished plan cannot know. */
+export function unknownsOf({ goal, stages, before }: Plan, observation: ListedObservation): Problem[] {
+  const steps = stages.flatMap((stage) => stage.steps);
+  const problems: Problem[] = [];
+  if (steps.some(({ kind }) => kind === "defragment-member")) {
+    const next = "see that each member's disk has room for a second copy of the data in use";
+    problems.push(notSeen(undefined, "the free space on the members' disks is unknown", next));
+  }
+  const withoutQuota = Object.entries(observation.etcd).flatMap(([name, endpoint]) =>
+    endpoint.state === "serving" && endpoint.status.dbSizeQuota === 0n ? [name] : [],
+  );
+  if (withoutQuota.length > 0 && goal === "writable") {
+    const message = `the quota of ${withoutQuota.join(", ")} is unknown, since no metrics report it`;
+    const next = "if the next write raises the alarm, delete keys or raise the quota";
+    problems.push({ ...notSeen(undefined, message, next), limits: true });
+  }
+  if (steps.length > 0 && isFull(before)) {
+    const message = "a full etcd grants no lease, so this run excludes only runs with the same folder for records";
+    problems.push({ code: "E_LOCAL_LOCK", member: undefined, message, severity: "warn" });
+  }
+  return problems;
+}

@@ -1,0 +1,82 @@
+/** The jobs whose plans only send requests to etcd. They work with a cluster file, and with a connection alone. */
+import { withConnectionAdvice } from "../../cluster-file/connection-advice.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { applyPlan } from "../../use-cases/change/apply-plan.js";
+import { applyListed, planListed, type UpkeepPlanning } from "../../use-cases/change/plan-listed.js";
+import { untilSettled } from "../../use-cases/change/settled-plan.js";
+import { surveyListed } from "../../use-cases/change/survey-listed.js";
+import type { Survey } from "../../use-cases/change/survey.js";
+import { openUpkeep } from "../../world/open-upkeep.js";
+import type { HostSite, Site, UpkeepWorld } from "../../world/upkeep-world.js";
+import type { KeyWriter } from "../../world/world.js";
+import type { Context } from "../context.js";
+import { askAndRun, makeChange, withPlanningAgain, type Change } from "./change.js";
+import type { ChangeOptions } from "./options.js";
+import type { ChangeResult } from "./result.js";
+
+export interface Maintenance<More extends object = object> {
+  readonly planning: UpkeepPlanning;
+  /** The text for `confirm`. */
+  question(cluster: string): string;
+  /** Adds to the survey what only this plan needs. */
+  closer<C extends Connection>(surveyed: Survey<C>, world: Site["world"]): Promise<Survey<C>>;
+  /** Called before a run that writes keys. */
+  keyWriter?(): KeyWriter;
+  /** Adds to the result of a run that has reached its goal. */
+  afterDone?(site: Site): Promise<More>;
+}
+
+export async function maintain<More extends object>(
+  context: Context,
+  options: ChangeOptions,
+  job: Maintenance<More>,
+): Promise<ChangeResult | (ChangeResult & More)> {
+  const complete = async (result: ChangeResult, site: Site): Promise<ChangeResult> =>
+    result.report?.outcome === "done" ? { ...result, ...(await job.afterDone?.(site)) } : result;
+  if (specBehind(await context.readConnection()) !== undefined)
+    return context.inWorld({}, async (spec, world) => {
+      const site = { spec, world };
+      return complete(await makeChange(context, changeOnHosts(job, site), options), site);
+    });
+  return context.inConnection(async (connection, opened) => {
+    const site = { spec: connection, world: openUpkeep(opened) };
+    try {
+      const result = await withPlanningAgain(options, () => onEndpoints(context, job, site, options));
+      return await complete(result, { ...site, spec: result.survey.spec });
+    } catch (error) {
+      throw withConnectionAdvice(connection, error);
+    }
+  });
+}
+
+function changeOnHosts(job: Maintenance, { spec, world }: HostSite): Change {
+  return {
+    spec,
+    world,
+    planning: job.planning,
+    question: job.question(spec.name),
+    closer: (surveyed) => job.closer(surveyed, world),
+    apply: (run) => applyPlan({ ...run, world: { ...world, keyWriter: job.keyWriter?.() } }),
+  };
+}
+
+async function onEndpoints(
+  context: Context,
+  job: Maintenance,
+  { spec: connection, world }: Site<Connection, UpkeepWorld>,
+  options: ChangeOptions,
+): Promise<ChangeResult> {
+  const { surveyed: survey, plan } = await untilSettled(world.clock, async () => {
+    const surveyed = await job.closer(await surveyListed(connection, world), world);
+    return { surveyed, plan: planListed(surveyed, job.planning) };
+  });
+  return askAndRun(context, options, {
+    spec: survey.spec,
+    world,
+    question: job.question(connection.name),
+    plan,
+    // Results and events were released with this type. Without a cluster file, their `survey.spec` is the connection.
+    survey: survey as Survey,
+    apply: (run) => applyListed({ ...job.planning, ...run, plan, survey, world: { ...world, keyWriter: job.keyWriter?.() } }),
+  });
+}
