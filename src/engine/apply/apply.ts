@@ -91,7 +91,10 @@ export async function apply(options: AnyRun): Promise<Report> {
     silence.hear(body);
     options.listen?.(event);
   };
-  const silence = new Silence({ emit, findCause: async () => (isOnHosts(options) ? causeNow(options.spec, options.world) : undefined) });
+  const silence = new Silence({
+    emit,
+    findCause: async () => (isOnHosts(options) ? causeNow(options.spec, options.world) : undefined),
+  });
   const holder = holderOf(options.command, run, begun);
   const lock = await keeper.lock(holder);
   let acting = false;

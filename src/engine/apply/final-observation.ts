@@ -64,7 +64,10 @@ async function observeEveryone({ world, watcher, expected, versions, before }: F
   const observation = { ...observed, etcd, peers: peersIn(site.spec, etcd) };
   const listed = [...unexpectedMembersIn(site.spec, before), ...unexpectedMembersIn(site.spec, observation)];
   const unexpected = [...new Map(listed.map((one) => [one.id, one])).values()];
-  return { observation, unexpectedMembers: await Promise.all(unexpected.map((one) => askUnexpectedMember(world, one))) };
+  return {
+    observation,
+    unexpectedMembers: await Promise.all(unexpected.map((one) => askUnexpectedMember(world, one))),
+  };
 }
 
 async function askUnexpectedMember(

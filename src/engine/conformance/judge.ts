@@ -88,4 +88,5 @@ export function deviationsFrom(expected: Expectation<Connection>, evidence: Evid
     .map((one) => ({ ...one, next: connectionAdvice(expected.spec, "E_NOT_AS_WANTED", one.next ?? inGeneral) }));
 }
 
-const isOfFile = (expected: Expectation<Connection>): expected is Expectation => specBehind(expected.spec) !== undefined;
+const isOfFile = (expected: Expectation<Connection>): expected is Expectation =>
+  specBehind(expected.spec) !== undefined;

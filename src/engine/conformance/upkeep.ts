@@ -16,7 +16,10 @@ export function renewalDeviations({ spec, only }: Expectation, { trust, hosts }:
   });
 }
 
-export const compactionDeviations = ({ compactTo }: Expectation<Connection>, { uncompacted = {} }: Evidence): Deviation[] =>
+export const compactionDeviations = (
+  { compactTo }: Expectation<Connection>,
+  { uncompacted = {} }: Evidence,
+): Deviation[] =>
   Object.entries(uncompacted).map(([name, answer]) =>
     answer === "unknown"
       ? notSeen(name, `no history before revision ${compactTo ?? ""}`, "it did not answer")

@@ -242,7 +242,12 @@ function dataFact({ data, service }: Reachable, up: boolean, clusterId: string, 
 }
 
 /** @param awaited as for `connectedMembers` */
-export function endpointFacts(spec: Connection, all: Observation["etcd"], awaited: readonly string[], name: string): EndpointFacts {
+export function endpointFacts(
+  spec: Connection,
+  all: Observation["etcd"],
+  awaited: readonly string[],
+  name: string,
+): EndpointFacts {
   const own: EndpointObservation | undefined = all[name];
   const serving = own?.state === "serving" ? "yes" : own?.state === "silent" ? "no" : "unknown";
   const status = own?.state === "serving" ? own.status : undefined;
@@ -254,8 +259,7 @@ export function endpointFacts(spec: Connection, all: Observation["etcd"], awaite
     version: status?.version ?? "",
     storage: status?.storageVersion ?? "",
     caughtUp: caughtUp(own, all),
-    connected:
-      serving === "yes" ? (connectedMembers(all, awaited).get(name) ?? "unknown") : serving,
+    connected: serving === "yes" ? (connectedMembers(all, awaited).get(name) ?? "unknown") : serving,
     fragmented: status === undefined ? "unknown" : isFragmented(spec, status),
     belowQuota: status === undefined ? "unknown" : isBelowQuota(spec, status),
   };

@@ -27,9 +27,7 @@ export const writeKeys: RequestKind<WriteKeys> = {
     `create ${created}, overwrite ${overwritten} and delete ${deleted} keys`,
   final: () => "values that are overwritten or deleted",
   guard: (_step, now) =>
-    canAgree(now)
-      ? undefined
-      : { code: "E_NO_QUORUM", message: "the cluster has no quorum, so it cannot write" },
+    canAgree(now) ? undefined : { code: "E_NO_QUORUM", message: "the cluster has no quorum, so it cannot write" },
   effect: ({ digest }, now) => ({ ...now, keysWritten: digest }),
   async run({ member }, { world, urlOf, progress }) {
     invariant(world.keyWriter !== undefined, "a plan that writes keys is applied by applyKeys");

@@ -77,6 +77,7 @@ async function onEndpoints(
     plan,
     // Results and events were released with this type. Without a cluster file, their `survey.spec` is the connection.
     survey: survey as Survey,
-    apply: (run) => applyListed({ ...job.planning, ...run, plan, survey, world: { ...world, keyWriter: job.keyWriter?.() } }),
+    apply: (run) =>
+      applyListed({ ...job.planning, ...run, plan, survey, world: { ...world, keyWriter: job.keyWriter?.() } }),
   });
 }

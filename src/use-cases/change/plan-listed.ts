@@ -41,12 +41,15 @@ export function planListed(surveyed: Survey<Connection>, { goal, downtime = fals
   const found = hazards.flatMap((check) => check({ ...request, request, observation, facts }));
   const plan = simulate(request, facts, found, rules);
   const isIdle = isEmpty(plan) && !refused(plan);
-  const deviations = isIdle ? deviationsFrom(expectationOf(surveyed, goal), { observation, unexpectedMembers: [] }) : [];
+  const deviations = isIdle
+    ? deviationsFrom(expectationOf(surveyed, goal), { observation, unexpectedMembers: [] })
+    : [];
   const problems = [...plan.problems, ...unknownsOf(plan, observation), ...problemsOf(deviations, plan.problems)];
   return { ...plan, problems: problems.map((one) => ({ ...one, next: connectionAdvice(spec, one.code, one.next) })) };
 }
 
-export interface ApplyListedOptions extends UpkeepPlanning, Pick<ApplyOptions, "plan" | "command" | "listen" | "signal"> {
+export interface ApplyListedOptions
+  extends UpkeepPlanning, Pick<ApplyOptions, "plan" | "command" | "listen" | "signal"> {
   readonly survey: Survey<Connection>;
   readonly world: UpkeepWorld;
 }
@@ -64,7 +67,10 @@ export function applyListed(options: ApplyListedOptions): Promise<Report> {
 }
 
 /** Every voter that was seen is to serve, also one that does not now. */
-function expectationOf({ spec, observation, version, upkeep }: Survey<Connection>, goal: UpkeepGoal): Expectation<Connection> {
+function expectationOf(
+  { spec, observation, version, upkeep }: Survey<Connection>,
+  goal: UpkeepGoal,
+): Expectation<Connection> {
   const { etcd, listed }: ListedObservation = observation;
   const members = Object.entries(listed?.entries ?? {})
     .filter(([name, { isLearner }]) => !isLearner && etcd[name] !== undefined)

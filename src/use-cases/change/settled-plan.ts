@@ -26,7 +26,10 @@ export async function settledPlan(
 }
 
 /** @param once surveys and plans */
-export async function untilSettled<T extends { readonly plan: Plan }>(clock: Clock, once: () => Promise<T>): Promise<T> {
+export async function untilSettled<T extends { readonly plan: Plan }>(
+  clock: Clock,
+  once: () => Promise<T>,
+): Promise<T> {
   for (let surveys = 1; ; surveys += 1) {
     const planned = await once();
     if (surveys >= mostSurveys || !isTransient(planned.plan)) return planned;

@@ -29,7 +29,11 @@ const deadline = 5_000;
  * Changes nothing. The result is reused when the plan is made again under the lock.
  * @throws QuorateError E_USAGE for a revision that has not been written yet, or a member that the file does not name
  */
-export async function surveyDatabase<C extends Connection = Spec>(surveyed: Survey<C>, world: Api, options: DatabaseSurveyOptions): Promise<Survey<C>> {
+export async function surveyDatabase<C extends Connection = Spec>(
+  surveyed: Survey<C>,
+  world: Api,
+  options: DatabaseSurveyOptions,
+): Promise<Survey<C>> {
   const { force = false, rebuild = "" } = options;
   const [history, suspicion] = await Promise.all([
     historyOf(surveyed, world, options),

@@ -20,7 +20,11 @@ export const unseenHazards: HazardCheck<Connection> = ({ goal, observation }) =>
   const { unseen = {}, listed }: ListedObservation = observation;
   const names = Object.keys(unseen);
   const unanswered = Object.entries(listed?.unmatched ?? {}).map(([url, endpoint]) =>
-    notSeen(undefined, `${url} leads to no member${"why" in endpoint ? `: ${endpoint.why}` : ""}`, "check the endpoint"),
+    notSeen(
+      undefined,
+      `${url} leads to no member${"why" in endpoint ? `: ${endpoint.why}` : ""}`,
+      "check the endpoint",
+    ),
   );
   if (names.length === 0) return unanswered;
   const found = Object.entries(unseen).map(([name, { why }]) => `${name}: ${why}`);

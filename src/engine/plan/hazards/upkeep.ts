@@ -27,7 +27,8 @@ export const accessHazards: HazardCheck<Connection> = (context) =>
     ? [reachHazards, tlsOffHazards, deniedHazards].flatMap((check) => check(context))
     : unseenHazards(context);
 
-const isOfFile = (context: HazardContext<Connection>): context is HazardContext => specBehind(context.spec) !== undefined;
+const isOfFile = (context: HazardContext<Connection>): context is HazardContext =>
+  specBehind(context.spec) !== undefined;
 
 /** Maintenance needs a quorum, and no sign that the members' data differs. */
 export const soundHazards: HazardCheck<Connection> = ({ spec, facts }) => {

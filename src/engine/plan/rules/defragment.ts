@@ -7,19 +7,25 @@ import type { Rule, ProposedStage, PlanRequest } from "../request.js";
 import { isFull, transferFirst, leaderLast } from "./reliable-members.js";
 
 /** Defragments the members with enough free space to be worth a pause, or all members with `--force`. */
-export const defragment: Rule<Connection> = (request, now) => inTurn(request, now, ({ name }) => isWorthIt(request, now, name));
+export const defragment: Rule<Connection> = (request, now) =>
+  inTurn(request, now, ({ name }) => isWorthIt(request, now, name));
 
 export const isWorthIt = ({ upkeep = noUpkeep }: PlanRequest<Connection>, now: Facts, name: string): boolean =>
   upkeep.force || now.members[name]?.fragmented === "yes";
 
 /** On a full cluster every member is defragmented: compaction alone does not make a database file smaller. */
-export const defragmentAll: Rule<Connection> = (request, now) => (isFull(now) ? inTurn(request, now, () => true) : undefined);
+export const defragmentAll: Rule<Connection> = (request, now) =>
+  isFull(now) ? inTurn(request, now, () => true) : undefined;
 
 /**
  * One member at a time, since it is unavailable meanwhile: followers first; the leader goes last, after it has
  * transferred leadership to a member that is done.
  */
-function inTurn(request: PlanRequest<Connection>, now: Facts, isMeant: (member: MemberEndpoint) => boolean): ProposedStage | undefined {
+function inTurn(
+  request: PlanRequest<Connection>,
+  now: Facts,
+  isMeant: (member: MemberEndpoint) => boolean,
+): ProposedStage | undefined {
   const done = now.defragmented ?? [];
   const open = request.spec.members.filter(
     (member) => isOpen(now, member) && !done.includes(member.name) && isMeant(member),

@@ -19,7 +19,11 @@ export const disarmCorrupt: Rule<Connection> = (request, now) => {
   return isFound && isGone ? disarm(request, now, "CORRUPT") : undefined;
 };
 
-function disarm({ spec, upkeep }: PlanRequest<Connection>, now: Facts, alarm: DisarmAlarm["alarm"]): ProposedStage | undefined {
+function disarm(
+  { spec, upkeep }: PlanRequest<Connection>,
+  now: Facts,
+  alarm: DisarmAlarm["alarm"],
+): ProposedStage | undefined {
   const asked = spec.members.find(({ name }) => isFit(now, name));
   if (asked === undefined || !now.alarms.some((raised) => raised.startsWith(`${alarm} `))) return undefined;
   return {
