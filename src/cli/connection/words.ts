@@ -13,7 +13,8 @@ export function withEtcdctlHabits(argv: readonly string[]): string[] {
     const option = optionIn(word);
     const next = at + 1 < end ? argv[at + 1] : undefined;
     const isBare = !word.includes("=");
-    const isSwitch = isBare && option?.optional === true;
+    // commander also calls `<name[:password]>` optional.
+    const isSwitch = isBare && option?.optional === true && !option.required;
     // After the verb `--user` may be the switch of `backup schedule`, so values are left to the parser there.
     const takesNext = isSwitch
       ? next === "true" || next === "false"
