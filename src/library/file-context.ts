@@ -67,10 +67,7 @@ async function closeAfter<T>(connection: Connection, opened: ConnectionApi, work
   try {
     return await work();
   } catch (error) {
-    const failure = await explainExpiry(error, connection, opened);
-    // With a cluster file and its certificates, the jobs find these causes themselves, and those on hosts too.
-    const isByHand = specBehind(connection) === undefined || connection.login?.user !== undefined;
-    throw isByHand ? await explainAccess(failure, connection, opened) : failure;
+    throw await explainAccess(await explainExpiry(error, connection, opened), connection, opened);
   } finally {
     await opened.close();
   }

@@ -23,6 +23,7 @@ import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
 import { currentMember } from "../keys/cluster-keys.js";
+import { explainAccess } from "../inspect/explain-access.js";
 import { demandClient } from "../inspect/health.js";
 import { takeBackup } from "../backup/take-backup.js";
 
@@ -137,7 +138,8 @@ async function keepFollowing(connection: Connection, world: Needs, writer: Runni
       if (failure instanceof QuorateError && failure.code === "E_INTERRUPTED") return;
       if (failure instanceof QuorateError && ["E_CHANGED", "E_USAGE"].includes(failure.code)) throw failure;
       if (once || !(failure instanceof QuorateError || failure instanceof QuorateErrors)) throw failure;
-      for (const one of failure instanceof QuorateErrors ? failure.problems : [failure]) warn(one);
+      const explained = await explainAccess(failure, connection, world);
+      for (const one of explained instanceof QuorateErrors ? explained.problems : [explained]) warn(one);
       await clock.sleep(pauseMs, signal);
       pauseMs = Math.min(2 * pauseMs, longestPauseMs);
     }

@@ -5,7 +5,7 @@ import { QuorateError, QuorateErrors, type ErrorCode } from "../../base/errors/e
 import { needsRecordedClient, type Connection } from "../../cluster-file/connection.js";
 import { describeRefusal } from "../../engine/observe/causes/login-refused.js";
 import type { ConnectionWorld } from "../../world/world.js";
-import { askForCause } from "./explain-no-quorum.js";
+import { askForCause, isByHand } from "./explain-no-quorum.js";
 
 type Failure = QuorateError | EtcdError;
 
@@ -13,12 +13,13 @@ type Failure = QuorateError | EtcdError;
 const symptoms: readonly ErrorCode[] = ["E_NO_QUORUM", "E_NO_LEADER", "E_NOT_SERVING"];
 
 /** @returns the error to report; the same one when it has nothing to do with access, or no cause is found */
-export async function explainAccess(
-  failure: unknown,
+export async function explainAccess<Thrown>(
+  failure: Thrown,
   connection: Connection,
   api: Pick<ConnectionWorld, "cluster" | "authority" | "clock">,
-): Promise<unknown> {
-  const problems = failure instanceof QuorateErrors ? failure.problems : [failure];
+): Promise<Thrown | QuorateError> {
+  if (!isByHand(connection)) return failure;
+  const problems: readonly unknown[] = failure instanceof QuorateErrors ? failure.problems : [failure];
   const [suspect] = problems.filter(isSuspect);
   if (suspect === undefined) return failure;
   // Files that have become unreadable must not hide the failure.

@@ -60,6 +60,10 @@ export async function explainExpiry(
   return withCause(failure, { spec: connection, observation: { at, hosts: {}, etcd: {} }, client, served }) ?? failure;
 }
 
+/** False for a cluster file with its certificates, where jobs find the causes themselves, and those on hosts too. */
+export const isByHand = (connection: Connection): boolean =>
+  specBehind(connection) === undefined || connection.login?.user !== undefined;
+
 const isNoQuorum = (failure: unknown): failure is QuorateError =>
   failure instanceof QuorateError && failure.code === "E_NO_QUORUM";
 
@@ -69,16 +73,15 @@ function withCause(failure: Error, evidence: Evidence<Connection>): QuorateError
   const { text, next } = explainCauses(causes, "");
   const ids = causes.map(({ id }) => id);
   const { spec: connection } = evidence;
-  const isByHand = specBehind(connection) === undefined || connection.login?.user !== undefined;
   // The failure may speak of a quorum, about which nothing is known while quorate cannot ask.
   const isUnasked = causes.every(({ id, onlyQuorate }) => onlyQuorate === true || id === "no-answer");
-  const symptom = isByHand && isUnasked ? `quorate cannot ask ${connection.name}` : failure.message;
-  return new QuorateError(codeFor(ids, isByHand), `${symptom}. ${text}`, { next, cause: failure });
+  const symptom = isByHand(connection) && isUnasked ? `quorate cannot ask ${connection.name}` : failure.message;
+  return new QuorateError(codeFor(ids, connection), `${symptom}. ${text}`, { next, cause: failure });
 }
 
-/** @param isByHand false for a cluster file with its certificates, where scripts expect E_NOT_SERVING for a refusal */
-function codeFor(ids: readonly string[], isByHand: boolean): ErrorCode {
+/** With a cluster file and its certificates, scripts expect E_NOT_SERVING for a refused login. */
+function codeFor(ids: readonly string[], connection: Connection): ErrorCode {
   if (ids.includes("ca-expired") || ids.includes("certificate-expired")) return "E_CERT_EXPIRED";
-  if (isByHand && ids.includes("login-refused")) return "E_AUTH_REFUSED";
+  if (isByHand(connection) && ids.includes("login-refused")) return "E_AUTH_REFUSED";
   return ids.includes("login-needs-quorum") ? "E_NO_QUORUM" : "E_NOT_SERVING";
 }
