@@ -38,7 +38,8 @@ test.each<[string, (spec: Spec) => unknown, unknown]>([
 
 test("every example is tested", () => {
   const tested = ["cluster.yaml", "five-behind-a-jump-host.yaml", "local.yaml", "plaintext.yaml"];
-  expect(readdirSync(folder).sort()).toEqual(tested);
+  // test/lab/executable-pod.lab.test.ts runs the example in `kubernetes`.
+  expect(readdirSync(folder).sort()).toEqual([...tested, "kubernetes"].sort());
 });
 
 test("the example is valid with every commented field set", () => {

@@ -16,6 +16,9 @@ const { clients, hasClients } = (await import(new URL("../../scripts/test-client
   hasClients: () => boolean;
 };
 
+/** It comes with kube-apiserver. */
+export const kubeletProgram: string = join(clients.apiServer, "..", "kubelet");
+
 export interface Etcd {
   readonly endpoints: readonly string[];
   readonly files: Readonly<Record<"ca" | "cert" | "key", string>>;

@@ -1,0 +1,109 @@
+/** The executable of a release on a host that has no Node. */
+import { execFile, spawn } from "node:child_process";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { startReceiver } from "../monitor/receiver.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { freePorts } from "../support/free-ports.js";
+import { mockEnvironment, MockS3 } from "../vault/mock-s3.js";
+import { builtExecutable } from "./executable.js";
+import { execute, must } from "./execute.js";
+import { project } from "./folders.js";
+import { createLab, tutorialHosts } from "./lab.js";
+import { said } from "./operator.js";
+
+const executable = await builtExecutable();
+const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
+afterAll(() => lab.destroy());
+const host = lab.host("etcd-host0");
+await must(["cp", executable, join(host.root, "usr/local/bin/quorate")]);
+await must(["cp", "-rL", etcdFolder("3.5.30"), join(host.root, "opt/3.5.30")]);
+await host.must("chmod -R a+rX /opt/3.5.30");
+
+const eventually = <T>(read: () => T | Promise<T>) => expect.poll(read, { timeout: 120_000, interval: 500 });
+
+/** The body of a page of `quorate serve` on the host's loopback. */
+async function get(port: number, path: string): Promise<string> {
+  const script = `fetch("http://127.0.0.1:${port}${path}").then((got) => got.text()).then((text) => process.stdout.write(text))`;
+  return (await execute(["nsenter", `--target=${host.init}`, "--net", process.execPath, "-e", script])).stdout;
+}
+
+test("the host has no Node, and the executable has the package's files and text libraries", async () => {
+  expect(await host.must("find / -xdev -type f \\( -name node -o -name nodejs -o -name 'libnode*' \\)")).toBe("");
+  const { version } = JSON.parse(await readFile(join(project, "package.json"), "utf8")) as { version: string };
+  expect(await host.exec("quorate --version")).toMatchObject({ code: 0, stdout: `${version}\n`, stderr: "" });
+  expect(await host.must("quorate explain E_USAGE")).toContain("Nothing was observed or changed");
+  const misspelt = await host.exec("cd /tmp; printf 'name: 日本語\\nmembres: {}\\n' > cluster.yaml; quorate plan");
+  expect(said(misspelt)).toContain("did you mean `members`?");
+});
+
+test("it creates a cluster, and its units back it up and serve the page", async () => {
+  const file = `name: own\nhosts: local\nallow-single: true\nmembers: { a: {} }
+release: { sources: [given], from: /opt/3.5.30 }\nbackup: { every: 1h, to: [/root/vault] }\n`;
+  // On a real machine, the unit's own /proc has the same boot ID as that of the machine.
+  await host.must("umount /proc/sys/kernel/random/boot_id; mkdir /root/own");
+  await writeFile(join(host.root, "root/own/cluster.yaml"), file);
+  const quorate = (words: string): Promise<string> => host.must(`cd /root/own; quorate ${words}`);
+  await quorate("up --yes");
+  await quorate("backup schedule");
+  await eventually(() => host.must("journalctl -u quorate-backup-own")).toContain("Finished");
+  expect(await quorate("backups --json")).toContain("provenAt");
+  await quorate("serve --install");
+  expect(await host.must("cat /etc/systemd/system/quorate-serve.service")).toMatch(
+    /^ExecStart="?\/usr\/local\/bin\/quorate"? "?serve/m,
+  );
+  for (const name of ["index.html", "page.js", "page.css", "icon.svg"]) {
+    const built = await readFile(join(project, "dist", "page", name), "utf8");
+    expect(await get(9379, name === "index.html" ? "/" : `/${name}`)).toBe(built);
+  }
+  await eventually(() => host.must("journalctl -u quorate-serve")).toContain("own: healthy");
+  await quorate("serve --install --remove");
+});
+
+describe("without /proc, root, an entry in /etc/passwd, and any tool but sh, rm and sleep", () => {
+  const bare = (words: string): string =>
+    `unshare --mount sh -ec 'mount -t tmpfs none /proc; cd /srv/bare
+      exec setpriv --reuid 4242 --regid 4242 --clear-groups env -i HOME=/srv/bare PATH=/srv/bare/bin:/opt/3.5.30 \
+        /usr/local/bin/quorate ${words}'`;
+
+  test("members on this machine are refused", async () => {
+    await host.must("mkdir -p /srv/bare");
+    await writeFile(
+      join(host.root, "srv/bare/local.yaml"),
+      "name: l\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n",
+    );
+    expect(said(await host.exec(bare("up --yes --file local.yaml")))).toMatch(/E_NEEDS_LINUX[^]*needs \/proc/);
+  });
+});
+
+describe("libraries that are loaded late", () => {
+  test("send a webhook", async () => {
+    const receiver = await startReceiver();
+    const cwd = join(lab.folder, "webhook");
+    await mkdir(cwd);
+    await writeFile(join(cwd, "cluster.yaml"), "name: [");
+    const config = `listen: ${(await freePorts(1))[0]}\npace: { api: 200ms }
+notify: { after: 100ms, webhooks: ["${receiver.url}"] }\n`;
+    await writeFile(join(cwd, "serve.yaml"), config);
+    const child = spawn(executable, ["serve"], { cwd, env: {}, stdio: ["ignore", "ignore", "inherit"] });
+    onTestFinished(() => {
+      child.kill("SIGKILL");
+      receiver.close();
+    });
+    await eventually(() => receiver.about("file-invalid")).toEqual(["firing"]);
+  });
+
+  test("list a vault in S3", async () => {
+    const store = await MockS3.start();
+    onTestFinished(() => store.stop());
+    const env = { ...mockEnvironment, HOME: lab.folder };
+    const { stdout } = await promisify(execFile)(executable, ["backups", "--vault", store.url("v"), "--json"], {
+      cwd: lab.folder,
+      env,
+    }).catch((error: { stdout: string }) => error);
+    expect(JSON.parse(stdout)).toMatchObject({ backups: [], problems: [] });
+    expect(store.requests["ListObjectsV2"]).toBeGreaterThan(0);
+  });
+});

@@ -1,0 +1,19 @@
+/** The executable of a release, made once for each build. */
+import { statSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { must } from "./execute.js";
+import { project } from "./folders.js";
+
+const timeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+/** @returns its path. The file with its licenses is beside it. */
+export async function builtExecutable(): Promise<string> {
+  const { version } = JSON.parse(await readFile(join(project, "package.json"), "utf8")) as { version: string };
+  const folder = join(project, ".cache", "executable");
+  const executable = join(folder, `quorate-${version}-linux-${process.arch}`);
+  const inputs = ["dist/cli/main.js", "scripts/executable.mjs", "scripts/executable-main.cjs"];
+  if (inputs.some((path) => timeOf(join(project, path)) > timeOf(executable)))
+    await must([process.execPath, join(project, "scripts", "executable.mjs"), folder], { timeout: 600_000 });
+  return executable;
+}
