@@ -63,13 +63,56 @@ release: { sources: [given], from: /opt/3.5.30 }\nbackup: { every: 1h, to: [/roo
 });
 
 describe("without /proc, root, an entry in /etc/passwd, and any tool but sh, rm and sleep", () => {
+  const endpoints = "--endpoints 127.0.0.1:4379";
+  const etcdctl = (words: string): Promise<string> => host.must(`/opt/3.5.30/etcdctl ${endpoints} ${words}`);
   const bare = (words: string): string =>
     `unshare --mount sh -ec 'mount -t tmpfs none /proc; cd /srv/bare
       exec setpriv --reuid 4242 --regid 4242 --clear-groups env -i HOME=/srv/bare PATH=/srv/bare/bin:/opt/3.5.30 \
         /usr/local/bin/quorate ${words}'`;
+  const quorate = (words: string): Promise<string> => host.must(bare(words));
+
+  test("the verbs work with an endpoint", async () => {
+    await host.must(`mkdir -p /srv/bare/bin; ln -s /bin/rm /bin/sleep /srv/bare/bin; chown 4242 /srv/bare
+      systemd-run /opt/3.5.30/etcd --data-dir /var/lib/plain --listen-peer-urls http://127.0.0.1:4380 \
+        --listen-client-urls http://127.0.0.1:4379 --advertise-client-urls http://127.0.0.1:4379`);
+    await eventually(() => etcdctl("put /a first")).toContain("OK");
+    await etcdctl("put /a kept");
+    expect(await quorate(`status ${endpoints}`)).toContain("3.5.30");
+    for (const verb of ["health", "hash-check"]) await quorate(`${verb} ${endpoints}`);
+    expect(said(await host.exec(bare(`advise ${endpoints}`)))).toContain("single-member");
+    await quorate(`backup ${endpoints} --vault vault`);
+    expect(await quorate("backups --vault vault --json")).toContain("provenAt");
+    await quorate(`export keys ${endpoints} >keys.jsonl`);
+    await etcdctl("del /a");
+    await quorate(`import keys keys.jsonl ${endpoints} --yes`);
+    expect(await etcdctl("get /a")).toBe("/a\nkept\n");
+    await quorate(`compact ${endpoints} --keep 1 --yes`);
+    await expect(etcdctl("get /a --rev 2")).rejects.toThrow("compacted");
+    for (const verb of ["defrag", "recover-space"]) await quorate(`${verb} ${endpoints} --yes`);
+  });
+
+  test("the verbs work with a file", async () => {
+    await etcdctl("snapshot save /srv/bare/s.db; chmod a+r /srv/bare/s.db");
+    expect(await quorate("du --snapshot s.db")).toContain("/a");
+    expect(await quorate("backup cat --snapshot s.db /a")).toContain("kept");
+    await quorate("backup verify --snapshot s.db");
+    await etcdctl("del /a");
+    await quorate(`restore --snapshot s.db --into-living --prefix /a ${endpoints} --yes`);
+    expect(await etcdctl("get /a")).toBe("/a\nkept\n");
+    await quorate("restore --snapshot s.db --to-folder new --initial-cluster a=http://a.example:2380");
+    expect(await host.must("find /srv/bare/new -name db")).toContain("member/snap/db");
+  });
+
+  test("`serve` observes an endpoint, and a second one stands by", async () => {
+    await quorate(`init ${endpoints}`);
+    for (const log of ["first", "second"]) {
+      await host.must(`${bare("serve --listen 9380")} >/tmp/${log} 2>&1 </dev/null &`);
+      await eventually(() => host.must(`cat /tmp/${log}`)).toContain(log === "first" ? ": healthy" : "standing by");
+    }
+    expect(await get(9380, "/metrics")).toMatch(/^quorate_\w+\{cluster=/m);
+  });
 
   test("members on this machine are refused", async () => {
-    await host.must("mkdir -p /srv/bare");
     await writeFile(
       join(host.root, "srv/bare/local.yaml"),
       "name: l\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n",
