@@ -30,12 +30,12 @@ export function adoptedNames(folder: string, member: string): readonly string[] 
  * @returns whether they were
  */
 export async function recordAdoptedNames(
-  { cas, folder }: TrustContext,
+  { cas, peerCa, folder }: TrustContext,
   member: MemberSpec,
   pem: string,
 ): Promise<boolean> {
   const [leaf, ...between] = certificatesIn(pem, `the peer certificate of ${member.name}`);
-  const trusted = certificatesIn(await cas.demandTrusted(), cas.desired.file);
+  const trusted = certificatesIn(peerCa?.trusted() ?? (await cas.demandTrusted()), (peerCa ?? cas.desired).file);
   if (leaf === undefined || chainTo(trusted, leaf, between) === undefined) return false;
   const own = [member.peer.address, member.client.address];
   const names = alternativeNames(leaf)

@@ -5,6 +5,8 @@ export interface Authority {
    * undefined before there is a CA. Never creates a CA.
    */
   trusted(): Promise<string | undefined>;
+  /** The certificates of `tls.peer-ca`, in PEM; absent when peers have no CA of their own. */
+  trustedByPeers?(): string | undefined;
   /** The CAs, and the clients that still need a new certificate. Never creates anything. */
   trustAnchors(): Promise<TrustAnchors>;
   /** The certificates of the CAs with these fingerprints, in PEM. @throws QuorateError E_CA_UNKNOWN */
@@ -39,7 +41,7 @@ export interface Authority {
     member: string,
     requests: { server: string; peer: string },
     trustedCas?: readonly string[],
-  ): Promise<{ generation: string; ca: string; server: string; peer: string }>;
+  ): Promise<{ generation: string; ca: string; server: string; peer: string; peerCa?: string }>;
   /** quorate's own client certificate, issued at first use; undefined for a plaintext cluster. */
   client(): Promise<ClientIdentity | undefined>;
   /** Like client(), but undefined when there is no certificate yet. Never issues one. */
@@ -72,6 +74,8 @@ export interface InstalledSet {
   readonly ca: string;
   readonly server: string;
   readonly peer: string;
+  /** Only where peers have a CA of their own. */
+  readonly peerCa?: string | undefined;
   /** SHA-256 of the key files, as far as they are known. */
   readonly keyDigests?: readonly string[];
 }
@@ -108,7 +112,7 @@ export interface MemberTrust {
 }
 
 export interface TrustFile {
-  readonly name: "ca.pem" | "server.pem" | "server-key.pem" | "peer.pem" | "peer-key.pem";
+  readonly name: "ca.pem" | "server.pem" | "server-key.pem" | "peer.pem" | "peer-key.pem" | "peer-ca.pem";
   /** "0600" for keys, "0644" for the rest. */
   readonly mode: string;
   readonly sha256: string;
@@ -119,8 +123,11 @@ export interface ClientIdentity {
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
-  /** A certificate with the peers' CN and without names, to check whether a peer listener responds. */
-  readonly probe: { readonly cert: string; readonly key: string } | undefined;
+  /**
+   * A certificate with the peers' CN and without names, to check whether a peer listener responds. It has its own
+   * `ca` where peers do.
+   */
+  readonly probe: { readonly cert: string; readonly key: string; readonly ca?: string } | undefined;
   /** Absolute paths of `ca`, `cert` and `key`, for `export etcdctl`. */
   readonly files: { readonly ca: string; readonly cert: string; readonly key: string };
 }

@@ -52,6 +52,8 @@ export interface TrustContext {
   readonly spec: Spec;
   readonly tls: TlsSpec;
   readonly cas: Succession;
+  /** The CA of peer certificates, where it is not the one of `cas`. It takes no part in a rotation. */
+  readonly peerCa?: Ca | undefined;
   /** Absolute path of the authority's folder, `pki`. */
   readonly folder: string;
   readonly options: AuthorityOptions;

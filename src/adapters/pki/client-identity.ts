@@ -8,6 +8,7 @@ import type { SuppliedPair } from "../../cluster-file/spec.js";
 import { checkLeaf, clientNeeds } from "./check-given.js";
 import { verdictOn, type Requirement } from "./judge.js";
 import { issueSet } from "./leaf.js";
+import { peerProbe, storedPeerProbe } from "./peer-probe.js";
 import { certificatesIn, validityOf } from "./pem.js";
 import { throwAny } from "./problems.js";
 import { probeProfile, rootProfile, type Profile } from "./profile.js";
@@ -21,7 +22,7 @@ const clientFiles = ["ca.pem", "root.pem", "root-key.pem", "probe.pem", "probe-k
 type ClientPart = Pick<Authority, "client" | "storedClient">;
 
 export function clientIdentity(context: TrustContext): ClientPart {
-  const { spec, tls, cas, options } = context;
+  const { spec, tls, cas, peerCa, options } = context;
   const folder = join(context.folder, "client");
   const fitting = remembered();
   const paired = remembered();
@@ -104,16 +105,24 @@ export function clientIdentity(context: TrustContext): ClientPart {
     return sealed({ ca: trusted, cert, key, probe, files: { ca: cas.desired.file, ...pair } });
   }
 
+  function client(): Promise<ClientIdentity> {
+    const supplied = suppliedPair();
+    return supplied === undefined ? issue() : suppliedIdentity(supplied);
+  }
+
+  async function storedClient(): Promise<ClientIdentity | undefined> {
+    const supplied = suppliedPair();
+    if (supplied !== undefined) return suppliedIdentity(supplied);
+    const files = await storedFiles();
+    return files === undefined ? undefined : identity({ ...files, "ca.pem": cas.trusted() ?? files["ca.pem"]! });
+  }
+
+  if (peerCa === undefined) return { client: shared(client), storedClient: shared(storedClient) };
   return {
-    client: shared(() => {
-      const supplied = suppliedPair();
-      return supplied === undefined ? issue() : suppliedIdentity(supplied);
-    }),
+    client: shared(async () => sealed({ ...(await client()), probe: await peerProbe(context, peerCa) })),
     storedClient: shared(async () => {
-      const supplied = suppliedPair();
-      if (supplied !== undefined) return suppliedIdentity(supplied);
-      const files = await storedFiles();
-      return files === undefined ? undefined : identity({ ...files, "ca.pem": cas.trusted() ?? files["ca.pem"]! });
+      const stored = await storedClient();
+      return stored && sealed({ ...stored, probe: await storedPeerProbe(context) });
     }),
   };
 }

@@ -60,6 +60,7 @@ const names = {
   "ca.pem": "ca.pem",
   "server.pem": "etcd.pem",
   "server-key.pem": "etcd-key.pem",
+  "peer-ca.pem": "peer-ca.pem",
   "peer.pem": "etcd-peer.pem",
   "peer-key.pem": "etcd-peer-key.pem",
 } as const;

@@ -44,11 +44,27 @@ interface Finding {
 
 const anyUsage = "2.5.29.37.0";
 
-/** Check the certificates of a set and combine the results. Each certificate is a PEM text with its leaf first. */
-export function verdictOn(pair: ReadonlyMap<Requirement, string>, caPem: string, measure: Measure): CertificateCheck {
-  const ca = judgeCa(caPem, measure);
+/** A peer certificate that is of a CA of its own, with the file of that CA. */
+export interface PeerPart {
+  readonly need: Requirement;
+  readonly pem: string;
+  readonly caPem: string;
+  readonly trusted: readonly X509Certificate[];
+}
+
+/**
+ * Check the certificates of a set and combine the results. Each certificate is a PEM text with its leaf first.
+ * @param peer its CA is not among the CAs of the result, since it takes no part in a rotation
+ */
+export function verdictOn(
+  pair: ReadonlyMap<Requirement, string>,
+  caPem: string,
+  measure: Measure,
+  peer?: PeerPart,
+): CertificateCheck {
+  const ca = judgeCa("ca", caPem, measure);
   const leaves = [...pair].map(([need, pem]) => judgeLeaf(need, pem, measure));
-  const findings = [ca, ...leaves];
+  const findings = [ca, ...leaves, ...(peer === undefined ? [] : judgePeer(peer, measure))];
   const wrong = findings.flatMap((finding) => finding.wrong);
   const due = findings.flatMap((finding) => finding.due);
   const ends = findings.flatMap((finding) => finding.notAfter).map((date) => date.getTime());
@@ -69,23 +85,28 @@ export function verdictOn(pair: ReadonlyMap<Requirement, string>, caPem: string,
   };
 }
 
+function judgePeer({ need, pem, caPem, trusted }: PeerPart, usual: Measure): Finding[] {
+  const measure = { ...usual, trusted };
+  return [judgeCa("peer-ca", caPem, measure), judgeLeaf(need, pem, measure)];
+}
+
 /** Check the CA file. An unknown CA would give others access. During a CA rotation, a host may lack some CAs. */
-function judgeCa(pem: string, { trusted, now }: Measure): Finding {
+function judgeCa(what: string, pem: string, { trusted, now }: Measure): Finding {
   const finding = empty();
-  const shown = readable(pem, "ca", finding);
+  const shown = readable(pem, what, finding);
   finding.cas.push(...shown);
   if (!trusted.some((ca) => contains(shown, ca))) {
     finding.broken = true;
     finding.wrong.push(
-      ...trusted.map((ca) => `ca: ${commonNameOf(ca)}, which this cluster trusts, is not in the file`),
+      ...trusted.map((ca) => `${what}: ${commonNameOf(ca)}, which this cluster trusts, is not in the file`),
     );
   }
   for (const ca of shown) {
     finding.notAfter.push(validityOf(ca).notAfter);
     if (!contains(trusted, ca)) {
       finding.foreign = finding.broken = true;
-      finding.wrong.push(`ca: the file contains ${commonNameOf(ca)}, which is not a CA of this cluster`);
-    } else finding.wrong.push(...dateFaults(ca, now).map(({ reason }) => `ca: ${reason}`));
+      finding.wrong.push(`${what}: the file contains ${commonNameOf(ca)}, which is not a CA of this cluster`);
+    } else finding.wrong.push(...dateFaults(ca, now).map(({ reason }) => `${what}: ${reason}`));
   }
   return finding;
 }

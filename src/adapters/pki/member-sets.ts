@@ -9,20 +9,20 @@ import type { TrustContext } from "./ca-succession.js";
 import { checkLeaf, memberNeeds } from "./check-given.js";
 import { checkContent, checkSuperseded } from "./installed-set.js";
 import { verdictOn, type Requirement, missingNames } from "./judge.js";
-import { certify, issueSet } from "./leaf.js";
+import { certifyMember, issueMember } from "./member-leaves.js";
 import { certificatesIn, alternativeNames, joinPem } from "./pem.js";
 import { throwAny } from "./problems.js";
 import { dialled, memberProfiles, peerProfile, serverProfile, type Profile } from "./profile.js";
 import { revokedSerials } from "./revocation-record.js";
 import { publishSet, readLive, type SetFiles } from "./sets.js";
-import { keysDigest, keysFit, memberFiles, memberTrust } from "./trust-files.js";
+import { keysDigest, keysFit, memberFilesOf, memberTrust } from "./trust-files.js";
 import { X509Certificate, type KeyObject } from "node:crypto";
 import { chainTo } from "./chain.js";
 
 type MemberPart = Pick<Authority, "stored" | "issue" | "sign" | "judge" | "renew" | "peerNames">;
 
 export function memberSets(context: TrustContext): MemberPart {
-  const { spec, tls, cas, options } = context;
+  const { spec, tls, cas, peerCa, options } = context;
   const underWay = new Map<string, Promise<MemberTrust>>();
   const folderOf = (name: string): string => join(context.folder, "members", name);
   const isSupplied = (name: string): boolean => tls.supplied?.[name] !== undefined;
@@ -52,7 +52,7 @@ export function memberSets(context: TrustContext): MemberPart {
   async function storedFiles(name: string): Promise<SetFiles | undefined> {
     const supplied = tls.supplied?.[name];
     if (supplied !== undefined) return suppliedFiles(memberOf(name), supplied);
-    const files = await readLive(folderOf(name), memberFiles);
+    const files = await readLive(folderOf(name), memberFilesOf(tls));
     return files !== undefined && keysFit(files, ["server", "peer"]) ? files : undefined;
   }
 
@@ -71,8 +71,7 @@ export function memberSets(context: TrustContext): MemberPart {
     const trusting = (files: SetFiles): MemberTrust =>
       memberTrust(trustedCas === undefined ? files : { ...files, "ca.pem": cas.bundle(trustedCas) });
     if (stored !== undefined && fit(member, stored)) return trusting(stored);
-    const [server, peer] = profilesOf(member);
-    const files = await issueSet({ server, peer }, { ...context, ca: cas.signing() });
+    const files = await issueMember(profilesOf(member), context);
     await publishSet(folderOf(name), files);
     return trusting(files);
   }
@@ -81,7 +80,7 @@ export function memberSets(context: TrustContext): MemberPart {
   function fit({ name }: MemberSpec, files: SetFiles): boolean {
     if (isSupplied(name)) return true;
     const [ca = "", server = "", peer = ""] = ["ca.pem", "server.pem", "peer.pem"].map((file) => files[file]);
-    const { state } = judge(name, { ca, server, peer }, nowOf(options));
+    const { state } = judge(name, { ca, server, peer, peerCa: files["peer-ca.pem"] }, nowOf(options));
     return state === "ok" || (state === "renewal-due" && !cas.signing().canSign());
   }
 
@@ -90,16 +89,21 @@ export function memberSets(context: TrustContext): MemberPart {
     if (pem === undefined)
       return { state: "wrong", reasons: ["ca: this cluster has no CA yet"], foreignCa: true, notAfter: undefined };
     const [server, peer] = requirementsOf(memberOf(name));
-    const pairs = new Map<Requirement, string>([
-      [{ ...server, what: "server" }, pair.server],
-      [{ ...peer, what: "peer" }, pair.peer],
-    ]);
+    const pairs = new Map<Requirement, string>([[{ ...server, what: "server" }, pair.server]]);
+    const peerNeed = { ...peer, what: "peer" };
+    if (peerCa === undefined) pairs.set(peerNeed, pair.peer);
+    const peerPart = peerCa && {
+      need: peerNeed,
+      pem: pair.peer,
+      caPem: pair.peerCa ?? "",
+      trusted: certificatesIn(peerCa.trusted() ?? "", peerCa.file),
+    };
     const renewBefore = options.renew?.members.includes(name) === true ? options.renew.before : undefined;
     // The desired CA first: if it was renewed with its old key, a certificate chains up to both.
     const trusted = certificatesIn(joinPem([cas.desired.trusted() ?? pem, pem], cas.desired.file), cas.desired.file);
     const measure = { trusted, now, renewAt: tls.renewAt, revoked: revokedSerials(context.folder) };
-    const usual = verdictOn(pairs, pair.ca, measure);
-    const asked = renewBefore === undefined ? usual : verdictOn(pairs, pair.ca, { ...measure, renewBefore });
+    const usual = verdictOn(pairs, pair.ca, measure, peerPart);
+    const asked = renewBefore === undefined ? usual : verdictOn(pairs, pair.ca, { ...measure, renewBefore }, peerPart);
     const checked = usual.state === "ok" && asked.state !== "ok" ? { ...asked, forced: true as const } : asked;
     const supplied = tls.supplied?.[name];
     if (supplied === undefined)
@@ -128,11 +132,16 @@ export function memberSets(context: TrustContext): MemberPart {
         readRequest(requests.server, `the server request of ${name}`),
         readRequest(requests.peer, `the peer request of ${name}`),
       ]);
-      const { trusted, certificates } = await certify(profiles, keys, { ...context, ca: cas.signing() });
-      const [server = "", peer = ""] = certificates;
+      const files = await certifyMember(profiles, keys, context);
+      const {
+        "ca.pem": trusted = "",
+        "server.pem": server = "",
+        "peer.pem": peer = "",
+        "peer-ca.pem": ofPeers,
+      } = files;
       await cas.admit();
       const ca = trustedCas === undefined ? trusted : cas.bundle(trustedCas);
-      return { generation: keysDigest({ "server.pem": server, "peer.pem": peer }), ca, server, peer };
+      return { generation: keysDigest(files), ca, server, peer, ...(ofPeers !== undefined && { peerCa: ofPeers }) };
     },
     judge,
   };
@@ -167,7 +176,9 @@ type Shown = { readonly server: string; readonly peer: string };
 
 /** Renews certificates and keeps their keys: the two always match, and etcd reads them at the next handshake. */
 function renewal(context: RenewalContext): Authority["renew"] {
-  const { cas } = context;
+  const { cas, peerCa } = context;
+  const trustedFor = (use: keyof Shown, usual: string | undefined): string | undefined =>
+    use === "peer" && peerCa !== undefined ? peerCa.trusted() : usual;
 
   return async (name, shown) => {
     const member = context.signedMember(name);
@@ -178,19 +189,14 @@ function renewal(context: RenewalContext): Authority["renew"] {
     if (mirrored && stored["server.pem"] !== shown.server && context.fit(member, stored) && isOfSigner(stored))
       return { server: stored["server.pem"] ?? "", peer: stored["peer.pem"] ?? "" };
     const profiles = withNamesOf([shown.server, shown.peer], context.profilesOf(member));
-    const { trusted, certificates } = await certify(profiles, keys, { ...context, ca: cas.signing() });
-    const [server = "", peer = ""] = certificates;
-    if (mirrored)
-      await publishSet(context.folderOf(name), {
-        ...stored,
-        ...{ "ca.pem": trusted, "server.pem": server, "peer.pem": peer },
-      });
-    return { server, peer };
+    const files = await certifyMember(profiles, keys, context);
+    if (mirrored) await publishSet(context.folderOf(name), { ...stored, ...files });
+    return { server: files["server.pem"] ?? "", peer: files["peer.pem"] ?? "" };
   };
 
   /** Accept only keys that this cluster has certified before: a host cannot get a certificate for any other key. */
   function keyOf(name: string, use: keyof Shown, shown: Shown): KeyObject {
-    if (!leadsTo(cas.trusted(), shown[use]))
+    if (!leadsTo(trustedFor(use, cas.trusted()), shown[use]))
       throw new QuorateError("E_CERT_CHAIN", `${name}: its ${use} certificate was not issued by a CA of this cluster`, {
         where: name,
       });
@@ -198,7 +204,8 @@ function renewal(context: RenewalContext): Authority["renew"] {
   }
 
   function isOfSigner(files: SetFiles): boolean {
-    return ["server.pem", "peer.pem"].every((file) => leadsTo(cas.signing().trusted(), files[file] ?? ""));
+    const uses = ["server", "peer"] as const;
+    return uses.every((use) => leadsTo(trustedFor(use, cas.signing().trusted()), files[`${use}.pem`] ?? ""));
   }
 
   function leadsTo(trusted: string | undefined, pem: string): boolean {

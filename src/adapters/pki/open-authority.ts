@@ -26,12 +26,14 @@ export const successionOf = (spec: Spec, tls: TlsSpec, options: AuthorityOptions
  * codes under "trust" in the error catalogue. Its files are in `<stateDir>/pki`:
  * `ca.pem`, `ca-key.pem` (the next own CA is `ca-2.pem`), `cas.json` when there is a second CA,
  * `members/NAME/live/{ca,server,server-key,peer,peer-key}.pem`, `client/live/{ca,root,root-key,probe,probe-key}.pem`.
+ * With `tls.peer-ca`, a member's set has `peer-ca.pem` too, and the probe is in `peer-probe/live`.
  */
 export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Authority {
   const { tls } = spec;
   if (tls === undefined) return plaintext(spec);
   const cas = successionOf(spec, tls, options);
-  const context = { spec, tls, cas, folder: pkiFolder(spec), options };
+  const peerCa = tls.peerCa && suppliedCa(tls.peerCa, options);
+  const context = { spec, tls, cas, peerCa, folder: pkiFolder(spec), options };
   const client = clientIdentity(context);
   let cleaning: Promise<void> | undefined;
   const clean = async (): Promise<void> => {
@@ -39,6 +41,7 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
   };
   return {
     trusted: async () => cas.trusted(),
+    ...(peerCa !== undefined && { trustedByPeers: peerCa.trusted }),
     trustAnchors: () => cas.trustAnchors(),
     bundle: async (trustedCas) => cas.bundle(trustedCas),
     ...memberSets(context),

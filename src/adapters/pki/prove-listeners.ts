@@ -20,12 +20,14 @@ export async function proveListeners(
   context: TrustContext,
   own: Pick<Authority, "client">,
 ): Promise<string[]> {
-  const { cas, options } = context;
+  const { cas, peerCa, options } = context;
   const pairs = await pairsOfDesiredCa(context, own);
-  const ca = (shown ? cas.desired.trusted() : cas.trusted()) ?? "";
+  const usualCa = (shown ? cas.desired.trusted() : cas.trusted()) ?? "";
+  if (peerCa !== undefined) pairs.peer = (await own.client())?.probe;
   const complaints = await Promise.all(
     listeners.map(async ({ url, kind }) => {
       const pair = pairs[kind];
+      const ca = (kind === "peer" ? peerCa?.trusted() : undefined) ?? usualCa;
       const complaint = await (pair === undefined
         ? checkShown(new URL(url), ca, options.through)
         : shakeHands(new URL(url), { ca, cert: pair.cert, key: pair.key }, options.through));

@@ -40,21 +40,14 @@ export async function checkSupplied(spec: Spec, options: AuthorityOptions = {}):
   const problems: QuorateError[] = [];
   let trusted: readonly X509Certificate[] | undefined;
   if (tls.ca.kind === "given") {
-    const { cert, key } = tls.ca;
-    const opened = key === undefined ? undefined : await collect(problems, () => openCaKey(key, options));
-    const checked = await checkCa(
-      cert,
-      now,
-      key === undefined || opened === undefined ? undefined : { file: key, key: opened },
-    );
-    problems.push(...checked.problems);
-    trusted = checked.certificates;
+    trusted = await checkSuppliedCa(tls.ca, problems, options);
   } else if (hasSuppliedLeaves(tls) || tls.suppliedClient !== undefined) {
     const expected = "tls.ca: the CA that signed them";
     problems.push(
       new QuorateError("E_CERT_CHAIN", "certificates are supplied without their CA", { where: spec.file, expected }),
     );
   }
+  if (tls.peerCa !== undefined) await checkSuppliedCa(tls.peerCa, problems, options);
   for (const member of spec.members) {
     const pair = tls.supplied?.[member.name];
     if (pair !== undefined) problems.push(...(await checkLeaf(pair, memberNeeds(member), trusted, now)).problems);
@@ -62,6 +55,19 @@ export async function checkSupplied(spec: Spec, options: AuthorityOptions = {}):
   if (tls.suppliedClient !== undefined)
     problems.push(...(await checkLeaf(tls.suppliedClient, clientNeeds, trusted, now)).problems);
   return withoutRepeats(problems);
+}
+
+/** @param problems receives what is wrong with the certificates or the key @returns the certificates */
+async function checkSuppliedCa(
+  { cert, key }: { readonly cert: string; readonly key: string | undefined },
+  problems: QuorateError[],
+  options: AuthorityOptions,
+): Promise<readonly X509Certificate[]> {
+  const opened = key === undefined ? undefined : await collect(problems, () => openCaKey(key, options));
+  const keyFile = key === undefined || opened === undefined ? undefined : { file: key, key: opened };
+  const checked = await checkCa(cert, nowOf(options), keyFile);
+  problems.push(...checked.problems);
+  return checked.certificates;
 }
 
 /** Members can share one pair. A problem of the file itself is reported only once. */

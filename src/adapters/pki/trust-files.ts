@@ -1,5 +1,6 @@
 import { createHash, X509Certificate } from "node:crypto";
 import { sha256Of } from "../../base/files/digest.js";
+import type { TlsSpec } from "../../cluster-file/spec.js";
 import type { MemberTrust, TrustFile } from "./authority.js";
 import { plainKey } from "./key-file.js";
 import type { SetFiles } from "./sets.js";
@@ -7,11 +8,16 @@ import type { SetFiles } from "./sets.js";
 /** The files of a member's set. */
 export const memberFiles = ["ca.pem", "server.pem", "server-key.pem", "peer.pem", "peer-key.pem"] as const;
 
+/** The same with the file of the peers' own CA, where they have one. */
+export const memberFilesOf = (tls: TlsSpec | undefined): readonly TrustFile["name"][] =>
+  tls?.peerCa === undefined ? memberFiles : [...memberFiles, "peer-ca.pem"];
+
 /** A set in the form that hosts receive. The content is behind a function, so that printing the value shows no key. */
 export function memberTrust(files: SetFiles): MemberTrust {
+  const names: readonly TrustFile["name"][] = "peer-ca.pem" in files ? [...memberFiles, "peer-ca.pem"] : memberFiles;
   return {
     generation: keysDigest(files),
-    files: memberFiles.map((name): TrustFile => {
+    files: names.map((name): TrustFile => {
       const bytes = Buffer.from(files[name] ?? "", "utf8");
       return {
         name,

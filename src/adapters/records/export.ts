@@ -76,7 +76,7 @@ async function entriesBelow(root: string, folder: string, except: readonly strin
 
 function filesOutside({ file, tls, members, backup }: Spec): readonly string[] {
   const ca = tls?.ca.kind === "given" ? [tls.ca] : [];
-  const pairs = [...ca, ...Object.values(tls?.supplied ?? {}), tls?.suppliedClient];
+  const pairs = [...ca, tls?.peerCa, ...Object.values(tls?.supplied ?? {}), tls?.suppliedClient];
   const identities = members.map(({ host }) => (host.kind === "ssh" ? host.identity : undefined));
   const ofBackups = [backup?.identity, backup?.passphraseFile, ...(backup?.trust ?? [])];
   const named = [...pairs.flatMap((pair) => [pair?.cert, pair?.key]), ...identities, ...ofBackups];

@@ -34,6 +34,7 @@ export function resolveTls(written: WrittenTls, members: readonly string[], cont
       ca === undefined
         ? { kind: "own" }
         : { kind: "given", cert: path(ca.cert), key: ca.key === undefined ? undefined : path(ca.key) },
+    ...(written["peer-ca"] !== undefined && { peerCa: pair(written["peer-ca"]) }),
     supplied: certificates === undefined ? undefined : byMember(certificates, members, pair),
     suppliedClient: client === undefined ? undefined : pair(client),
     keysOn: written.keys ?? "operator",

@@ -31,7 +31,12 @@ function tlsReferences(tls: ReturnType<typeof writtenTls>): Reference[] {
   const leaves = isShared(certificates)
     ? pair(certificates, ["tls", "certificates"])
     : Object.entries(certificates).flatMap(([name, each]) => pair(each, ["tls", "certificates", name]));
-  return [...pair(ca, ["tls", "ca"]), ...leaves, ...pair(client, ["tls", "client"])];
+  return [
+    ...pair(ca, ["tls", "ca"]),
+    ...pair(tls["peer-ca"], ["tls", "peer-ca"]),
+    ...leaves,
+    ...pair(client, ["tls", "client"]),
+  ];
 }
 
 function judge({ written, path, folderToo = false }: Reference, context: Candidate["context"]): Problem | undefined {

@@ -77,6 +77,12 @@ function given({ spec, file }: Candidate): Problem[] {
   const report = (path: readonly string[], message: string, next: string, atKey?: true): void => {
     problems.push(problem(path, message, { found, next, ...(atKey && { atKey }) }));
   };
+  if (written["peer-ca"] !== undefined && ca === undefined)
+    report(["peer-ca"], "a CA for peers is given without one for clients", "add `tls.ca`");
+  if (written["peer-ca"] !== undefined && certificates !== undefined) {
+    const message = "a given certificate serves both clients and peers, so it cannot be of two CAs";
+    report(["peer-ca"], message, "remove `certificates`, and give the keys of both CAs");
+  }
   const signs = ca === undefined || ca.key !== undefined;
   if (certificates === undefined) {
     const next = "add `key`, or give the certificates too";

@@ -179,6 +179,10 @@ export const tlsShape = z.strictObject({
     }),
     "A given CA. Default: an own one, made at first use.",
   ),
+  "peer-ca": optional(
+    pair,
+    "A second given CA, with its key, that alone signs and verifies the members' certificates among themselves. Default: `ca` does.",
+  ),
   certificates: optional(
     z.union([pair, z.record(z.string(), pair)]),
     "Given certificates instead of issued ones: one shared pair, or a pair per member.",

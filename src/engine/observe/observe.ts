@@ -223,7 +223,8 @@ export function judgeAll(
     const [ca, server, peer] = [host.texts[texts.ca], host.texts[texts.server], host.texts[texts.peer]];
     if (ca === undefined || server === undefined || peer === undefined) continue;
     const keyDigests = keys.flatMap((path) => host.digests[path] ?? []);
-    verdicts[member.name] = world.authority.judge(member.name, { ca, server, peer, keyDigests }, now);
+    const peerCa = texts.peerCa === undefined ? {} : { peerCa: host.texts[texts.peerCa] };
+    verdicts[member.name] = world.authority.judge(member.name, { ca, server, peer, keyDigests, ...peerCa }, now);
   }
   return verdicts;
 }

@@ -16,11 +16,21 @@ export const liveSet = (folder: string): string => join(folder, "live");
 export function trustPaths(
   spec: Spec,
   member: MemberSpec,
-): { live: string; texts: Record<"ca" | "server" | "peer", string>; keys: string[]; list: string } {
+): {
+  live: string;
+  texts: Record<"ca" | "server" | "peer", string> & { peerCa?: string };
+  keys: string[];
+  list: string;
+} {
   const live = liveSet(trustRoot(spec, member));
   return {
     live,
-    texts: { ca: join(live, "ca.pem"), server: join(live, "server.pem"), peer: join(live, "peer.pem") },
+    texts: {
+      ca: join(live, "ca.pem"),
+      server: join(live, "server.pem"),
+      peer: join(live, "peer.pem"),
+      ...(spec.tls?.peerCa !== undefined && { peerCa: join(live, "peer-ca.pem") }),
+    },
     keys: [join(live, "server-key.pem"), join(live, "peer-key.pem")],
     // Outside the sets, since all of them use the same CRL.
     list: join(trustRoot(spec, member), "revoked.crl"),

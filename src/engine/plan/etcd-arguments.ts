@@ -44,7 +44,7 @@ function tlsFlags(spec: Spec, member: MemberSpec): Flags {
     "client-cert-auth": asks ? "true" : undefined,
     "peer-cert-file": at("peer.pem"),
     "peer-key-file": at("peer-key.pem"),
-    "peer-trusted-ca-file": at("ca.pem"),
+    "peer-trusted-ca-file": at(tls.peerCa === undefined ? "ca.pem" : "peer-ca.pem"),
     "peer-client-cert-auth": "true",
     "peer-cert-allowed-cn": tls.supplied === undefined && tls.anyPeer !== true ? peerNameOf(spec) : undefined,
     "client-crl-file": asks ? revoked : undefined,

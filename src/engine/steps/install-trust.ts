@@ -89,6 +89,7 @@ async function makeKeysThere(step: InstallTrust, { world }: StepContext): Promis
   const folder = join(step.path, signed.generation);
   await host.act([
     put("ca.pem", signed.ca),
+    ...(signed.peerCa === undefined ? [] : [put("peer-ca.pem", signed.peerCa)]),
     put("server.pem", signed.server),
     put("peer.pem", signed.peer),
     { do: "move-aside", path: staging, to: folder },

@@ -30,8 +30,8 @@ const here = "this machine";
 /** Every certificate that can be seen now, one row each. Hosts and listeners that do not answer are in the remarks. */
 export async function collectCertificates(spec: Spec, world: World): Promise<Certificates> {
   const [stored, hosts, wire] = await Promise.all([inStore(spec, world), onHosts(spec, world), onTheWire(spec, world)]);
-  const trusted = await world.authority.trusted();
-  const trustedCertificates = trusted === undefined ? [] : certificatesIn(trusted, "ca");
+  const trusted = [await world.authority.trusted(), world.authority.trustedByPeers?.()];
+  const trustedCertificates = trusted.flatMap((pem) => (pem === undefined ? [] : certificatesIn(pem, "ca")));
   const rows = merge([...stored, ...hosts.certificates, ...wire.certificates], trustedCertificates, world.clock.now());
   const { revoked, list } = readRevocations(pkiFolder(spec));
   const crlRemarks =
@@ -57,6 +57,7 @@ async function inStore(spec: Spec, { authority }: World): Promise<FoundCertifica
     if (pem !== undefined) certificates.push({ use, place: here, pem });
   };
   note("ca", await authority.trusted());
+  note("ca", authority.trustedByPeers?.());
   for (const { name } of spec.members) {
     const files = (await authority.stored(name))?.files ?? [];
     for (const use of ["server", "peer"] as const) {

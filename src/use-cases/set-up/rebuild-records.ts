@@ -12,7 +12,7 @@ import { readMarker } from "../../engine/observe/member-marker.js";
 import { trustPaths } from "../../engine/observe/question.js";
 import { restoreTrust } from "../../adapters/pki/restore.js";
 import type { SetFiles } from "../../adapters/pki/sets.js";
-import { memberFiles } from "../../adapters/pki/trust-files.js";
+import { memberFilesOf } from "../../adapters/pki/trust-files.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { journalsOfHosts } from "../inspect/log.js";
@@ -94,6 +94,7 @@ function theOneOf(spec: Spec, what: string, said: readonly (readonly [member: st
 }
 
 async function setOf(spec: Spec, world: World, member: MemberSpec): Promise<{ name: string; files: SetFiles }> {
+  const memberFiles = memberFilesOf(spec.tls);
   const paths = memberFiles.map((name) => join(trustPaths(spec, member).live, name));
   const texts = await readFiles(world, member, paths);
   const missing = memberFiles.findIndex((_name, index) => texts[index] === "");

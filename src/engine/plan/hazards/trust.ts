@@ -52,6 +52,9 @@ const peerSchemes = ({ spec, facts, observation }: HazardContext): string[] =>
     return url?.split(":")[0] ?? [];
   });
 
+const changePeerCa =
+  "put `tls.peer-ca` back as it was; members cannot change that CA while they run, so for another one, run `quorate stop`, and then `quorate up`";
+
 /** A running member that trusts another CA, and certificates that expire and that quorate cannot renew. */
 export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
   spec.members.flatMap((member): Problem[] => {
@@ -62,6 +65,8 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
       const message = `${member.name} runs with certificates of another CA: ${certificates.reasons.join("; ")}`;
       const next = "that CA has expired: to change to the cluster file's, run `quorate stop`, and then `quorate up`";
       const problem: Problem = { code: "E_TRUST_REPLACED", member: member.name, message, severity: "refuse" };
+      if (spec.tls?.peerCa !== undefined && certificates.reasons.some((reason) => reason.startsWith("peer-ca")))
+        return [{ ...problem, next: changePeerCa }];
       // With an own CA, the records that belong to this cluster may only be missing.
       return [certificates.caExpired === true && spec.tls?.ca.kind === "given" ? { ...problem, next } : problem];
     }
