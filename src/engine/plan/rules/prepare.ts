@@ -26,7 +26,7 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
   const { spec } = request;
   const desired = desiredNext(request, now, member);
   const { version } = desired;
-  if (isAsAdopted(facts, desired) && !isBehind(request, now, member)) return [];
+  if (isAsAdopted(facts, desired) && !joinsAnew(facts) && !isBehind(request, now, member)) return [];
   const steps: Step[] = [];
   if (facts.user !== "yes" || desired.directories.some((directory) => isAmiss(directory, member, facts))) {
     const { user, group } = spec.service;
@@ -69,6 +69,10 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
 /** An adopted member stays as it is until the file asks for something else or its unit changes. */
 const isAsAdopted = ({ adopted, unit }: MemberFacts, desired: Desired): boolean =>
   adopted !== undefined && adopted.config === desired.config && adopted.unit === unit;
+
+/** The unit that an adopted member was built with would not let it join as a new member. */
+const joinsAnew = ({ process, data, listed }: MemberFacts): boolean =>
+  process !== "up" && data === "absent" && (listed === "absent" || listed === "unstarted");
 
 /** Whether a folder has to be created or corrected. quorate's own folder may be absent: taking the lock creates it. */
 function isAmiss(
