@@ -1,5 +1,5 @@
 /** The text of an adoption: the cluster's members, the audit, and what else the first change will bring. */
-import type { Adoption } from "../use-cases/adopt/report-types.js";
+import type { AnyAdoption } from "../use-cases/adopt/report-types.js";
 import type { Difference } from "../use-cases/adopt/differences.js";
 import { nameOf, type InspectedMember } from "../use-cases/adopt/discovered-member.js";
 import { adviceLines } from "./advice-text.js";
@@ -9,12 +9,15 @@ import { count } from "./plan-text.js";
 import { spreadLines, titledTable } from "./table.js";
 import { fitted, wrap } from "./wrap.js";
 
-export function adoptionLines({ members, spec, advice, differences }: Adoption, layout: TextLayout): string[] {
+export function adoptionLines({ members, spec, advice, differences }: AnyAdoption, layout: TextLayout): string[] {
   const { style, width } = layout;
-  const version = members[0]?.status.version ?? "";
+  const version = members[0]?.version ?? "";
   const layouts = [...new Set(members.map(({ layout }) => layout))].join("; ");
   return [
-    ...fitted([`${style.bold(spec.name)}  etcd ${version}, ${count(members.length, "member")}; ${layouts}`], width),
+    ...fitted(
+      [`${style.bold(spec.name)}  etcd ${version}, ${count(spec.members.length, "member")}; ${layouts}`],
+      width,
+    ),
     "",
     ...titledTable(members.map(row), layout),
     "",
@@ -29,7 +32,7 @@ const row = (member: InspectedMember): Record<string, string> => ({
   MEMBER: nameOf(member),
   HOST: member.target.host,
   "RUN BY": member.supervisor.kind === "unit" ? `${member.supervisor.name}.service` : member.supervisor.kind,
-  AS: member.process?.user ?? "-",
+  AS: member.process?.user ?? (member.supervisor.kind === "unit" ? member.supervisor.fact.user : "-"),
   DATA: member.flags["data-dir"]?.value ?? "-",
 });
 
@@ -45,10 +48,10 @@ function differenceLines(differences: readonly Difference[], size: number, layou
 }
 
 /** The same as data, for --json. */
-export const adoptionJson = ({ members, spec, text, advice, differences, problems }: Adoption): object => ({
+export const adoptionJson = ({ members, spec, text, advice, differences, problems }: AnyAdoption): object => ({
   cluster: spec.name,
-  version: members[0]?.status.version,
-  clusterId: members[0]?.status.clusterId,
+  version: members[0]?.version,
+  clusterId: members[0]?.listing.clusterId,
   members: members.map((member) => ({
     name: nameOf(member),
     host: member.target.host,

@@ -92,13 +92,66 @@ describe("a cluster that quorate did not build", () => {
     expect(plan.problems).toMatchObject([{ code: "E_ADOPT_NAME", member: "a", severity: "refuse" }]);
   });
 
-  test("cannot be adopted while a member is stopped", () => {
+  test("cannot be adopted while a member serves from outside of its unit", () => {
     const stopped = foreign((host, name) =>
       name === "b" ? { service: { ...host.service, fingerprint: undefined } } : {},
     );
     expect(acceptance(spec, stopped).problems).toMatchObject([
       { code: "E_ADOPT_NONE", member: "b", severity: "refuse" },
     ]);
+  });
+});
+
+describe("a broken cluster that quorate did not build", () => {
+  const down = (host: Reachable): Partial<Reachable> => ({
+    service: { ...host.service, state: "stopped", pid: undefined, fingerprint: undefined },
+  });
+  /** No member answers, and this machine has no record of the cluster. */
+  function silent(change: Parameters<typeof foreign>[0]): Survey {
+    const { observation, ...surveyed } = foreign(change);
+    const endpoint = { state: "silent", why: "refused", kind: "refused" } as const;
+    const etcd = { a: endpoint, b: endpoint, c: endpoint };
+    return { ...surveyed, formed: undefined, observation: { ...observation, etcd } };
+  }
+  const survivor = { kind: "member", clusterId: "beef", memberId: "1" } as const;
+  const oneLeft = (host: Reachable, name: string): Partial<Reachable> => ({
+    ...down(host),
+    data: name === "b" ? survivor : { kind: "empty" },
+  });
+
+  test("gets only markers, with the cluster ID that is on the last disk", () => {
+    const plan = acceptance(spec, silent(oneLeft));
+    expect(codesOf(plan)).toEqual([]);
+    expect(plan.stages.flatMap(({ steps }) => steps)).toMatchObject(
+      ["a", "b", "c"].map((member) => ({ kind: "mark-member", member, clusterId: "beef" })),
+    );
+  });
+
+  test("has the predicted facts afterwards, so that a second run has nothing to do", () => {
+    const marked = silent((host, name) => ({
+      ...oneLeft(host, name),
+      marker: markerText({ member: name, clusterId: "beef", adopted: { ...adoptedMarkerOf(name), process: "any" } }),
+    }));
+    const again = acceptance(spec, marked);
+    expect(again.stages).toEqual([]);
+    expect(again.before.members).toEqual(acceptance(spec, silent(oneLeft)).after.members);
+  });
+
+  test("is refused while an etcd outside of its unit has the data open", () => {
+    const dataUsers = [{ pid: 7, controlGroup: "/user.slice" }];
+    const plan = acceptance(
+      spec,
+      silent((host) => ({ ...down(host), dataUsers })),
+    );
+    expect(codesOf(plan)).toEqual(["E_FOREIGN_ETCD"]);
+  });
+
+  test("needs no changes once its own units have started it", () => {
+    const started = foreign((_, name) => {
+      const adopted = { ...adoptedMarkerOf(name), process: "any" };
+      return { marker: markerText({ member: name, clusterId: formed.formed?.clusterId ?? "", adopted }) };
+    });
+    expect(planOf(started)).toMatchObject({ stages: [], problems: [] });
   });
 });
 

@@ -4,8 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { readFileSync } from "node:fs";
 import { adoptionOf } from "../../src/use-cases/adopt/adoption.js";
-import type { Adoption } from "../../src/use-cases/adopt/report-types.js";
-import { inspectCluster } from "../../src/use-cases/adopt/inspect-cluster.js";
+import type { AnyAdoption } from "../../src/use-cases/adopt/report-types.js";
+import { inspectAnyCluster, type InspectionRequest } from "../../src/use-cases/adopt/inspect-cluster.js";
+import type { InspectedMember } from "../../src/use-cases/adopt/discovered-member.js";
 import { readOwnTrust, type TrustFiles } from "../../src/use-cases/adopt/own-trust.js";
 import { targetsOf } from "../../src/use-cases/adopt/target.js";
 import { opensslCa, opensslLeaf } from "../pki/openssl.js";
@@ -19,7 +20,7 @@ export interface AdoptSetup {
   adopt(
     hosts: readonly ForeignHost[],
     how?: AdoptOptions,
-  ): Promise<Adoption & { readPaths: Set<string>; reported: string[] }>;
+  ): Promise<AnyAdoption & { readPaths: Set<string>; reported: string[] }>;
   remove(): void;
 }
 
@@ -31,6 +32,9 @@ export interface AdoptOptions {
   readonly unit?: string;
   readonly settingsOf?: string;
   readonly name?: string;
+  readonly gone?: readonly string[];
+  readonly look?: boolean;
+  readonly inspect?: (request: InspectionRequest) => Promise<InspectedMember[]>;
 }
 
 export const everyName = ["127.0.0.1", ...addresses].map((address) => `IP:${address}`).join(",");
@@ -47,7 +51,21 @@ export function setUpAdopt(): AdoptSetup {
     folder,
     certificates,
     leaf,
-    async adopt(hosts, { trust = {}, named, known, scheme, unit, settingsOf, name = "etcd" } = {}) {
+    async adopt(
+      hosts,
+      {
+        trust = {},
+        named,
+        known,
+        scheme,
+        unit,
+        settingsOf,
+        name = "etcd",
+        gone,
+        look,
+        inspect = inspectAnyCluster,
+      } = {},
+    ) {
       const { world, readPaths } = foreignWorld(hosts, known, scheme);
       const reading = { file: "cluster.yaml", cwd: folder, env: {}, user: "root", group: "root" };
       const usual: TrustFiles = { cacert: "ca.pem", cert: "etcd.pem", key: "etcd-key.pem", caKey: undefined };
@@ -56,12 +74,13 @@ export function setUpAdopt(): AdoptSetup {
       const reported: string[] = [];
       const request = {
         ...{ name, unit, ssh: { user: "root" }, trust: own, reading },
+        gone,
         targets: targetsOf(named ?? hosts.map(({ address }) => address)),
         open: async () => world,
         warn: (line: string) => void reported.push(line),
       };
-      const members = await inspectCluster(request);
-      return { ...adoptionOf(members, { ...request, settingsOf }, reading, Date.now()), readPaths, reported };
+      const members = await inspect(request);
+      return { ...adoptionOf(members, { ...request, settingsOf, look }, reading, Date.now()), readPaths, reported };
     },
     remove: () => rmSync(folder, { recursive: true, force: true }),
   };

@@ -1,6 +1,14 @@
 /** Fake hosts with files, units and processes that quorate did not create. */
 import { EtcdError, type Member, type MemberListing, type MemberStatus } from "../../src/adapters/etcd/cluster.js";
-import type { Host, HostQuestion, PathStat, ProcessFact, Reachable, UnitFact } from "../../src/adapters/host/host.js";
+import type {
+  DataFact,
+  Host,
+  HostQuestion,
+  PathStat,
+  ProcessFact,
+  Reachable,
+  UnitFact,
+} from "../../src/adapters/host/host.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { World } from "../../src/world/world.js";
 
@@ -19,6 +27,13 @@ export interface ForeignHost {
   /** What its folders hold besides etcd's data. */
   readonly beside?: string[];
   readonly dataOwners?: readonly string[];
+  /** Default: the data of its member. */
+  readonly data?: DataFact;
+  /** Its process runs, and does not answer. */
+  readonly hangs?: true;
+  readonly isLeaderless?: true;
+  /** Its binary does not run. */
+  readonly lacksBinary?: true;
 }
 
 export interface ForeignWorld {
@@ -66,18 +81,21 @@ export function foreignWorld(
     const index = known.findIndex(({ address }) => new URL(url).hostname === address);
     const host = hosts.find((each) => each === known[index]);
     const serve = <T>(answer: T): Promise<T> =>
-      host === undefined || host.processes.length === 0
+      host === undefined || host.processes.length === 0 || host.hangs === true
         ? Promise.reject(new EtcdError("refused", `${url}: connection refused`))
         : Promise.resolve(answer);
     return {
-      status: () => serve(statusOf(index, host?.version ?? "3.5.30")),
+      status: () =>
+        serve({ ...statusOf(index, host?.version ?? "3.5.30"), ...(host?.isLeaderless && { leaderId: "0" }) }),
       memberList: () => serve(listing),
       alarms: () => serve([]),
     };
   };
   const world = {
-    host: (name: string): Pick<Host, "name" | "observe"> => ({
+    host: (name: string): Pick<Host, "name" | "observe" | "act"> => ({
       name,
+      // No folder has files: the lab reads real logs.
+      act: async () => undefined,
       observe: async (question) => {
         const index = hosts.findIndex(({ address }) => name.split(":")[0] === address);
         const host = hosts[index];
@@ -117,7 +135,13 @@ function answer(host: ForeignHost, index: number, question: HostQuestion, readPa
     texts: among(question.texts),
     disks: {},
     stats: Object.fromEntries(question.stats.map((path) => [path, statOf(host, path)])),
-    data: { kind: "member", clusterId: "cafe", memberId: memberId(index), ...(host.beside && { beside: host.beside }) },
+    ...(question.binary !== undefined && host.lacksBinary !== true && { binaryVersion: host.version ?? "3.5.30" }),
+    data: host.data ?? {
+      kind: "member",
+      clusterId: "cafe",
+      memberId: memberId(index),
+      ...(host.beside && { beside: host.beside }),
+    },
     dataOwners: host.dataOwners ?? [],
     processes: host.processes,
     units: host.units ?? {},

@@ -83,11 +83,6 @@ describe("refuses hosts", () => {
     const expected = { code: "E_ADOPT_KEEPER", severity: "refuse", message: held };
     expect(problems.filter(({ severity }) => severity === "refuse")).toMatchObject([expected, expected, expected]);
   });
-
-  test("whose etcd is stopped", async () => {
-    const hosts = built().map((host, index) => (index === 1 ? { ...host, processes: [] } : host));
-    expect(await refusal(hosts)).toEqual(["E_NOT_SERVING etcd does not run on 10.64.3.8"]);
-  });
 });
 
 describe("members that were not named", () => {

@@ -69,6 +69,8 @@ export interface HostQuestion {
   readonly streams?: boolean;
   /** PEM files whose certificates are returned; other content, such as keys, stays on the host. */
   readonly certificates?: readonly string[];
+  /** A binary of etcd whose version is returned. It is run as this user, with `--version` alone. */
+  readonly binary?: { readonly path: string; readonly user: string };
 }
 
 /** Path of the member marker. It is defined here because every observation of a host reads the marker. */
@@ -141,6 +143,8 @@ export interface Reachable {
   readonly units?: Readonly<Record<string, UnitFact>>;
   /** PEM text by path, certificates only. */
   readonly certificates?: Readonly<Record<string, string>>;
+  /** Of the binary in the question; left out when it does not run, or prints none. */
+  readonly binaryVersion?: string;
 }
 
 /** A running process, whatever started it. */

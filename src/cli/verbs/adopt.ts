@@ -1,8 +1,8 @@
 /** `quorate adopt`: describe a cluster that quorate did not create, and take it over as it is. */
 import { resolve } from "node:path";
 import { adoptionOf } from "../../use-cases/adopt/adoption.js";
-import type { Adoption } from "../../use-cases/adopt/report-types.js";
-import { inspectCluster, type InspectionRequest } from "../../use-cases/adopt/inspect-cluster.js";
+import type { AnyAdoption } from "../../use-cases/adopt/report-types.js";
+import { inspectAnyCluster, type InspectionRequest } from "../../use-cases/adopt/inspect-cluster.js";
 import { readOwnTrust } from "../../use-cases/adopt/own-trust.js";
 import { targetsOf } from "../../use-cases/adopt/target.js";
 import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
@@ -16,7 +16,7 @@ import { viewOf } from "../live-view.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";
 import { declareSecrets, secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
-import { examples, notes, type Verb } from "../verb.js";
+import { collect, examples, notes, type Verb } from "../verb.js";
 import { demandFitTrust } from "../world.js";
 import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
 
@@ -27,6 +27,9 @@ interface AdoptOptions extends SecretOptions, LoginOptions {
   readonly cert?: string;
   readonly key?: string;
   readonly caKey?: string;
+  readonly peerCacert?: string;
+  readonly peerCaKey?: string;
+  readonly gone?: readonly string[];
   readonly settingsOf?: string;
   readonly look?: boolean;
   readonly yes?: boolean;
@@ -42,6 +45,9 @@ export const verb: Verb = {
       .option("--cert <path>", "a client's certificate, or the one that all members share (ETCDCTL_CERT)")
       .option("--key <path>", "its key (ETCDCTL_KEY)")
       .option("--ca-key <path>", "the CA's key, with which new certificates can be made")
+      .option("--peer-cacert <path>", "the CA for peers, if it is not that for clients")
+      .option("--peer-ca-key <path>", "the key of that CA")
+      .option("--gone <member>", "its host is down or destroyed, and is not read; repeatable", collect)
       .option("--settings-of <member>", "where members have different settings, use those of this one");
     declareLogin(command)
       .option("--look", "only show what was found, and the file that would be written")
@@ -51,6 +57,7 @@ export const verb: Verb = {
       ["quorate adopt 10.64.3.7 --cacert ca.pem --cert etcd.pem --key etcd-key.pem", "finds the other members itself"],
       ["quorate adopt root@a root@b root@c --cacert ca.pem --ca-key ca-key.pem", "with the CA's key"],
       ["quorate adopt a --look", "changes nothing, writes nothing"],
+      ["quorate adopt a --gone b --gone c", "without a quorum; then run `quorate recover`"],
       ["quorate -f prod.yaml adopt a b c --name prod", "with another file and name"],
     ]);
     notes(
@@ -64,8 +71,9 @@ export const verb: Verb = {
     if (options.look !== true) demandNoClusterFile(session);
     const secrets = secretsOf(session, options);
     const request = await inspectionOf(session, args, options, file, secrets);
-    const found = await inspectCluster(request);
-    const adoption = adoptionOf(found, { ...request, settingsOf: options.settingsOf }, request.reading, Date.now());
+    const found = await inspectAnyCluster(request);
+    const describing = { ...request, settingsOf: options.settingsOf, look: options.look };
+    const adoption = adoptionOf(found, describing, request.reading, Date.now());
     const refused = adoption.problems.some(({ severity }) => severity === "refuse");
     session.event({ type: "found", ...adoptionJson(adoption) });
     session.print(...adoptionLines(adoption, session.layout));
@@ -95,6 +103,8 @@ async function inspectionOf(
       cert: said(options.cert, "ETCDCTL_CERT"),
       key: said(options.key, "ETCDCTL_KEY"),
       caKey: options.caKey,
+      peerCacert: options.peerCacert,
+      peerCaKey: options.peerCaKey,
     },
     cwd,
     file,
@@ -106,6 +116,7 @@ async function inspectionOf(
   });
   return {
     ...{ name: options.name ?? "etcd", targets, unit: options.unit?.replace(/\.service$/, ""), ssh, trust },
+    gone: options.gone,
     reading: { file: session.file, cwd, env },
     warn: (line) => session.warn(`! ${line}`),
     open: (spec) => openWorld(spec, { ...secrets, warn: (line) => session.warn(`! ${line}`) }),
@@ -120,7 +131,7 @@ const common = (values: readonly (string | undefined)[]): string | undefined =>
 async function takeOver(
   session: Session,
   options: AdoptOptions,
-  { spec, text }: Adoption,
+  { spec, text, members, problems }: AnyAdoption,
   { file, open }: { file: string; open: InspectionRequest["open"] },
 ): Promise<number> {
   const world = await open(spec);
@@ -130,6 +141,7 @@ async function takeOver(
     const { plan, report } = await adoptMembers(spec, world, {
       command: session.command,
       file: text,
+      version: members[0]?.version,
       listen: view.show,
       signal: interrupt.signal,
       consent: () => demandConsent(session, `Write ${session.file} and take ${spec.name} over as it is?`, options),
@@ -149,5 +161,7 @@ async function takeOver(
     "",
     `${session.file} describes ${spec.name}, which quorate manages from now on. Nothing was restarted.`,
   );
+  if (problems.some(({ code }) => code === "E_ADOPT_UNVERIFIED"))
+    session.print("Nothing was repaired: `quorate recover --dry-run` shows what is broken.");
   return exit.done;
 }

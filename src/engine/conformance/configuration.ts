@@ -1,6 +1,6 @@
 /** The host of every desired member: its unit, process configuration, version, member marker and certificates. */
 import type { Reachable } from "../../adapters/host/host.js";
-import { readMarker, type AdoptedMarker } from "../observe/member-marker.js";
+import { isAcceptedProcess, readMarker, type AdoptedMarker } from "../observe/member-marker.js";
 import type { Observation } from "../observe/observation.js";
 import { desiredOf, settledSpec } from "../plan/desired.js";
 import { digestOf } from "../../base/files/digest.js";
@@ -61,7 +61,7 @@ function hostDeviations(
 const isUnchanged = (
   accepted: AdoptedMarker,
   now: { readonly config: string; readonly unit: string; readonly process: string | undefined },
-): boolean => accepted.config === now.config && accepted.unit === now.unit && accepted.process === now.process;
+): boolean => accepted.config === now.config && accepted.unit === now.unit && isAcceptedProcess(accepted, now.process);
 
 /** The certificates, keys, CAs and revocation list on one host. */
 function certificateDeviations(

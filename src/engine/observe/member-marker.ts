@@ -13,9 +13,15 @@ export interface MemberMarker {
 
 /** What was accepted when the member was adopted. */
 export interface AdoptedMarker extends Adopted {
-  /** Fingerprint of the process, as in ServiceFact. */
+  /** Fingerprint of the process, as in ServiceFact, or `anyProcess`. */
   readonly process: string;
 }
+
+/** The member did not serve when it was adopted: whatever its old unit starts is accepted, and compared by settings. */
+export const anyProcess = "any";
+
+export const isAcceptedProcess = ({ process }: AdoptedMarker, fingerprint: string | undefined): boolean =>
+  process === anyProcess || process === fingerprint;
 
 export const markerText = (marker: MemberMarker): string => recordText("member.json", marker);
 
@@ -46,7 +52,10 @@ export function acceptedIn(
 ): { readonly config: string; readonly adopted?: Adopted } {
   const accepted = config === undefined ? marker?.adopted : undefined;
   if (accepted === undefined) return { config: up ? (config ?? "") : "" };
-  return { config: up && fingerprint === accepted.process ? accepted.config : "", adopted: acceptedOf(accepted) };
+  return {
+    config: up && isAcceptedProcess(accepted, fingerprint) ? accepted.config : "",
+    adopted: acceptedOf(accepted),
+  };
 }
 
 export const acceptedOf = ({ unit, config, dropIns }: AdoptedMarker): Adopted => ({

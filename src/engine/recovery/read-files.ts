@@ -43,7 +43,7 @@ export async function readFiles(reading: Reading): Promise<Omit<OpenSurvivor, "n
 }
 
 /** A snapshot that a sound log does not record was left by a crash, and etcd ignores it. */
-async function newestSnapshot(
+export async function newestSnapshot(
   files: MemberFiles,
   sizes: ReadonlyMap<string, number>,
   log: RaftLog,

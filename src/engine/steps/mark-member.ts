@@ -1,7 +1,7 @@
 import { markerPath, type Owner } from "../../adapters/host/host.js";
 import { withDrift } from "../observe/drift.js";
 import { withMember } from "../observe/facts.js";
-import { acceptedOf, markerText, type MemberMarker } from "../observe/member-marker.js";
+import { acceptedOf, anyProcess, markerText, type MemberMarker } from "../observe/member-marker.js";
 import { putText } from "./put-text.js";
 import type { World } from "../../world/world.js";
 import type { StepBase, StepKind } from "./step.js";
@@ -23,13 +23,18 @@ export const markMember: StepKind<MarkMember> = {
   title: ({ adopted }) =>
     adopted === undefined ? "write the member marker" : "write the member marker: adopted as it is",
   guard(step, now) {
-    if (now.members[step.member]?.serving === "yes") return undefined;
+    if (now.members[step.member]?.serving === "yes" || step.adopted?.process === anyProcess) return undefined;
     return { code: "E_NOT_SERVING", message: `${step.member} does not serve yet` };
   },
   effect({ member, clusterId, adopted }, now) {
+    const { process, drift } = now.members[member] ?? {};
+    const isDown = adopted?.process === anyProcess && process !== "up";
     const accepted =
-      adopted && withDrift({ config: adopted.config, adopted: acceptedOf(adopted) }, now.members[member]?.drift);
-    return { ...withMember(now, member, { marker: "yes", ...accepted }), formed: clusterId };
+      adopted && withDrift({ config: isDown ? "" : adopted.config, adopted: acceptedOf(adopted) }, drift);
+    return {
+      ...withMember(now, member, { marker: "yes", ...accepted, ...(adopted && { occupied: undefined }) }),
+      formed: clusterId,
+    };
   },
   async run(step, { world }) {
     const { member, clusterId, mount, adopted } = step;

@@ -3,7 +3,9 @@ import type { Adoption } from "./report-types.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import type { Problem } from "../../engine/plan/plan.js";
 import { readSpec } from "../../cluster-file/load.js";
-import type { ReadOptions } from "../../cluster-file/file-context.js";
+import type { Draft } from "../../cluster-file/draft.js";
+import { fileContextOf, type ReadOptions } from "../../cluster-file/file-context.js";
+import { resolveSpec } from "../../cluster-file/resolve/resolve.js";
 import { writeSpec } from "../../cluster-file/write.js";
 import { describe, type Describing } from "./describe.js";
 import { differencesOf } from "./differences.js";
@@ -20,21 +22,22 @@ import { validityOf } from "../../adapters/pki/pem.js";
 import { daysLeft, shareLeft } from "../../adapters/pki/validity.js";
 import { keyPathOf, leafOf, roles } from "./member-certificates.js";
 import { entryOf } from "./member-list.js";
+import { unverified } from "./unverified.js";
 import { urlsIn } from "./urls.js";
 
 /**
  * Reads files and the environment only to validate the text of the cluster file.
  * @throws QuorateError or QuorateErrors E_ADOPT_* when a cluster file cannot describe the members
  */
-export function adoptionOf(
-  members: readonly InspectedMember[],
+export function adoptionOf<Member extends InspectedMember>(
+  members: readonly Member[],
   describing: Describing,
   reading: ReadOptions,
   now: number,
-): Adoption {
-  const { draft, problems } = describe(members, describing);
+): Adoption<Member> {
+  const { draft, problems, missing } = describe(members, describing);
   const text = writeSpec(draft);
-  const { spec, warnings } = readBack(text, reading);
+  const { spec, warnings } = missing === undefined ? readBack(text, reading) : withoutKey(draft, reading);
   return {
     members,
     spec,
@@ -45,6 +48,8 @@ export function adoptionOf(
       ...members.flatMap(supervisorProblem),
       ...members.flatMap(folderProblem),
       ...problems,
+      ...unverified(members),
+      ...(missing === undefined ? [] : [warned(missing)]),
       // The audit reports risky versions.
       ...warnings.filter(({ code }) => code !== "E_VERSION_RISKY").map(warned),
     ],
@@ -70,6 +75,12 @@ function readBack(text: string, reading: ReadOptions): ReturnType<typeof readSpe
   }
 }
 
+/** A draft that lacks a CA's key is no valid cluster file. The rest of it is validated as if quorate made the CA. */
+function withoutKey(draft: Draft, reading: ReadOptions): ReturnType<typeof readSpec> {
+  const { warnings } = readBack(writeSpec({ ...draft, tls: {} }), reading);
+  return { spec: resolveSpec(draft, fileContextOf(reading)).spec, warnings };
+}
+
 function supervisorProblem(member: InspectedMember): Problem[] {
   const { supervisor } = member;
   if (supervisor.kind === "unit") return [];
@@ -83,17 +94,25 @@ function supervisorProblem(member: InspectedMember): Problem[] {
   return [{ code: "E_ADOPT_KEEPER", member: nameOf(member), message: held, severity: "refuse" }];
 }
 
+/** What etcd itself keeps in the folders of data and log. */
+const etcdsOwn = /^(member|fixtures)$|\.(wal|tmp|broken)$/;
+
 /** quorate closes the folders of data and log to other users, and `destroy` removes them with all that they contain. */
 function folderProblem(member: InspectedMember): Problem[] {
   const { data } = member;
-  if (data.kind !== "member" || data.beside === undefined) return [];
-  const message = `the folder of its data or its log also contains ${data.beside.join(", ")}`;
+  const inFolder = data.kind === "member" ? data.beside : data.kind === "foreign" ? data.found : undefined;
+  const others = inFolder?.filter((name) => !etcdsOwn.test(name)) ?? [];
+  if (others.length === 0) return [];
+  const message = `the folder of its data or its log also contains ${others.join(", ")}`;
   const next = "move that elsewhere, or etcd's files to a folder of their own, one member at a time";
   return [{ code: "E_ADOPT_LAYOUT", member: nameOf(member), message, severity: "refuse", next }];
 }
 
-/** IDs of general advice that handover.ts replaces with its own. */
-const retold = (spec: Spec): readonly string[] => (spec.tls === undefined ? [] : ["plaintext-clients"]);
+/** IDs of general advice that handover.ts and unverified.ts replace with their own. */
+const retold = (spec: Spec): readonly string[] => [
+  "not-asked",
+  ...(spec.tls === undefined ? [] : ["plaintext-clients"]),
+];
 
 /**
  * General advice about the cluster as found, and advice that applies only to its adoption.
@@ -115,16 +134,23 @@ function advisedOf(members: readonly InspectedMember[], now: number): AdvisedClu
   return {
     now,
     members: members.map((member) => advisedMember(member, now)),
-    listed: advisedListing(first?.listing),
+    listed:
+      first?.listing.source === "api" ? advisedListing({ clusterId: "", members: first.listing.members }) : undefined,
   };
 }
 
 function advisedMember(member: InspectedMember, now: number): AdvisedMember {
-  const { flags, supervisor, arch, machineId, status, alarms, clockSkew } = member;
+  const { flags, supervisor, arch, machineId, status, alarms = [], clockSkew } = member;
   const keys = roles.flatMap((role) => keyPathOf(member, role) ?? []);
   return {
-    ...{ name: nameOf(member), api: "serving", status, clockSkew, arch, machineId },
-    alarms: alarms.filter(({ memberId }) => memberId === status.memberId).map(({ kind }) => kind),
+    name: nameOf(member),
+    // The advice on a member that is down names verbs that need a cluster file; `unverified` reports it instead.
+    api: status === undefined ? "unknown" : "serving",
+    status,
+    clockSkew,
+    arch,
+    machineId,
+    alarms: alarms.filter(({ memberId }) => memberId === status?.memberId).map(({ kind }) => kind),
     settings: Object.fromEntries(Object.entries(flags).map(([name, { value }]) => [name, value])),
     trust: trustOf(member, now),
     unit:

@@ -6,7 +6,8 @@ import type { Draft, DraftMember } from "../../cluster-file/draft.js";
 import { isAnyAddress, isLoopback } from "../../cluster-file/address.js";
 import { dataFolderOf, nameOf, realFolder, valueOf, walFolderOf, type InspectedMember } from "./discovered-member.js";
 import { leafPathOf } from "./member-certificates.js";
-import { entryOf } from "./member-list.js";
+import { goneMember } from "./gone-member.js";
+import { entryOf, unread } from "./member-list.js";
 import { settingsOf } from "./settings.js";
 import { trustOf, type OwnTrust } from "./trust.js";
 import { dialable, metricsUrlsOf, urlsIn, urlText } from "./urls.js";
@@ -23,15 +24,23 @@ export interface Describing {
   readonly ssh: NonNullable<Draft["ssh"]>;
   /** The member whose settings apply to every member. */
   readonly settingsOf: string | undefined;
+  /** The cluster is only shown, so a missing CA key is a warning. */
+  readonly look?: boolean | undefined;
 }
 
-/** @throws QuorateError E_ADOPT_* when a cluster file cannot describe the members */
+/**
+ * @returns `missing`: the key that an adoption would need, and that the draft therefore lacks; only with `look`
+ * @throws QuorateError E_ADOPT_* when a cluster file cannot describe the members
+ */
 export function describe(
   members: readonly InspectedMember[],
   options: Describing,
-): { draft: Draft; problems: Problem[] } {
-  const version = same(members, "versions of etcd", ({ status }) => status.version);
-  const tls = trustOf(members, options.trust);
+): { draft: Draft; problems: Problem[]; missing: QuorateError | undefined } {
+  const version = same(members, "versions of etcd", (member) => member.version);
+  const { tls, missing } = trustOf(members, options.trust);
+  if (missing !== undefined && options.look !== true) throw missing;
+  const gone = members[0] === undefined ? [] : unread(members[0].listing, members);
+  const size = members.length + gone.length;
   const { settings, problems } = settingsOf(members, version, options.settingsOf);
   const { environment, problems: unfit } = environmentOf(members);
   const variables = Object.keys(environment).length > 0 && { environment };
@@ -47,15 +56,16 @@ export function describe(
   const shared = areEqual(paths);
   const metrics = members.map(({ flags }) => metricsUrlsOf(flags));
   const sharedMetrics = areEqual(metrics);
+  const described = members.map((member, index) => ({
+    ...memberOf(member, tls, options),
+    ...(!sharedMetrics && { metrics: metrics[index] ?? [] }),
+    ...(!shared && { paths: paths[index] ?? {} }),
+  }));
   const draft: Draft = {
     name: options.name,
-    ...(members.length === 1 && { "allow-single": "true" }),
-    ...(members.length % 2 === 0 && { "allow-even": "true" }),
-    members: members.map((member, index) => ({
-      ...memberOf(member, tls, options),
-      ...(!sharedMetrics && { metrics: metrics[index] ?? [] }),
-      ...(!shared && { paths: paths[index] ?? {} }),
-    })),
+    ...(size === 1 && { "allow-single": "true" }),
+    ...(size % 2 === 0 && { "allow-even": "true" }),
+    members: [...described, ...gone.map((entry) => goneMember(entry, described[0]))],
     ...(Object.keys(options.ssh).length > 0 && { ssh: options.ssh }),
     etcd: { ...(!isUnsafe && { version }), token, settings: { ...settings } },
     tls,
@@ -63,7 +73,7 @@ export function describe(
     ...(shared && Object.keys(paths[0] ?? {}).length > 0 && { paths: paths[0] ?? {} }),
     service: { ...(oneUnit && units[0] !== "etcd" && { unit: units[0] }), ...variables, ...serviceOf(members) },
   };
-  return { draft, problems: [...problems, ...unfit] };
+  return { draft, problems: [...problems, ...unfit], missing };
 }
 
 const areEqual = (values: readonly object[]): boolean => new Set(values.map((each) => JSON.stringify(each))).size < 2;

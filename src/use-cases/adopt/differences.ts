@@ -27,7 +27,7 @@ export function differencesOf(spec: Spec, members: readonly InspectedMember[]): 
     const name = nameOf(live);
     const member = spec.members.find((each) => each.name === name);
     if (member === undefined) continue;
-    const later = commandLineFlags(etcdArguments(spec, member, live.status.version).slice(1));
+    const later = commandLineFlags(etcdArguments(spec, member, live.version).slice(1));
     const names = [...new Set([...Object.keys(live.flags), ...Object.keys(later)])].filter(
       (flag) => !silent.test(flag),
     );
@@ -46,8 +46,8 @@ export function differencesOf(spec: Spec, members: readonly InspectedMember[]): 
 }
 
 /** The value in its canonical spelling; undefined when it is etcd's default. */
-function plain({ status }: InspectedMember, flag: string, value: string | undefined): string | undefined {
-  if (value === undefined || isDefault(lineOf(status.version), flag, value)) return undefined;
+function plain({ version }: InspectedMember, flag: string, value: string | undefined): string | undefined {
+  if (value === undefined || isDefault(lineOf(version), flag, value)) return undefined;
   if (flag.startsWith("listen-"))
     return value.replaceAll("//localhost:", "//127.0.0.1:").split(",").toSorted().join(",");
   if (flag === "auto-compaction-retention" && /^\d+$/.test(value)) return `${value}h`;

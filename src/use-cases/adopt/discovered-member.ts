@@ -1,7 +1,7 @@
 /** Data about an etcd member that was found on a host and that quorate did not create. */
 import type { ProcessFact, Reachable, UnitFact } from "../../adapters/host/host.js";
 import { tidy } from "../../cluster-file/spec.js";
-import type { Alarm, MemberListing, MemberStatus } from "../../adapters/etcd/cluster.js";
+import type { Alarm, ListedMember, MemberListing, MemberStatus } from "../../adapters/etcd/cluster.js";
 import type { Flags } from "../../engine/observe/flags.js";
 import type { Target } from "./target.js";
 
@@ -33,6 +33,8 @@ export interface Reading {
   readonly variables: Readonly<Record<string, string>>;
   /** Files that the settings come from: unit, drop-ins, environment files, configuration file, manifest. */
   readonly sources: readonly string[];
+  /** Path of the etcd that runs, or else that the unit starts; undefined when the unit's command does not show it. */
+  readonly binary: string | undefined;
 }
 
 type HostPart = Pick<Reachable, "stats" | "data" | "dataOwners" | "arch" | "machineId" | "clockSkew">;
@@ -48,9 +50,44 @@ export interface DiscoveredMember extends Chosen, Reading, HostPart {
 }
 
 /** A discovered member with the answers of its etcd API. */
-export interface InspectedMember extends DiscoveredMember {
+export interface AskedMember extends DiscoveredMember {
+  /** undefined: it did not answer, or could not be asked. */
+  readonly status: MemberStatus | undefined;
+  /** Why there is no status. */
+  readonly silence: string | undefined;
+  /** As it runs or, without a status, as its binary reports it; undefined when neither is known. */
+  readonly version: string | undefined;
+  /** Its own view: from its API or, when no member answers, from its disk. */
+  readonly ownList: MemberListing | undefined;
+  /** How far its Raft log reaches; 0n when that is unknown. */
+  readonly reached: bigint;
+  /** undefined: it did not list them, which needs a quorum. */
+  readonly alarms: readonly Alarm[] | undefined;
+}
+
+/** The best member list that could be had. */
+export interface MemberList {
+  /** "flags": no member answers or has data, so the list is the one in --initial-cluster. */
+  readonly source: "api" | "disk" | "flags";
+  /** The member that it comes from. */
+  readonly of: string;
+  /** undefined: no member answers or has data. */
+  readonly clusterId: string | undefined;
+  readonly members: readonly ListedMember[];
+}
+
+/** A member with what is known of the whole cluster. */
+export interface InspectedMember extends AskedMember {
+  /** That of the others, if its own is unknown or it has no data. */
+  readonly version: string;
+  readonly isOwnVersion: boolean;
+  readonly listing: MemberList;
+}
+
+/** A member of a cluster in which every member answers. */
+export interface ServingMember extends InspectedMember {
   readonly status: MemberStatus;
-  readonly listing: MemberListing;
+  readonly listing: MemberList & MemberListing;
   readonly alarms: readonly Alarm[];
 }
 

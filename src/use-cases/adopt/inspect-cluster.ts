@@ -1,23 +1,35 @@
 /** Reads a cluster that quorate did not create: the named hosts, then those of other members. Changes nothing. */
-import { EtcdError } from "../../adapters/etcd/cluster.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import type { Draft } from "../../cluster-file/draft.js";
 import { fileContextOf, type ReadOptions } from "../../cluster-file/file-context.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
-import { nameOf, type DiscoveredMember, type InspectedMember } from "./discovered-member.js";
-import { readHost } from "./read-host.js";
-import { listingOf, unnamed } from "./member-list.js";
-import type { Target } from "./target.js";
-import { suppliedFiles, trustNeeded, type OwnTrust } from "./trust.js";
-import { askAt, urlText } from "./urls.js";
 import { resolveSpec } from "../../cluster-file/resolve/resolve.js";
+import { memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { MemberFiles } from "../../data/salvage/member-files.js";
+import type { World } from "../../world/world.js";
+import { askMember } from "./ask-member.js";
+import {
+  dataFolderOf,
+  nameOf,
+  walFolderOf,
+  type AskedMember,
+  type InspectedMember,
+  type ServingMember,
+} from "./discovered-member.js";
+import { addressOf, listedName, listingOf, unread } from "./member-list.js";
+import { readListOnDisk } from "./read-disk.js";
+import { readHost } from "./read-host.js";
+import type { Target } from "./target.js";
+import { suppliedFiles, type OwnTrust } from "./trust.js";
 
 export interface InspectionRequest {
   readonly name: string;
   readonly targets: readonly Target[];
   /** systemd unit that the operator named, the same on every host. */
   readonly unit: string | undefined;
+  /** Members whose hosts are not to be read, by name. */
+  readonly gone?: readonly string[] | undefined;
   readonly ssh: NonNullable<Draft["ssh"]>;
   readonly trust: OwnTrust | undefined;
   readonly reading: ReadOptions;
@@ -26,48 +38,133 @@ export interface InspectionRequest {
   readonly warn: (line: string) => void;
 }
 
-/** Timeout of each request to a member, in milliseconds. */
-const deadline = 5_000;
+/** Like `inspectAnyCluster`, for callers that need the status of every member. @throws also E_NOT_SERVING */
+export async function inspectCluster(request: InspectionRequest): Promise<ServingMember[]> {
+  return together(await inspectAnyCluster(request), async (member) => {
+    const { status, alarms, listing, silence = "it did not list its alarms", target } = member;
+    if (status !== undefined && alarms !== undefined)
+      return { ...member, status, alarms, listing: { ...listing, clusterId: status.clusterId } };
+    throw new QuorateError("E_NOT_SERVING", `${nameOf(member)} does not serve: ${silence}`, {
+      where: target.host,
+      next: "start it, or read the cluster as it is with `inspectAnyCluster`",
+    });
+  });
+}
 
-/** @throws QuorateError or QuorateErrors E_ADOPT_*, E_NOT_SERVING, or the errors of hosts that cannot be reached */
-export async function inspectCluster(request: InspectionRequest): Promise<InspectedMember[]> {
-  const named = await ask(request, request.targets);
-  const others = unnamed(listingOf(named), named);
-  if (others.length === 0) return named;
-  for (const { name, address } of others)
-    request.warn(`${name} is on the member list but was not named; reading its host too (${address ?? "no address"})`);
-  const lost = others.find(({ address }) => address === undefined);
-  if (lost !== undefined) throw incomplete(lost.name, "it has no address that others can dial");
-  const { user, port } = request.targets[0] ?? {};
-  const targets = others.map(({ address = "" }): Target => ({ host: address, user, port }));
-  try {
-    const all = [...named, ...(await ask(request, targets))];
-    const still = unnamed(listingOf(all), all);
-    if (still.length === 0) return all;
-    throw incomplete(still.map(({ name }) => name).join(", "), "no host that was read is this member's");
-  } catch (error) {
-    const first = error instanceof QuorateErrors ? error.problems[0] : error;
-    if (!(first instanceof QuorateError) || first.code.startsWith("E_ADOPT_")) throw error;
-    throw incomplete(others.map(({ name }) => name).join(", "), `${first.code}: ${first.message}`);
+/**
+ * Members may be stopped, have lost their data, or have no quorum.
+ * @throws QuorateError or QuorateErrors E_ADOPT_*, E_USAGE, or the errors of hosts that cannot be reached
+ */
+export async function inspectAnyCluster(request: InspectionRequest): Promise<InspectedMember[]> {
+  let members = await ask(request, request.targets, []);
+  const tried = new Set<string>();
+  // A host that is read now may have a later member list than those before it.
+  for (;;) {
+    const listing = listingOf(members);
+    const missing = unread(listing, members);
+    const others = missing.filter((entry) => request.gone?.includes(listedName(entry)) !== true);
+    if (others.length === 0) {
+      demandGone(request.gone ?? [], missing);
+      return withVersions(members).map((member) => ({ ...member, listing }));
+    }
+    const again = others.filter((entry) => tried.has(listedName(entry)));
+    if (again.length > 0) throw incomplete(again, "no host that was read is this member's");
+    for (const entry of others) tried.add(listedName(entry));
+    members = [...members, ...(await askOthers(request, others, members))];
   }
 }
 
-const incomplete = (name: string, why: string): QuorateError =>
-  new QuorateError("E_ADOPT_INCOMPLETE", `the cluster has a member that could not be read: ${name}; ${why}`, {
-    where: name,
-    expected: "every member, since one file describes them all",
-    next: "name its host as ssh knows it, or remove the member from the cluster if it is gone for good",
-  });
-
-/** Reads all hosts in parallel, and then all members in parallel. */
-async function ask(request: InspectionRequest, targets: readonly Target[]): Promise<InspectedMember[]> {
-  const world = await request.open(provisionalSpec(request, targets));
+async function askOthers(
+  request: InspectionRequest,
+  others: readonly ListedMember[],
+  known: readonly AskedMember[],
+): Promise<AskedMember[]> {
+  for (const entry of others) {
+    const address = addressOf(entry) ?? "no address";
+    request.warn(`${listedName(entry)} is on the member list but was not named; reading its host too (${address})`);
+  }
+  const lost = others.filter((entry) => addressOf(entry) === undefined);
+  if (lost.length > 0) throw incomplete(lost, "it has no address that others can dial");
+  const { user, port } = request.targets[0] ?? {};
+  const targets = others.map((entry): Target => ({ host: addressOf(entry) ?? "", user, port }));
   try {
-    const found = await together(targets, (target) => readHost(world.host(placeOf(target)), target, request.unit));
-    return await together(found, (each) => askMember(world, each, request.trust));
+    return await ask(request, targets, known);
+  } catch (error) {
+    const problems: readonly unknown[] = error instanceof QuorateErrors ? error.problems : [error];
+    const [first] = problems;
+    if (!(first instanceof QuorateError) || first.code.startsWith("E_ADOPT_")) throw error;
+    const failed = others.filter((_, index) => problems.some((one) => isAbout(one, targets[index])));
+    throw incomplete(failed.length > 0 ? failed : others, `${first.code}: ${first.message}`);
+  }
+}
+
+const isAbout = (problem: unknown, target: Target | undefined): boolean =>
+  problem instanceof QuorateError && target !== undefined && problem.details.where === placeOf(target);
+
+function incomplete(entries: readonly ListedMember[], why: string): QuorateError {
+  const names = entries.map(listedName).join(", ");
+  const gone = entries.map((entry) => `--gone ${adviceWord(listedName(entry))}`).join(" ");
+  return new QuorateError("E_ADOPT_INCOMPLETE", `the cluster has a member that could not be read: ${names}; ${why}`, {
+    where: names,
+    expected: "every member, since one file describes them all",
+    next: `name its host as ssh knows it; if that host is down or destroyed, add ${gone}`,
+  });
+}
+
+function demandGone(gone: readonly string[], missing: readonly ListedMember[]): void {
+  const names = missing.map(listedName);
+  const wrong = gone.find((name) => !names.includes(name));
+  if (wrong === undefined) return;
+  throw new QuorateError("E_USAGE", `--gone ${adviceWord(wrong)}: no such member is listed, or its host was named and read`, {
+    expected: names.length === 0 ? "no --gone, since the host of every member was read" : names.join(" or "),
+  });
+}
+
+/** The binary of a member without data says nothing about the cluster, unless there is no other evidence. */
+function withVersions(members: readonly AskedMember[]): Omit<InspectedMember, "listing">[] {
+  const counts = ({ status, data }: AskedMember): boolean => status !== undefined || data.kind === "member";
+  const usual = [...members.filter(counts), ...members].find(({ version }) => version !== undefined)?.version;
+  if (usual === undefined)
+    throw new QuorateError("E_ADOPT_LAYOUT", "no member answers, and no binary of etcd reports its version", {
+      found: members.map((member) => `${nameOf(member)}: ${member.binary ?? "no binary"}`).join(", "),
+      next: "put the etcd that the cluster ran back on one host, so that the user of its unit can run it",
+    });
+  return members.map((member) => {
+    const version = (counts(member) ? member.version : undefined) ?? usual;
+    return { ...member, version, isOwnVersion: version === member.version };
+  });
+}
+
+/** Reads all hosts in parallel, and then all members. Disks are read only while no member answers. */
+async function ask(
+  request: InspectionRequest,
+  targets: readonly Target[],
+  known: readonly AskedMember[],
+): Promise<AskedMember[]> {
+  const spec = provisionalSpec(request, targets);
+  const world = await request.open(spec);
+  const units = known.flatMap(({ supervisor }) => (supervisor.kind === "unit" ? [supervisor.name] : []));
+  try {
+    const asked = await together(targets, async (target) => {
+      const host = world.host(placeOf(target));
+      return askMember(world, host, await readHost(host, target, request.unit, units[0]), request.trust);
+    });
+    if ([...known, ...asked].some(({ status }) => status !== undefined)) return asked;
+    return await together(asked, (member) => withListOnDisk(spec, world, member));
   } finally {
     await world.close();
   }
+}
+
+async function withListOnDisk(spec: Spec, world: World, member: AskedMember): Promise<AskedMember> {
+  const data = dataFolderOf(member.flags);
+  if (data === undefined || member.data.kind === "absent" || member.data.kind === "empty") return member;
+  const place = memberNamed(spec, placeOf(member.target));
+  const paths = { ...place.paths, data, walDir: walFolderOf(member.flags) };
+  const list = await readListOnDisk(new MemberFiles(world.host(place.name), { ...place, paths }));
+  if (list === undefined) return member;
+  const clusterId = member.data.kind === "member" ? member.data.clusterId : "";
+  return { ...member, ownList: { clusterId, members: list.members }, reached: list.index };
 }
 
 /** @throws QuorateErrors with every failure */
@@ -82,39 +179,6 @@ async function together<T, R>(list: readonly T[], work: (one: T) => Promise<R>):
   });
   if (problems.length > 0) throw new QuorateErrors(problems);
   return outcomes.flatMap((outcome) => (outcome.status === "fulfilled" ? [outcome.value] : []));
-}
-
-async function askMember(world: World, found: DiscoveredMember, trust: OwnTrust | undefined): Promise<InspectedMember> {
-  const url = askAt(found);
-  const name = nameOf(found);
-  const where = found.target.host;
-  if (found.process === undefined)
-    throw new QuorateError("E_NOT_SERVING", `etcd does not run on ${where}`, {
-      where,
-      next: "start it; a cluster is adopted when all its members serve",
-    });
-  if (url === undefined)
-    throw new QuorateError("E_ADOPT_LAYOUT", `${name} listens on no address that others can dial`, {
-      where,
-      next: "set --listen-client-urls and --advertise-client-urls to an address that others can reach",
-    });
-  if (url.scheme === "https" && trust === undefined) throw trustNeeded(where);
-  try {
-    const member = world.cluster.member(urlText(url));
-    const [status, listing, alarms] = await Promise.all([
-      member.status(deadline),
-      member.memberList(deadline),
-      member.alarms(deadline),
-    ]);
-    return { ...found, status, listing, alarms };
-  } catch (error) {
-    if (!(error instanceof EtcdError)) throw error;
-    throw new QuorateError(
-      error.kind === "tls" ? "E_ADOPT_TRUST" : "E_NOT_SERVING",
-      `${urlText(url)} did not answer: ${error.message}`,
-      { where, cause: error },
-    );
-  }
 }
 
 /** Name of a host until its member is known. */

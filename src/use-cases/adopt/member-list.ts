@@ -1,50 +1,105 @@
-/** Matches hosts with the entries of etcd's member list. Pure. */
-import type { ListedMember, MemberListing } from "../../adapters/etcd/cluster.js";
+/** Chooses the member list, and matches hosts with its entries. Pure. */
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { nameOf, type InspectedMember } from "./discovered-member.js";
-import { dialable, urlsIn } from "./urls.js";
+import { nameOf, valueOf, type AskedMember, type InspectedMember, type MemberList } from "./discovered-member.js";
+import { dialable, urlsIn, urlText } from "./urls.js";
 
-/** Listed members whose hosts the operator did not name, with an address that others can dial, if they have one. */
-export function unnamed(
-  listing: MemberListing,
-  members: readonly InspectedMember[],
-): { name: string; address: string | undefined }[] {
-  const known = new Set(members.map(({ status }) => status.memberId));
-  return listing.members
-    .filter(({ id }) => !known.has(id))
-    .map(({ id, name, peerUrls, clientUrls }) => ({
-      name: name === "" ? id : name,
-      address: dialable(urlsIn([...peerUrls, ...clientUrls].join(",")))[0]?.host,
-    }));
+/** The IDs that a member reports, or else those in its write-ahead log. */
+export const identityOf = ({ status, data }: AskedMember): { clusterId: string; memberId: string } | undefined =>
+  status ?? (data.kind === "member" ? data : undefined);
+
+/** Name of an entry for messages and for --gone. One that has never started has only an ID. */
+export const listedName = ({ id, name }: ListedMember): string => (name === "" ? id : name);
+
+/** An address of the entry that others can dial. */
+export const addressOf = ({ peerUrls, clientUrls }: ListedMember): string | undefined =>
+  dialable(urlsIn([...peerUrls, ...clientUrls].join(",")))[0]?.host;
+
+/** Listed members whose hosts were not read. */
+export function unread(listing: MemberList, members: readonly AskedMember[]): ListedMember[] {
+  const known = new Set(members.map((member) => findEntry(listing, member)));
+  return listing.members.filter((entry) => !known.has(entry));
 }
 
-/** @throws QuorateError E_ADOPT_DIFFERS when the hosts belong to several clusters, or two hosts are the same member */
-export function listingOf(members: readonly InspectedMember[]): MemberListing {
-  const [first] = members;
-  const other = members.find(({ status }) => status.clusterId !== first?.status.clusterId);
-  if (first === undefined || other !== undefined)
+/**
+ * The list of the member that has got furthest, or else the one that the cluster was first started with.
+ * @throws QuorateError E_ADOPT_DIFFERS when the hosts belong to several clusters, or two hosts are the same member
+ */
+export function listingOf(members: readonly AskedMember[]): MemberList {
+  const clusterId = demandOneCluster(members);
+  const [best] = members
+    .filter(({ ownList }) => ownList !== undefined)
+    .toSorted((a, b) => Number(b.reached - a.reached));
+  if (best?.ownList === undefined) return { ...firstListOf(members), clusterId };
+  const source = best.status === undefined ? "disk" : "api";
+  return { source, of: nameOf(best), clusterId, members: best.ownList.members };
+}
+
+function demandOneCluster(members: readonly AskedMember[]): string | undefined {
+  const known = members.flatMap((member) => {
+    const identity = identityOf(member);
+    return identity === undefined ? [] : [{ member, clusterId: identity.clusterId, memberId: identity.memberId }];
+  });
+  const [clusterId, other] = new Set(known.map((one) => one.clusterId));
+  if (other !== undefined) {
+    const aside = "; if one of them was restored or begun anew by mistake, stop it and move its data away";
     throw new QuorateError("E_ADOPT_DIFFERS", "these hosts are not members of one cluster", {
-      found: members.map((member) => `${nameOf(member)}: cluster ${member.status.clusterId}`).join(", "),
-      next: "name the hosts of one cluster only",
+      found: known.map((one) => `${nameOf(one.member)}: cluster ${one.clusterId}`).join(", "),
+      next: `name the hosts of one cluster only${aside}`,
     });
-  members.forEach((member, index) => {
-    const duplicate = members.findIndex(({ status }) => status.memberId === member.status.memberId);
-    if (duplicate < index) {
-      const message = `${member.target.host} and ${members[duplicate]?.target.host} are the same member`;
-      throw new QuorateError("E_ADOPT_DIFFERS", message, {
-        next: "name every host once",
-      });
-    }
-  });
-  return first.listing;
+  }
+  for (const one of known) {
+    const first = known.find(({ memberId }) => memberId === one.memberId) ?? one;
+    if (first === one) continue;
+    const message = `${one.member.target.host} and ${first.member.target.host} are the same member`;
+    throw new QuorateError("E_ADOPT_DIFFERS", message, { next: "name every host once" });
+  }
+  return clusterId;
 }
 
-/** The member's entry in its own member list. @throws QuorateError E_MEMBERSHIP when there is none */
-export function entryOf(member: InspectedMember): ListedMember {
-  const entry = member.listing.members.find(({ id }) => id === member.status.memberId);
-  if (entry !== undefined) return entry;
-  throw new QuorateError("E_MEMBERSHIP", `${nameOf(member)} is not in its own member list`, {
-    where: member.target.host,
-    found: member.listing.members.map(({ name }) => name).join(", "),
-  });
+/** The longest --initial-cluster: a member that was added later has the earlier ones in its own. */
+function firstListOf(members: readonly AskedMember[]): Omit<MemberList, "clusterId"> {
+  const lists = members.map((member) => ({ of: nameOf(member), members: initialCluster(member) }));
+  const [longest] = lists.toSorted((a, b) => b.members.length - a.members.length);
+  return { source: "flags", of: longest?.of ?? "", members: longest?.members ?? [] };
+}
+
+function initialCluster({ flags }: AskedMember): ListedMember[] {
+  const urls = new Map<string, string[]>();
+  for (const pair of (valueOf(flags, "initial-cluster") ?? "").split(",")) {
+    const [, name, url] = /^\s*([^=]+)=(.+)$/.exec(pair) ?? [];
+    if (name !== undefined && url !== undefined) urls.set(name, [...(urls.get(name) ?? []), url.trim()]);
+  }
+  return [...urls].map(([name, peerUrls]) => ({ id: "", name, peerUrls, clientUrls: [], isLearner: false }));
+}
+
+/** By ID. A member that has lost its data, or has old data, is recognized by its peer URL, or else by its name. */
+export function findEntry({ members }: MemberList, member: AskedMember): ListedMember | undefined {
+  const byId = members.find(({ id }) => id === identityOf(member)?.memberId);
+  if (byId !== undefined || (member.status !== undefined && members.some(({ id }) => id !== ""))) return byId;
+  const own = urlsIn(valueOf(member.flags, "initial-advertise-peer-urls")).map(urlText);
+  const byUrl = members.find(({ peerUrls }) => urlsIn(peerUrls.join(",")).some((url) => own.includes(urlText(url))));
+  return byUrl ?? members.find(({ name }) => name === valueOf(member.flags, "name"));
+}
+
+/**
+ * The member's name and URLs. Its flags supply what the list lacks: a log has no client URLs, and a member that was
+ * removed has no entry.
+ * @throws QuorateError E_MEMBERSHIP when a member that serves is not listed
+ */
+export function entryOf(member: InspectedMember): Pick<ListedMember, "name" | "peerUrls" | "clientUrls"> {
+  const entry = findEntry(member.listing, member);
+  if (entry === undefined && member.status !== undefined)
+    throw new QuorateError("E_MEMBERSHIP", `${nameOf(member)} is not in the member list of ${member.listing.of}`, {
+      where: member.target.host,
+      found: member.listing.members.map(({ name }) => name).join(", "),
+    });
+  const { name = "", peerUrls = [], clientUrls = [] } = entry ?? {};
+  const orFlag = (listed: readonly string[], flag: string): readonly string[] =>
+    listed.length > 0 ? listed : urlsIn(valueOf(member.flags, flag)).map(urlText);
+  return {
+    name: name === "" ? nameOf(member) : name,
+    peerUrls: orFlag(peerUrls, "initial-advertise-peer-urls"),
+    clientUrls: orFlag(clientUrls, "advertise-client-urls"),
+  };
 }

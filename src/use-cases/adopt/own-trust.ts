@@ -11,6 +11,8 @@ export interface TrustFiles {
   readonly cert: string | undefined;
   readonly key: string | undefined;
   readonly caKey: string | undefined;
+  readonly peerCacert?: string | undefined;
+  readonly peerCaKey?: string | undefined;
 }
 
 /**
@@ -20,9 +22,15 @@ export interface TrustFiles {
  * @throws QuorateError E_USAGE, E_TLS_FILE, E_PEM
  */
 export async function readOwnTrust(files: TrustFiles, cwd: string, file: string): Promise<OwnTrust | undefined> {
-  const { cacert, cert, key, caKey } = files;
+  const { cacert, cert, key, caKey, peerCacert, peerCaKey } = files;
+  if (peerCaKey !== undefined && peerCacert === undefined)
+    throw new QuorateError("E_USAGE", "--peer-ca-key was given without --peer-cacert", {
+      expected: "--peer-cacert FILE beside it",
+    });
   if (cacert === undefined) {
-    const lone = Object.entries({ cert, key, "ca-key": caKey }).find(([, path]) => path !== undefined);
+    const lone = Object.entries({ cert, key, "ca-key": caKey, "peer-cacert": peerCacert }).find(
+      ([, path]) => path !== undefined,
+    );
     if (lone === undefined) return undefined;
     throw new QuorateError("E_USAGE", `--${lone[0]} was given without --cacert`, {
       expected: "--cacert FILE beside it",
@@ -34,10 +42,16 @@ export async function readOwnTrust(files: TrustFiles, cwd: string, file: string)
     });
   const absolute = (path: string): string => resolve(cwd, path);
   const named = (path: string): string => pathIn(absolute(path), file);
-  const certificates = certificatesIn(await readTlsFile(absolute(cacert)), cacert);
+  const readCa = async (path: string): Promise<OwnTrust["ca"]> => ({
+    path: named(path),
+    certificates: certificatesIn(await readTlsFile(absolute(path)), path),
+  });
+  const ca = await readCa(cacert);
   const [leaf] = cert === undefined ? [] : certificatesIn(await readTlsFile(absolute(cert)), cert);
   return {
-    ca: { path: named(cacert), certificates },
+    ca,
+    peerCa: peerCacert === undefined ? undefined : await readCa(peerCacert),
+    peerCaKey: peerCaKey === undefined ? undefined : named(peerCaKey),
     caKey: caKey === undefined ? undefined : named(caKey),
     client:
       leaf === undefined || cert === undefined || key === undefined

@@ -12,6 +12,7 @@ import {
   type Supervisor,
 } from "./discovered-member.js";
 import { type Flags, configurationFileOf, flagsInForce } from "../../engine/observe/flags.js";
+import { hostSpecifiers, specifierFiles, withoutShell } from "./stopped-unit.js";
 import type { Target } from "./target.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
 import { staticPodOf, type StaticPod } from "../../engine/observe/static-pod.js";
@@ -30,22 +31,28 @@ const keyFlags = ["key-file", "peer-key-file"];
 /**
  * Never reads a key: only certificates are read from certificate files, and only owner and mode of key files.
  * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`
+ * @param usual the unit of other members, which replaces `etcd` as the default
  * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL, E_NOT_ROOT, or the error of a host that cannot be reached
  */
-export async function readHost(host: Host, target: Target, unit: string | undefined): Promise<DiscoveredMember> {
+export async function readHost(
+  host: Host,
+  target: Target,
+  unit: string | undefined,
+  usual = "etcd",
+): Promise<DiscoveredMember> {
   const texts: Record<string, string> = {};
   const stats: Record<string, PathStat> = {};
   const certificates: Record<string, string> = {};
   const asked = new Set<string>();
   let ask: Partial<HostQuestion> = { texts: wellKnown };
   for (let round = 0; ; round += 1) {
-    const observed = await observe(host, unit, ask);
+    const observed = await observe(host, unit ?? usual, ask);
     Object.assign(texts, observed.texts);
     Object.assign(stats, observed.stats);
     Object.assign(certificates, observed.certificates);
-    const { supervisor, process } = choose(target.host, observed, unit);
+    const { supervisor, process } = choose(target.host, observed, unit, usual);
     const reading = readingOf({ supervisor, process }, texts);
-    const next = questionsFor(reading);
+    const next = questionsFor(reading, process === undefined ? Object.values(specifierFiles) : []);
     const all = [...(next.texts ?? []), ...(next.stats ?? []), ...(next.certificates ?? []), next.data ?? ""];
     if (all.every((path) => asked.has(path)) || round === mostRounds) {
       const { arch, machineId, clockSkew, data, dataOwners = [] } = observed;
@@ -58,12 +65,12 @@ export async function readHost(host: Host, target: Target, unit: string | undefi
   }
 }
 
-function questionsFor({ flags, sources }: Reading): Partial<HostQuestion> {
+function questionsFor({ flags, sources }: Reading, more: readonly string[]): Partial<HostQuestion> {
   const paths = (names: readonly string[]): string[] => [...new Set(names.flatMap((name) => absolute(flags, name)))];
   const [data, wal] = [dataFolderOf(flags), walFolderOf(flags)];
   const folders = [data, wal].filter((path) => path !== undefined);
   return {
-    texts: sources.filter(plain),
+    texts: [...sources.filter(plain), ...more],
     certificates: paths(certificateFlags),
     stats: [...paths([...certificateFlags, ...keyFlags]), ...folders.filter(plain)],
     ...(data !== undefined && plain(data) && { data }),
@@ -80,8 +87,14 @@ const absolute = (flags: Flags, name: string): string[] => {
 const plain = (path: string): boolean =>
   path.startsWith("/") && !path.endsWith("/") && posix.normalize(path) === path && /^\P{Cc}+$/u.test(path);
 
-async function observe(host: Host, unit: string | undefined, ask: Partial<HostQuestion>): Promise<Reachable> {
-  const name = unit ?? "etcd";
+/** @returns undefined when the binary is unknown, is not on the host itself, or does not run */
+export async function readBinaryVersion(host: Host, member: DiscoveredMember): Promise<string | undefined> {
+  const { supervisor, binary: path } = member;
+  if (supervisor.kind !== "unit" || path === undefined || !plain(path)) return undefined;
+  return (await observe(host, supervisor.name, { binary: { path, user: supervisor.fact.user } })).binaryVersion;
+}
+
+async function observe(host: Host, name: string, ask: Partial<HostQuestion>): Promise<Reachable> {
   const observed = await host.observe({
     service: { kind: "systemd", unit: name, unitPath: `/etc/systemd/system/${name}.service` },
     user: "etcd",
@@ -131,7 +144,7 @@ type Texts = Readonly<Record<string, string>>;
  * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`
  * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL
  */
-function choose(host: string, observed: Reachable, unit: string | undefined): Chosen {
+function choose(host: string, observed: Reachable, unit: string | undefined, usual: string): Chosen {
   const { processes = [], units = {} } = observed;
   const ofUnit = unit === undefined ? processes : processes.filter((process) => process.unit === unit);
   const [process, another] = ofUnit;
@@ -142,7 +155,7 @@ function choose(host: string, observed: Reachable, unit: string | undefined): Ch
       expected: "one, or its unit named with --unit",
     });
   if (process !== undefined) return { supervisor: stateOwnerOf(process, units), process };
-  const name = unit ?? "etcd";
+  const name = unit ?? usual;
   const fact = units[name];
   if (fact !== undefined) return { supervisor: { kind: "unit", name, fact }, process: undefined };
   throw new QuorateError("E_ADOPT_NONE", `no etcd runs on ${host}, and there is no unit ${name}`, {
@@ -163,7 +176,9 @@ function stateOwnerOf(process: ProcessFact, units: Reachable["units"]): Supervis
 
 /** Interprets the files that were read so far. Call it again when more of `sources` have been read. */
 function readingOf({ supervisor, process }: Chosen, texts: Texts): Reading {
-  const written = supervisor.kind === "unit" ? unitReading(supervisor, texts) : podReading(supervisor, texts);
+  const isStopped = process === undefined;
+  const written =
+    supervisor.kind === "unit" ? unitReading(supervisor, texts, isStopped) : podReading(supervisor, texts);
   const running =
     process === undefined ? undefined : inForce(process.arguments, process.environment, texts, written?.pod);
   const configuration = [
@@ -171,13 +186,14 @@ function readingOf({ supervisor, process }: Chosen, texts: Texts): Reading {
     written?.configuration,
   ].filter((path) => path !== undefined);
   const inside = (path: string): string => written?.pod?.hostPath(path) ?? path;
-  const folder = written?.pod === undefined ? process?.folder : undefined;
+  const folder = written?.pod === undefined ? (isStopped ? written?.folder : process.folder) : undefined;
   return {
     flags: withDataDir(running ?? written?.flags ?? {}, folder),
     written: written?.flags && withDataDir(written.flags, folder),
     unset: written?.unset ?? [],
     variables: written?.variables ?? {},
     sources: [...new Set([...(written?.sources ?? []), ...configuration.map(inside)])],
+    binary: process?.executable ?? written?.binary,
   };
 }
 
@@ -197,17 +213,27 @@ interface Written {
   readonly configuration: string | undefined;
   readonly variables?: Texts;
   readonly pod?: StaticPod;
+  readonly binary?: string | undefined;
+  /** The working directory. */
+  readonly folder?: string | undefined;
 }
 
-function unitReading({ name, fact }: Extract<Supervisor, { kind: "unit" }>, texts: Texts): Written {
+/** @param isStopped there is no process whose flags show what the host's specifiers and a shell make of the command */
+function unitReading({ name, fact }: Extract<Supervisor, { kind: "unit" }>, texts: Texts, isStopped: boolean): Written {
   const files = [fact.path, ...fact.dropIns].filter((path) => path !== "");
   const present = files.flatMap((path) => texts[path] ?? []);
   const [prefix = name, instance = ""] = name.split("@");
-  const section = serviceSection(present, { p: prefix, i: instance, N: name, n: `${name}.service` });
-  const started = startedBy(section, (path) => texts[path]);
-  const readable = files.every((path) => texts[path] !== undefined) && started.arguments[0]?.endsWith("etcd") === true;
+  const ofUnit = { p: prefix, i: instance, N: name, n: `${name}.service` };
+  const section = serviceSection(present, { ...ofUnit, ...(isStopped && hostSpecifiers(texts)) });
+  const asWritten = startedBy(section, (path) => texts[path]);
+  const started = isStopped ? { ...asWritten, arguments: withoutShell(asWritten) } : asWritten;
+  const [binary] = started.arguments;
+  const readable = files.every((path) => texts[path] !== undefined) && binary?.endsWith("etcd") === true;
+  const folder = section["WorkingDirectory"]?.at(-1)?.replace(/^-/, "") ?? "/";
   return {
     flags: readable ? inForce(started.arguments, started.environment, texts) : undefined,
+    binary: readable ? binary : undefined,
+    folder: readable && folder.startsWith("/") ? folder : undefined,
     unset: started.unset,
     variables: Object.fromEntries(Object.entries(started.environment).filter(([name]) => !started.used.includes(name))),
     sources: [...files, ...environmentFilesOf(section)],

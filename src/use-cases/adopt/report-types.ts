@@ -3,10 +3,13 @@ import type { Advice } from "../../diagnosis/advise/advice.js";
 import type { Problem } from "../../engine/plan/plan.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Difference } from "./differences.js";
-import type { InspectedMember } from "./discovered-member.js";
+import type { InspectedMember, ServingMember } from "./discovered-member.js";
 
-export interface Adoption {
-  readonly members: readonly InspectedMember[];
+/** Of a cluster that may be broken. */
+export type AnyAdoption = Adoption<InspectedMember>;
+
+export interface Adoption<Member extends InspectedMember = ServingMember> {
+  readonly members: readonly Member[];
   readonly spec: Spec;
   /** Text of the cluster file. */
   readonly text: string;

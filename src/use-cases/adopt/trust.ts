@@ -12,40 +12,76 @@ import { isLoopback, parseCertificateName } from "../../cluster-file/address.js"
 export interface OwnTrust {
   readonly ca: { readonly path: string; readonly certificates: readonly X509Certificate[] };
   readonly caKey: string | undefined;
+  /** Where peers have a CA of their own. */
+  readonly peerCa?: OwnTrust["ca"] | undefined;
+  readonly peerCaKey?: string | undefined;
   readonly client: { readonly cert: string; readonly key: string; readonly leaf: X509Certificate } | undefined;
+}
+
+export interface DescribedTrust {
+  readonly tls: DraftTls | "off";
+  /** What an adoption would still need. The certificates are then described as far as the given files allow. */
+  readonly missing?: QuorateError | undefined;
 }
 
 /**
  * @param own undefined: the operator supplied no CA
  * @throws QuorateError E_ADOPT_LAYOUT, E_ADOPT_TRUST
  */
-export function trustOf(members: readonly DiscoveredMember[], own: OwnTrust | undefined): DraftTls | "off" {
+export function trustOf(members: readonly DiscoveredMember[], own: OwnTrust | undefined): DescribedTrust {
   const scheme = schemeOf(members);
-  if (scheme === "http") return "off";
+  if (scheme === "http") return { tls: "off" };
   for (const member of members) refuseOwnMade(member);
   if (own === undefined) throw trustNeeded(members.map(({ target }) => target.host).join(", "));
-  for (const member of members) for (const role of roles) demandSameCa(member, role, own);
+  for (const member of members) demandSameCa(member, "client", own.ca);
+  const forPeers = peerCaOf(members, own);
   const { ca, client: pair } = suppliedFiles(own);
+  const { client } = own;
+  const staysShared = client !== undefined && forPeers === undefined && isShared(members, client.leaf);
   const issued = {
-    ...(own.caKey !== undefined && { sans: furtherNames(members) }),
+    ...((own.caKey !== undefined || !staysShared) && { sans: furtherNames(members) }),
     ca,
+    ...(forPeers?.files !== undefined && { "peer-ca": forPeers.files }),
     ...(members.some(servesAnyClient) && { clients: "any" as const }),
   };
-  const { client } = own;
   const only = soleName(members);
   const named = only === undefined ? {} : { "peer-name": only };
-  if (pair !== undefined && client !== undefined && isShared(members, client.leaf))
-    return { ...issued, certificates: pair, ...named };
+  if (pair !== undefined && staysShared) return { tls: { ...issued, certificates: pair, ...named } };
   // The first changed member must still accept the others, whose certificates have other names.
   const peers = only === undefined && { peers: "any" as const };
-  if (own.caKey !== undefined) return { ...issued, ...(pair !== undefined && { client: pair }), ...named, ...peers };
-  const message = "the members have certificates of their own, and only their hosts have the keys";
-  throw new QuorateError("E_ADOPT_TRUST", message, {
-    expected: "--ca-key FILE, the key of the CA that signed them",
-    found: pair === undefined ? "no certificate and no CA key" : "a client's certificate and no CA key",
-    next: "give the CA's key, so that certificates can be renewed when they are due; it is read on this machine only",
-  });
+  const tls = { ...issued, ...(pair !== undefined && { client: pair }), ...named, ...peers };
+  return { tls, missing: forPeers?.missing ?? (own.caKey === undefined ? keyNeeded(own) : undefined) };
 }
+
+const keyNeeded = ({ client }: OwnTrust): QuorateError =>
+  new QuorateError("E_ADOPT_TRUST", "the members have certificates of their own, and only their hosts have the keys", {
+    expected: "--ca-key FILE, the key of the CA that signed them",
+    found: client === undefined ? "no certificate and no CA key" : "a client's certificate and no CA key",
+    next: "to adopt the cluster, give the CA's key, with which certificates are renewed; it stays on this machine",
+  });
+
+/** @returns undefined when peers and clients have the same CA */
+function peerCaOf(
+  members: readonly DiscoveredMember[],
+  { ca, peerCa, peerCaKey: key }: OwnTrust,
+): { readonly files?: { cert: string; key: string }; readonly missing?: QuorateError } | undefined {
+  // Without the file, only the members can show that they agree on their peers' CA.
+  const [model] = members;
+  const onHost = model && { path: anchorPathOf(model, "peer") ?? "", certificates: anchorsOf(model, "peer") };
+  const expected = peerCa ?? (onHost !== undefined && onHost.certificates.length > 0 ? onHost : ca);
+  for (const member of members) demandSameCa(member, "peer", expected);
+  if (areSame(expected.certificates, ca.certificates)) return undefined;
+  if (peerCa !== undefined && key !== undefined) return { files: { cert: peerCa.path, key } };
+  const message = `the members have another CA for peers than for clients: ${expected.certificates.map(named).join(", ")}`;
+  const missing = new QuorateError("E_ADOPT_TRUST", message, {
+    expected: "the keys of both CAs",
+    next: `to adopt the cluster, give --ca-key, --peer-cacert and --peer-ca-key; the hosts have that CA in ${onHost?.path}`,
+  });
+  return { missing };
+}
+
+const areSame = (some: readonly X509Certificate[], others: readonly X509Certificate[]): boolean =>
+  fingerprintsOf(some).join() === fingerprintsOf(others).join();
 
 /** The operator's files, as the cluster file names them. */
 export const suppliedFiles = ({ ca, caKey, client }: OwnTrust): Pick<DraftTls, "ca" | "client"> => ({
@@ -124,7 +160,7 @@ function refuseOwnMade({ flags, target }: DiscoveredMember): void {
   });
 }
 
-function demandSameCa(member: DiscoveredMember, role: Role, { ca }: OwnTrust): void {
+function demandSameCa(member: DiscoveredMember, role: Role, ca: OwnTrust["ca"]): void {
   const path = anchorPathOf(member, role);
   const trusted = anchorsOf(member, role);
   const leaf = leafOf(member, role);
@@ -137,13 +173,13 @@ function demandSameCa(member: DiscoveredMember, role: Role, { ca }: OwnTrust): v
       expected: `a certificate that ${ca.path} has signed`,
     });
   }
-  if (fingerprintsOf(trusted).join() === fingerprintsOf(ca.certificates).join()) return;
+  if (areSame(trusted, ca.certificates)) return;
   const message = `${nameOf(member)} trusts another CA for ${role === "client" ? "clients" : "peers"} than the one given`;
   throw new QuorateError("E_ADOPT_TRUST", message, {
     where: member.target.host,
     expected: `${ca.path}: ${ca.certificates.map(named).join(", ")}`,
     found: `${path}: ${trusted.map(named).join(", ")}`,
-    next: "give the file that the members have; a CA for clients and another for peers cannot be described",
+    next: `give ${role === "client" ? "--cacert" : "--peer-cacert"} the file that the members have; all must have the same`,
   });
 }
 

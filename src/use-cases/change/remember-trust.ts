@@ -1,5 +1,6 @@
 /** Records what only the members' present certificates show of a supplied CA, before a change replaces them. */
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { flagsOfStart } from "../../engine/observe/drift.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
 import { questionFor } from "../../engine/observe/question.js";
 import { flagIn } from "../../engine/observe/unit-flags.js";
@@ -44,7 +45,10 @@ async function readPeerCertificate(
     if (chain.length > 0) return chain.join("");
   }
   const unit = host?.texts[member.paths.unit] ?? "";
-  const path = flagIn(unit, "peer-cert-file") ?? /\bETCD_PEER_CERT_FILE=["']?([^\s"']+)/.exec(unit)?.[1];
+  const path =
+    flagsOfStart(host?.foreignStart?.next)?.["peer-cert-file"]?.value ??
+    flagIn(unit, "peer-cert-file") ??
+    /\bETCD_PEER_CERT_FILE=["']?([^\s"']+)/.exec(unit)?.[1];
   if (path === undefined || !/^\/[\w./@+-]+$/.test(path)) return undefined;
   const answer = await world.host(member.name).observe({ ...questionFor(spec, member, []), certificates: [path] });
   const pem = answer.reach === "reachable" ? answer.certificates?.[path] : undefined;

@@ -3,8 +3,8 @@
  * Only the program's own variables (ETCD_…) and those of Go leave the host, and of PEM files only certificates.
  */
 import { QuorateError } from "../../../base/errors/errors.js";
-import type { HostQuestion, ProcessFact, UnitFact } from "../host.js";
-import { quote, quotePath } from "../quote.js";
+import type { HostQuestion, ProcessFact, Reachable, UnitFact } from "../host.js";
+import { quote, quoteAccount, quotePath } from "../quote.js";
 import { shellScript } from "../shell-script.js";
 import { fieldsOf, Sections, type Section } from "./observe-sections.js";
 
@@ -18,6 +18,16 @@ export function processesScript({ program }: HostQuestion): string[] {
 
 export const certificatesScript = ({ certificates = [] }: HostQuestion): string[] =>
   certificates.length === 0 ? [] : [shellScript("host/observe/scripts/certificates.sh", certificates.map(quotePath))];
+
+export const binaryVersionScript = ({ binary }: HostQuestion): string[] =>
+  binary === undefined
+    ? []
+    : [shellScript("host/observe/scripts/binary-version.sh", [quoteAccount(binary.user), quotePath(binary.path)])];
+
+export function binaryVersionIn(sections: Sections): Pick<Reachable, "binaryVersion"> {
+  const version = /^etcd Version: (\d+\.\d+\.\d+[\w.+-]*)$/m.exec(sections.text("version") ?? "")?.[1];
+  return version === undefined ? {} : { binaryVersion: version };
+}
 
 export function processesIn(sections: Sections): ProcessFact[] {
   return sections.all("program").flatMap(({ words: [pid = "", user = "", ...path], body }) => {

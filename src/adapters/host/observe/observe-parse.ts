@@ -9,7 +9,7 @@ import { binaryUsersOf } from "./observe-leftovers.js";
 import { addressesOf, listenersOf } from "./observe-network.js";
 import { diskPaths, statPaths } from "./observe-script.js";
 import { fieldsOf, Sections, sectionsOf } from "./observe-sections.js";
-import { processesIn, unitsOf } from "./observe-other-etcds.js";
+import { binaryVersionIn, processesIn, unitsOf } from "./observe-other-etcds.js";
 import { supervisorOf } from "../supervisors/supervisors.js";
 
 /** Reads cluster and member ID from the first bytes of a write-ahead log; undefined when the bytes are not from one. */
@@ -71,6 +71,7 @@ export function parseObservation(
     lock: sections.has("lock") ? parseHolder(sections.text("lock") ?? "") : undefined,
     marker: sections.text("mark"),
     ...(question.program !== undefined && { processes: processesIn(sections), units: unitsOf(sections) }),
+    ...binaryVersionIn(sections),
     ...(question.certificates !== undefined && {
       certificates: sections.perPath("certificates", question.certificates),
     }),

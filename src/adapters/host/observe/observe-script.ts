@@ -12,7 +12,7 @@ import { shellScript, type Argument } from "../shell-script.js";
 import { supervisorOf } from "../supervisors/supervisors.js";
 import { dataUsersScript } from "./observe-claims.js";
 import { leftoversScript } from "./observe-leftovers.js";
-import { certificatesScript, processesScript } from "./observe-other-etcds.js";
+import { binaryVersionScript, certificatesScript, processesScript } from "./observe-other-etcds.js";
 import { walFolder } from "./observe-process.js";
 
 /** Maximum size of a text in bytes; the rest is cut off. */
@@ -48,6 +48,7 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     ...(ports.length === 0 ? [] : [part("listeners", ports.map(hexadecimalPort))]),
     ...certificatesScript(question),
     ...processesScript(question),
+    ...binaryVersionScript(question),
     ...lockSight(question.state),
     part("end", []),
   ].join("\n");

@@ -77,12 +77,12 @@ const unsetVariables = ({ unset }: InspectedMember): Said[] =>
     ...{ do: "check that its environment file exists", source: "systemd.service(5)" },
   }));
 
-const ignoredVariables = ({ flags, status }: InspectedMember): Said[] =>
+const ignoredVariables = ({ flags, version }: InspectedMember): Said[] =>
   Object.entries(flags)
-    .filter(([name, { source }]) => source === "environment" && isIgnored(name, status.version))
+    .filter(([name, { source }]) => source === "environment" && isIgnored(name, version))
     .map(([name]) => ({
       ...{ id: "variable-ignored", severity: "warn", what: `its environment says ${name}` },
-      why: `etcd ${status.version} does not know it and silently ignores it, so it is not in the file`,
+      why: `etcd ${version} does not know it and silently ignores it, so it is not in the file`,
       ...{ do: "look up what replaced it, and remove the variable", source: "etcd CHANGELOG" },
     }));
 
@@ -127,9 +127,9 @@ const defaultToken: Advice = {
 };
 
 /** Reports settings that were changed in the files after etcd started: the next start applies them. */
-export function pending({ written, flags, process, status }: InspectedMember): Omit<Advice, "member"> | undefined {
+export function pending({ written, flags, process, version }: InspectedMember): Omit<Advice, "member"> | undefined {
   if (written === undefined || process === undefined) return undefined;
-  const line = lineOf(status.version);
+  const line = lineOf(version);
   const value = (side: Flags, name: string): string => {
     const said = valueOf(side, name) ?? "";
     return isDefault(line, name, said) ? "" : said;
