@@ -11,6 +11,7 @@ import { planLines } from "../../render/plan-text.js";
 import { adoptMembers } from "../../use-cases/adopt/adopt.js";
 import { openWorld } from "../../world/open.js";
 import { demandConsent } from "../ask.js";
+import { withAccessFlags } from "../connection/access.js";
 import { onInterrupt } from "../interrupt.js";
 import { viewOf } from "../live-view.js";
 import { declareLogin, loginOf, type LoginOptions } from "../login.js";
@@ -119,7 +120,8 @@ async function inspectionOf(
     gone: options.gone,
     reading: { file: session.file, cwd, env },
     warn: (line) => session.warn(`! ${line}`),
-    open: (spec) => openWorld(spec, { ...secrets, warn: (line) => session.warn(`! ${line}`) }),
+    open: async (spec) =>
+      openWorld(await withAccessFlags(session, spec), { ...secrets, warn: (line) => session.warn(`! ${line}`) }),
   };
 }
 

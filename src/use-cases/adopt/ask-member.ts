@@ -2,6 +2,7 @@
 import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import type { Host } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { endpointAfter } from "../../engine/observe/failed-request.js";
 import type { World } from "../../world/world.js";
 import { nameOf, type AskedMember, type DiscoveredMember } from "./discovered-member.js";
 import { readBinaryVersion } from "./read-host.js";
@@ -42,6 +43,13 @@ export async function askMember(
     if (!(error instanceof EtcdError)) throw error;
     const message = `${urlText(url)} did not answer: ${error.message}`;
     if (error.kind === "tls") throw new QuorateError("E_ADOPT_TRUST", message, { where, cause: error });
+    // A member that refuses the user is not broken.
+    if (endpointAfter(error).state === "denied")
+      throw new QuorateError("E_ADOPT_TRUST", `${urlText(url)} refuses this user: ${error.message}`, {
+        where,
+        cause: error,
+        next: "give --cert and --key, or --user, of a user with the role root",
+      });
     return silent(host, found, message);
   }
 }

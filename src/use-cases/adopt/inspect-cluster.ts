@@ -115,9 +115,13 @@ function demandGone(gone: readonly string[], missing: readonly ListedMember[]): 
   const names = missing.map(listedName);
   const wrong = gone.find((name) => !names.includes(name));
   if (wrong === undefined) return;
-  throw new QuorateError("E_USAGE", `--gone ${adviceWord(wrong)}: no such member is listed, or its host was named and read`, {
-    expected: names.length === 0 ? "no --gone, since the host of every member was read" : names.join(" or "),
-  });
+  throw new QuorateError(
+    "E_USAGE",
+    `--gone ${adviceWord(wrong)}: no such member is listed, or its host was named and read`,
+    {
+      expected: names.length === 0 ? "no --gone, since the host of every member was read" : names.join(" or "),
+    },
+  );
 }
 
 /** The binary of a member without data says nothing about the cluster, unless there is no other evidence. */
