@@ -94,6 +94,20 @@ export const troubleLines = (
   ...vaultProblemLines(problems, layout),
 ];
 
+/** What the table of backups does not explain. @param cluster the one at the endpoints, without a cluster file */
+export function listingHints(
+  { backups, problems }: Pick<BackupState, "backups" | "problems">,
+  cluster: string | undefined,
+  layout: TextLayout,
+): string[] {
+  if (backups.length === 0 && problems.some(({ code }) => code === "E_BACKUP_SIGNATURE"))
+    return signedLines("!", "Name the key of these backups with --signing-key; its key.pub is enough.", layout);
+  const others = new Set(backups.map((row) => row.cluster).filter((name) => name !== cluster));
+  if (cluster === undefined || others.size === 0) return [];
+  const text = `This cluster is ${cluster}. Backups of ${[...others].join(", ")} are not counted or pruned for it.`;
+  return signedLines("!", text, layout);
+}
+
 /** One line for `status`. */
 export function latestLine({ latest, problems }: Pick<BackupState, "latest" | "problems">): string {
   if (latest === undefined) return `Last backup: ${problems.length === 0 ? "none" : "unknown"}`;

@@ -76,8 +76,7 @@ test("one forwarded port is enough, and the output names the members that were n
   const said = await desk.ends(0, ...unproven((await forwarded(three)).endpoint));
   expect(said).toContain("from m1");
   expect(said).toContain("No endpoint leads to m2, m3, so the data was compared with no other member.");
-  const all = [0, 1, 2].map((index) => endpointOf(three, index)).join(",");
-  expect(await desk.json(0, ...unproven(all))).toMatchObject({ unseen: [] });
+  expect(await desk.json(0, ...unproven(endpointOf(three)), "--cluster")).toMatchObject({ unseen: [] });
   expect((await desk.list(0, "--vault", "vault")).map(({ compared }) => compared)).toEqual([
     { members: 3, voters: 3 },
     { members: 1, voters: 3 },
@@ -107,7 +106,7 @@ test("a cluster with a new ID reads the backups of the old one, and they do not 
   expect(await desk.ends(0, "backup", "--if-due")).toContain("No backup is due.");
   desk.write("cluster.yaml", { endpoints: [endpointOf(three)], backup });
   expect(await desk.ends(0, "backup", "cat", "/a")).toContain("of single");
-  expect(await desk.ends(3, "backups")).toContain("Backup overdue");
+  expect(await desk.ends(3, "backups")).toMatch(/Backup overdue.* are not counted or pruned for it/);
   expect(await desk.ends(0, "backup", "--if-due")).toContain("Backup 0002-");
 });
 

@@ -49,8 +49,8 @@ async function fromUsualSources(version: string, environment: NodeJS.ProcessEnv)
   const lines = linesFor(version);
   const installed = (await etcdOnPath(environment)).filter((one) => lines.includes(lineOf(one.version)));
   // The sources have programs for Linux only.
-  const from = (...sources: ReleaseSource[]): Release =>
-    openRelease({ ...usualRelease, sources: process.platform === "linux" ? sources : [] }, environment);
+  if (process.platform !== "linux") return installed.find((one) => one.version === version) ?? installed[0] ?? notFound(lines, []);
+  const from = (...sources: ReleaseSource[]): Release => openRelease({ ...usualRelease, sources }, environment);
   const ready = from("cache", "official", "distribution");
   // A build takes minutes, so every finished program of the line comes first.
   const searches: Search[] = [
@@ -73,9 +73,13 @@ async function fromUsualSources(version: string, environment: NodeJS.ProcessEnv)
       if (!noSuchVersion.includes(error.code)) reasons.push(error.details.found ?? error.message);
     }
   }
+  return notFound(lines, reasons);
+}
+
+function notFound(lines: readonly string[], reasons: readonly string[]): never {
   const wanted = `etcd ${lines.join(" or ")}`;
-  throw new QuorateError("E_RELEASE_NOT_FOUND", `no ${wanted} is on PATH, and no source has one`, {
-    found: reasons.join("\n") || undefined,
+  const why = reasons[0] === undefined ? "" : ` (${reasons[0].replaceAll("\n", "; ")})`;
+  throw new QuorateError("E_RELEASE_NOT_FOUND", `no ${wanted} is on PATH, and none could be fetched${why}`, {
     next: `put a folder with ${wanted} and its etcdutl or etcdctl on PATH, and run the same command again`,
   });
 }

@@ -1,6 +1,6 @@
 /** `quorate backups`: the catalogue. */
 import { backups as listBackups } from "../../library/backups/backups.js";
-import { backupsTable, troubleLines } from "../../render/backup-text.js";
+import { backupsTable, listingHints, troubleLines } from "../../render/backup-text.js";
 import { declareConnection } from "../connection/flags.js";
 import { exit } from "../session.js";
 import { declareVault, type VaultOptions } from "../vault-options.js";
@@ -25,10 +25,11 @@ export const verb: Verb = {
   },
 
   async run(session, _args, options: VaultOptions) {
-    const { vaults, backups, due, overdue, problems } = await listBackups(contextOf(session, options));
+    const { vaults, backups, due, overdue, problems, cluster } = await listBackups(contextOf(session, options));
     session.answer({ vaults, backups, due, overdue, problems });
     session.print(...backupsTable(backups, vaults, Date.now(), session.layout));
     session.note(...troubleLines({ overdue, problems }, session.layout));
+    session.note(...listingHints({ backups, problems }, cluster, session.layout));
     return overdue.length + problems.length === 0 ? exit.done : exit.degraded;
   },
 };

@@ -28,8 +28,9 @@ export async function backupRound(
   options: TakeOptions & { readonly ifDue?: boolean | undefined } = {},
 ): Promise<Round> {
   const store = await world.backups();
-  if (options.ifDue === true) {
-    demandSchedule(connection);
+  if (options.ifDue === true) demandSchedule(connection);
+  // Without the cluster's ID, it is unknown which backups count. Taking one reports why.
+  if (options.ifDue === true && store.connected?.failure === undefined) {
     const catalogue = await readCatalogue(store, { recent: true });
     const { due, latest, problems } = stateOf(catalogue, store.settings, world.clock.now());
     if (due === undefined || (due === "proof" && options.verify === false)) return { problems };

@@ -50,7 +50,7 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
   if (store.connected?.failure !== undefined) throw await explainUnknown(store.connected.failure, connection, world);
   const caKeys = store.settings.caKey ? await collectCaKeys(connection) : undefined;
   const destination = await prepareDestination(store);
-  const job = { connection, world, destination, caKeys, transfer: options };
+  const job = { connection: await withEveryMember(connection, world), world, destination, caKeys, transfer: options };
   const { backup, passedOver, unseen } = await storeBackup(job, options.allowStale === true).catch(
     async (error: unknown) => {
       throw await explainSilence(withAdvice(error, connection), connection, world);
@@ -68,6 +68,15 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
     unseen,
     verified,
   };
+}
+
+/** With `everyMember`, the members that answer at the URLs which they advertise are compared too. */
+async function withEveryMember(connection: Connection, world: Needs): Promise<Connection> {
+  if (connection.everyMember !== true || specBehind(connection) !== undefined) return connection;
+  const { observeMembers } = await import("../../engine/observe/observe-members.js");
+  const seen = await observeMembers(connection, world);
+  const members = seen.connection.members.filter(({ name }) => seen.observation.etcd[name] !== undefined);
+  return members.length === 0 ? connection : { ...connection, members };
 }
 
 /** A cluster whose ID is unknown may have refused the login or the certificate. */
