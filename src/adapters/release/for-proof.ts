@@ -49,7 +49,8 @@ async function fromUsualSources(version: string, environment: NodeJS.ProcessEnv)
   const lines = linesFor(version);
   const installed = (await etcdOnPath(environment)).filter((one) => lines.includes(lineOf(one.version)));
   // The sources have programs for Linux only.
-  if (process.platform !== "linux") return installed.find((one) => one.version === version) ?? installed[0] ?? notFound(lines, []);
+  if (process.platform !== "linux")
+    return installed.find((one) => one.version === version) ?? installed[0] ?? notFound(lines, []);
   const from = (...sources: ReleaseSource[]): Release => openRelease({ ...usualRelease, sources }, environment);
   const ready = from("cache", "official", "distribution");
   // A build takes minutes, so every finished program of the line comes first.
