@@ -82,7 +82,7 @@ export { makeNextCa } from "./adapters/pki/next-ca.js";
 export { exportCfsslNames } from "./adapters/pki/export-files.js";
 export { targetsOf } from "./use-cases/adopt/target.js";
 export { readOwnTrust } from "./use-cases/adopt/own-trust.js";
-export { inspectCluster, type InspectionRequest } from "./use-cases/adopt/inspect-cluster.js";
+export { inspectAnyCluster, inspectCluster, type InspectionRequest } from "./use-cases/adopt/inspect-cluster.js";
 export { adoptionOf } from "./use-cases/adopt/adoption.js";
 export type { Adoption } from "./use-cases/adopt/report-types.js";
 export { adoptMembers, type AdoptRequest } from "./use-cases/adopt/adopt.js";
