@@ -115,6 +115,18 @@ describe("the survivor", () => {
     expect(choice).toMatchObject({ survivor: "a", loss: { keep: 14n, dropped: [] } });
   });
 
+  it("keeps its whole log when the damaged logs of a majority would elect it", () => {
+    const { choice } = diagnosed([survivor("a", 2n, 14n, 13n), withBadLog("b", 10n), withBadLog("c", 10n)]);
+    expect(choice).toMatchObject({ survivor: "a", loss: { keep: 14n, dropped: [] } });
+  });
+
+  it("drops the end of its log when a damaged member has applied an entry of a later term", () => {
+    const { store, ...rest } = withBadLog("b", 10n);
+    const later = { ...rest, store: { ...store!, term: 3n } };
+    const { choice } = diagnosed([survivor("a", 2n, 14n, 10n), later, withBadLog("c", 9n)]);
+    expect(choice).toMatchObject({ survivor: "a", loss: { keep: 10n } });
+  });
+
   it("is no log that begins with a restore, since the restored keys are not in it", () => {
     const { log, ...rest } = survivor("a", 2n, 14n, 14n);
     const restored = { ...rest, log: { ...log, snapshots: [{ index: 3n, term: 1n }] }, store: undefined, damage: cut };

@@ -1,7 +1,7 @@
 /** What is lost when the cluster continues from one survivor. */
 import { requestIn, type LoggedRequest } from "../../adapters/etcd/wal/requests.js";
 import { highest } from "../observe/observation.js";
-import { appliedOf, committedFor, endOf, keepOf, reachOf } from "./rank.js";
+import { appliedOf, committedFor, endOf, keepOf, reachOf, wouldLead } from "./rank.js";
 import { isUsable, type Salvageable, type Survivor } from "./survivor.js";
 
 export interface Loss {
@@ -28,7 +28,7 @@ export function lossOf(
   const { log, store } = chosen;
   const end = reachOf(chosen);
   const committed = committedFor(chosen, all);
-  const keep = keepAll ? end : keepOf(chosen, all);
+  const keep = keepAll || wouldLead(chosen, all) ? end : keepOf(chosen, all);
   const current = all.filter((one) => one !== chosen && one.damage?.kind !== "removed");
   const later = (one: Survivor): bigint =>
     endOf(one) - ((one.log?.lastTerm ?? 0n) > log.lastTerm && isUsable(chosen) ? committed : end);

@@ -40,6 +40,24 @@ export function committedFor(one: Salvageable, all: readonly Survivor[]): bigint
 export const keepOf = (one: Salvageable, all: readonly Survivor[]): bigint =>
   lower(reachOf(one), committedFor(one, all));
 
+/**
+ * Whether a quorum of the voters still has a log, and would elect this member, which would then commit its whole log.
+ * A damaged log counts as far as it can be read, since etcd repairs some damage by cutting the log there.
+ */
+export function wouldLead(one: Salvageable, all: readonly Survivor[]): boolean {
+  const { lastTerm, lastIndex } = one.log;
+  const current = all.filter(({ damage }) => damage?.kind !== "removed");
+  const isAhead = (other: Survivor): boolean => {
+    const term = highest([other.log?.lastTerm ?? 0n, other.snapshot?.term ?? 0n, other.store?.term ?? 0n]);
+    return term > lastTerm || appliedOf(other) > lastIndex || (term === lastTerm && endOf(other) > lastIndex);
+  };
+  const voters = membersOf(one).filter(({ isLearner }) => !isLearner);
+  const voting = current.filter(
+    ({ id, log }) => (log?.end.segment ?? "") !== "" && voters.some((voter) => voter.id === id),
+  );
+  return voting.includes(one) && voting.length >= quorumOf(voters.length) && !current.some(isAhead);
+}
+
 interface Criterion {
   readonly of: (one: Salvageable, all: readonly Survivor[]) => bigint;
   readonly why: (first: bigint, second: bigint) => string;
