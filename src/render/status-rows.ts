@@ -1,7 +1,6 @@
 /** The status of the cluster as values, from an observation. */
 import { alarmsOf } from "../diagnosis/advise/of-observation.js";
-import { isFragmented } from "../engine/observe/database.js";
-import { knownQuota } from "../engine/observe/known-quota.js";
+import { isFragmented, quotaOf } from "../engine/observe/database.js";
 import { readListing } from "../engine/observe/member-list.js";
 import { servingUrl, type Observation, servingIn, highest, lagOf } from "../engine/observe/observation.js";
 import type { MemberStatus } from "../adapters/etcd/cluster.js";
@@ -72,8 +71,7 @@ function endpointPart(
 ): Omit<StatusRow, keyof HostPart> {
   const endpoint = observation.etcd[member.name];
   const named = { member: member.name, url: servingUrl(observation, member) };
-  const spec = specBehind(connection);
-  if (endpoint?.state !== "serving" && spec === undefined)
+  if (endpoint?.state !== "serving" && specBehind(connection) === undefined)
     return { ...named, ...unansweredPart(connection, member, observation), fragmented: false, alarms: [] };
   if (endpoint?.state !== "serving") {
     const why =
@@ -91,8 +89,8 @@ function endpointPart(
     dbSize,
     // Before 3.4, a status does not have it.
     dbSizeInUse: dbSizeInUse === 0n && dbSize > 0n ? undefined : dbSizeInUse,
-    dbSizeQuota: knownQuota(connection, status),
-    fragmented: dbSizeInUse > 0n && isFragmented(spec ?? { etcd: { settings: {} } }, status) === "yes",
+    dbSizeQuota: quotaOf(connection, status),
+    fragmented: dbSizeInUse > 0n && isFragmented(connection, status) === "yes",
     ...{ revision, raftTerm, raftIndex },
     lag: lagOf(status, newest),
     rttMilliseconds: status.tookMilliseconds,

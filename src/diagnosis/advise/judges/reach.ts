@@ -18,7 +18,7 @@ export const reach: Check = (cluster) => {
     ...adviseIf(cluster, ({ unseen }) => unseen !== undefined, {
       id: "member-unseen",
       severity: "note",
-      what: ({ unseen }) => `was not seen${unseen?.connected === true ? ", but is connected to its peers" : ""}`,
+      what: ({ unseen }) => `not seen${unseen?.connected === true ? ", but connected to its peers" : ""}`,
       why: "it cannot be asked from here, so its version, size and lag were not checked",
       do: "add an endpoint that leads to it, such as a forwarded port",
       source: "quorate",

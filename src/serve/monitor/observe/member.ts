@@ -1,6 +1,6 @@
 /** The answers of one member as its state. */
 import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import { knownQuota } from "../../../engine/observe/known-quota.js";
+import { quotaOf } from "../../../engine/observe/database.js";
 import { highest, lagOf, servingIn } from "../../../engine/observe/observation.js";
 import { nameOfId } from "../../../engine/observe/verdict/alarms.js";
 import type { Answers } from "../../../engine/observe/verdict/answers.js";
@@ -23,7 +23,7 @@ export function memberState(
   const { status } = endpoint;
   const { memberId, leaderId, version } = status;
   const read = reads[name];
-  const quota = knownQuota(spec, status);
+  const quota = quotaOf(spec, status);
   const newest = highest(servingIn(observation.etcd).map((one) => one.status.raftIndex));
   const lag = lagOf(status, newest);
   return {

@@ -21,7 +21,7 @@ export async function journalled(
   const { clock } = cluster.world;
   const ledger = await cluster.ledger();
   const [run, begun] = [runName(clock.now()), clock.elapsed()];
-  const journal = new Journal(ledger, run, cluster.hosts ? stateOwnerOf(cluster.hosts.spec) : { owner: "", group: "" });
+  const journal = new Journal(ledger, run, cluster.hosts && stateOwnerOf(cluster.hosts.spec));
   const emit: Emit = (body) => {
     const event = { at: new Date(clock.now()).toISOString(), run, ...body };
     journal.record(event);
