@@ -173,7 +173,7 @@ export const catalogue = define({
   // users and roles
   E_SPEC_AUTH: { title: "invalid users or roles in the cluster file", next: "correct the named field" },
   E_AUTH_LOCKOUT: { title: "this would lock quorate out of the cluster", next: "give the role root to the user named in quorate's own certificate" },
-  E_AUTH_REFUSED: { title: "etcd denies quorate access", next: "check which user quorate is: the CN of its client certificate must be a user with the role root" },
+  E_AUTH_REFUSED: { title: "etcd denies quorate access", next: "check the user and its password, or the CN of the client certificate: most verbs need a user with the role root" },
   E_AUTH_UNSEEN: { title: "users and roles could not be read yet", next: "run the same command again when a member serves" },
   E_AUTH_EXTRA: { title: "etcd has users or roles that are not in the cluster file", next: "name them in the file, or write `exclusive: true` under `auth` to have them removed" },
   E_AUTH_PASSWORD: { title: "invalid password", next: "correct its source, and run the same command again" },
