@@ -30,6 +30,16 @@ test.each<[string, Part[], number]>([
   ["a short recovery ends no alert", [down, down, down, up, up], 1],
   ["a lasting recovery ends it", [down, down, down, up, up, up], 0],
   ["unknown is no recovery", [down, down, down, unknown, unknown, unknown], 1],
+  [
+    "a member that is not seen is not down",
+    Array(3).fill(member({ healthy: undefined, unseen: "unconfirmed", role: "unknown", why: "not seen" })),
+    0,
+  ],
+  [
+    "it recovers when its peers have it back",
+    [down, down, down, ...Array(3).fill(member({ healthy: undefined, unseen: "connected" }))],
+    0,
+  ],
   ["the alert of a removed member ends", [down, down, down, {}, {}, {}], 0],
 ])("%s", (_, parts, count) => {
   expect(after(...parts)).toHaveLength(count);
