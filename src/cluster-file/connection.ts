@@ -23,7 +23,7 @@ export interface Connection {
   readonly timeouts?: ConnectionTimeouts | undefined;
   /** etcdctl's `--cluster`: a health check asks every member, not only the endpoints. Other work always does. */
   readonly everyMember?: boolean | undefined;
-  /** These three are known only from a file. */
+  /** These three are known only from a file, and `maintenance` only from a cluster file. */
   readonly backup?: BackupSpec | undefined;
   readonly maintenance?: MaintenanceSpec | undefined;
   readonly release?: ReleaseSpec | undefined;

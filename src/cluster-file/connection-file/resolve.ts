@@ -3,7 +3,6 @@ import type { BackupSpec } from "../backup-spec.js";
 import { connectionTo, defaultName } from "../connection-to.js";
 import type { Connection } from "../connection.js";
 import { operatorPath, type FileContext } from "../file-context.js";
-import { resolveMaintenance, type MaintenanceSpec } from "../maintenance.js";
 import { parseDuration } from "../quantities.js";
 import type { ReleaseSpec } from "../release-spec.js";
 import { resolveBackup } from "../resolve/backup.js";
@@ -15,7 +14,6 @@ import { timeoutFields, type ConnectionFile } from "./shape.js";
 export interface Sections {
   readonly records: string;
   readonly backup: BackupSpec | undefined;
-  readonly maintenance: MaintenanceSpec | undefined;
   readonly release: ReleaseSpec;
 }
 
@@ -25,7 +23,6 @@ export function sectionsOf(file: ConnectionFile, context: FileContext): Sections
   return {
     records,
     backup: file.backup && resolveBackup({ ...file.backup, to: file.backup.to ?? [] }, records, context),
-    maintenance: file.maintenance && resolveMaintenance(file.maintenance),
     release: resolveRelease(file.release, context),
   };
 }

@@ -1,6 +1,5 @@
 /** The shape of a connection file: a cluster that quorate reaches as a client, without its hosts. */
 import * as z from "zod/mini";
-import { maintenanceShape } from "../maintenance.js";
 import { backupShape } from "../shape/backup.js";
 import { one, optional, several, text } from "../shape/fields.js";
 import { release } from "../shape/parts.js";
@@ -21,7 +20,6 @@ export const connectionFileSchema = z.strictObject({
   "keepalive-time": text("duration", "Silence after which a connection is probed."),
   "keepalive-timeout": text("duration", "Time for the answer to that probe."),
   backup: optional(z.omit(backupShape, { "ca-key": true }), "As in a cluster file."),
-  maintenance: optional(z.omit(maintenanceShape, { renew: true }), "As in a cluster file."),
   release: release("Where the etcd that proves backups comes from."),
   state: text("path", "The operator's own records. Default: `.quorate/NAME` beside this file."),
 });
