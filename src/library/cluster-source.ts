@@ -36,18 +36,16 @@ export function clusterSource(
     const connection = userLogin === undefined ? written : { ...written, login: { ...written.login, user: userLogin } };
     return amend === undefined ? connection : amend(connection);
   }
-  const read = (): Promise<ConnectionReading> =>
-    (reading ??= readConnectionFile(file, { cwd, env }).then(async ({ connection, warnings }) => ({
-      connection: await amended(connection),
-      warnings,
-    })));
+  const read = (): Promise<ConnectionReading> => (reading ??= readConnectionFile(file, { cwd, env }));
+  let amending: Promise<Connection> | undefined;
+  const amendOnce = <C extends Connection>(written: C): Promise<C> => (amending ??= amended(written)) as Promise<C>;
   return {
     usesFile,
     withLogin: async (spec) => (spec.login === undefined && spec.words === undefined ? amended(spec) : spec),
     async readConnection() {
       if (connect !== undefined && !usesFile()) return (connecting ??= connect());
-      return (await read().catch((error: unknown) => Promise.reject(exists() ? error : withOtherWay(error))))
-        .connection;
+      const ofFile = await read().catch((error: unknown) => Promise.reject(exists() ? error : withOtherWay(error)));
+      return amendOnce(ofFile.connection);
     },
     async readSpec(how) {
       if (!usesFile()) throw fileWins ? onlyEndpoints(file) : needsHosts();
@@ -55,7 +53,7 @@ export function clusterSource(
       const spec = specBehind(connection);
       if (spec === undefined) throw needsHosts(file);
       if (how?.warn === true) options.onFileWarnings?.(warnings);
-      return spec;
+      return amendOnce(spec);
     },
   };
 }

@@ -74,7 +74,10 @@ it("init writes the flags and variables, but no password", async () => {
   const cwd = newFolder();
   writeFileSync(join(cwd, "p"), "secret\n", { mode: 0o600 });
   const line = "init --name prod --endpoints a:1,[::1]:2 --password-file p --insecure-skip-tls-verify";
-  const { code, err } = await quorate(line.split(" "), { cwd, env: { ETCDCTL_USER: "root", ETCDCTL_DIAL_TIMEOUT: "500ms" } });
+  const { code, err } = await quorate(line.split(" "), {
+    cwd,
+    env: { ETCDCTL_USER: "root", ETCDCTL_DIAL_TIMEOUT: "500ms" },
+  });
   expect(code, err).toBe(0);
   const text = readFileSync(join(cwd, "cluster.yaml"), "utf8");
   expect(text.replaceAll(/^#.*\n/gm, "").trim()).toBe(`name: prod

@@ -31,7 +31,7 @@ const healthyIn = (text: string): string[] =>
 
 async function expectAsEtcdctl(etcd: RealEtcd, flags: string, variables: Variables, healthy: number): Promise<void> {
   const env = Object.fromEntries(Object.entries(variables).map(([name, text]) => [name, wordsFor(etcd, text).join()]));
-  const line = `${flags} endpoint health${healthy === 0 ? " --command-timeout=1s --dial-timeout=1s" : ""}`;
+  const line = `endpoint health ${flags}${healthy === 0 ? " --command-timeout=1s --dial-timeout=1s" : ""}`;
   const theirs = spawnSync(join(etcdFolder(version), "etcdctl"), wordsFor(etcd, line), { cwd: etcd.folder, env });
   const ours = await run(etcd, line, env);
   expect(healthyIn(ours.out), ours.err).toEqual(healthyIn(`${theirs.stdout}\n${theirs.stderr}`));
@@ -127,7 +127,11 @@ describe("where the advertised URLs cannot be dialled", () => {
     expect((await run(etcd, `health ${twice}`)).err).toContain(`lead to the same member, m1 (${ids["m1"]})`);
     const { code, out } = await run(etcd, `hash-check ${twice} --json`);
     const unseen = { hash: null, why: expect.stringMatching(/^not seen: /) };
-    expect(JSON.parse(out)).toMatchObject({ verdict: "open", majority: false, members: [{ member: "m1" }, unseen, unseen] });
+    expect(JSON.parse(out)).toMatchObject({
+      verdict: "open",
+      majority: false,
+      members: [{ member: "m1" }, unseen, unseen],
+    });
     expect(code).toBe(1);
   });
 
@@ -160,7 +164,10 @@ describe("where the advertised URLs cannot be dialled", () => {
         ({ name, clientUrl, peerUrl }) =>
           `  ${name}: { client: { port: ${new URL(clientUrl).port} }, peer: { port: ${new URL(peerUrl).port} } }\n`,
       );
-      writeFileSync(join(etcd.folder, "full.yaml"), `name: full\nhosts: local\ntls: off\nmembers:\n${members.join("")}`);
+      writeFileSync(
+        join(etcd.folder, "full.yaml"),
+        `name: full\nhosts: local\ntls: off\nmembers:\n${members.join("")}`,
+      );
       expect(await run(etcd, "hash-check -f full.yaml --user root:se:cret")).toMatchObject({ code: 0 });
       expect(await run(etcd, "hash-check -f full.yaml")).toMatchObject({ code: 1 });
     });

@@ -34,7 +34,14 @@ function sessionFor(line: string, { env = {}, files, typed }: Setting = {}) {
   const input = new PassThrough();
   input.write(`${typed}\n`);
   const streams = { out: collect().stream, err: err.stream, in: input };
-  const terminal = { ...streams, env, cwd: folderWith(files), interactive: typed !== undefined, colour: false, width: 200 };
+  const terminal = {
+    ...streams,
+    env,
+    cwd: folderWith(files),
+    interactive: typed !== undefined,
+    colour: false,
+    width: 200,
+  };
   const session = openSession(terminal, { ...command.opts<CommonOptions>(), access: accessFlagsOf(command) }, argv);
   return { session, err: err.text };
 }
@@ -52,12 +59,37 @@ describe("the cluster", () => {
   it.each<[string, Setting, string, string]>([
     ["", { env: variable }, "http://variable:1", "http://variable:1 (from ETCDCTL_ENDPOINTS)"],
     ["--endpoints flag:1", { env: variable }, "http://flag:1", "http://flag:1 (from --endpoints)"],
-    ["--endpoints flag:1", { files: clusterFile }, "http://flag:1", "http://flag:1 (from --endpoints, not cluster.yaml)"],
-    ["--endpoints flag:1", { env: { QUORATE_FILE: "other.yaml" } }, "http://flag:1", "http://flag:1 (from --endpoints)"],
-    ["--endpoints flag:1", { env: { ETCDCTL_DISCOVERY_SRV: "." } }, "http://flag:1", "http://flag:1 (from --endpoints)"],
+    [
+      "--endpoints flag:1",
+      { files: clusterFile },
+      "http://flag:1",
+      "http://flag:1 (from --endpoints, not cluster.yaml)",
+    ],
+    [
+      "--endpoints flag:1",
+      { env: { QUORATE_FILE: "other.yaml" } },
+      "http://flag:1",
+      "http://flag:1 (from --endpoints)",
+    ],
+    [
+      "--endpoints flag:1",
+      { env: { ETCDCTL_DISCOVERY_SRV: "." } },
+      "http://flag:1",
+      "http://flag:1 (from --endpoints)",
+    ],
     ["--cacert ca.pem", {}, "https://127.0.0.1:2379", "https://127.0.0.1:2379 (from etcdctl's default)"],
-    ["", { env: variable, files: clusterFile }, "https://10.0.0.1:2379", "mine at https://10.0.0.1:2379 (from cluster.yaml, not ETCDCTL_ENDPOINTS)"],
-    ["", { files: { "cluster.yaml": "endpoints: small:1\n" } }, "http://small:1", "etcd at http://small:1 (from cluster.yaml)"],
+    [
+      "",
+      { env: variable, files: clusterFile },
+      "https://10.0.0.1:2379",
+      "mine at https://10.0.0.1:2379 (from cluster.yaml, not ETCDCTL_ENDPOINTS)",
+    ],
+    [
+      "",
+      { files: { "cluster.yaml": "endpoints: small:1\n" } },
+      "http://small:1",
+      "etcd at http://small:1 (from cluster.yaml)",
+    ],
   ])("of `%s` with %j is %s, and is named", async (line, setting, url, named) => {
     expect(await read(line, setting)).toMatchObject({ urls: [url], err: `Cluster: ${named}\n` });
   });
@@ -96,7 +128,12 @@ describe("the password", () => {
     ["--user root:se:cret", {}, "root", "se:cret"],
     ["--user a:b --password secret", {}, "a:b", "secret"],
     ["--user root:secret", { env: { ETCDCTL_PASSWORD: "other" } }, "root", "secret"],
-    ["--user root --password-file p", { files: { p: "secret\r\n" }, env: { ETCDCTL_PASSWORD: "other" } }, "root", "secret"],
+    [
+      "--user root --password-file p",
+      { files: { p: "secret\r\n" }, env: { ETCDCTL_PASSWORD: "other" } },
+      "root",
+      "secret",
+    ],
     ["--user root", { typed: "secret" }, "root", "secret"],
     ["", { env: { ETCDCTL_USER: "root", QUORATE_PASSWORD_FILE: "p" }, files: { p: "secret" } }, "root", "secret"],
   ])("of `%s` with %j belongs to %s, and is in no output or advice", async (line, setting, name, password) => {
@@ -156,12 +193,13 @@ it.each(["backup schedule --user", "backup --user schedule"])("`%s` takes no use
   await expect(parse(line.split(" "))).resolves.toBeUndefined();
 });
 
-it.each<[string, Setting]>([
-  ["logs a --endpoints a:1", {}],
-  ["logs a", { env: variable }],
-  ["logs a", { files: { "cluster.yaml": "endpoints: a:1\n" } }],
-])("`%s` with %j says that it needs hosts", async (line, { env = {}, files }) => {
+it.each<[string, Setting, string]>([
+  ["logs a --endpoints a:1", {}, "E_NEEDS_HOSTS"],
+  ["logs a", { env: variable }, "E_NO_FILE"],
+  ["logs a", { files: { "cluster.yaml": "endpoints: a:1\n" } }, "E_NEEDS_HOSTS"],
+])("`%s` with %j says that it needs hosts", async (line, { env = {}, files }, errorCode) => {
   const { code, err } = await quorate(line.split(" "), { env, cwd: folderWith(files), width: 200 });
   expect(code).toBe(1);
-  expect(err.split("\n")[0]).toContain("this needs the members' hosts, not only endpoints");
+  expect(err.split("\n")[0]).toContain(errorCode);
+  expect(err).toContain("this needs the members' hosts, not only endpoints");
 });

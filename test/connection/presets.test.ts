@@ -28,7 +28,11 @@ const pod = (name: string, ...flags: string[]): Files => ({
 
 it("kubeadm: takes the listener on loopback and the certificates' folder from etcd's manifest", () => {
   const paths = trio("/pki/etcd", "ca", "healthcheck-client");
-  const manifest = pod("etcd", "--listen-client-urls=https://[fd00::7]:2379,https://[::1]:2379", "--trusted-ca-file=/pki/etcd/ca.crt");
+  const manifest = pod(
+    "etcd",
+    "--listen-client-urls=https://[fd00::7]:2379,https://[::1]:2379",
+    "--trusted-ca-file=/pki/etcd/ca.crt",
+  );
   expect(found("kubeadm", { ...manifest, ...empty(paths) })).toEqual(["https://[::1]:2379", ...paths]);
 });
 
