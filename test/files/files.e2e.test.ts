@@ -103,4 +103,13 @@ describe.each(etcdVersionsHere(["3.4.23", "3.5.30", "3.6.16", "3.7.3"]))("a snap
     const again = await ask(etcd, `--endpoints=${etcd.members[0]!.clientUrl}`, "get", "/after");
     expect(again.kvs[0].mod_revision).toBe(found.header.revision + 1);
   });
+
+  test("gives chosen keys back to the running cluster", async () => {
+    await ask(source, "del", "/r/pods/1", "--prefix");
+    await ask(source, "put", "/app/hot", "later");
+    expect((await run(`backup diff s.db ${endpoints}`, 2)).out.trim().split("\n")).toHaveLength(12);
+    await run(`restore --snapshot s.db --into-living --prefix /r/pods/ --yes ${endpoints}`);
+    expect((await ask(source, "get", "/r/pods/", "--prefix")).count).toBe(100);
+    expect((await run(`backup diff s.db ${endpoints}`, 2)).out).toMatch(/^~ \/app\/hot .*\n$/);
+  });
 });
