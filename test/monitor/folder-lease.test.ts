@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { LockHolder } from "../../src/adapters/host/host.js";
+import { lockFolder, lockingRuns } from "../../src/adapters/records/folder-lock.js";
 import { holderOf } from "../../src/engine/apply/lock.js";
 import { FolderLease } from "../../src/serve/monitor/folder-lease.js";
 
@@ -42,4 +43,12 @@ test("the lease of another machine counts until it expires, and its holder then 
   expect(await next.claim(records, everyMs)).toMatchObject({ role: "standby", holder: { machine: "elsewhere" } });
   vi.setSystemTime(Date.now() + 4 * everyMs);
   expect([await roleOf(next), await roleOf(hung)]).toEqual(["active", "standby"]);
+});
+
+test("the lease is not the lock of maintenance, whose holder can be read", async () => {
+  await roleOf(leaseOf("serve"));
+  const release = await lockFolder(records, holderOf("quorate defrag", "run-1", Date.now()));
+  expect(await lockingRuns(records)).toEqual(["run-1"]);
+  await release();
+  expect(await lockingRuns(records)).toEqual([]);
 });

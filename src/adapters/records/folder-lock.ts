@@ -44,6 +44,20 @@ export async function lockFolder(records: string, holder: LockHolder): Promise<R
   });
 }
 
+/** The names of the runs that hold the lock, or are taking it. Changes nothing in the folder. */
+export async function lockingRuns(records: string): Promise<string[]> {
+  const folder = join(records, "lock");
+  const sockets = ((await ifThere(readdir(folder))) ?? []).filter((name) => name.endsWith(socketSuffix));
+  const runs: string[] = [];
+  for (const socket of sockets) {
+    if (!(await byShortPath(folder, (short) => mayListen(join(short, socket))))) continue;
+    const text = await ifThere(readFile(join(folder, `${socket.slice(0, -socketSuffix.length)}.json`), "utf8"));
+    const { run }: Partial<LockHolder> = { ...(jsonIn(text ?? "") as object) };
+    if (run !== undefined) runs.push(run);
+  }
+  return runs;
+}
+
 async function byShortPath<T>(folder: string, work: (short: string) => Promise<T>): Promise<T> {
   if (Buffer.byteLength(join(folder, `12345678${socketSuffix}`)) <= longestPath) return work(folder);
   // Not TMPDIR, which may be long too.

@@ -1,4 +1,5 @@
 /** The runs of a cluster, whoever started them: from the operator's records, and from the hosts. */
+import { lockingRuns } from "../../../adapters/records/folder-lock.js";
 import type { RunEvent } from "../../../engine/apply/events.js";
 import { parseJournal } from "../../../engine/apply/journal.js";
 import { textNow } from "../../../base/files/if-there.js";
@@ -52,16 +53,15 @@ export class RunList {
     this.#readsUnfinished = false;
     const known = new Map(this.#known);
     const changed = [];
-    let locks: ReturnType<typeof lockHolders> | undefined;
+    let locks: Promise<string[]> | undefined;
     for (const [run, events] of await journals(cluster, open, local)) {
       const before = known.get(run);
       if (before?.row.outcome === "unfinished" && before.events === events.length) continue;
       let row = ifReadable(() => runRow(run, events, true)) ?? runRow(run, [], false);
       let aliveAt = before === undefined ? 0 : before.events === events.length ? before.aliveAt : Date.now();
       if (row.outcome === "running" && !this.own.has(run) && Date.now() - aliveAt > quietMs) {
-        const { hosts } = cluster;
-        const held = hosts && (await (locks ??= lockHolders(hosts.spec, hosts.world).catch(() => [])));
-        if (isJobOfOther(events[0]) || held?.some(({ holder }) => holder.run === run)) aliveAt = Date.now();
+        const held = await (locks ??= runsWithLock(cluster).catch((): string[] => []));
+        if (isJobOfOther(events[0]) || held.includes(run)) aliveAt = Date.now();
         // It may have ended since its journal was read.
         else row = runRow(run, (await journals(cluster, [run], local)).get(run) ?? events, false);
       }
@@ -89,6 +89,11 @@ export class RunList {
 
   readonly #names = (local: readonly string[]): string[] => [...new Set([...local, ...this.#onHosts])].sort().reverse();
   readonly isRunning = (run: string): boolean => this.own.has(run) || this.#known.get(run)?.row.outcome === "running";
+}
+
+async function runsWithLock({ hosts, world }: OpenCluster): Promise<string[]> {
+  if (hosts === undefined) return lockingRuns(await world.recordsFolder());
+  return (await lockHolders(hosts.spec, hosts.world)).map(({ holder }) => holder.run);
 }
 
 /** A job holds no lock. Its journal stays on its machine, where its process can be looked for. */
