@@ -93,7 +93,7 @@ describe.each(etcdVersionsHere(["3.4.23", "3.5.30", "3.6.16", "3.7.3"]))("a snap
     expect(found.header.revision).toBeGreaterThan(saved.header.revision + 1e9 - 1);
     expect((await etcd.etcdctl("get", "/app/hot", `--rev=${saved.header.revision}`)).stderr).toContain("compacted");
     const listed = (await etcd.etcdctl("member", "list")).stdout.trim().split("\n");
-    expect(listed.map((line) => line.split(", ")[0]).sort()).toEqual(
+    expect(listed.map((line) => line.split(", ")[0] ?? "").sort()).toEqual(
       restored.members.map(({ id }: { id: string }) => id).sort(),
     );
     await ask(etcd, "put", "/after", "1");

@@ -3,27 +3,26 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { Memory } from "../../src/serve/monitor/memory.js";
+import * as stateFile from "../../src/serve/monitor/memory.js";
 import type { FakeWorld } from "../fake/fake-world.js";
 import { startReceiver, type Receiver } from "./receiver.js";
 import { Simulated } from "./simulated.js";
 import { eventually, startMonitor, type Started } from "./started.js";
 
-/** Writes of a state for which `holds` is true wait until it is false. */
-const disk = vi.hoisted(() => ({ holds: (_: Memory): boolean => false, held: 0 }));
+type Memory = stateFile.Memory;
 
-vi.mock(import("../../src/serve/monitor/memory.js"), async (original) => {
-  const real = await original();
-  async function writeMemory(path: string, memory: Memory): Promise<void> {
-    const copy = structuredClone(memory);
-    while (disk.holds(copy)) {
-      disk.held += 1;
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
-    await real.writeMemory(path, copy);
+/** Writes of a state for which `holds` is true wait until it is false. */
+const disk: { holds: (memory: Memory) => boolean; held: number } = { holds: () => false, held: 0 };
+const { writeMemory } = stateFile;
+
+async function writeSlowly(path: string, memory: Memory): Promise<void> {
+  const copy = structuredClone(memory);
+  while (disk.holds(copy)) {
+    disk.held += 1;
+    await new Promise((resolve) => setTimeout(resolve, 50));
   }
-  return { ...real, writeMemory };
-});
+  await writeMemory(path, copy);
+}
 
 let site: Simulated;
 let world: FakeWorld;
@@ -37,6 +36,7 @@ function stored(): Memory {
 }
 
 beforeEach(async () => {
+  vi.spyOn(stateFile, "writeMemory").mockImplementation(writeSlowly);
   site = new Simulated(mkdtempSync(join(tmpdir(), "quorate-monitor-")));
   [world, receiver] = await Promise.all([site.add("one"), startReceiver()]);
   monitor = await startMonitor(site.folder, site.open, {
@@ -50,6 +50,7 @@ beforeEach(async () => {
 afterEach(async () => {
   disk.holds = () => false;
   await monitor.close();
+  vi.restoreAllMocks();
   receiver.close();
   rmSync(site.folder, { recursive: true });
 });

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { invariant } from "../errors/errors.js";
 
-const sea = process.getBuiltinModule("node:sea") as typeof import("node:sea");
+const sea = process.getBuiltinModule("node:sea");
 
 /** Whether this is the single executable that scripts/executable.mjs makes. */
 export const isExecutable: boolean = sea.isSea();

@@ -10,7 +10,7 @@ export function refuseRepeats(command: Command): void {
     const name = option.attributeName();
     command.on(`option:${option.name()}`, (value: string | undefined) => {
       if (Array.isArray(command.getOptionValue(name))) return;
-      const typed = value === undefined ? [`${option.long}`] : [`${option.long}`, `${value}`];
+      const typed = value === undefined ? [`${option.long}`] : [`${option.long}`, value];
       const before = earlier.get(name) ?? typed;
       if (before.join(" ") !== typed.join(" "))
         command.error(`${quoted(before)} and ${quoted(typed)} exclude each other: this option takes one value`);

@@ -78,7 +78,10 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
 
 /** @returns every difference, and everything that could not be observed; empty in the desired state */
 export function deviationsFrom(expected: Expectation<Connection>, evidence: Evidence): Deviation[] {
-  if (isOfFile(expected)) return judges[expected.goal].flatMap((check) => check(expected, evidence));
+  if (isOfFile(expected)) {
+    const withHosts = expected.marked === undefined ? judges[expected.goal] : [markerDeviations];
+    return withHosts.flatMap((check) => check(expected, evidence));
+  }
   const withoutHosts: Partial<Record<Goal, readonly Check<Connection>[]>> = upkeepJudges;
   const checks = withoutHosts[expected.goal];
   if (checks === undefined) throw needsHosts(expected.spec.file);

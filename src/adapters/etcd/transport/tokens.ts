@@ -89,14 +89,14 @@ export class Tokens {
     return this.#ticket;
   }
 
-  async #borrowAfter(error: unknown): Promise<string | undefined> {
-    if (etcdErrorName(asEtcdError(error)) !== "NotSupportedForLearner") throw error;
+  async #borrowAfter(refusal: unknown): Promise<string | undefined> {
+    if (etcdErrorName(asEtcdError(refusal)) !== "NotSupportedForLearner") throw refusal;
     // A password that was meant for TLS is never sent without it.
     const others = (this.#user.others?.() ?? []).filter(
       ({ address }) => address.secure === this.#connection.address.secure,
     );
     return Promise.any(others.map((other) => this.#tokenFrom(other))).catch(({ errors }: AggregateError) => {
-      throw errors.map(asEtcdError).find((one) => etcdErrorName(one) === "AuthFailed") ?? error;
+      throw errors.map(asEtcdError).find((one) => etcdErrorName(one) === "AuthFailed") ?? refusal;
     });
   }
 
