@@ -12,15 +12,15 @@ export const groups = {
     ["auth/killed", "maintenance/alarm", "maintenance/start-check", "release/sources"],
     ["auth/auth", "recovery/killed", "archive/writer", "backup/v2"],
     ["changes/killed", "trust/rotation", "trust/renewal"],
-    ["recovery/quorum", "trust/shared", "backup/versions"],
-    ["changes/restore", "trust/revoked", "metrics/prometheus"],
+    ["recovery/quorum", "trust/shared", "backup/versions", "backup/old-etcd"],
+    ["changes/restore", "trust/revoked", "metrics/prometheus", "monitor/alertmanager"],
     ["archive/replay", "trust/killed", "trust/expired"],
     ["keys/keys", "trust/plaintext", "cli/broken-member", "backup/majority"],
   ],
   lab: [
     ["lab/changes-upkeep", "lab/standby", "lab/auth"],
     ["lab/bad-luck", "lab/disasters-vaults", "lab/changes-addresses"],
-    ["lab/drill", "lab/changes-versions", "lab/serve-unit"],
+    ["lab/drill", "lab/changes-versions", "lab/serve-unit", "lab/executable"],
     ["lab/changes-tls", "lab/disasters-restore", "lab/linked-data"],
     ["lab/drift", "lab/disasters-forgeries", "lab/changes-hosts", "lab/clients"],
     ["lab/changes-trust", "lab/records", "lab/disasters-hosts"],
@@ -28,7 +28,7 @@ export const groups = {
     ["lab/changes-back", "lab/disasters-versions", "lab/backup-schedule"],
     ["lab/adopt", "lab/disasters-five", "lab/jump-host"],
     ["lab/changes-members", "lab/disasters-archive", "lab/ssh-host"],
-    ["lab/changes-move", "lab/disasters-member", "lab/not-connected"],
+    ["lab/changes-move", "lab/disasters-member", "lab/not-connected", "lab/executable-pod"],
   ],
   /** Also in the lab tier. A sampled run runs one of these in addition. */
   layouts: [
@@ -36,7 +36,7 @@ export const groups = {
     ["lab/adopt-starts"],
     ["lab/adopt-layouts"],
     ["lab/adopt-containers"],
-    ["lab/adopt-disasters"],
+    ["lab/adopt-disasters", "lab/adopt-broken"],
   ],
 } as const;
 
