@@ -90,6 +90,8 @@ members:
   #ca:
     #cert: /etc/kubernetes/ssl/ca.pem
     #key: /etc/kubernetes/ssl/ca-key.pem
+  # A second given CA, only for the members among themselves; not together with `certificates`.
+  #peer-ca: { cert: /etc/etcd/ssl/peer-ca.pem, key: /etc/etcd/ssl/peer-ca-key.pem }
   # Given certificates instead of issued ones: one shared pair, as in the tutorial, or a pair under each member's name.
   #certificates:
     #cert: /etc/etcd/ssl/etcd.pem

@@ -1,4 +1,5 @@
 /** Advice for an operator without a cluster file: its commands name the endpoints, and none of them needs hosts. */
+import { withFlags } from "../base/errors/advice.js";
 import { catalogue } from "../base/errors/catalogue.js";
 import { QuorateError, type ErrorCode } from "../base/errors/errors.js";
 import { connectionFlags, type Connection } from "./connection.js";
@@ -19,7 +20,7 @@ const withoutHosts: Partial<Record<ErrorCode, string>> = {
 /** @param next the advice for a cluster file; by default that of the code */
 export function connectionAdvice(connection: Connection, code: ErrorCode, next: string = catalogue[code].next): string {
   const fitting = needsHosts.test(next) ? (withoutHosts[code] ?? `see \`quorate status\`, ${again}`) : next;
-  return fitting.replaceAll(commands, (_, verb: string) => `\`quorate ${verb}${connectionFlags(connection)}\``);
+  return fitting.replaceAll(commands, (command) => withFlags(command, connectionFlags(connection)));
 }
 
 /** The same error with such advice. Other values are returned as they are. */

@@ -99,13 +99,13 @@ const hashes = shown<HashComparison>({
   majority: true,
 });
 const adoption = shown<Adoption>({
-  spec: { name: "production-ap-northeast-1" },
+  spec: { name: "production-ap-northeast-1", members: [{ name: member }] },
   members: [
     {
       layout: "kubeadm: a static pod under kubelet",
-      status: { version: "3.5.30" },
+      version: "3.5.30",
       target: { host: `${member}.example.com` },
-      supervisor: { kind: "unit", name: "etcd-member" },
+      supervisor: { kind: "unit", name: "etcd-member", fact: { user: "etcd" } },
       flags: { name: { value: member }, "data-dir": { value: path } },
     },
   ],

@@ -54,7 +54,7 @@ function connectorOf(session: Session, named: readonly string[], isConfigured: b
   const flag = namingFlag(session.access);
   if (flag !== undefined && named.length > 0)
     throw new QuorateError("E_USAGE", `${flag} and ${named[0]} exclude each other: each names what to observe`, {
-      next: `to observe both, write a file with \`quorate init -f FILE ${flag} …\`, and name it too`,
+      next: `to observe both, write a file with \`quorate init -f FILE\` and ${flag}, and name it too`,
     });
   const { connect, fileWins = false } = accessOf(session);
   const hasFiles = named.length > 0 || isConfigured || existsSync(resolve(session.terminal.cwd, session.file));

@@ -1,4 +1,5 @@
 /** Advice, and functions to create it. */
+import { withFlags } from "../../base/errors/advice.js";
 import type { AdvisedCluster, AdvisedMember } from "./input.js";
 
 export interface Advice {
@@ -22,8 +23,8 @@ export interface Advice {
 export type Check = (cluster: AdvisedCluster) => readonly (Advice | undefined)[];
 
 /** A command that works with and without a cluster file, as advice names it. */
-export const commandFor = ({ withoutHosts }: AdvisedCluster, verb: string): string =>
-  `\`quorate ${verb}${withoutHosts?.flags ?? ""}\``;
+export const commandFor = ({ withoutHosts }: AdvisedCluster, command: string): string =>
+  withFlags(command, withoutHosts?.flags ?? "");
 
 /** Advice for each member to which it applies; a single one for the cluster if all of several members get the same. */
 export function ofMembers(

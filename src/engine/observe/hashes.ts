@@ -10,6 +10,7 @@ import {
   type KvHash,
   type MemberStatus,
 } from "../../adapters/etcd/cluster.js";
+import { withFlags } from "../../base/errors/advice.js";
 import type { Clock } from "../../base/time/clock.js";
 import type { Endpoints } from "./health.js";
 import { quorumOf } from "./quorum.js";
@@ -139,7 +140,7 @@ function withReason(member: MemberHash, others: readonly MemberHash[], flags: st
     return member;
   const why =
     member.version === other.version
-      ? `compacted at revision ${member.compactRevision}, ${other.name} at ${other.compactRevision}; write a key, run \`quorate compact --keep 0${flags}\`, and check again`
+      ? `compacted at revision ${member.compactRevision}, ${other.name} at ${other.compactRevision}; write a key, run ${withFlags("`quorate compact --keep 0`", flags)}, and check again`
       : `it runs etcd ${member.version}, ${other.name} ${other.version}, and versions may hash the same data differently; check again when all run one version`;
   return { ...member, why: `not comparable: ${why}` };
 }

@@ -15,7 +15,7 @@ export const database: Check = (cluster) => [
   ...adviseIf(cluster, ({ alarms }) => alarms.includes("CORRUPT"), {
     ...{ id: "alarm-corrupt", severity: "critical", what: "raised the alarm CORRUPT" },
     why: "members have different data, this one is not always the wrong one, and the whole cluster refuses writes",
-    do: `${commandFor(cluster, "hash-check")} names the one that differs; then ${
+    do: `${commandFor(cluster, "`quorate hash-check`")} names the one that differs; then ${
       cluster.withoutHosts === undefined ? "`quorate rebuild MEMBER`" : "remove it, and add it again without its data"
     }`,
     source: "etcd.io/docs, op-guide/data_corruption",
@@ -23,7 +23,7 @@ export const database: Check = (cluster) => [
   ...adviseIf(cluster, ({ alarms }) => alarms.includes("NOSPACE"), {
     ...{ id: "alarm-nospace", severity: "critical", what: "raised the alarm NOSPACE" },
     why: "its database has reached the quota, and the whole cluster refuses writes until the alarm is disarmed",
-    do: `${commandFor(cluster, "recover-space")}; or raise quota-backend-bytes`,
+    do: `${commandFor(cluster, "`quorate recover-space`")}; or raise quota-backend-bytes`,
     source: upkeep,
   }),
   ...ofMembers(cluster, ({ alarms }) => {
@@ -45,7 +45,7 @@ export const database: Check = (cluster) => [
       ...{ id: "quota-near", severity: size * 100n > quota * 95n ? "critical" : "warn" },
       what: `its database has ${(size * 100n) / quota} % of its quota of ${megabytes(quota)}`,
       why: "at the quota the whole cluster refuses writes",
-      do: `${commandFor(cluster, "compact")} and ${commandFor(cluster, "defrag")}, or raise quota-backend-bytes`,
+      do: `${commandFor(cluster, "`quorate compact`")} and ${commandFor(cluster, "`quorate defrag`")}, or raise quota-backend-bytes`,
       source: alerts,
     };
   }),
@@ -59,7 +59,7 @@ export const database: Check = (cluster) => [
       ...{ id: "fragmented", severity: "warn" },
       what: `${(free * 100n) / status.dbSize} % of its database file of ${megabytes(status.dbSize)} is free`,
       why: "free pages count towards the quota, and are read and copied with every snapshot",
-      do: `${commandFor(cluster, "defrag")}: the members in turn, the leader last`,
+      do: `${commandFor(cluster, "`quorate defrag`")}: the members in turn, the leader last`,
       source: alerts,
     };
   }),

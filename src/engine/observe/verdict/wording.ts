@@ -1,4 +1,5 @@
 /** The summary and the next step of a verdict. */
+import { withFlags } from "../../../base/errors/advice.js";
 import { connectionFlags, specBehind } from "../../../cluster-file/connection.js";
 import type { Cause } from "../causes/cause.js";
 import { readLogStep } from "../causes/explain.js";
@@ -108,12 +109,13 @@ export function nextStepOf(findings: Findings): string {
 }
 
 function nextStepWithoutHosts({ answers, alarms = [], members }: Findings): string {
-  const run = (verb: string): string => `run \`quorate ${verb}${connectionFlags(answers.spec)}\``;
+  const run = (command: string): string => `run ${withFlags(command, connectionFlags(answers.spec))}`;
   // A member that is down matters first: the repair of an alarm needs all of them.
   if (members.some((member) => !isServing(member) && member.unseen === undefined))
     return "check the endpoints, and read the members' logs";
-  if (alarms.some(({ kind }) => kind === "CORRUPT")) return `${run("hash-check")}, which names the member that differs`;
-  if (alarms.some(({ kind }) => kind === "NOSPACE")) return run("recover-space");
+  if (alarms.some(({ kind }) => kind === "CORRUPT"))
+    return `${run("`quorate hash-check`")}, which names the member that differs`;
+  if (alarms.some(({ kind }) => kind === "NOSPACE")) return run("`quorate recover-space`");
   const unseen = members.filter((member) => member.unseen === "unconfirmed").map(({ name }) => name);
-  return unseen.length === 0 ? run("advise") : `add endpoints that lead to ${namesText(unseen)}`;
+  return unseen.length === 0 ? run("`quorate advise`") : `add endpoints that lead to ${namesText(unseen)}`;
 }
