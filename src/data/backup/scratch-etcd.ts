@@ -9,9 +9,10 @@ import { workFolder } from "../../base/files/work-folder.js";
 import type { EtcdPrograms } from "../../adapters/release/on-path.js";
 import { milliseconds } from "../../base/time/monotonic.js";
 import { within } from "../../base/time/within.js";
+import { onFreePort } from "./free-port.js";
 import { scratchTls } from "./scratch-tls.js";
 import type { ScratchEtcd } from "./store.js";
-import { freePort, tethered } from "./tethered.js";
+import { tethered } from "./tethered.js";
 
 /** For the restore, and again for the start. */
 const timeoutMs = 30 * 60_000;
@@ -50,23 +51,24 @@ export async function startScratchEtcd(
     if ((await within(timeoutMs, restore.ended, "late")) !== 0)
       throw restore.failure(`${tool} ${version} did not restore the snapshot`);
     if (v2Keys !== undefined) await addV2Keys(join(folder.path, "data"), v2Keys);
-    const url = `https://127.0.0.1:${await freePort()}`;
-    const etcd = run("etcd", [
-      ...[...identity, ...tls.flags, "--logger=zap", "--log-level=error", "--enable-grpc-gateway=false"],
-      ...[`--listen-peer-urls=${peerUrl}`, `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
-      ...["--heartbeat-interval=10", "--election-timeout=100"],
-      `--quota-backend-bytes=${(await stat(snapshot)).size + 8 * 2 ** 30}`,
-      ...(v2Keys === undefined ? [] : ["--enable-v2"]),
-      ...flags,
-    ]);
-    const cluster = openCluster({ tls: async () => tls.material });
-    undo.push(() => cluster.close());
-    const [member, deadline] = [cluster.member(url), milliseconds() + timeoutMs];
-    while ((await member.proveQuorum(2_000).catch(ifEtcdFails(undefined))) === undefined) {
-      if (!etcd.runs() || milliseconds() > deadline) throw etcd.failure(`etcd ${version} did not serve the snapshot`);
-      await pause(20);
-    }
-    return { member, version, stop };
+    return await onFreePort(async (url) => {
+      const etcd = run("etcd", [
+        ...[...identity, ...tls.flags, "--logger=zap", "--log-level=error", "--enable-grpc-gateway=false"],
+        ...[`--listen-peer-urls=${peerUrl}`, `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
+        ...["--heartbeat-interval=10", "--election-timeout=100"],
+        `--quota-backend-bytes=${(await stat(snapshot)).size + 8 * 2 ** 30}`,
+        ...(v2Keys === undefined ? [] : ["--enable-v2"]),
+        ...flags,
+      ]);
+      const cluster = openCluster({ tls: async () => tls.material });
+      undo.push(() => cluster.close());
+      const [member, deadline] = [cluster.member(url), milliseconds() + timeoutMs];
+      while ((await member.proveQuorum(2_000).catch(ifEtcdFails(undefined))) === undefined) {
+        if (!etcd.runs() || milliseconds() > deadline) throw etcd.failure(`etcd ${version} did not serve the snapshot`);
+        await pause(20);
+      }
+      return { member, version, stop };
+    });
   } catch (error) {
     await stop();
     throw error;

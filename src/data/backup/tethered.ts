@@ -1,7 +1,5 @@
 /** Runs etcd's programs on this machine so that none outlives quorate. */
 import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { createServer, type AddressInfo } from "node:net";
 import { QuorateError } from "../../base/errors/errors.js";
 import { thisArch } from "../../adapters/release/arch.js";
 import { within } from "../../base/time/within.js";
@@ -44,12 +42,4 @@ export function tethered(program: string, argv: readonly string[], cwd: string):
       return new QuorateError("E_SCRATCH_ETCD", `${what}: ${line?.slice(0, 400) || "it printed no reason"}`);
     },
   };
-}
-
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
 }

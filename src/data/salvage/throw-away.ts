@@ -2,8 +2,9 @@
 import { stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { onFreePort } from "../backup/free-port.js";
 import { scratchTls } from "../backup/scratch-tls.js";
-import { freePort, tethered } from "../backup/tethered.js";
+import { tethered } from "../backup/tethered.js";
 import type { Member } from "../../adapters/etcd/cluster.js";
 import { openCluster } from "../../adapters/etcd/grpc-cluster.js";
 import { compareVersions } from "../../base/versions/versions.js";
@@ -29,13 +30,19 @@ export interface ThrowAway {
 }
 
 /** Kills etcd as soon as `attempt` returns something. @throws QuorateError E_SCRATCH_ETCD when etcd ends before */
-export async function runUntil<T>(
+export const runUntil = <T>(
+  program: Program,
+  throwAway: ThrowAway,
+  attempt: (member: Member) => Promise<T | undefined>,
+): Promise<T> => onFreePort((url) => runAt(url, program, throwAway, attempt));
+
+async function runAt<T>(
+  url: string,
   { etcd, version }: Program,
   { data, flags, purpose }: ThrowAway,
   attempt: (member: Member) => Promise<T | undefined>,
 ): Promise<T> {
   const tls = await scratchTls(dirname(data));
-  const url = `https://127.0.0.1:${await freePort()}`;
   const argv = [
     `--data-dir=${data}`,
     `--listen-peer-urls=${nowhere}`,
