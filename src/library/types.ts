@@ -1,7 +1,8 @@
 /** The options and results of the jobs. */
 export type { Replayed } from "../data/archive/snapshot-at.js";
 export type { Amounts, NamedAmounts, Usage, UsageChoice } from "../data/keys/usage/usage.js";
-export type { FolderChoice, RestoredFolders } from "../use-cases/files/restore-to-folder.js";
+export type { FolderChoice } from "../use-cases/files/restore-to-folder.js";
+export type { RestoredFolders } from "../use-cases/files/restored-folders.js";
 export type { VerifiedSnapshot } from "../use-cases/files/verify-snapshot.js";
 export type { FollowOptions } from "./backups/archive.js";
 export type { ArchiveStatus } from "./backups/archive-status.js";

@@ -1,12 +1,11 @@
 /** Backups for people. */
 import type { Backup } from "../data/backup/backup.js";
 import type { VaultProblem } from "../data/backup/failure.js";
-import type { Manifest } from "../data/backup/manifest.js";
+import type { Manifest, Proof } from "../data/backup/manifest.js";
 import { isOfConnection } from "../data/backup/owner.js";
 import type { BackupRow } from "../data/backup/rows.js";
 import type { PassedOver } from "../data/backup/source.js";
 import type { BackupState } from "../data/backup/state.js";
-import type { Verified } from "../use-cases/backup/verify-backup.js";
 import { adviceWord } from "../base/errors/advice.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
@@ -32,8 +31,12 @@ export const vaultProblemLines = (problems: readonly VaultProblem[], layout: Tex
     signedLines(layout.style.red("✗"), `${vault}: ${message} (${code})`, layout),
   );
 
+interface ProvenCopies {
+  readonly proven: readonly (Proof & { readonly vault: string })[];
+}
+
 /** A stale copy is only shown to be equal to its source, which proves nothing about the cluster. */
-export function provenLines({ proven }: Pick<Verified, "proven">, layout: TextLayout, isStale = false): string[] {
+export function provenLines({ proven }: ProvenCopies, layout: TextLayout, isStale = false): string[] {
   if (proven.length === 0) return [`${layout.style.red("✗")} not proven`];
   return proven.flatMap(({ vault, rtoMs, servedBy, unhashed }) => {
     const same = unhashed === true ? "revision and key count" : "revision, HashKV and key count";

@@ -1,7 +1,8 @@
 /** The library's entry for those who have only a file. */
 import type { KeySet } from "../../data/keys/key-set.js";
 import type { Usage, UsageChoice } from "../../data/keys/usage/usage.js";
-import type { FolderChoice, RestoredFolders } from "../../use-cases/files/restore-to-folder.js";
+import type { FolderChoice } from "../../use-cases/files/restore-to-folder.js";
+import type { RestoredFolders } from "../../use-cases/files/restored-folders.js";
 import type { VerifiedSnapshot } from "../../use-cases/files/verify-snapshot.js";
 import type { ClusterOptions } from "../context.js";
 import { fileContext } from "../file-context.js";

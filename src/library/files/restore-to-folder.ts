@@ -1,12 +1,8 @@
 import { resolve } from "node:path";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import {
-  planFolders,
-  writeFolders,
-  type FolderChoice,
-  type RestoredFolders,
-} from "../../use-cases/files/restore-to-folder.js";
+import { planFolders, writeFolders, type FolderChoice } from "../../use-cases/files/restore-to-folder.js";
+import type { RestoredFolders } from "../../use-cases/files/restored-folders.js";
 import type { Context } from "../context.js";
 import { inTransfer, type JobOptions } from "../job.js";
 import { sourceOf, type SourceChoice } from "../restore/source.js";

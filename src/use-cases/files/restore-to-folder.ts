@@ -11,6 +11,7 @@ import { writeRestoredFolders } from "../../data/salvage/restored-folder.js";
 import { revisionAfter } from "../../engine/plan/revision-bump.js";
 import type { RestoreChoices } from "../restore/prepare-restore.js";
 import type { FetchedSnapshot } from "../restore/restore-source.js";
+import type { RestoredFolders } from "./restored-folders.js";
 
 export interface FolderChoice extends Pick<RestoreChoices, "bumpRevision" | "dropV2"> {
   /** Gets one folder for each member, with the member's name. */
@@ -27,21 +28,6 @@ export interface FolderPlan extends FolderChoice {
   readonly token: string;
   readonly members: readonly ListedMember[];
   readonly written: readonly ListedMember[];
-}
-
-export interface RestoredFolders {
-  /** In words: "the snapshot a.db". */
-  readonly source: string;
-  readonly token: string;
-  readonly clusterId: string;
-  /** Of the source, and the one at which the new cluster continues. */
-  readonly revision: bigint;
-  readonly bumpedTo: bigint;
-  /** The cluster's version in the source, such as "3.5.0", if it has one. */
-  readonly clusterVersion: string | undefined;
-  /** The number of v2 keys, which etcd serves only with `--enable-v2`. */
-  readonly v2Keys: number;
-  readonly members: readonly (Pick<ListedMember, "name" | "id" | "peerUrls"> & { readonly folder: string })[];
 }
 
 /** Checks the choice before any source is read. @throws QuorateError E_USAGE, E_FILE_EXISTS */

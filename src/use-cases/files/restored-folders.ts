@@ -1,0 +1,17 @@
+/** The result of a restore to folders. Types only. */
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+
+export interface RestoredFolders {
+  /** In words: "the snapshot a.db". */
+  readonly source: string;
+  readonly token: string;
+  readonly clusterId: string;
+  /** Of the source, and the one at which the new cluster continues. */
+  readonly revision: bigint;
+  readonly bumpedTo: bigint;
+  /** The cluster's version in the source, such as "3.5.0", if it has one. */
+  readonly clusterVersion: string | undefined;
+  /** The number of v2 keys, which etcd serves only with `--enable-v2`. */
+  readonly v2Keys: number;
+  readonly members: readonly (Pick<ListedMember, "name" | "id" | "peerUrls"> & { readonly folder: string })[];
+}
