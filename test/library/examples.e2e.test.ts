@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { LocalOperator } from "../cli/quorate.js";
+import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const docs = readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" }).map((path) => join("docs", path));
@@ -18,7 +19,7 @@ const examples = pages.flatMap((page) =>
   ),
 );
 
-const operator = new LocalOperator();
+const operator = new DatabaseCluster("3.5.30");
 const { folder, env } = operator;
 
 async function runNode(...args: readonly string[]): Promise<string> {
@@ -26,6 +27,13 @@ async function runNode(...args: readonly string[]): Promise<string> {
     ({ message, stdout }: Error & { stdout: string }) => Promise.reject(new Error(`${message}\n${stdout}`)),
   );
   return ended.stdout;
+}
+
+/** etcdctl takes a snapshot only from one endpoint. */
+async function saveSnapshot(name: string): Promise<void> {
+  const { stdout } = await operator.must("export", "etcdctl");
+  const script = `${stdout}\nETCDCTL_ENDPOINTS=\${ETCDCTL_ENDPOINTS%%,*} exec "$0" snapshot save "$1"`;
+  await promisify(execFile)("sh", ["-c", script, join(etcdFolder("3.5.30"), "etcdctl"), join(folder, name)]);
 }
 
 beforeAll(async () => {
@@ -48,7 +56,10 @@ it("the examples compile in strict mode", async () => {
 
 it("the examples run, end by themselves, and create, restore and destroy a cluster", async () => {
   const printed: string[] = [];
-  for (const { name } of examples) printed.push(await runNode(`${name}.mjs`));
+  for (const { name, text } of examples) {
+    if (text.includes('"s.db"')) await saveSnapshot("s.db");
+    printed.push(await runNode(`${name}.mjs`));
+  }
   expect(printed.join("")).toMatch(/^true etcd-\d$/m);
   expect(printed.join("")).toMatch(/^planned [1-9]/m);
   const { runs } = await operator.json<{ runs: { command: string; outcome: string }[] }>("log");
