@@ -20,7 +20,12 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
       const session = sessionOf(accessFlagsOf(command));
       const { own, ignored } = sortOptions(command);
       session.warn(...ignored.map((flag) => `! ${flag} has no effect on \`${callOf(command)}\``));
-      code = await verb.run(session, command.args, own);
+      try {
+        code = await verb.run(session, command.args, own);
+      } catch (error) {
+        const { withRepeatedFlags } = await import("./connection/repeat-flags.js");
+        throw withRepeatedFlags(error, session, command.optsWithGlobals());
+      }
     });
     await tree.program.parseAsync(tree.words, { from: "user" });
     return code;

@@ -23,7 +23,7 @@ export const tasks: readonly Task[] = [
     title: "Build and change",
     verbs: [
       entry("init", "write a cluster file", () => import("./verbs/init.js")),
-      entry("adopt", "take over a running cluster that quorate did not create", () => import("./verbs/adopt.js")),
+      entry("adopt", "take over a cluster that quorate did not create", () => import("./verbs/adopt.js")),
       entry("plan", "show what `up` would do", () => import("./verbs/plan.js")),
       entry("up, apply", "create or change the cluster as the file says", () => import("./verbs/up.js")),
       entry("upgrade", "upgrade or downgrade etcd", () => import("./verbs/upgrade.js")),

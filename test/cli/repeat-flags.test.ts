@@ -1,0 +1,18 @@
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { quorate } from "./memory-terminal.js";
+
+const cwd = mkdtempSync(join(tmpdir(), "quorate-advice-"));
+afterAll(() => rmSync(cwd, { recursive: true }));
+
+test("without a cluster file, the advised command names the vault, and works as it is printed", async () => {
+  mkdirSync(join(cwd, "my vault"));
+  const sitting = { cwd, env: { XDG_STATE_HOME: join(cwd, "state") } };
+  const failed = await quorate(["backup", "ls", "--vault", "./my vault", "--json"], sitting);
+  expect(JSON.parse(failed.out).problems).toMatchObject([
+    { code: "E_BACKUP_ABSENT", next: expect.stringContaining("`quorate backups --vault './my vault'`") },
+  ]);
+  expect(await quorate(["backups", "--vault", "./my vault"], sitting)).toMatchObject({ code: 0 });
+});
