@@ -88,7 +88,7 @@ disaster(
   async (scene) => {
     const { fileOf } = await newVaults(scene);
     const file = fileOf(await backUp(scene), manifest);
-    writeFileSync(file, readFileSync(file, "utf8").replace('"format":1', '"format":2'));
+    writeFileSync(file, readFileSync(file, "utf8").replace('"format":1', '"format":99'));
     await refusesRestore(scene, "E_BACKUP_FORMAT", "--allow-unsigned");
   },
 );
