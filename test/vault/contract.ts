@@ -12,8 +12,16 @@ export function vaultAt(url: string, timeoutMs = 120_000): Promise<Vault> {
   return openVault(spec, timeoutMs);
 }
 
-/** @param urlOf a vault of this name @param unfinished counts the unfinished uploads in it, without the vault's code */
-export function vaultContract(urlOf: (name: string) => string, unfinished: (name: string) => Promise<number>): void {
+/**
+ * @param urlOf a vault of this name
+ * @param unfinished counts the unfinished uploads in it, without the vault's code
+ * @param isAtRest whether the store has all that a paused upload has sent
+ */
+export function vaultContract(
+  urlOf: (name: string) => string,
+  unfinished: (name: string) => Promise<number>,
+  isAtRest: (name: string) => Promise<boolean> = async () => true,
+): void {
   /** More than two parts of a multipart upload. */
   const large = randomBytes(17 << 20);
   const sizes = [0, 5, large.length];
@@ -66,6 +74,7 @@ export function vaultContract(urlOf: (name: string) => string, unfinished: (name
       )
       .catch((error: unknown) => error);
     await expect.poll(() => unfinished(id), { timeout: 60_000 }).toBe(1);
+    await expect.poll(() => isAtRest(id), { timeout: 60_000 }).toBe(true);
     await vault.sweep("a/", 3_600_000);
     expect([await names(), await unfinished(id)]).toEqual([["a/whole"], 1]);
     await vault.sweep("a/", 0);

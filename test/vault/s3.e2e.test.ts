@@ -12,9 +12,21 @@ import { startS3Server } from "./s3-server.js";
 const server = await startS3Server();
 afterAll(() => server.stop());
 
+/** A part that is on its way can undo an abort, so the contract waits for both whole parts of its upload. */
+async function isAtRest(Prefix: string): Promise<boolean> {
+  const { Uploads: [upload] = [] } = await server.client.listMultipartUploads({ Bucket: "plain", Prefix });
+  const { Parts = [] } = await server.client.listParts({
+    Bucket: "plain",
+    Key: upload?.Key,
+    UploadId: upload?.UploadId,
+  });
+  return Parts.length === 2;
+}
+
 vaultContract(
   (name) => server.url(`plain/${name}`),
   async (Prefix) => (await server.client.listMultipartUploads({ Bucket: "plain", Prefix })).Uploads?.length ?? 0,
+  isAtRest,
 );
 
 test("a wrong secret and a missing bucket are errors, not empty vaults", async () => {
