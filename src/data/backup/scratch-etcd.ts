@@ -62,7 +62,8 @@ export async function startScratchEtcd(
       ]);
       const cluster = openCluster({ tls: async () => tls.material });
       undo.push(() => cluster.close());
-      const [member, deadline] = [cluster.member(url), milliseconds() + timeoutMs];
+      const member = cluster.member(url);
+      const deadline = milliseconds() + timeoutMs;
       while ((await member.proveQuorum(2_000).catch(ifEtcdFails(undefined))) === undefined) {
         if (!etcd.runs() || milliseconds() > deadline) throw etcd.failure(`etcd ${version} did not serve the snapshot`);
         await pause(20);

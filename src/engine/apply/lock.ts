@@ -54,7 +54,9 @@ export async function takeLock(
 
 /** @param at milliseconds since 1970 */
 export const holderOf = (command: string, run: string, at: number): LockHolder => ({
-  ...{ operator: userName(), machine: hostname(), pid: process.pid },
+  operator: userName(),
+  machine: hostname(),
+  pid: process.pid,
   ...{ command, since: new Date(at).toISOString(), run },
 });
 

@@ -21,11 +21,9 @@ export function schedulesOf(watched: Watched, now = Date.now()): ScheduleState[]
   return jobs.flatMap(({ job, inWindow, ...kind }) => {
     const everyMs = connection && kind.everyMs(connection);
     if (everyMs === undefined) return [];
-    const [doneAt, last, maintenance] = [
-      kind.doneAt(watched),
-      watched.memory.jobs[job],
-      inWindow && connection?.maintenance,
-    ];
+    const doneAt = kind.doneAt(watched);
+    const last = watched.memory.jobs[job];
+    const maintenance = inWindow && connection?.maintenance;
     const due = doneAt === undefined ? undefined : dueAt(everyMs, doneAt, last, now);
     const window = maintenance?.window && `${maintenance.window} ${maintenance.zone}`;
     const nextAt = due && window ? nextOpen(maintenance, Math.max(due, now)) : due;
