@@ -1,0 +1,45 @@
+/** A cause as `doctor` reports it, and the judge that finds it. Types only. */
+import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
+import type { Cause } from "../verdict/verdict.js";
+
+/** Plain JSON. `members` are those at fault, not those that suffer. The texts may contain outside text. */
+export interface Finding extends Cause {
+  /** What users notice, as a clause, such as "writes are refused: the database has reached its quota". */
+  readonly symptom: string;
+  /**
+   * down: the cluster serves no writes. member: a member does not serve, or serves wrong data. slow: requests wait.
+   * risk: nothing fails yet. note: no fault, but it explains what someone may have seen.
+   */
+  readonly impact: "down" | "member" | "slow" | "risk" | "note";
+  /** certain: the evidence fits nothing else. likely: it fits this best. possible: it fits another cause as well. */
+  readonly certainty: "certain" | "likely" | "possible";
+  /** How to tell this cause from the others that fit. Every finding that is only possible has one. */
+  readonly test?: string | undefined;
+  /** The evidence shows that it is over. */
+  readonly isPast?: boolean | undefined;
+  /** Its first and last sign, in milliseconds since the epoch. */
+  readonly since?: number | undefined;
+  readonly until?: number | undefined;
+  readonly prevent?: string | undefined;
+  /** Set where people reach for a restore, although the data is sound. */
+  readonly restoreIsUseless?: true | undefined;
+  /** The findings that are only its consequences. They are left out. */
+  readonly explains?: readonly Consequence[] | undefined;
+}
+
+export interface Consequence {
+  readonly id: string;
+  /** Only findings about these members; by default about any. */
+  readonly members?: readonly string[] | undefined;
+}
+
+/** One cause. Its file has its ID as its name. */
+export interface Judge {
+  readonly id: string;
+  /** For the table of causes in the docs: the texts that people search for, how it is told, and what mends it. */
+  readonly texts: readonly string[];
+  readonly cause: string;
+  readonly remedy: string;
+  /** Pure. It finds nothing where the evidence is missing. */
+  judge(evidence: ClusterEvidence): Omit<Finding, "id">[];
+}

@@ -1,0 +1,3 @@
+import type { Judge } from "../finding.js";
+
+export const leaderJudges: readonly Judge[] = [];

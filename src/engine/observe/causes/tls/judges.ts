@@ -1,0 +1,3 @@
+import type { Judge } from "../finding.js";
+
+export const tlsJudges: readonly Judge[] = [];

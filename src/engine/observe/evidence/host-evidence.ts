@@ -1,0 +1,85 @@
+/** What a member's host shows. Types only. Rates are from two readings, `intervalMs` apart. */
+
+export type HostEvidence = ReachedHost | { readonly state: "unreachable"; readonly why: string };
+
+export interface ReachedHost {
+  readonly state: "reached";
+  /** Hosts with the same value share a kernel, and so their CPUs. */
+  readonly machineId?: string | undefined;
+  /** Its clock minus the operator's. */
+  readonly clockSkewMs?: number | undefined;
+  readonly intervalMs?: number | undefined;
+  readonly process: ProcessEvidence;
+  readonly supervisor?: SupervisorEvidence | undefined;
+  /** Lines of the kernel's log about memory, disks and file systems. */
+  readonly kernelLog?: readonly TimedLine[] | undefined;
+  /** Shares of the interval, from 0 to 1, in which some task waited. */
+  readonly pressure?: { readonly cpu?: number; readonly io?: number; readonly memory?: number } | undefined;
+  /** `busy` and `steal` are shares of the interval, from 0 to 1. */
+  readonly cpu?: { readonly cores: number; readonly busy: number; readonly steal: number } | undefined;
+  readonly limits?: LimitEvidence | undefined;
+  /** The file system of the data folder. */
+  readonly disk?: DiskEvidence | undefined;
+  /** TCP ports of the member at which something listens, each with its process where that is known. */
+  readonly listeners?: readonly { readonly port: number; readonly pid?: number; readonly command?: string }[];
+  /** From this host to the peer port of each other member. */
+  readonly dials?: readonly DialEvidence[] | undefined;
+}
+
+export interface ProcessEvidence {
+  /** paused: stopped by a signal, or frozen. */
+  readonly state: "running" | "paused" | "absent" | "unknown";
+  readonly pid?: number | undefined;
+  readonly startedAt?: number | undefined;
+  /** Shares of one core in the interval: used, and spent waiting for a core. */
+  readonly cpuUsed?: number | undefined;
+  readonly cpuWaited?: number | undefined;
+}
+
+export interface SupervisorEvidence {
+  /** Such as "systemd", "process" or "kubelet". */
+  readonly kind: string;
+  readonly unit?: string | undefined;
+  readonly state: "stopped" | "starting" | "running" | "failed" | "unknown";
+  readonly restarts?: number | undefined;
+  /** What it has logged about the member. */
+  readonly log: readonly TimedLine[];
+}
+
+export interface TimedLine {
+  readonly at?: number | undefined;
+  readonly text: string;
+}
+
+/** Of the member's control group, or of the tightest one above it. An absent limit is none, or unknown. */
+export interface LimitEvidence {
+  readonly controlGroup: string;
+  readonly cpuCores?: number | undefined;
+  /** Share of the periods in the interval in which it was throttled, from 0 to 1. */
+  readonly throttled?: number | undefined;
+  readonly memoryBytes?: number | undefined;
+  readonly memoryUsedBytes?: number | undefined;
+  readonly outOfMemoryKills?: number | undefined;
+  readonly hasIoLimit?: boolean | undefined;
+}
+
+export interface DiskEvidence {
+  readonly mount: string;
+  readonly device?: string | undefined;
+  readonly fileSystem?: string | undefined;
+  readonly freeBytes: number;
+  readonly isReadOnly: boolean;
+  /** Share of the interval in which the device was busy, from 0 to 1. */
+  readonly busy?: number | undefined;
+}
+
+export interface DialEvidence {
+  /** The name of the member that was dialled. */
+  readonly to: string;
+  readonly address: string;
+  readonly port: number;
+  readonly result: "connected" | "refused" | "timeout" | "no-route" | "unresolved" | "unknown";
+  /** The address from which the connection comes. */
+  readonly source?: string | undefined;
+  readonly tookMs?: number | undefined;
+}

@@ -1,0 +1,3 @@
+import type { LogPattern } from "../pattern.js";
+
+export const endingPatterns: readonly LogPattern[] = [];
