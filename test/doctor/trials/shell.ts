@@ -1,0 +1,51 @@
+/** The shell of an operator, in which advised commands run as they were printed. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { execute, type Ended } from "../../lab/execute.js";
+import { project } from "../../lab/folders.js";
+import type { Operator } from "../../lab/operator.js";
+import { etcdFolder } from "../../support/etcd-binaries.js";
+import { plainOutput } from "../../support/plain-output.js";
+
+export type Shell = (command: string) => Promise<Ended>;
+
+const timeout = 300_000;
+
+/** @param folder its working directory, which also takes quorate's state */
+export function localShell(folder: string, version: string, env: Readonly<Record<string, string>> = {}): Shell {
+  const variables = { ...plainOutput, XDG_STATE_HOME: join(folder, "state"), PATH: pathFor(folder, version), ...env };
+  return (command) => execute(["sh", "-c", `cd "$0" && ${command}`, folder], { env: variables, timeout });
+}
+
+export function labShell(operator: Operator, version: string): Shell {
+  const { folder, lab } = operator;
+  const env = { ...operator.env, XDG_STATE_HOME: join(folder, "state"), PATH: pathFor(folder, version) };
+  return (command) => lab.run(["sh", "-c", `cd "$0" && ${command}`, folder], { env, timeout });
+}
+
+function pathFor(folder: string, version: string): string {
+  const bin = join(folder, "commands");
+  mkdirSync(bin, { recursive: true });
+  const main = join(project, "dist", "cli", "main.js");
+  writeFileSync(join(bin, "quorate"), `#!/bin/sh\nexec ${quoted(process.execPath)} ${quoted(main)} "$@"\n`, {
+    mode: 0o755,
+  });
+  return `${bin}:${etcdFolder(version)}:${process.env["PATH"] ?? ""}`;
+}
+
+export const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
+
+/** The commands between backticks that an operator's shell can run. */
+export const commandsIn = (advice: string): string[] =>
+  [...advice.matchAll(/`((?:quorate|etcdctl|etcdutl) [^`]+)`/g)].map(([, command = ""]) => command);
+
+/** Runs each of them, and agrees where quorate would ask. @throws Error when there is none, or one fails */
+export async function runAdvice(shell: Shell, advice: string): Promise<void> {
+  const commands = commandsIn(advice);
+  if (commands.length === 0) throw new Error(`no command to run in: ${advice}`);
+  for (const command of commands) {
+    let ended = await shell(command);
+    if (ended.code !== 0 && ended.stderr.includes("E_NOT_CONFIRMED")) ended = await shell(`${command} --yes`);
+    if (ended.code !== 0) throw new Error(`${command}: exit ${ended.code}\n${ended.stdout}\n${ended.stderr}`);
+  }
+}
