@@ -19,6 +19,8 @@ export interface StatusEvidence {
   readonly alarms?: readonly { readonly memberId: string; readonly kind: string }[] | undefined;
   /** One linearizable read; absent when none was tried. */
   readonly read?: { readonly tookMs: number } | { readonly error: string } | undefined;
+  /** Reads of one key between the readings of the metrics. One that timed out counts with the time waited. */
+  readonly timings?: { readonly localMs: readonly number[]; readonly linearizableMs: readonly number[] } | undefined;
   /** HashKV, at one revision for all members. */
   readonly hash?: { readonly revision: number; readonly compactRevision: number; readonly hash: number } | undefined;
   /** IDs of the peers to which it has an active connection. */
