@@ -4,6 +4,7 @@ import { createServer as createHttpServer } from "node:http";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type { Login } from "../../src/cluster-file/login.js";
+import { observeMembers } from "../../src/engine/observe/observe-members.js";
 import { explainAccess } from "../../src/use-cases/inspect/explain-access.js";
 import { currentMember } from "../../src/use-cases/keys/cluster-keys.js";
 import { answer, fakeGrpcServer, type Handler } from "../support/fake-grpc-server.js";
@@ -103,3 +104,9 @@ it.each<[string, () => Promise<string>]>([
   ["another gRPC server", () => listenHttp2((stream) => answer(stream, [], 12, "unknown service"))],
   ["a server that forbids all", () => listenHttp2((stream) => stream.respond({ ":status": 403 }, { endStream: true }))],
 ])("names %s as not etcd", async (_, start) => expectCause(await start(), undefined, "wrong-port", "than etcd"));
+
+it("waits for a status as long as --command-timeout says", async () => {
+  const { connection, world } = loggedIn([await listenHttp2(() => undefined)]);
+  const { observation } = await observeMembers({ ...connection, timeouts: { commandMs: 250 } }, world);
+  expect(observation.etcd["a"]).toMatchObject({ state: "silent", why: expect.stringMatching(/within \d{1,3} ms/) });
+});

@@ -43,6 +43,9 @@ export interface Health {
 /** Milliseconds for one member, as etcdctl's command timeout. With a busy disk, a working member may need seconds. */
 export const healthDeadline = 5_000;
 
+/** That, or the `--command-timeout` of the connection. */
+export const deadlineOf = ({ timeouts }: Pick<Connection, "timeouts">): number => timeouts?.commandMs ?? healthDeadline;
+
 /** Entries that a member may lack before it is reported as behind; a few hundred are normal under load. */
 const lagTolerated = 5_000n;
 

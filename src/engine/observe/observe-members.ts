@@ -9,13 +9,19 @@ import {
 import type { Connection } from "../../cluster-file/connection.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { endpointAfter } from "./failed-request.js";
-import { healthDeadline } from "./health.js";
+import { deadlineOf } from "./health.js";
 import { identifyMembers, isFrom, newestListing, type UrlAnswer, type SeenMembers } from "./identify-members.js";
 import { reporterOf, withMetrics } from "./member-metrics.js";
 import { observeEndpoint, observeEndpoints } from "./observe.js";
 
 /** Milliseconds to connect to an advertised URL. It is short, since packets to another network are often dropped. */
 const dialDeadline = 2_000;
+
+interface Asking {
+  readonly cluster: Cluster;
+  /** Milliseconds for each request. */
+  readonly deadline: number;
+}
 
 /**
  * Asks the endpoints, and then the other members at the URLs that they advertise. Never rejects because of a member.
@@ -34,11 +40,12 @@ export async function observeMembers(
   }));
   const listed = (newestListing(endpoints) ?? earlier)?.members ?? [];
   const others = listed.filter(({ id }) => !endpoints.some((answer) => isFrom(answer, id)));
-  const advertised = await Promise.all(others.map((entry) => askAdvertised(world.cluster, entry, endpoints)));
+  const asking = { cluster: world.cluster, deadline: deadlineOf(connection) };
+  const advertised = await Promise.all(others.map((entry) => askAdvertised(asking, entry, endpoints)));
   const metrics: MemberMetrics[] = [];
   const complete = async ({ url, endpoint }: UrlAnswer): Promise<UrlAnswer> => {
     if (endpoint.state !== "serving") return { url, endpoint };
-    const read = await readMetrics(world.cluster, url, endpoint.status.memberId, listed.length);
+    const read = await readMetrics(asking, url, endpoint.status.memberId, listed.length);
     metrics.push(...read);
     return { url, endpoint: { ...endpoint, status: withMetrics(endpoint.status, read) } };
   };
@@ -50,7 +57,7 @@ export async function observeMembers(
 }
 
 /** With TLS at the endpoints no URL without it is asked, so that a password is never sent in the clear. */
-function askAdvertised(cluster: Cluster, entry: ListedMember, endpoints: readonly UrlAnswer[]): Promise<UrlAnswer[]> {
+function askAdvertised({ cluster, deadline }: Asking, entry: ListedMember, endpoints: readonly UrlAnswer[]): Promise<UrlAnswer[]> {
   const scheme = endpoints.every(({ url }) => url.startsWith("https:")) ? /^https:/ : /^https?:/;
   const urls = entry.clientUrls.filter(
     (url) => scheme.test(url) && URL.canParse(url) && !endpoints.some((answer) => answer.url === url),
@@ -59,16 +66,16 @@ function askAdvertised(cluster: Cluster, entry: ListedMember, endpoints: readonl
     urls.map(async (url) => {
       const member = cluster.member(url);
       const failure = await member.connect(dialDeadline).catch(asEtcdError);
-      return { url, endpoint: failure === undefined ? await observeEndpoint(member) : endpointAfter(failure) };
+      return { url, endpoint: failure === undefined ? await observeEndpoint(member, deadline) : endpointAfter(failure) };
     }),
   );
 }
 
 /** A balancer sends each request for metrics to any of the members, so it is repeated until the right one answers. */
-async function readMetrics(cluster: Cluster, url: string, id: string, members: number): Promise<MemberMetrics[]> {
+async function readMetrics({ cluster, deadline }: Asking, url: string, id: string, members: number): Promise<MemberMetrics[]> {
   const all: MemberMetrics[] = [];
   do {
-    const read = await cluster.member(url).metrics?.(healthDeadline);
+    const read = await cluster.member(url).metrics?.(deadline);
     if (read === undefined) break;
     all.push(read);
     if ((reporterOf(read) ?? id) === id) break;

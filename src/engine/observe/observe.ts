@@ -10,7 +10,7 @@ import {
 } from "../../cluster-file/connection.js";
 import { everyone, everyPlace, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import type { ConnectionWorld, World } from "../../world/world.js";
-import { mentionsAlarm, healthDeadline } from "./health.js";
+import { mentionsAlarm, deadlineOf, healthDeadline } from "./health.js";
 import { observeAuth } from "./auth.js";
 import { endpointAfter } from "./failed-request.js";
 import { refuseNewerHostRecords } from "./host-records.js";
@@ -156,7 +156,8 @@ export async function observeEndpoints(
       return plain === undefined ? { state: "not-asked" } : observeEndpoint(plain);
     });
   }
-  return perMember(everyone(connection), (member) => observeEndpoint(world.cluster.member(member.client.url)));
+  const deadline = deadlineOf(connection);
+  return perMember(everyone(connection), ({ client }) => observeEndpoint(world.cluster.member(client.url), deadline));
 }
 
 export async function observeEndpoint(member: Member, deadline: number = healthDeadline): Promise<EndpointObservation> {

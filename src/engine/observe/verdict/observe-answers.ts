@@ -5,7 +5,7 @@ import { asEtcdError, EtcdError } from "../../../adapters/etcd/cluster.js";
 import { refusalIn } from "../../../adapters/etcd/keys/error-names.js";
 import type { ConnectionWorld, World } from "../../../world/world.js";
 import { gatherLogin, observeLogs } from "../causes/gather.js";
-import { healthDeadline } from "../health.js";
+import { deadlineOf } from "../health.js";
 import { servingIn, type EndpointObservation, type Observation } from "../observation.js";
 import { withLinks } from "../observe.js";
 import { judgeCluster } from "./judge-cluster.js";
@@ -17,7 +17,7 @@ export async function observeAnswers(
   connection: Connection,
   world: Pick<ConnectionWorld, "cluster" | "authority">,
   observation: Observation,
-  deadline: number = healthDeadline,
+  deadline: number = deadlineOf(connection),
 ): Promise<Answers> {
   // Without a leader the read would only wait for its timeout, and a learner refuses it.
   const readers = servingIn(observation.etcd).filter(({ status }) => !status.isLearner && status.leaderId !== "0");
