@@ -4,7 +4,8 @@ import { catalogue } from "../base/errors/catalogue.js";
 import { QuorateError, type ErrorCode } from "../base/errors/errors.js";
 import { connectionFlags, type Connection } from "./connection.js";
 
-const commands = /`quorate (status|health|hash-check|compact|defrag|recover-space)`/g;
+const onCluster = /`quorate (status|health|hash-check|compact|defrag|recover-space|doctor)`/g;
+const onVaults = /`quorate (backups|backup( ls| verify| --allow-stale)?)`/g;
 const needsHosts = /`quorate (up|plan|rebuild|recover|unlock|upgrade|certs|logs?)[` ]|cluster file/;
 
 const again = "and run the same command again";
@@ -20,12 +21,23 @@ const withoutHosts: Partial<Record<ErrorCode, string>> = {
 /** @param next the advice for a cluster file; by default that of the code */
 export function connectionAdvice(connection: Connection, code: ErrorCode, next: string = catalogue[code].next): string {
   const fitting = needsHosts.test(next) ? (withoutHosts[code] ?? `see \`quorate status\`, ${again}`) : next;
-  return fitting.replaceAll(commands, (command) => withFlags(command, connectionFlags(connection)));
+  return repeatFlags(fitting, connectionFlags(connection));
 }
+
+/**
+ * Adds to each advised command without flags those that it needs. Both are "", or begin with a space.
+ * @param vaults undefined leaves the commands on vaults to a caller that knows these flags
+ */
+export function repeatFlags(next: string, cluster: string, vaults?: string): string {
+  const named = next.replaceAll(onCluster, (command) => withFlags(command, cluster));
+  return vaults === undefined ? named : named.replaceAll(onVaults, (command) => withFlags(command, cluster + vaults));
+}
+
+export const withNext = (error: QuorateError, next: string): QuorateError =>
+  next === error.next ? error : new QuorateError(error.code, error.message, { ...error.details, next });
 
 /** The same error with such advice. Other values are returned as they are. */
 export function withConnectionAdvice(connection: Connection, error: unknown): unknown {
   if (!(error instanceof QuorateError)) return error;
-  const next = connectionAdvice(connection, error.code, error.next);
-  return next === error.next ? error : new QuorateError(error.code, error.message, { ...error.details, next });
+  return withNext(error, connectionAdvice(connection, error.code, error.next));
 }
