@@ -16,8 +16,10 @@ import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.js";
 import { crc32c } from "../../src/adapters/etcd/wal/crc32c.js";
 import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
 import { framesIn } from "../../src/adapters/etcd/wal/frames.js";
+import { afterChanges } from "../../src/adapters/etcd/wal/member-changes.js";
 import { parseSnapshot } from "../../src/adapters/etcd/wal/raft-snapshot.js";
 import { requestIn } from "../../src/adapters/etcd/wal/requests.js";
+import { raftMembers } from "../../src/engine/recovery/raft-members.js";
 import { entry, read, segmentsOf, state } from "../recovery/sample-log.js";
 import { databaseOf, nodesIn, pageBytes, type Write } from "./sample-database.js";
 
@@ -150,6 +152,39 @@ test("a log and a Raft snapshot with right checksums may have any content", asyn
     expect(parseSnapshot(messageOf(BigInt(crc32c(content)), content))?.index ?? 1n).toBe(1n);
   });
   await fc.assert(property, settings);
+});
+
+const texts = fc.oneof(fc.string(), fc.json({ maxDepth: 2 }));
+
+test("a change of members with any content adds at most one member", () => {
+  const described = fc.record({ peerURLs: fc.jsonValue(), name: fc.jsonValue() }).map((value) => JSON.stringify(value));
+  const number = fc.bigInt(0n, 4n);
+  const change = fc.tuple(number, number, fc.oneof(texts, described)).map(([type, id, text]) => ({
+    index: 1n,
+    term: 1n,
+    isChange: true,
+    data: messageOf(0n, type, id, Buffer.from(text)),
+  }));
+  const property = fc.property(fc.array(change), (changes) => {
+    expect(afterChanges([], changes).length).toBeLessThanOrEqual(changes.length);
+  });
+  fc.assert(property, settings);
+});
+
+test("a Raft snapshot keeps its voters, whatever its v2 store holds", async () => {
+  const log = await read([segment]);
+  const within = (path: readonly string[], leaf: unknown): unknown =>
+    path.reduceRight((child, name) => ({ Children: { [name]: child } }), leaf);
+  const store = fc
+    .tuple(fc.nat(4), fc.oneof(fc.jsonValue(), fc.record({ Value: fc.oneof(texts, fc.jsonValue()) })))
+    .map(([depth, leaf]) =>
+      JSON.stringify({ Root: within(["0", "members", "a", "attributes"].slice(0, depth), leaf) }),
+    );
+  const property = fc.property(fc.oneof(texts, store), (text) => {
+    const snapshot = { index: 3n, term: 3n, voters: ["a"], learners: [], v2Store: Buffer.from(text) };
+    expect(raftMembers(snapshot, log, [], 3n).map(({ id }) => id)).toEqual(["a"]);
+  });
+  fc.assert(property, settings);
 });
 
 test("a record of an impossible length ends the log before more is read", async () => {

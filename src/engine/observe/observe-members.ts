@@ -57,7 +57,11 @@ export async function observeMembers(
 }
 
 /** With TLS at the endpoints no URL without it is asked, so that a password is never sent in the clear. */
-function askAdvertised({ cluster, deadline }: Asking, entry: ListedMember, endpoints: readonly UrlAnswer[]): Promise<UrlAnswer[]> {
+function askAdvertised(
+  { cluster, deadline }: Asking,
+  entry: ListedMember,
+  endpoints: readonly UrlAnswer[],
+): Promise<UrlAnswer[]> {
   const scheme = endpoints.every(({ url }) => url.startsWith("https:")) ? /^https:/ : /^https?:/;
   const urls = entry.clientUrls.filter(
     (url) => scheme.test(url) && URL.canParse(url) && !endpoints.some((answer) => answer.url === url),
@@ -66,13 +70,21 @@ function askAdvertised({ cluster, deadline }: Asking, entry: ListedMember, endpo
     urls.map(async (url) => {
       const member = cluster.member(url);
       const failure = await member.connect(dialDeadline).catch(asEtcdError);
-      return { url, endpoint: failure === undefined ? await observeEndpoint(member, deadline) : endpointAfter(failure) };
+      return {
+        url,
+        endpoint: failure === undefined ? await observeEndpoint(member, deadline) : endpointAfter(failure),
+      };
     }),
   );
 }
 
 /** A balancer sends each request for metrics to any of the members, so it is repeated until the right one answers. */
-async function readMetrics({ cluster, deadline }: Asking, url: string, id: string, members: number): Promise<MemberMetrics[]> {
+async function readMetrics(
+  { cluster, deadline }: Asking,
+  url: string,
+  id: string,
+  members: number,
+): Promise<MemberMetrics[]> {
   const all: MemberMetrics[] = [];
   do {
     const read = await cluster.member(url).metrics?.(deadline);

@@ -24,7 +24,7 @@ export function raftMembers(
 }
 
 function membersAt({ voters, learners, v2Store }: RaftSnapshot, stored: readonly ListedMember[]): ListedMember[] {
-  const described = [...membershipIn(parseV2Store(v2Store)).members, ...stored];
+  const described = [...describedIn(v2Store), ...stored];
   return [...voters, ...learners].map((id) => ({
     name: "",
     peerUrls: [],
@@ -33,4 +33,14 @@ function membersAt({ voters, learners, v2Store }: RaftSnapshot, stored: readonly
     id,
     isLearner: learners.includes(id),
   }));
+}
+
+/** A store that cannot be read describes nobody. The IDs and roles are beside it in the snapshot. */
+function describedIn(v2Store: Uint8Array): readonly ListedMember[] {
+  try {
+    return membershipIn(parseV2Store(v2Store)).members;
+  } catch (error) {
+    if (error instanceof SyntaxError) return [];
+    throw error;
+  }
 }

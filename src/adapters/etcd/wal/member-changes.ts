@@ -1,4 +1,5 @@
 /** Changes of the member list in a write-ahead log (raftpb.ConfChange). */
+import { jsonIn } from "../../../base/files/json.js";
 import type { ListedMember } from "../cluster.js";
 import { bytesAt, fieldsOf, numberAt } from "./fields.js";
 import { changeType, type LogEntry } from "./raft-log.js";
@@ -9,12 +10,17 @@ export function storedMember(id: string, json: Uint8Array): ListedMember {
     string,
     unknown
   >;
-  const texts = (list: unknown): string[] => (Array.isArray(list) ? list.map(String) : []);
+  const texts = (list: unknown): string[] =>
+    Array.isArray(list) ? list.filter((item) => typeof item === "string") : [];
   const urls = { peerUrls: texts(peerURLs), clientUrls: texts(clientURLs) };
   return { id, name: typeof name === "string" ? name : "", ...urls, isLearner: isLearner === true };
 }
 
-/** The member list after these changes. A change that etcd rejects is in the log too, and has no effect. */
+/** The same; undefined when the text is no JSON. */
+const readableMember = (id: string, json: Uint8Array): ListedMember | undefined =>
+  jsonIn(Buffer.from(json).toString()) === undefined ? undefined : storedMember(id, json);
+
+/** The member list after these changes. One that etcd rejects or cannot read is in the log too, and has no effect. */
 export function afterChanges(members: readonly ListedMember[], changes: readonly LogEntry[]): ListedMember[] {
   const byId = new Map(members.map((member) => [member.id, member]));
   for (const { data } of changes) {
@@ -26,7 +32,8 @@ export function afterChanges(members: readonly ListedMember[], changes: readonly
       continue;
     }
     const listed = byId.get(id);
-    const given = storedMember(id, bytesAt(change, 4));
+    const given = readableMember(id, bytesAt(change, 4));
+    if (given === undefined) continue;
     const isTaken = [...byId.values()].some(
       (other) => other.id !== id && other.peerUrls.some((url) => given.peerUrls.includes(url)),
     );

@@ -36,8 +36,21 @@ function folder(path: string, children: readonly V2Node[]): V2Node {
 export const emptyV2Store: V2Store = { Root: folder("/", [folder("/0", []), folder("/1", [])]), CurrentIndex: 0 };
 
 /** etcd 3.7 may leave the store out. @throws SyntaxError */
-export const parseV2Store = (json: Uint8Array): V2Store =>
-  json.length === 0 ? emptyV2Store : (JSON.parse(Buffer.from(json).toString()) as V2Store);
+export function parseV2Store(json: Uint8Array): V2Store {
+  if (json.length === 0) return emptyV2Store;
+  const store = JSON.parse(Buffer.from(json).toString()) as Partial<V2Store> | null;
+  if (!isNode(store?.Root, checkedDepth)) throw new SyntaxError("the v2 store has no tree of keys");
+  return store as V2Store;
+}
+
+/** Down to a member's attributes, such as /0/members/ID/attributes. */
+const checkedDepth = 4;
+
+function isNode(value: unknown, depth: number): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  const { Children } = value as Partial<V2Node>;
+  return depth === 0 || Object.values(Children ?? {}).every((child) => isNode(child, depth - 1));
+}
 
 export const v2StoreJson = (store: V2Store): Uint8Array => Buffer.from(JSON.stringify(store));
 
