@@ -12,6 +12,9 @@ import type { Host } from "../../adapters/host/host.js";
 import { filesIn, streamFile } from "../../adapters/host/stream-file.js";
 import { logFolder, snapFolder } from "./folders.js";
 
+/** What is needed to judge a member's files. */
+export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" | "localPath" | "copy">;
+
 /** Names are those in `member/snap`. Every method throws QuorateError E_HOST_*. */
 export class MemberFiles {
   readonly #host: Host;

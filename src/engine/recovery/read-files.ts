@@ -7,13 +7,13 @@ import {
   type RaftSnapshot,
 } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { compareVersions } from "../../base/versions/versions.js";
-import type { MemberFiles } from "../../data/salvage/member-files.js";
+import type { StoredFiles } from "../../data/salvage/member-files.js";
 import { raftMembers } from "./raft-members.js";
 import { storeIn, type StoreOnDisk } from "./read-store.js";
 import { beginsWithRestore, type Damage, type OpenStore, type OpenSurvivor } from "./survivor.js";
 
 export interface Reading {
-  readonly files: MemberFiles;
+  readonly files: StoredFiles;
   /** The version that is to start on them. */
   readonly version: string | undefined;
   /** The database as the running member reports it; undefined when its file has to be read. */
@@ -24,7 +24,7 @@ export interface Reading {
 }
 
 /** @throws QuorateError E_HOST_*, E_SNAPSHOT */
-export async function readFiles(reading: Reading): Promise<Omit<OpenSurvivor, "name" | "id">> {
+export async function readFiles(reading: Reading): Promise<Omit<OpenSurvivor, "name" | "id"> & { log: RaftLog }> {
   const { files, version, served } = reading;
   const [log, sizes] = await Promise.all([files.readLog(), files.list()]);
   const snapshot = await newestSnapshot(files, sizes, log);
@@ -44,7 +44,7 @@ export async function readFiles(reading: Reading): Promise<Omit<OpenSurvivor, "n
 
 /** A snapshot that a sound log does not record was left by a crash, and etcd ignores it. */
 export async function newestSnapshot(
-  files: MemberFiles,
+  files: StoredFiles,
   sizes: ReadonlyMap<string, number>,
   log: RaftLog,
 ): Promise<RaftSnapshot | undefined> {

@@ -88,7 +88,8 @@ export const isSalvageable = (one: Survivor): one is Salvageable =>
 /** A restore begins the log anew, with a snapshot in term 1: the restored keys are only in the database. */
 export const beginsWithRestore = ({ snapshots }: RaftLog): boolean => snapshots.some(({ term }) => term === 1n);
 
-const hasEveryWrite = (log: RaftLog): boolean => log.firstIndex === 1n && log.commit > 0n && !beginsWithRestore(log);
+export const hasEveryWrite = (log: RaftLog): boolean =>
+  log.firstIndex === 1n && log.commit > 0n && !beginsWithRestore(log);
 
 export const describeDamage = (name: string, { kind, detail }: Damage): string => `${name} ${damages[kind]}: ${detail}`;
 

@@ -7,4 +7,40 @@ export interface DataEvidence {
   readonly databaseBytes?: number | undefined;
   /** Other processes than the member's own that have the database open. */
   readonly holders?: readonly number[] | undefined;
+  /** The process that has the lock of the database. It may be the member's own. */
+  readonly lockedBy?: number | undefined;
+  /** Absent when the files were not read, or changed meanwhile. */
+  readonly files?: FilesEvidence | undefined;
+}
+
+/** The log, the Raft snapshots and the database, read as etcd does at its start. */
+export interface FilesEvidence {
+  /** The first that keeps etcd from starting. */
+  readonly damage?: DamageEvidence | undefined;
+  /** Absent when the database cannot be read. */
+  readonly database?: DatabaseEvidence | undefined;
+  /** The last entry of the log that can be read, and the last one that it knows to be committed. */
+  readonly lastIndex: number;
+  readonly commitIndex: number;
+  /** The log has every write since the cluster began, so the database can be made anew from it. */
+  readonly hasEveryWrite: boolean;
+  readonly hasV2Content: boolean;
+  /** Its own ID is among those of the removed members. */
+  readonly isRemoved: boolean;
+}
+
+export interface DamageEvidence {
+  /** log: also a Raft snapshot. old-database: it is sound or missing, and lacks entries that the log no longer has. */
+  readonly part: "log" | "database" | "old-database" | "unknown-format";
+  readonly detail: string;
+}
+
+export interface DatabaseEvidence {
+  readonly revision: number;
+  readonly appliedIndex: number;
+  /** Such as "3.5.0". */
+  readonly clusterVersion?: string | undefined;
+  readonly alarms: readonly { readonly memberId: string; readonly kind: string }[];
+  /** The voters that it knows, itself included. */
+  readonly voters: readonly { readonly id: string; readonly name: string; readonly peerUrls: readonly string[] }[];
 }

@@ -1,0 +1,95 @@
+/** What the reading of a member's files for a recovery finds, as evidence for the judges. Changes nothing. */
+import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { fieldsOf, numberAt } from "../../adapters/etcd/wal/fields.js";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import { snapshotName } from "../../adapters/etcd/wal/raft-snapshot.js";
+import { parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
+import type { StoredFiles } from "../../data/salvage/member-files.js";
+import type { DamageEvidence, DatabaseEvidence, FilesEvidence } from "../observe/evidence/data-evidence.js";
+import { readFiles } from "./read-files.js";
+import { hasEveryWrite, type Survivor } from "./survivor.js";
+
+export interface FilesReading {
+  readonly files: StoredFiles;
+  readonly memberId: string | undefined;
+  /** The version that is to start on them; by default the one that wrote them. */
+  readonly version?: string | undefined;
+  /** Where on this machine the database of another host may be put. */
+  readonly copy: string;
+}
+
+type Found = Omit<Survivor, "name" | "id">;
+
+interface Buckets extends Pick<DatabaseEvidence, "alarms" | "clusterVersion"> {
+  readonly removed: readonly string[];
+}
+
+/** The member must not write meanwhile. @throws the errors of `files` */
+export async function filesEvidence({ files, memberId, version, copy }: FilesReading): Promise<FilesEvidence> {
+  const hasDatabase = ((await files.list()).get("db") ?? 0) > 0;
+  const inPlace = hasDatabase ? bucketsAt(files.localPath("db")) : undefined;
+  const reading = { files, version: version ?? inPlace?.clusterVersion, served: undefined, copy, isStopped: true };
+  const found = await readFiles(reading);
+  const { log, store, database } = found;
+  const buckets = database === undefined ? undefined : bucketsAt(files.localPath(database) ?? `${copy}-${database}`);
+  return {
+    damage: damageOf(found, hasDatabase),
+    database: store && {
+      revision: Number(store.revision),
+      appliedIndex: Number(store.consistentIndex),
+      clusterVersion: buckets?.clusterVersion,
+      alarms: buckets?.alarms ?? [],
+      voters: store.members
+        .filter(({ isLearner }) => !isLearner)
+        .map(({ id, name, peerUrls }) => ({ id, name, peerUrls })),
+    },
+    lastIndex: Number(log.lastIndex),
+    commitIndex: Number(log.commit),
+    hasEveryWrite: log.damage?.torn !== false && hasEveryWrite(log),
+    hasV2Content: await hasV2Content(files, log, found),
+    isRemoved: memberId !== undefined && buckets?.removed.includes(memberId) === true,
+  };
+}
+
+function damageOf({ damage, log, store, snapshot }: Found, hasDatabase: boolean): DamageEvidence | undefined {
+  if (damage === undefined) return undefined;
+  const { kind, detail } = damage;
+  if (kind === "unknown-format") return { part: kind, detail };
+  if (kind === "damaged-wal" || kind === "lost-snapshot") return { part: "log", detail };
+  const applied = store?.consistentIndex ?? 0n;
+  // etcd discards an incomplete last write, unless it has applied it.
+  if (kind === "torn-wal") return applied > (log?.lastIndex ?? 0n) ? { part: "log", detail } : undefined;
+  const isBehind = applied < (snapshot?.index ?? log?.snapshotIndex ?? 0n);
+  return { part: isBehind && (store !== undefined || !hasDatabase) ? "old-database" : "database", detail };
+}
+
+/** The folder /0 has the members, /1 the keys, and /2 the users. */
+async function hasV2Content(files: StoredFiles, log: RaftLog, { snapshot }: Found): Promise<boolean> {
+  if (log.lastV2Index > (snapshot?.index ?? 0n)) return true;
+  const read = snapshot && (await files.readSnapshot(snapshotName(snapshot)));
+  if (read === undefined) return false;
+  const folders = Object.entries(parseV2Store(read.v2Store).Root.Children ?? {});
+  return folders.some(([name, { Children }]) => name !== "0" && Object.keys(Children ?? {}).length > 0);
+}
+
+/** @returns undefined for a damaged file */
+function bucketsAt(path: string | undefined): Buckets | undefined {
+  try {
+    return path === undefined ? undefined : withBoltFile(path, bucketsIn, { mayBeCut: true });
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+/** Values of etcdserverpb.AlarmType. */
+const alarmKinds: readonly string[] = ["NONE", "NOSPACE", "CORRUPT"];
+
+const bucketsIn = (file: BoltFile): Buckets => ({
+  clusterVersion: [...file.entries("cluster")].find(({ key }) => key.toString() === "clusterVersion")?.value.toString(),
+  removed: Array.from(file.entries("members_removed"), ({ key }) => key.toString()),
+  alarms: Array.from(file.entries("alarm"), ({ key }) => {
+    const fields = fieldsOf(key);
+    return { memberId: numberAt(fields, 1).toString(16), kind: alarmKinds[Number(numberAt(fields, 2))] ?? "UNKNOWN" };
+  }),
+});
