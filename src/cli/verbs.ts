@@ -38,6 +38,7 @@ export const tasks: readonly Task[] = [
     verbs: [
       entry("status", "show all members: role, version, size, alarms", () => import("./verbs/status.js")),
       entry("health", "check that every member can commit", () => import("./verbs/health.js")),
+      entry("doctor", "say why a cluster is down or slow, and what to do", () => import("./verbs/doctor.js")),
       entry("advise", "list problems and risks, and what to do about them", () => import("./verbs/advise.js")),
       entry("hash-check", "check that all members have the same data", () => import("./verbs/hash-check.js")),
       entry("du", "show sizes by prefix, large and often rewritten keys", () => import("./verbs/du.js")),

@@ -30,6 +30,7 @@ export const recordFormats = {
   "audit.jsonl": 1,
 
   "manifest of binaries": 1,
+  "bundle of doctor": 1,
 } as const;
 
 export type RecordKind = keyof typeof recordFormats;

@@ -19,6 +19,10 @@ export interface Diagnosis {
   readonly notes: readonly Finding[];
   /** Signs of trouble that no finding explains. */
   readonly unexplained: readonly string[];
+  /** Why quorate could not ask members, which may serve all other clients. */
+  readonly obstacles: readonly Finding[];
+  /** How to learn more, when signs are unexplained or too little was read. */
+  readonly next?: string | undefined;
   /** The sources that were not read, or not whole. */
   readonly notSeen: readonly SourceReport[];
 }

@@ -1,0 +1,47 @@
+/**
+ * Counts the saved outcomes of trials, and fails when they miss a goal. With `--replay`, today's judges first judge
+ * the saved evidence again. With `--all`, every look is listed that was not right.
+ */
+import { diagnose } from "../../../src/engine/observe/causes/diagnose.js";
+import { everyJudge } from "../../../src/engine/observe/causes/every-judge.js";
+import { readBundle } from "../../../src/use-cases/doctor/bundle.js";
+import { grade } from "./grade.js";
+import { bundlePath, savedOutcomes, type Outcome } from "./outcomes.js";
+
+const leastShareRight = 0.9;
+
+async function replayed(outcome: Outcome): Promise<Outcome> {
+  const looks = outcome.looks.map(async ({ name }) => {
+    const evidence = await readBundle(bundlePath(outcome.trial, outcome.version, name));
+    return { name, ...grade(diagnose(evidence), outcome.truth) };
+  });
+  return { ...outcome, looks: await Promise.all(looks) };
+}
+
+const markOf = ({ looks }: Outcome): string =>
+  looks.some(({ mark }) => mark === "wrong") ? "wrong" : (looks[0]?.mark ?? "not run");
+
+const saved = savedOutcomes();
+const outcomes = process.argv.includes("--replay") ? await Promise.all(saved.map(replayed)) : saved;
+for (const { trial, version, looks, error } of outcomes) {
+  for (const [index, { name, mark, why }] of looks.entries()) {
+    const isListed = mark === "wrong" || (mark !== "right" && (index === 0 || process.argv.includes("--all")));
+    if (isListed) console.log(`${mark}: ${trial}, on ${version} (${name}): ${why}`);
+  }
+  if (error !== undefined) console.log(`failed: ${trial}, on ${version}: ${error.split("\n")[0]}`);
+}
+
+const count = (mark: string): number => outcomes.filter((outcome) => markOf(outcome) === mark).length;
+const shown = new Set(
+  outcomes
+    .filter((outcome) => markOf(outcome) === "right")
+    .flatMap(({ truth }) => [...truth.causes, ...(truth.past ?? []), ...(truth.notes ?? [])]),
+);
+const unshown = everyJudge.map(({ id }) => id).filter((id) => !shown.has(id));
+if (unshown.length > 0) console.log(`causes without a right trial: ${unshown.join(", ")}`);
+const repaired = outcomes.filter((outcome) => outcome.repaired === true).length;
+const failed = outcomes.filter(({ error }) => error !== undefined).length;
+console.log(`${outcomes.length} cases of ${shown.size} causes; ${repaired} repaired by the advice, ${failed} failed`);
+console.log(`${count("right")} right, ${count("not known")} not known, ${count("wrong")} wrong`);
+const isMet = count("right") >= leastShareRight * outcomes.length && count("wrong") === 0 && failed === 0;
+process.exitCode = isMet && outcomes.length > 0 ? 0 : 1;
