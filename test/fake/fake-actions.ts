@@ -87,6 +87,22 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "try-unit": (_machine, { answer }) => answer(undefined),
   "probe-routes": ({ member }, { targets, answer }) =>
     answer(targets.map(() => ({ source: member.peer.address, connection: "open" }))),
+  // A fake machine has no kernel, and keeps no log.
+  sample: (_machine, { pid, answer }) => {
+    const running = { isStopped: false, startedAt: undefined, usedMs: 0, waitedMs: {}, start: undefined };
+    const process = pid === undefined ? undefined : running;
+    answer({ uptimeMs: 0, cpu: undefined, stalledMs: {}, process, groups: [], devices: {} });
+  },
+  "read-logs": (_machine, { answer }) =>
+    answer({
+      lines: [],
+      isCut: false,
+      start: [],
+      supervisor: [],
+      kernel: undefined,
+      lastPid: undefined,
+      memoryLimitBytes: undefined,
+    }),
   resolve: (_machine, { answer }) => answer([]),
   "reload-units": ({ supervisor }) => supervisor.reload(),
   enable: ({ supervisor }, { unit }) => supervisor.enable(unit),
@@ -163,6 +179,8 @@ export function describeAction(action: HostAction): string {
       return `write ${action.name} in ${action.staged}`;
     case "probe-routes":
     case "resolve":
+    case "sample":
+    case "read-logs":
       return action.do;
     case "link":
       return `link ${action.path} to ${action.target}`;

@@ -52,6 +52,7 @@ const bySwitch: Supervisor = {
       logTail: [],
     },
   }),
+  logSource: ({ paths }) => ({ kind: "file", path: `${paths.unit}.log` }),
   controls: {
     arrange: (actions) => actions,
     reload: () => undefined,

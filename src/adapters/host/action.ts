@@ -1,3 +1,4 @@
+import type { ExamineAction } from "./examine/examination.js";
 import type { LockHolder, OwnedPath, Owner, RaftSnapshotFile } from "./host.js";
 
 /** The way from a host to a port. What the host has no program to find out is undefined. */
@@ -5,10 +6,13 @@ export interface Route {
   readonly source: string | undefined;
   /** "open", "refused", or why no answer came. */
   readonly connection: string | undefined;
+  /** How long it took to open the connection. */
+  readonly tookMs?: number;
 }
 
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
+  | ExamineAction
   | { readonly do: "make-user"; readonly name: string; readonly group: string; readonly home: string }
   | ({ readonly do: "make-directory" } & OwnedPath)
   /**

@@ -8,6 +8,7 @@ import type { ServiceSpec } from "../../cluster-file/spec.js";
 import type { HostAction, Route } from "./action.js";
 
 export type { HostAction, Route };
+export type * from "./examine/examination.js";
 
 export interface Host {
   readonly name: string;

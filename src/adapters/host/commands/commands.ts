@@ -14,6 +14,7 @@ import {
   sealRelease,
   syncFolders,
 } from "./file-commands.js";
+import { readLogs, sample } from "../examine/examine-commands.js";
 import { lease } from "./lease-command.js";
 import { receiveFile } from "../receive-file.js";
 import { exchangeData, returnData, unpackSnapshot } from "./restore-commands.js";
@@ -109,6 +110,10 @@ function commandFor(
       return probeRoutes(action);
     case "resolve":
       return resolveNames(action);
+    case "sample":
+      return sample(action);
+    case "read-logs":
+      return readLogs(action);
     case "reload-units":
     case "enable":
     case "disable":

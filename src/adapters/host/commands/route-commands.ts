@@ -13,10 +13,14 @@ export function probeRoutes({ targets, connects, answer }: Extract<HostAction, {
   };
 }
 
-const routeIn = (stdout: string, index: number): Route => ({
-  source: new RegExp(`^${index} source (\\S+)$`, "m").exec(stdout)?.[1],
-  connection: new RegExp(`^${index} connection (.+)$`, "m").exec(stdout)?.[1],
-});
+function routeIn(stdout: string, index: number): Route {
+  const [, began, ended] = new RegExp(`^${index} times (\\d+\\.\\d+) (\\d+\\.\\d+)$`, "m").exec(stdout) ?? [];
+  return {
+    source: new RegExp(`^${index} source (\\S+)$`, "m").exec(stdout)?.[1],
+    connection: new RegExp(`^${index} connection (.+)$`, "m").exec(stdout)?.[1],
+    ...(began !== undefined && { tookMs: Math.round((Number(ended) - Number(began)) * 1e6) / 1_000 }),
+  };
+}
 
 export function resolveNames({ names, address, answer }: Extract<HostAction, { do: "resolve" }>): Command {
   return {

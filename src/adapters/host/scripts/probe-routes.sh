@@ -6,6 +6,7 @@
 # Output: lines in any order, where INDEX counts the targets from 0; none for what cannot be found out
 #   INDEX source ADDRESS     the address from which this host dials the target
 #   INDEX connection RESULT
+#   INDEX times BEGIN END    of a connection that was opened, in seconds; bash 5 has such a clock
 # Exit codes: 0
 
 depth=$1
@@ -31,9 +32,13 @@ show_route() {
 show_connection() {
   command -v bash >/dev/null || return 0
   # shellcheck disable=SC2016 # bash expands its own arguments
-  complaint=$(timeout "$connect_seconds" bash -c ': </dev/tcp/$0/$1' "$2" "$3" 2>&1)
-  case $?:$complaint in
-    0:*) echo "$1 connection open" ;;
+  dial='began=$EPOCHREALTIME; : </dev/tcp/$0/$1 && echo "$began $EPOCHREALTIME"'
+  output=$(timeout "$connect_seconds" bash -c "$dial" "$2" "$3" 2>&1)
+  case $?:$output in
+    0:*)
+      echo "$1 connection open"
+      echo "$1 times $output"
+      ;;
     124:*) echo "$1 connection no answer within $connect_seconds s" ;;
     *"Connection refused"*) echo "$1 connection refused" ;;
     *"No route to host"*) echo "$1 connection no route to host" ;;

@@ -4,7 +4,7 @@
  */
 import type { ErrorCode } from "../../../base/errors/errors.js";
 import type { MemberSpec, ServiceSpec, Spec } from "../../../cluster-file/spec.js";
-import type { HostQuestion, PathStat, Reachable, UnitFact } from "../host.js";
+import type { HostQuestion, LogSource, PathStat, Reachable, UnitFact } from "../host.js";
 import type { Sections } from "../observe/observe-sections.js";
 import type { Controls, ScriptCall } from "./controls.js";
 
@@ -32,6 +32,8 @@ export interface Supervisor {
   observationScripts(question: HostQuestion): readonly ScriptCall[];
   /** Parses the output of these parts. Accepts any input. @param unitFile what is at `paths.unit` */
   factsIn(sections: Sections, question: HostQuestion, unitFile: PathStat | undefined): SupervisorFacts;
+  /** Where the member's output is kept. */
+  logSource(member: MemberSpec): LogSource;
   readonly controls: Controls;
   readonly advice: AdvisedCommands;
 }

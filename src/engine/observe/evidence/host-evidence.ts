@@ -20,6 +20,8 @@ export interface ReachedHost {
   readonly limits?: LimitEvidence | undefined;
   /** The file system of the data folder. */
   readonly disk?: DiskEvidence | undefined;
+  /** That of the write-ahead log, where it is another. */
+  readonly walDisk?: DiskEvidence | undefined;
   /** TCP ports of the member at which something listens, each with its process where that is known. */
   readonly listeners?: readonly { readonly port: number; readonly pid?: number; readonly command?: string }[];
   /** From this host to the peer port of each other member. */
@@ -30,6 +32,10 @@ export interface ProcessEvidence {
   /** paused: stopped by a signal, or frozen. */
   readonly state: "running" | "paused" | "absent" | "unknown";
   readonly pid?: number | undefined;
+  /** Of a process that has ended, as the kernel's log would name it. */
+  readonly lastPid?: number | undefined;
+  /** The folder of the control group that is frozen; absent when a signal has paused the process. */
+  readonly frozenGroup?: string | undefined;
   readonly startedAt?: number | undefined;
   /** Shares of one core in the interval: used, and spent waiting for a core. */
   readonly cpuUsed?: number | undefined;
@@ -53,6 +59,7 @@ export interface TimedLine {
 
 /** Of the member's control group, or of the tightest one above it. An absent limit is none, or unknown. */
 export interface LimitEvidence {
+  /** Its folder, such as /sys/fs/cgroup/cpu/system.slice; of several, the one that limits CPU, else I/O, else memory. */
   readonly controlGroup: string;
   readonly cpuCores?: number | undefined;
   /** Share of the periods in the interval in which it was throttled, from 0 to 1. */

@@ -27,6 +27,11 @@ export const plainProcess: Supervisor = {
   loadedSettings: () => undefined,
   observationScripts,
   factsIn,
+  logSource: ({ paths }) => ({
+    kind: "file",
+    path: join(paths.state, "etcd.log"),
+    record: join(paths.state, "etcd.pid"),
+  }),
   controls,
   advice: {
     show: ({ paths }) => `cat ${adviceWord(paths.unit)}`,

@@ -12,7 +12,8 @@ export function foreignStartIn(sections: Sections, { service }: HostQuestion): P
   return running === undefined && next === undefined ? {} : { foreignStart: { running, next } };
 }
 
-function runningStart(sections: Sections): EtcdStart | undefined {
+/** Parses the output of `print_running_start`. */
+export function runningStart(sections: Sections): EtcdStart | undefined {
   const words = (sections.text("start-arguments") ?? "").replace(/\0\n?$/, "");
   if (words.trim() === "") return undefined;
   const configuration = sections.text("start-configuration") ?? "";

@@ -20,6 +20,7 @@ export const systemd: Supervisor = {
   loadedSettings: ({ unit }, { units }) => units?.[unit],
   observationScripts,
   factsIn,
+  logSource: ({ unit }) => ({ kind: "unit", unit }),
   controls,
   advice: {
     show: ({ unit }) => `systemctl cat ${adviceWord(unit)}`,

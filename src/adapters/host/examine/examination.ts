@@ -1,0 +1,108 @@
+/** The actions with which `doctor` examines a host, and their answers. They change nothing. Types only. */
+import type { EtcdStart } from "../host.js";
+
+export type ExamineAction =
+  /** Read the kernel's counters once. Two such samples give rates. */
+  | {
+      readonly do: "sample";
+      readonly pid: number | undefined;
+      /** Real paths, whose devices are returned. They are not touched. */
+      readonly paths: readonly string[];
+      readonly answer: (sample: HostSample) => void;
+    }
+  /** Read the end of a member's log, of its supervisor's and of the kernel's. */
+  | {
+      readonly do: "read-logs";
+      readonly source: LogSource;
+      /** etcd writes to this file, and not to where its supervisor would keep its output. */
+      readonly file: string | undefined;
+      readonly lines: number;
+      /** How far back the kernel's log is searched. */
+      readonly seconds: number;
+      readonly answer: (logs: HostLogs) => void;
+    };
+
+/** What keeps a member's output. */
+export type LogSource =
+  | { readonly kind: "unit"; readonly unit: string }
+  /** `record` is a file that begins with the ID of the last process. */
+  | { readonly kind: "file"; readonly path: string; readonly record?: string }
+  /** The files of kubelet's pod `etcd-NODE`. */
+  | { readonly kind: "pod" }
+  | { readonly kind: "container"; readonly id: string }
+  /** The standard error of a process, if that is a file. */
+  | { readonly kind: "output"; readonly pid: number };
+
+export interface HostLogs {
+  /** The last lines, oldest first, as their keeper prints them. */
+  readonly lines: readonly string[];
+  /** There may be earlier ones. */
+  readonly isCut: boolean;
+  /** The first lines of the last start, which may be among `lines` too. */
+  readonly start: readonly string[];
+  readonly supervisor: readonly HostLine[];
+  /** Only lines about memory, disks and file systems; undefined when that log cannot be read. */
+  readonly kernel: readonly HostLine[] | undefined;
+  /** What the supervisor still knows when the process has ended. */
+  readonly lastPid: number | undefined;
+  readonly memoryLimitBytes: number | undefined;
+}
+
+export interface HostLine {
+  /** Milliseconds since the epoch, by the host's clock. */
+  readonly at: number | undefined;
+  readonly text: string;
+}
+
+/** Counters count from the boot, or from the start of what they belong to. */
+export interface HostSample {
+  readonly uptimeMs: number;
+  /** Summed over all cores. */
+  readonly cpu: CpuSample | undefined;
+  /** Time in which some task waited; empty when the kernel does not report pressure. */
+  readonly stalledMs: Readonly<Partial<Record<"cpu" | "io" | "memory", number>>>;
+  /** undefined: it has ended, or none was named. */
+  readonly process: ProcessSample | undefined;
+  /** Those of the process and all above them; in each hierarchy the innermost first. */
+  readonly groups: readonly GroupSample[];
+  readonly devices: Readonly<Record<string, DeviceSample>>;
+}
+
+export interface CpuSample {
+  readonly cores: number;
+  readonly totalMs: number;
+  /** Also the time in which a core only waited for a disk. */
+  readonly idleMs: number;
+  readonly stealMs: number;
+}
+
+export interface ProcessSample {
+  /** By a signal. */
+  readonly isStopped: boolean;
+  readonly startedAt: number | undefined;
+  readonly usedMs: number;
+  /** Time spent waiting for a core, by thread; empty when the kernel does not count it. */
+  readonly waitedMs: Readonly<Record<string, number>>;
+  readonly start: EtcdStart | undefined;
+}
+
+/** One control group, of version 1 or 2. An absent limit is none. */
+export interface GroupSample {
+  /** Such as /sys/fs/cgroup/cpu/system.slice. */
+  readonly folder: string;
+  readonly cpuCores: number | undefined;
+  readonly periods: number | undefined;
+  readonly throttledPeriods: number | undefined;
+  readonly memoryBytes: number | undefined;
+  readonly memoryUsedBytes: number | undefined;
+  readonly outOfMemoryKills: number | undefined;
+  readonly hasIoLimit: boolean;
+  readonly isFrozen: boolean;
+}
+
+export interface DeviceSample {
+  readonly device: string;
+  readonly fileSystem: string;
+  /** undefined when it is no block device of this kernel. */
+  readonly busyMs: number | undefined;
+}

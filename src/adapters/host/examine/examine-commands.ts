@@ -1,0 +1,51 @@
+/** Commands that examine a host. They change nothing. */
+import { randomBytes } from "node:crypto";
+import type { Command } from "../commands/command.js";
+import { Sections, sectionsOf } from "../observe/observe-sections.js";
+import { quote, quoteOptionalPath, quotePath, quoteUnit } from "../quote.js";
+import { shellScript, type Argument } from "../shell-script.js";
+import type { ActionOf } from "../supervisors/controls.js";
+import type { LogSource } from "./examination.js";
+import { logBytes, logsIn } from "./parse-logs.js";
+import { sampleIn } from "./parse-sample.js";
+
+export function sample({ pid = 0, paths, answer }: ActionOf<"sample">): Command {
+  return inSections("read the kernel's counters", "sample", [pid], (sections) => answer(sampleIn(sections, paths)));
+}
+
+export function readLogs(action: ActionOf<"read-logs">): Command {
+  const { source, file, lines, seconds, answer } = action;
+  const args = [lines, logBytes, seconds, quoteOptionalPath(file), quote(source.kind), ...namesOf(source)];
+  return inSections("read the logs", "read-logs", args, (sections) => answer(logsIn(sections, action)));
+}
+
+function namesOf(source: LogSource): Argument[] {
+  switch (source.kind) {
+    case "unit":
+      return [quoteUnit(source.unit)];
+    case "file":
+      return [quotePath(source.path), quoteOptionalPath(source.record)];
+    case "pod":
+      return [quote("")];
+    case "container":
+      return [quote(source.id)];
+    case "output":
+      return [source.pid];
+  }
+}
+
+/** A script of this folder that prints sections, as an observation does. */
+export function inSections(
+  intent: string,
+  name: string,
+  args: readonly Argument[],
+  answer: (sections: Sections) => void,
+): Command {
+  const nonce = randomBytes(12).toString("hex");
+  const begin = shellScript("host/observe/scripts/begin.sh", [quote(nonce)]);
+  return {
+    intent,
+    script: `${begin}\n${shellScript(`host/examine/${name}.sh`, args)}`,
+    answerBytes: (stdout) => answer(new Sections(sectionsOf(Buffer.from(stdout), nonce))),
+  };
+}

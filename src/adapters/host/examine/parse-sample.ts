@@ -1,0 +1,91 @@
+/** Parses the output of sample.sh; proc(5) describes the fields. Pure; accepts any input. */
+import { posix } from "node:path";
+import type { Sections } from "../observe/observe-sections.js";
+import { runningStart } from "../supervisors/systemd/foreign-start.js";
+import type { CpuSample, DeviceSample, HostSample, ProcessSample } from "./examination.js";
+import { kernelFilesIn, numberAfter, numberIn, type KernelFiles } from "./kernel-files.js";
+import { groupsIn } from "./parse-groups.js";
+
+/** USER_HZ is 100 on every architecture that etcd runs on. */
+const msPerTick = 10;
+
+const wordsOf = (line: string | undefined): string[] => (line ?? "").trim().split(/\s+/);
+
+export function sampleIn(sections: Sections, paths: readonly string[]): HostSample {
+  const files = kernelFilesIn(sections.lines("files"));
+  const devices = paths.flatMap((path) => {
+    const device = deviceOf(files, path);
+    return device === undefined ? [] : [[path, device] as const];
+  });
+  return {
+    uptimeMs: Math.round((numberIn(wordsOf(files.get("/proc/uptime")?.[0])[0]) ?? 0) * 1_000),
+    cpu: cpuIn(files.get("/proc/stat") ?? []),
+    stalledMs: stallsIn(files),
+    process: processIn(files, sections),
+    groups: groupsIn(files),
+    devices: Object.fromEntries(devices),
+  };
+}
+
+function cpuIn(lines: readonly string[]): CpuSample | undefined {
+  // The fields after the eighth count time that the first two contain already.
+  const times = wordsOf(lines.find((line) => line.startsWith("cpu ")))
+    .slice(1, 9)
+    .map((word) => (numberIn(word) ?? 0) * msPerTick);
+  const [, , , idle = 0, waitingForDisk = 0, , , stealMs] = times;
+  if (stealMs === undefined) return undefined;
+  return {
+    cores: lines.filter((line) => /^cpu\d/.test(line)).length,
+    totalMs: times.reduce((sum, time) => sum + time),
+    idleMs: idle + waitingForDisk,
+    stealMs,
+  };
+}
+
+function stallsIn(files: KernelFiles): HostSample["stalledMs"] {
+  const stalls = ["cpu", "io", "memory"].flatMap((name) => {
+    const micros = numberIn(/^some .*total=(\d+)/.exec(files.get(`/proc/pressure/${name}`)?.[0] ?? "")?.[1]);
+    return micros === undefined ? [] : [[name, micros / 1_000] as const];
+  });
+  return Object.fromEntries(stalls);
+}
+
+function processIn(files: KernelFiles, sections: Sections): ProcessSample | undefined {
+  const status = [...files].find(([path]) => /^\/proc\/\d+\/stat$/.test(path))?.[1].join(" ");
+  if (status === undefined) return undefined;
+  const [state, ...numbers] = wordsOf(status.slice(status.lastIndexOf(")") + 1));
+  if (state === "Z" || state === "X") return undefined;
+  const field = (position: number): number => numberIn(numbers[position - 4]) ?? 0;
+  const bootSeconds = numberAfter(files.get("/proc/stat"), "btime");
+  const waits = [...files]
+    .filter(([path]) => path.endsWith("/schedstat"))
+    .map(([path, [line]]) => [posix.basename(posix.dirname(path)), (numberIn(wordsOf(line)[1]) ?? 0) / 1e6] as const);
+  return {
+    isStopped: state === "T",
+    startedAt: bootSeconds === undefined ? undefined : bootSeconds * 1_000 + field(22) * msPerTick,
+    usedMs: (field(14) + field(15)) * msPerTick,
+    waitedMs: Object.fromEntries(waits),
+    start: runningStart(sections),
+  };
+}
+
+/** The last of the longest mount points that contain the path hides all others. */
+function deviceOf(files: KernelFiles, path: string): DeviceSample | undefined {
+  const mounts = (files.get("/proc/self/mountinfo") ?? []).map((line) => {
+    const [before, after] = line.split(" - ").map(wordsOf);
+    const point = (before?.[4] ?? "").replace(/\\([0-7]{3})/g, (_, octal: string) =>
+      String.fromCharCode(Number.parseInt(octal, 8)),
+    );
+    return { point, numbers: before?.[2], fileSystem: after?.[0] ?? "", device: after?.[1] ?? "" };
+  });
+  const mount = mounts
+    .filter(({ point }) => point === "/" || (point !== "" && `${path}/`.startsWith(`${point}/`)))
+    .sort((one, other) => one.point.length - other.point.length)
+    .at(-1);
+  if (mount === undefined) return undefined;
+  // btrfs has a device number of its own.
+  const counters = (files.get("/proc/diskstats") ?? [])
+    .map(wordsOf)
+    .find(([major, minor, name]) => `${major}:${minor}` === mount.numbers || `/dev/${name}` === mount.device);
+  return { device: mount.device, fileSystem: mount.fileSystem, busyMs: numberIn(counters?.[12]) };
+}

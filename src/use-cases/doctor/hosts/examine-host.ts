@@ -1,0 +1,116 @@
+/** Examines the host of one member, wherever that member is known from. Two round trips; nothing is changed. */
+import type {
+  Host,
+  HostAction,
+  HostLogs,
+  HostSample,
+  LogSource,
+  Reachable,
+  Route,
+} from "../../../adapters/host/host.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import type { Clock } from "../../../base/time/clock.js";
+import type { SourceReport } from "../../../engine/observe/evidence/cluster-evidence.js";
+import type { HostEvidence, SupervisorEvidence } from "../../../engine/observe/evidence/host-evidence.js";
+import type { Flags } from "../../../engine/observe/flags.js";
+import type { Peer } from "../../../engine/observe/peer-routes.js";
+import { examinedHostOf } from "./examined-host.js";
+import { logFileOf, type Settings } from "./settings.js";
+
+export interface HostOptions {
+  /** How far back logs are read; an hour by default. */
+  readonly sinceMs?: number | undefined;
+  /** Between the two samples; 3 s by default. */
+  readonly intervalMs?: number | undefined;
+}
+
+/** A member as a first observation of its host has found it. */
+export interface HostSubject {
+  readonly name: string;
+  readonly observed: Pick<Reachable, "machineId" | "clockSkew" | "disks" | "listeners">;
+  /** undefined: it does not run. */
+  readonly pid: number | undefined;
+  readonly supervisor: Omit<SupervisorEvidence, "log"> | undefined;
+  readonly logSource: LogSource;
+  /** As far as they are known before its process is asked; undefined when they are not. */
+  readonly flags: Flags | undefined;
+  readonly data: string | undefined;
+  readonly wal: string | undefined;
+  readonly peers: readonly Peer[];
+}
+
+export interface ExaminedHost {
+  /** The member's. */
+  readonly name: string;
+  readonly host: HostEvidence;
+  readonly settings?: Settings | undefined;
+  readonly hasAllSettings?: boolean | undefined;
+  /** Oldest first, as journalctl, a container runtime or the file has them. Absent when the log was not read. */
+  readonly logLines?: readonly string[] | undefined;
+  /** About the host and the log. */
+  readonly sources: readonly SourceReport[];
+}
+
+/** What has arrived. A host that hangs or is lost leaves the rest unknown. */
+export interface Answers {
+  logs?: HostLogs;
+  first?: HostSample;
+  second?: HostSample;
+  routes?: readonly Route[];
+  /** Why something is missing. */
+  failure?: string;
+}
+
+const hourMs = 3_600_000;
+const usualIntervalMs = 3_000;
+const usualLines = 4_000;
+const mostLines = 30_000;
+
+export async function examineHost(
+  host: Host,
+  subject: HostSubject,
+  clock: Clock,
+  { sinceMs, intervalMs = usualIntervalMs }: HostOptions,
+): Promise<ExaminedHost> {
+  const answers: Answers = {};
+  async function ask(action: HostAction): Promise<void> {
+    try {
+      await host.act([action]);
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error;
+      answers.failure ??= whyOf(error, host.name);
+    }
+  }
+  const { pid, observed, data, wal, peers, flags = {} } = subject;
+  const paths = [data, wal].flatMap((path) => observed.disks[path ?? ""]?.real ?? []);
+  async function sampleTwice(): Promise<void> {
+    await ask({ do: "sample", pid, paths, answer: (sample) => (answers.first = sample) });
+    if (answers.first === undefined) return;
+    await clock.sleep(intervalMs);
+    await ask({ do: "sample", pid, paths, answer: (sample) => (answers.second = sample) });
+  }
+  const windowMs = sinceMs ?? hourMs;
+  // The host works in this order, so reading the logs is no part of the load that the samples show.
+  await Promise.all([
+    ask({
+      do: "read-logs",
+      source: subject.logSource,
+      file: logFileOf(flags),
+      lines: sinceMs === undefined ? usualLines : mostLines,
+      seconds: Math.ceil(windowMs / 1_000),
+      answer: (logs) => (answers.logs = logs),
+    }),
+    sampleTwice(),
+    ask({ do: "probe-routes", targets: peers, connects: true, answer: (routes) => (answers.routes = routes) }),
+  ]);
+  return examinedHostOf(subject, answers, windowMs, clock.now());
+}
+
+/** A host of which nothing is known. */
+export function unreachedHost(name: string, error: QuorateError): ExaminedHost {
+  const why = whyOf(error, name);
+  return { name, host: { state: "unreachable", why }, sources: [{ kind: "host", of: name, state: "failed", why }] };
+}
+
+const whyOf = ({ message }: QuorateError, name: string): string =>
+  message.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;

@@ -1,0 +1,89 @@
+/** Turns the answers of a host into evidence. Pure. */
+import type { Route } from "../../../adapters/host/host.js";
+import type { SourceReport } from "../../../engine/observe/evidence/cluster-evidence.js";
+import type {
+  DialEvidence,
+  LimitEvidence,
+  ProcessEvidence,
+  ReachedHost,
+} from "../../../engine/observe/evidence/host-evidence.js";
+import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engine/observe/evidence/host-rates.js";
+import type { Peer } from "../../../engine/observe/peer-routes.js";
+import type { Answers, ExaminedHost, HostSubject } from "./examine-host.js";
+import { logWindow, type LogWindow } from "./log-window.js";
+import { flagsOfStart, settingsOf } from "./settings.js";
+
+export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs: number, now: number): ExaminedHost {
+  const { name, pid, observed } = subject;
+  const { logs, first, failure } = answers;
+  const start = first?.process?.start;
+  const flags = (start && flagsOfStart(start)) ?? subject.flags;
+  const log = logs && logWindow(logs, windowMs, pid === undefined ? undefined : now + (observed.clockSkew ?? 0));
+  return {
+    name,
+    host: reachedHostOf(subject, answers),
+    settings: flags && settingsOf(flags),
+    hasAllSettings: flags !== undefined,
+    logLines: log?.lines.length === 0 ? undefined : log?.lines,
+    sources: [
+      { kind: "host", of: name, state: "read", why: failure },
+      { kind: "log", of: name, ...logReport(log, failure) },
+    ],
+  };
+}
+
+function logReport(log: LogWindow | undefined, failure: string | undefined): Pick<SourceReport, "state" | "why"> {
+  if (log === undefined) return { state: "failed", why: failure };
+  if (log.lines.length === 0) return { state: "failed", why: "no log of it was found on its host" };
+  return { state: "read", why: log.isCut ? `only its last ${log.lines.length} lines were read` : undefined };
+}
+
+function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: Answers): ReachedHost {
+  const { observed, pid, supervisor, peers } = subject;
+  const samples: Samples | undefined = first && { first, last: second ?? first };
+  const disk = observed.disks[subject.data ?? ""];
+  const walDisk = observed.disks[subject.wal ?? ""];
+  const unsampled: ProcessEvidence =
+    pid === undefined ? { state: "absent", lastPid: logs?.lastPid } : { state: "unknown", pid };
+  return {
+    state: "reached",
+    machineId: observed.machineId === "" ? undefined : observed.machineId,
+    clockSkewMs: observed.clockSkew,
+    ...(samples && loadOf(samples)),
+    process: pid === undefined || samples === undefined ? unsampled : processOf(pid, samples),
+    supervisor: supervisor && { ...supervisor, log: logs?.supervisor ?? [] },
+    kernelLog: logs?.kernel,
+    limits: (samples && limitsOf(samples)) ?? limitsOfUnit(supervisor?.unit, logs?.memoryLimitBytes),
+    disk: disk && diskOf(disk, samples),
+    walDisk: walDisk === undefined || walDisk.mount === disk?.mount ? undefined : diskOf(walDisk, samples),
+    listeners: observed.listeners.map(({ port, pid, command }) => ({
+      port,
+      ...(pid !== undefined && { pid }),
+      ...(command !== undefined && { command }),
+    })),
+    dials: routes && peers.map((peer, index) => dialOf(peer, routes[index])),
+  };
+}
+
+/** A member that is down has no control group, but its unit has the limit. */
+const limitsOfUnit = (unit: string | undefined, memoryBytes: number | undefined): LimitEvidence | undefined =>
+  unit === undefined || memoryBytes === undefined ? undefined : { controlGroup: `${unit}.service`, memoryBytes };
+
+/** By the beginnings of the texts in probe-routes.sh. */
+const dialResults: readonly (readonly [string, DialEvidence["result"]])[] = [
+  ["open", "connected"],
+  ["refused", "refused"],
+  ["no answer", "timeout"],
+  ["no route", "no-route"],
+  ["network is unreachable", "no-route"],
+  ["the name cannot be resolved", "unresolved"],
+];
+
+const dialOf = ({ name, address, port }: Peer, route: Route | undefined): DialEvidence => ({
+  to: name,
+  address,
+  port,
+  result: dialResults.find(([text]) => route?.connection?.startsWith(text))?.[1] ?? "unknown",
+  source: route?.source,
+  tookMs: route?.tookMs,
+});
