@@ -11,6 +11,8 @@ export interface LogEvidence {
   readonly lines: number;
   /** Lines that were cut, huge or binary. */
   readonly skipped: number;
+  /** The number of starts of the process, and so the `run` of its last lines. */
+  readonly starts?: number | undefined;
   /** In the order of their last lines. */
   readonly events: readonly LogEvent[];
   /** The last lines as readable text, without stack traces. */
@@ -22,6 +24,8 @@ export interface LogEvent {
   /** The `kind` of its pattern in log/patterns. */
   readonly kind: string;
   readonly count: number;
+  /** The number of different seconds in which it has a line. One stall gives many lines in few seconds. */
+  readonly seconds?: number | undefined;
   /** A line without a time, as of a panic, has that of the line before it. */
   readonly first?: number | undefined;
   readonly last?: number | undefined;
@@ -33,4 +37,6 @@ export interface LogEvent {
   readonly fields: Readonly<Record<string, string>>;
   /** That line as short readable text. */
   readonly text: string;
+  /** To bound the size, it joins older events of its kind: it may have long pauses, and span runs and subjects. */
+  readonly isCoarse?: true | undefined;
 }

@@ -8,8 +8,10 @@ export interface LogLine {
   readonly level: string;
   /** `msg` of a JSON line. Of plain text, all that follows the package's name. */
   readonly message: string;
-  /** The other fields of a JSON line; none for plain text. */
+  /** The fields of a JSON line; none for plain text. */
   readonly fields: Readonly<Record<string, unknown>>;
+  /** Such as "systemd" or "kernel", where a journal names it. */
+  readonly program?: string | undefined;
 }
 
 export interface LogPattern {

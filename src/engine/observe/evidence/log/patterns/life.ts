@@ -1,3 +1,72 @@
-import type { LogPattern } from "../pattern.js";
+/** What every member logs in its life: starts, elections, compactions and defragmentations. */
+import { durationMs } from "../lines/times.js";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
 
-export const lifePatterns: readonly LogPattern[] = [];
+/** The named groups of the expression are the fields. Each `subject` is an event of its own. */
+const groups =
+  (expression: RegExp, subject?: string) =>
+  ({ message }: LogLine): LineFacts | undefined => {
+    const found = expression.exec(message)?.groups;
+    return found && { fields: { ...found }, subject: subject === undefined ? undefined : found[subject] };
+  };
+
+const took = ({ message, fields }: LogLine): number | undefined =>
+  durationMs(fields["took"] ?? /\(took (\S+)\)/.exec(message)?.[1]);
+
+export const lifePatterns: readonly LogPattern[] = [
+  // Which line is the first of a process depends on those before it: see digest/start-lines.ts.
+  { kind: "start", texts: [], label: "started" },
+  { kind: "ready", texts: ["ready to serve client requests"], label: "ready for clients" },
+  { kind: "stop", texts: ["received signal; shutting down", " signal, shutting down"], label: "told to stop" },
+  {
+    kind: "campaign",
+    texts: ["is starting a new election at term"],
+    label: "called an election",
+    read: groups(/election at term (?<term>\d+)/),
+  },
+  {
+    kind: "election",
+    texts: [" elected leader ", " changed leader from "],
+    read: groups(/(?:elected leader|changed leader from [\da-f]+ to) (?<leader>[\da-f]+) at term (?<term>\d+)/, "term"),
+  },
+  {
+    kind: "became-leader",
+    texts: [" became leader at term "],
+    label: "became leader",
+    read: groups(/became leader at term (?<term>\d+)/, "term"),
+  },
+  {
+    kind: "leader-lost",
+    texts: [" lost leader "],
+    label: "lost its leader",
+    read: groups(/lost leader (?<leader>[\da-f]+) at term (?<term>\d+)/, "term"),
+  },
+  {
+    kind: "stepped-down",
+    texts: ["stepped down to follower since quorum is not active"],
+    label: "stepped down: no quorum answers",
+  },
+  {
+    kind: "leadership-transfer",
+    texts: ["starts to transfer leadership to", "received MsgTimeoutNow from"],
+    label: "leadership is transferred",
+  },
+  {
+    kind: "compaction",
+    texts: ["finished scheduled compaction"],
+    label: "compacted",
+    read: (line) => {
+      const revision = line.fields["compact-revision"] ?? /compaction at (\d+)/.exec(line.message)?.[1];
+      const isKnown = typeof revision === "number" || typeof revision === "string";
+      return { tookMs: took(line), fields: isKnown ? { revision: String(revision) } : {} };
+    },
+  },
+  { kind: "defragmentation-start", texts: ["starting defragment", "starting to defragment the storage backend"] },
+  {
+    kind: "defragmentation",
+    texts: ["finished defragmenting", "defragmented"],
+    label: "defragmented",
+    read: (line) =>
+      /^(?:finished defragmenting|defragmented$)/.test(line.message) ? { tookMs: took(line) } : undefined,
+  },
+];

@@ -1,0 +1,93 @@
+/** Separates a program's line from what a journal, a container runtime or a log viewer has put around it. */
+import { jsonIn } from "../../../../../base/files/json.js";
+import { epochStamp, stampOf, type Stamp } from "./times.js";
+
+export interface Envelope {
+  /** What the program wrote. */
+  readonly body: string;
+  /** The host, pod or container; "" when the line names none. */
+  readonly origin: string;
+  readonly program?: string | undefined;
+  readonly pid?: string | undefined;
+  readonly stamp?: Stamp | undefined;
+  /** Syslog's time, which has neither a year nor a zone. */
+  readonly yearless?: string | undefined;
+  /** The level that the journal has recorded. */
+  readonly level?: string | undefined;
+  /** "stdout" or "stderr", where a runtime splits long lines. */
+  readonly stream?: string | undefined;
+  /** The next line of the same stream continues this one. */
+  readonly isPartial?: boolean | undefined;
+}
+
+const isoTime = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)`;
+const sender = String.raw`([\w.:-]{1,255}) ([\w.@()/-]{1,255})(?:\[(\d{1,10})\])?:(?: |$)`;
+
+const kubectlPrefix = /^\[pod\/([\w.-]{1,253})\/([\w.-]{1,63})\] /;
+const composePrefix = /^(?:\d\d:\d\d:\d\d +)?([\w.@-]{1,255}) +\|(?: |$)/;
+const timePrefix = new RegExp(`^(${isoTime})(?: (stdout|stderr) ([PF]))?(?: |$)`);
+const syslogPrefix = new RegExp(String.raw`^([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d{1,9})?) ${sender}`);
+const journalPrefix = new RegExp(String.raw`^(${isoTime}|\d{10}\.\d{6}) ${sender}`);
+
+/** By syslog's priority. */
+const levels = ["fatal", "fatal", "fatal", "error", "warn", "info", "info", "debug"];
+
+export function unwrap(line: string): Envelope {
+  if (line.startsWith('{"level"')) return { body: line, origin: "" };
+  if (line.startsWith("{")) return fromRecord(line) ?? { body: line, origin: "" };
+  return fromJournal(line) ?? fromContainer(line);
+}
+
+/** Docker's json-file, and `journalctl -o json`. */
+function fromRecord(line: string): Envelope | undefined {
+  if (!line.startsWith('{"log":') && !line.includes('"__REALTIME_TIMESTAMP"')) return undefined;
+  const record = jsonIn(line) as Readonly<Record<string, unknown>> | undefined;
+  if (record === undefined) return undefined;
+  const text = (name: string): string | undefined => (typeof record[name] === "string" ? record[name] : undefined);
+  const log = text("log");
+  if (log !== undefined) {
+    const body = log.replace(/\r?\n$/, "");
+    return { body, origin: "", stamp: stampOf(text("time") ?? ""), stream: text("stream"), isPartial: body === log };
+  }
+  const body = journalMessage(record["MESSAGE"]);
+  if (body === undefined) return undefined;
+  return {
+    body: body.trimEnd(),
+    origin: (text("CONTAINER_NAME") ?? text("_HOSTNAME") ?? "").slice(0, 255),
+    program: (text("SYSLOG_IDENTIFIER") ?? text("_COMM"))?.slice(0, 255),
+    pid: text("_PID")?.slice(0, 10),
+    stamp: epochStamp(Number(text("__REALTIME_TIMESTAMP")) / 1000),
+    // What a service prints has the unit's priority, whatever it says.
+    level: text("_TRANSPORT") === "journal" ? levels[Number(text("PRIORITY"))] : undefined,
+    isPartial: text("CONTAINER_PARTIAL_MESSAGE") === "true",
+  };
+}
+
+/** journalctl gives a message with unprintable characters as an array of bytes, and a long one as null. */
+function journalMessage(message: unknown): string | undefined {
+  if (typeof message === "string") return message;
+  const isBytes = Array.isArray(message) && message.every((byte) => typeof byte === "number");
+  return isBytes ? new TextDecoder().decode(Uint8Array.from(message)) : undefined;
+}
+
+function fromJournal(line: string): Envelope | undefined {
+  const syslog = syslogPrefix.exec(line);
+  const found = syslog ?? journalPrefix.exec(line);
+  if (found === null) return undefined;
+  const [prefix, time = "", origin = "", program, pid] = found;
+  const body = line.slice(prefix.length);
+  if (syslog !== null) return { body, origin, program, pid, yearless: time };
+  const stamp = time.includes("T") ? stampOf(time.replace(",", ".")) : epochStamp(Number(time) * 1000);
+  return { body, origin, program, pid, stamp };
+}
+
+function fromContainer(line: string): Envelope {
+  const named = kubectlPrefix.exec(line) ?? composePrefix.exec(line);
+  const [prefix = "", name = "", container = "etcd"] = named ?? [];
+  const origin = container === "etcd" ? name : `${name}/${container}`;
+  const rest = line.slice(prefix.length);
+  const timed = timePrefix.exec(rest);
+  if (timed === null) return { body: rest, origin };
+  const [all, time = "", stream, tag] = timed;
+  return { body: rest.slice(all.length), origin, stamp: stampOf(time), stream, isPartial: tag === "P" };
+}
