@@ -1,7 +1,14 @@
 /** Where etcd keeps a member's files. */
 import { join } from "node:path";
-import type { MemberSpec } from "../../cluster-file/spec.js";
+import type { HostSpec, PathsSpec } from "../../cluster-file/spec.js";
 
-export const logFolder = ({ paths }: MemberSpec): string => paths.walDir ?? join(paths.data, "member", "wal");
+/** A member, as far as it is needed to read its files. It may be in no cluster file. */
+export interface DataPlace {
+  readonly name: string;
+  readonly host: Pick<HostSpec, "kind">;
+  readonly paths: Pick<PathsSpec, "data" | "walDir">;
+}
 
-export const snapFolder = ({ paths }: MemberSpec): string => join(paths.data, "member", "snap");
+export const logFolder = ({ paths }: DataPlace): string => paths.walDir ?? join(paths.data, "member", "wal");
+
+export const snapFolder = ({ paths }: DataPlace): string => join(paths.data, "member", "snap");

@@ -3,14 +3,13 @@ import { constants, createReadStream } from "node:fs";
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import type { MemberSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
 import { parseSnapshot, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/read-log.js";
 import type { Host } from "../../adapters/host/host.js";
 import { filesIn, streamFile } from "../../adapters/host/stream-file.js";
-import { logFolder, snapFolder } from "./folders.js";
+import { logFolder, snapFolder, type DataPlace } from "./folders.js";
 
 /** What is needed to judge a member's files. */
 export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" | "localPath" | "copy">;
@@ -18,9 +17,9 @@ export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" 
 /** Names are those in `member/snap`. Every method throws QuorateError E_HOST_*. */
 export class MemberFiles {
   readonly #host: Host;
-  readonly #member: MemberSpec;
+  readonly #member: DataPlace;
 
-  constructor(host: Host, member: MemberSpec) {
+  constructor(host: Host, member: DataPlace) {
     this.#host = host;
     this.#member = member;
   }

@@ -1,0 +1,20 @@
+/** Opens hosts that are in no cluster file. They can be observed and read, and have no member to start or stop. */
+import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
+import type { Host } from "../adapters/host/host.js";
+import { openLocalHost } from "../adapters/host/local-host.js";
+import { openSshHost } from "../adapters/host/ssh/ssh-host.js";
+import type { Secret } from "../adapters/pki/secret.js";
+import { demandLinux } from "../base/files/demand-linux.js";
+import type { HostSpec } from "../cluster-file/spec.js";
+
+/**
+ * Connects on first use.
+ * @param name stands for the host in messages
+ * @throws QuorateError E_HOST_VALUE for a name that must not be passed to ssh
+ */
+export function openBareHost(name: string, host: HostSpec, sudoPassword?: (name: string) => Promise<Secret>): Host {
+  demandLinux("work on hosts");
+  const options = { state: "/var/lib/quorate", readIdentity: readWalIdentity };
+  if (host.kind === "local") return openLocalHost(name, options);
+  return openSshHost(name, host, { ...options, sudoPassword: sudoPassword && (() => sudoPassword(name)) });
+}
