@@ -101,7 +101,7 @@ function consoleLine(envelope: Envelope): ParsedLine | undefined {
   const [prefix, time = "", level = "", caller, message = ""] = found;
   const rest = envelope.body.slice(prefix.length);
   const fields = rest.startsWith("{") ? (jsonIn(rest) as LogLine["fields"] | undefined) : undefined;
-  return lineOf(envelope, "json", stampOf(time), level, message, { ...fields, caller });
+  return lineOf(envelope, "json", stampOf(time), level, message, { ...fields, ts: time, caller });
 }
 
 const unformatted = (envelope: Envelope, format: ParsedLine["format"]): ParsedLine =>

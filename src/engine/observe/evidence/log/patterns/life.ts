@@ -22,23 +22,23 @@ export const lifePatterns: readonly LogPattern[] = [
     kind: "campaign",
     texts: ["is starting a new election at term"],
     label: "called an election",
-    read: groups(/election at term (?<term>\d+)/),
+    read: groups(/election at term (?<term>\d+)/, "term"),
   },
   {
     kind: "election",
     texts: [" elected leader ", " changed leader from "],
+    label: "has a leader",
     read: groups(/(?:elected leader|changed leader from [\da-f]+ to) (?<leader>[\da-f]+) at term (?<term>\d+)/, "term"),
   },
   {
     kind: "became-leader",
     texts: [" became leader at term "],
-    label: "became leader",
     read: groups(/became leader at term (?<term>\d+)/, "term"),
   },
   {
     kind: "leader-lost",
     texts: [" lost leader "],
-    label: "lost its leader",
+    label: "has no leader",
     read: groups(/lost leader (?<leader>[\da-f]+) at term (?<term>\d+)/, "term"),
   },
   {
