@@ -32,6 +32,8 @@ import { milliseconds } from "../base/time/monotonic.js";
 export interface OpenOptions {
   /** Connect with the stored client certificate, and never issue one: for a world that stays open beside other runs. */
   readonly observing?: boolean;
+  /** How long ssh tries to connect, and the first request waits for tunnels. Default: 10, and 8 for the latter. */
+  readonly connectSeconds?: number;
   /** Called at most once per connection to a host, when `ssh.become` is "sudo-password" and sudo asks. */
   readonly sudoPassword?: (member: string) => Promise<Secret>;
   /** Reach fenced members too, as a restore and a recovery must. */
@@ -149,9 +151,9 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     const service = { kind: spec.service.kind, unitPath: paths.unit };
     const common = { state: paths.state, service, readIdentity: readWalIdentity };
     if (host.kind === "local") return openLocalHost(name, common);
-    const { sudoPassword } = options;
+    const { sudoPassword, connectSeconds } = options;
     const asked = sudoPassword !== undefined && { sudoPassword: () => sudoPassword(name) };
-    return openSshHost(name, host, { ...common, ...asked });
+    return openSshHost(name, host, { ...common, ...asked, connectSeconds });
   };
   const world: World = {
     ...vaults,
@@ -240,7 +242,7 @@ async function clusterApi(
   const fence = options.behindFence === true ? openFenceTunnels(spec.members) : undefined;
   const behind = fence && openCluster({ ...asClient, through: fence.through });
   const cluster = behind === undefined ? open : fencedOrOpen(open, behind);
-  await tunnels?.begin(tunnelTimeoutMs);
+  await tunnels?.begin(options.connectSeconds === undefined ? tunnelTimeoutMs : options.connectSeconds * 1000);
   return {
     ...through,
     cluster: withOrWithoutTls(cluster, plainListeners(spec, knownMembers)),

@@ -54,6 +54,8 @@ export interface Member {
   status(deadline: number): Promise<MemberStatus>;
   /** undefined when they cannot be read, as behind a proxy that forwards only gRPC. Never throws. */
   metrics?(deadline: number): Promise<MemberMetrics | undefined>;
+  /** What a client of the v2 API or of the HTTP gateway gets for a read; undefined without an answer. Never throws. */
+  httpAnswer?(api: "v2" | "gateway", deadline: number): Promise<HttpAnswer | undefined>;
   memberList(deadline: number, linearizable?: boolean): Promise<MemberListing>;
   alarms(deadline: number): Promise<readonly Alarm[]>;
   moveLeader(toMemberId: string, deadline: number): Promise<void>;
@@ -136,6 +138,12 @@ export interface V2Key {
   readonly ttl?: number | undefined;
   readonly createdIndex: number;
   readonly modifiedIndex: number;
+}
+
+export interface HttpAnswer {
+  readonly status: number;
+  /** The beginning of the body of an error. */
+  readonly error?: string | undefined;
 }
 
 export interface KvHash {

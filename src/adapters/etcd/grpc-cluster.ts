@@ -59,6 +59,8 @@ const memberOf = (caller: Caller, options: ClusterOptions): Member => ({
     const text = await readMetricsText(caller.connection.address.url, options, deadline);
     return text === undefined ? undefined : metricsIn(text);
   },
+  httpAnswer: async (api, deadline) =>
+    (await import("./http-answer.js")).httpAnswer(caller.connection.address.url, api, options, deadline),
   auth: memberAuth(caller),
   keys: async () => (await import("./keys/client.js")).keyClient(caller),
   v2Keys: async (deadline) =>

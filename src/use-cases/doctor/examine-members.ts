@@ -1,39 +1,115 @@
 /** What the members' ports show beyond their status. Every request is bounded, and none changes anything. */
-import { valueIn, latestReading } from "../../engine/observe/causes/metrics.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { latestValue } from "../../engine/observe/causes/metrics.js";
+import type { HttpAnswer, StatusEvidence, UsageEvidence } from "../../engine/observe/evidence/api-evidence.js";
 import type { ClusterEvidence, MemberEvidence, SourceReport } from "../../engine/observe/evidence/cluster-evidence.js";
 import type { ConnectionWorld } from "../../world/world.js";
-import { sampleMember, type Sample } from "./sample.js";
+import { presentedCertificates } from "./read-certificates.js";
+import { readHashes } from "./read-hashes.js";
+import { readUsage } from "./read-usage.js";
+import type { SampleOptions, Sampler } from "./sample.js";
 
-export type Samples = ReadonlyMap<string, Sample>;
+export interface ExamineOptions extends SampleOptions {
+  /** false leaves out these requests, which read the database. */
+  readonly hashes?: boolean | undefined;
+  readonly usage?: boolean | undefined;
+}
 
-export async function sampleMembers(
-  { members }: ClusterEvidence,
-  { cluster, clock }: ConnectionWorld,
-  sampleMs: number,
-): Promise<Samples> {
-  const samples = members.map(async (member): Promise<[string, Sample]> => {
-    const { name, api } = member;
-    if (api?.url === undefined || !URL.canParse(api.url) || api.state === "unseen") return [name, {}];
-    return [name, await sampleMember(cluster.member(api.url), member, clock, sampleMs)];
+export interface Details {
+  readonly members: readonly MemberEvidence[];
+  readonly usage?: UsageEvidence | undefined;
+  readonly sources: readonly SourceReport[];
+}
+
+const deadlineMs = 3_000;
+const portMs = 2_000;
+
+/** @param evidence with the status of each member of the connection */
+export async function examineMembers(
+  connection: Connection,
+  evidence: ClusterEvidence,
+  world: ConnectionWorld,
+  options: ExamineOptions & { readonly sampler: Sampler },
+): Promise<Details> {
+  const members = await Promise.all(evidence.members.map((member) => withSample(member, options.sampler)));
+  const sampled = { ...evidence, members };
+  const sources = members.flatMap(reportsOn);
+  if (options.signal?.aborted === true) return { members, sources };
+  // These come after the samples, which would otherwise show their load.
+  const [hashes, usage, probed] = await Promise.all([
+    options.hashes === false ? undefined : readHashes(sampled, world, deadlineMs),
+    options.usage === false ? undefined : readUsage(sampled, world, deadlineMs),
+    Promise.all(members.map((member) => withPorts(member, peerToDial(connection, evidence, member), world))),
+  ]);
+  return {
+    members: probed.map((member) => withStatus(member, { hash: hashes?.byMember.get(member.name) })),
+    usage: usage?.usage,
+    sources: [...sources, ...probed.flatMap(certificateReports), ...(hashes?.sources ?? []), ...(usage?.sources ?? [])],
+  };
+}
+
+/** @param evidence has the same members, with more known about their status, such as the result of a read */
+export function withDetails(evidence: ClusterEvidence, details: Details): ClusterEvidence {
+  const members = evidence.members.map((member): MemberEvidence => {
+    const detailed = details.members.find(({ name }) => name === member.name);
+    if (detailed === undefined) return member;
+    const { metrics, served } = detailed;
+    if (member.api?.state !== "serving" || detailed.api?.state !== "serving") return { ...member, metrics, served };
+    const { read, connectedTo } = member.api;
+    return { ...member, metrics, served, api: { ...detailed.api, read, connectedTo: detailed.api.connectedTo ?? connectedTo } };
   });
-  return new Map(await Promise.all(samples));
+  return { ...evidence, members, usage: details.usage, sources: [...evidence.sources, ...details.sources] };
 }
 
-export function withSamples(evidence: ClusterEvidence, samples: Samples): ClusterEvidence {
-  const members = evidence.members.map((member) => withSample(member, samples.get(member.name) ?? {}));
-  return { ...evidence, members, sources: [...evidence.sources, ...members.flatMap(reportsOn)] };
-}
+const withStatus = (member: MemberEvidence, more: Partial<StatusEvidence>): MemberEvidence =>
+  member.api?.state === "serving" ? { ...member, api: { ...member.api, ...more } } : member;
 
-function withSample(member: MemberEvidence, { metrics, timings }: Sample): MemberEvidence {
-  const { api } = member;
-  if (api?.state !== "serving") return { ...member, metrics };
-  const reading = latestReading(metrics);
-  const quota = valueIn(reading, "etcd_server_quota_backend_bytes") ?? 0;
-  const peers = Object.entries(reading?.values ?? {}).flatMap(([series, value]) =>
+const urlOf = ({ api }: MemberEvidence): string | undefined =>
+  api?.url === undefined || api.state === "unseen" || !URL.canParse(api.url) ? undefined : api.url;
+
+async function withSample(member: MemberEvidence, sampler: Sampler): Promise<MemberEvidence> {
+  const url = urlOf(member);
+  // A member that was found silent at a URL that it only advertises would cause the same wait again.
+  const isTried = member.api?.state !== "silent" || member.api.kind !== "unreachable";
+  const { id, metrics, timings } = url === undefined || !isTried ? {} : await sampler(url);
+  if (id !== undefined && id !== (member.id ?? id)) return member;
+  if (metrics === undefined) return withStatus(member, { timings });
+  const quotaBytes = latestValue(metrics, "etcd_server_quota_backend_bytes") ?? 0;
+  const connectedTo = Object.entries((metrics.second ?? metrics.first).values).flatMap(([series, value]) =>
     value >= 1 ? (/^etcd_network_active_peers\{.*Remote="(\w+)"/.exec(series)?.[1] ?? []) : [],
   );
-  const connectedTo = reading === undefined ? api.connectedTo : peers;
-  return { ...member, metrics, api: { ...api, timings, connectedTo, quotaBytes: quota > 0 ? quota : api.quotaBytes } };
+  return withStatus({ ...member, metrics }, { timings, connectedTo, ...(quotaBytes > 0 && { quotaBytes }) });
+}
+
+/** Behind a forwarded port, the peer URL of a member may lead to something else. */
+function peerToDial(connection: Connection, { listed }: ClusterEvidence, member: MemberEvidence): string | undefined {
+  const isDirect = listed?.some(({ id, clientUrls }) => id === member.id && clientUrls.includes(urlOf(member) ?? ""));
+  if (specBehind(connection) === undefined && isDirect !== true) return undefined;
+  return connection.members.find(({ name }) => name === member.name)?.peer?.url;
+}
+
+async function withPorts(
+  member: MemberEvidence,
+  peerUrl: string | undefined,
+  world: ConnectionWorld,
+): Promise<MemberEvidence> {
+  const { name, api } = member;
+  const url = urlOf(member);
+  if (url === undefined) return member;
+  const endpoint = { name, client: { url }, ...(peerUrl !== undefined && { peer: { url: peerUrl } }) };
+  const asked = api?.state === "serving" ? world.cluster.member(url) : undefined;
+  const [served, v2, gateway] = await Promise.all([
+    presentedCertificates(endpoint, world, portMs),
+    asked?.httpAnswer?.("v2", portMs),
+    asked?.httpAnswer?.("gateway", portMs),
+  ]);
+  return withStatus({ ...member, served }, { v2, gateway, isAuthEnabled: isAuthEnabled(gateway) });
+}
+
+/** etcd's own call for this is a Raft proposal. A read without a token tells the same. */
+function isAuthEnabled(gateway: HttpAnswer | undefined): boolean | undefined {
+  if (gateway?.status === 200) return false;
+  return /user name is empty|CommonName of client|permission denied/.test(gateway?.error ?? "") || undefined;
 }
 
 function reportsOn({ name, api, metrics }: MemberEvidence): SourceReport[] {
@@ -43,4 +119,10 @@ function reportsOn({ name, api, metrics }: MemberEvidence): SourceReport[] {
   if (metrics === undefined) return [ofApi, { kind: "metrics", of: name, state: "failed", why: "/metrics gives none" }];
   const why = metrics.second === undefined ? "only one reading, so no rates" : undefined;
   return [ofApi, { kind: "metrics", of: name, state: "read", why }];
+}
+
+function certificateReports({ name, api, served }: MemberEvidence): SourceReport[] {
+  if (served !== undefined) return [{ kind: "certificates", of: name, state: "read" }];
+  const isExpected = api?.state === "serving" && api.url.startsWith("https:");
+  return isExpected ? [{ kind: "certificates", of: name, state: "failed", why: "no TLS handshake in time" }] : [];
 }

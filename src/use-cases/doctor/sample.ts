@@ -1,61 +1,101 @@
-/** Watches one member for a few seconds: two readings of its metrics, and timed reads in between. */
-import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
+/** Watches members for a few seconds: two readings of their metrics, and timed requests in between. */
+import { asEtcdError, EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
 import type { Clock } from "../../base/time/clock.js";
-import { within } from "../../base/time/within.js";
 import { valueIn } from "../../engine/observe/causes/metrics.js";
-import type { MetricsEvidence, StatusEvidence } from "../../engine/observe/evidence/api-evidence.js";
-import type { MemberEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
-import { readMetrics } from "./read-metrics.js";
+import type { MetricsEvidence, MetricsReading, StatusEvidence } from "../../engine/observe/evidence/api-evidence.js";
+import { readingOf } from "../../engine/observe/evidence/metrics-reading.js";
+import { reporterOf } from "../../engine/observe/member-metrics.js";
+import type { ConnectionWorld } from "../../world/world.js";
 
 export interface Sample {
+  /** Of the member that answered, as far as it has said so. */
+  readonly id?: string | undefined;
   readonly metrics?: MetricsEvidence | undefined;
   readonly timings?: StatusEvidence["timings"];
 }
 
-export const defaultSampleMs = 3_500;
-const pauseMs = 130;
-const mostPairs = 20;
-/** A read that begins at the end of the interval still gets this long. */
-const graceMs = 500;
-
-export async function sampleMember(
-  member: Member,
-  { id, api }: MemberEvidence,
-  clock: Clock,
-  sampleMs: number,
-): Promise<Sample> {
-  const first = await readMetrics(member, id, clock);
-  if (first === undefined && api?.state !== "serving") return {};
-  const canRead = api?.state === "serving" && api.leaderId !== undefined && !api.isLearner;
-  const [timings] = await Promise.all([
-    canRead ? timeReads(member, clock, sampleMs) : undefined,
-    clock.sleep(sampleMs),
-  ]);
-  if (first === undefined) return { timings };
-  const second = await readMetrics(member, id, clock);
-  const started = "process_start_time_seconds";
-  const isSameProcess = Math.abs((valueIn(first, started) ?? 0) - (valueIn(second, started) ?? 0)) < 1;
-  return { metrics: { first, second: isSameProcess ? second : undefined }, timings };
+export interface SampleOptions {
+  /** Between the two readings of the metrics. Default: 3.5 s. */
+  readonly sampleMs?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
 }
 
-async function timeReads(member: Member, clock: Clock, sampleMs: number): Promise<Sample["timings"]> {
-  const { kv } = await member.keys();
+/** The sample of a client URL. It begins with the first call, so it need not wait until all members are identified. */
+export type Sampler = (url: string) => Promise<Sample>;
+
+const statusMs = 2_000;
+const metricsMs = 2_500;
+/** A balancer sends each request for metrics to any of the members. */
+const attempts = 6;
+const pauseMs = 130;
+const mostPairs = 20;
+/** A request that begins at the end of the interval still gets this long. */
+const graceMs = 500;
+
+export function samplerOf({ cluster, clock }: ConnectionWorld, options: SampleOptions): Sampler {
+  const samples = new Map<string, Promise<Sample>>();
+  return (url) => {
+    const sample = samples.get(url) ?? sampleOf(cluster.member(url), clock, options);
+    // A sample is dropped when another URL turns out to lead to its member.
+    sample.catch(() => undefined);
+    samples.set(url, sample);
+    return sample;
+  };
+}
+
+/** A member that defragments its database gives no status, but its metrics. */
+async function sampleOf(member: Member, clock: Clock, { sampleMs = 3_500, signal }: SampleOptions): Promise<Sample> {
+  const status = await member.status(statusMs).catch(ifEtcdFails(undefined));
+  const first = await readMetrics(member, status?.memberId, clock);
+  const id = status?.memberId ?? first?.id;
+  if (first === undefined && status === undefined) return {};
+  const canRead = status !== undefined && status.leaderId !== "0" && !status.isLearner;
+  const timing = canRead ? timeRequests(member, clock, sampleMs, signal) : undefined;
+  const [timings] = await Promise.all([timing, clock.sleep(sampleMs, signal)]);
+  if (first === undefined) return { id, timings };
+  const second = (await readMetrics(member, id, clock))?.reading;
+  const started = "process_start_time_seconds";
+  const isSameProcess = Math.abs((valueIn(first.reading, started) ?? 0) - (valueIn(second, started) ?? 0)) < 2;
+  return { id, metrics: { first: first.reading, second: isSameProcess ? second : undefined }, timings };
+}
+
+async function readMetrics(
+  member: Member,
+  id: string | undefined,
+  clock: Clock,
+): Promise<{ readonly id: string | undefined; readonly reading: MetricsReading } | undefined> {
+  const end = clock.elapsed() + metricsMs;
+  for (let attempt = 0; attempt < attempts && clock.elapsed() < end; attempt += 1) {
+    const read = await member.metrics?.(Math.ceil(end - clock.elapsed()));
+    // Another program may serve metrics at this port.
+    if (read?.values.has("etcd_server_has_leader") !== true) return undefined;
+    const reporter = reporterOf(read) ?? id;
+    if (reporter === (id ?? reporter)) return { id: reporter, reading: readingOf(read, clock.now()) };
+  }
+  return undefined;
+}
+
+async function timeRequests(
+  member: Member,
+  clock: Clock,
+  sampleMs: number,
+  signal: AbortSignal | undefined,
+): Promise<Sample["timings"]> {
   const end = clock.elapsed() + sampleMs;
-  /** A read that gets no answer counts with the time that was waited. Another failure times nothing. */
-  async function timed(serializable: boolean): Promise<number[]> {
+  const left = (): number => (signal?.aborted === true ? 0 : Math.max(0, end - clock.elapsed()));
+  async function timed(request: (deadline: number) => Promise<unknown>): Promise<number[]> {
     const start = clock.elapsed();
-    const read = kv.range("health", { serializable, countOnly: true }).catch(asEtcdError);
-    const answer = await within(Math.max(0, end - start) + graceMs, read, undefined);
-    const hasFailed = answer instanceof EtcdError && answer.kind !== "deadline" && !refusalIn(answer.message);
-    return hasFailed ? [] : [Math.round((clock.elapsed() - start) * 10) / 10];
+    const answer = await request(Math.ceil(left()) + graceMs).catch(asEtcdError);
+    const isTimed = !(answer instanceof EtcdError) || answer.kind === "deadline" || refusalIn(answer.message);
+    return isTimed ? [Math.round((clock.elapsed() - start) * 10) / 10] : [];
   }
   const localMs: number[] = [];
   const linearizableMs: number[] = [];
-  for (let pair = 0; pair < mostPairs && clock.elapsed() < end; pair += 1) {
-    localMs.push(...(await timed(true)));
-    if (clock.elapsed() < end) linearizableMs.push(...(await timed(false)));
-    await clock.sleep(Math.max(0, Math.min(pauseMs, end - clock.elapsed())));
+  for (let pair = 0; pair < mostPairs && left() > 0; pair += 1) {
+    localMs.push(...(await timed((deadline) => member.memberList(deadline, false))));
+    if (left() > 0) linearizableMs.push(...(await timed((deadline) => member.proveQuorum(deadline))));
+    await clock.sleep(Math.min(pauseMs, left()), signal);
   }
   return { localMs, linearizableMs };
 }

@@ -7,17 +7,25 @@ import { connectFailure } from "./failure.js";
 /** A response with another status than 200. */
 export class HttpStatusError extends Error {
   readonly status: number | undefined;
+  /** "" unless the request had `readsErrors`. */
+  readonly text: string;
 
-  constructor(status: number | undefined) {
+  constructor(status: number | undefined, text = "") {
     super(`status ${status}`);
     this.status = status;
+    this.text = text;
   }
 }
 
 export interface GetOptions extends Pick<ConnectionOptions, "tls" | "through"> {
   readonly headers?: Readonly<Record<string, string>>;
+  /** Makes it a POST, which etcd's HTTP gateway needs for a read too. */
+  readonly body?: string | undefined;
+  /** Wait for the text of a response with another status than 200. */
+  readonly readsErrors?: boolean;
 }
 
+const tooLong = (): Error => Object.assign(new Error("the answer is too long"), { code: "EMSGSIZE" });
 const timedOut = (): Error => Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" });
 
 /**
@@ -31,7 +39,7 @@ const timedOut = (): Error => Object.assign(new Error("no answer in time"), { co
 export async function httpGet(
   url: string,
   path: string,
-  { tls, through, headers }: GetOptions,
+  { tls, through, headers, body, readsErrors = false }: GetOptions,
   deadline: number,
   secured: () => void = () => undefined,
   longest = 8_000_000,
@@ -43,6 +51,7 @@ export async function httpGet(
   const material = address.secure ? await tls() : undefined;
   return new Promise<string>((resolve, reject) => {
     const asked = request({
+      method: body === undefined ? "GET" : "POST",
       path,
       headers: { host: new URL(address.origin).host, connection: "close", ...headers },
       createConnection() {
@@ -60,15 +69,16 @@ export async function httpGet(
     asked.once("error", reject);
     asked.once("response", (response) => {
       let text = "";
-      if (response.statusCode !== 200) fail(new HttpStatusError(response.statusCode));
+      const { statusCode } = response;
+      if (statusCode !== 200 && !readsErrors) fail(new HttpStatusError(statusCode));
       response.setEncoding("utf8");
       response.on("data", (chunk: string) => {
         text += chunk;
-        if (text.length > longest) fail(Object.assign(new Error("the answer is too long"), { code: "EMSGSIZE" }));
+        if (text.length > longest) fail(statusCode === 200 ? tooLong() : new HttpStatusError(statusCode, text));
       });
-      response.once("end", () => resolve(text));
+      response.once("end", () => (statusCode === 200 ? resolve(text) : reject(new HttpStatusError(statusCode, text))));
       response.once("error", reject);
     });
-    asked.end();
+    asked.end(body);
   });
 }

@@ -19,7 +19,10 @@ export interface StatusEvidence {
   readonly alarms?: readonly { readonly memberId: string; readonly kind: string }[] | undefined;
   /** One linearizable read; absent when none was tried. */
   readonly read?: { readonly tookMs: number } | { readonly error: string } | undefined;
-  /** Reads of one key between the readings of the metrics. One that timed out counts with the time waited. */
+  /**
+   * Requests between the readings of the metrics: for the member list, which needs neither disk nor peers, and
+   * linearizable reads. One that timed out counts with the time waited.
+   */
   readonly timings?: { readonly localMs: readonly number[]; readonly linearizableMs: readonly number[] } | undefined;
   /** HashKV, at one revision for all members. */
   readonly hash?: { readonly revision: number; readonly compactRevision: number; readonly hash: number } | undefined;
@@ -72,7 +75,7 @@ export interface MetricsReading {
 export interface ServedEvidence {
   readonly client?: CertificateEvidence | undefined;
   readonly peer?: CertificateEvidence | undefined;
-  /** The CAs that it is known to trust. */
+  /** The CAs in its own files; without them, those of quorate's CAs that have issued its certificates. */
   readonly authorities?: readonly CertificateEvidence[] | undefined;
 }
 

@@ -1,0 +1,64 @@
+/** The certificates of a member: those that its listeners present, or else those in its files. */
+import type { X509Certificate } from "node:crypto";
+import type { Reachable } from "../../adapters/host/host.js";
+import type { MemberEndpoint } from "../../cluster-file/connection.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { certificatesInPem } from "../../engine/observe/causes/certificates.js";
+import type { CertificateEvidence, ServedEvidence } from "../../engine/observe/evidence/api-evidence.js";
+import { trustPaths } from "../../engine/observe/question.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import { readServedCertificates } from "../inspect/served-certificates.js";
+
+/** @returns undefined when no listener presents one */
+export async function presentedCertificates(
+  { name, client, peer }: MemberEndpoint,
+  { authority, through }: ConnectionWorld,
+  deadlineMs: number,
+): Promise<ServedEvidence | undefined> {
+  const identity = await authority.storedClient();
+  const [ofClient, ofPeer] = await Promise.all(
+    [client, peer].map(async (listener) => {
+      if (listener === undefined || !URL.canParse(listener.url)) return undefined;
+      const pem = await readServedCertificates({ name, client: listener }, identity, through, deadlineMs);
+      return certificatesInPem(pem)[0];
+    }),
+  );
+  if (ofClient === undefined && ofPeer === undefined) return undefined;
+  const isIssuer = (ca: X509Certificate): boolean => [ofClient, ofPeer].some((leaf) => leaf?.verify(ca.publicKey));
+  return {
+    client: ofClient && described(ofClient),
+    peer: ofPeer && described(ofPeer),
+    authorities: certificatesInPem(identity?.ca).filter(isIssuer).map(described),
+  };
+}
+
+/** The presented certificates, completed from the files of the member's host. */
+export function withInstalled(
+  presented: ServedEvidence | undefined,
+  spec: Spec,
+  member: MemberSpec,
+  { texts }: Reachable,
+): ServedEvidence | undefined {
+  const paths = trustPaths(spec, member).texts;
+  const inFile = (path = ""): CertificateEvidence[] => certificatesInPem(texts[path]).map(described);
+  const authorities = [...inFile(paths.ca), ...inFile(paths.peerCa)];
+  if (authorities.length === 0) return presented;
+  return {
+    client: presented?.client ?? inFile(paths.server)[0],
+    peer: presented?.peer ?? inFile(paths.peer)[0],
+    authorities,
+  };
+}
+
+function described({ subject, issuer, validFrom, validTo, subjectAltName = "" }: X509Certificate): CertificateEvidence {
+  return {
+    // Node has no subject for a certificate that names only its addresses.
+    subject: oneLine(subject),
+    issuer: oneLine(issuer),
+    notBefore: Date.parse(validFrom),
+    notAfter: Date.parse(validTo),
+    names: subjectAltName.split(", ").flatMap((entry) => /^(?:DNS|IP Address):(.+)$/.exec(entry)?.[1] ?? []),
+  };
+}
+
+const oneLine = (name = ""): string => name.replaceAll("\n", ", ");

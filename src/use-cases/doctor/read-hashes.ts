@@ -1,0 +1,43 @@
+/** The hashes of the members' data at one revision, where that is cheap. */
+import { withFlags } from "../../base/errors/advice.js";
+import { within } from "../../base/time/within.js";
+import type { StatusEvidence } from "../../engine/observe/evidence/api-evidence.js";
+import type { ClusterEvidence, SourceReport } from "../../engine/observe/evidence/cluster-evidence.js";
+import { compareHashes } from "../../engine/observe/hashes.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import { isStruggling, servingMembers } from "./serving.js";
+
+export interface Hashes {
+  readonly byMember: ReadonlyMap<string, StatusEvidence["hash"]>;
+  readonly sources: readonly SourceReport[];
+}
+
+/** etcd reads the whole file for a hash, at about a gigabyte a second. */
+const mostBytes = 2 ** 30;
+
+export async function readHashes(
+  evidence: ClusterEvidence,
+  world: ConnectionWorld,
+  deadlineMs: number,
+): Promise<Hashes> {
+  const voters = servingMembers(evidence).filter(({ api }) => !api.isLearner);
+  if (voters.length < 2) return { byMember: new Map(), sources: [] };
+  const check = withFlags("`quorate hash-check`", evidence.access.flags);
+  const without = (state: SourceReport["state"], why: string): Hashes => ({
+    byMember: new Map(),
+    sources: [{ kind: "hashes", state, why: `${why}; ${check} compares them` }],
+  });
+  if (voters.some(({ api }) => api.databaseBytes > mostBytes)) return without("skipped", "the database is large");
+  if (voters.some(isStruggling)) return without("skipped", "a member is overloaded");
+  const members = voters.map(({ name, api }) => ({ name, client: { url: api.url } }));
+  const compared = await within(deadlineMs, compareHashes({ members }, world.cluster, world.clock), undefined);
+  if (compared === undefined) return without("failed", `no answer within ${deadlineMs / 1000} s`);
+  const revision = Number(compared.revision);
+  const byMember = new Map<string, StatusEvidence["hash"]>();
+  const sources = compared.members.map(({ name, hash, compactRevision, why }): SourceReport => {
+    if (hash === undefined) return { kind: "hashes", of: name, state: "failed", why };
+    byMember.set(name, { revision, compactRevision: Number(compactRevision), hash });
+    return { kind: "hashes", of: name, state: "read" };
+  });
+  return { byMember, sources };
+}
