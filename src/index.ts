@@ -17,6 +17,10 @@ import { openWorld as openTodaysWorld, type OpenOptions } from "./world/open.js"
 
 export { connect, open, type ConnectOptions } from "./library/open.js";
 export { openSnapshot, type Snapshot, type SnapshotOptions } from "./library/files/open-snapshot.js";
+export { doctorOfFiles as doctor } from "./library/inspect/doctor.js";
+export type { Diagnosis as DoctorDiagnosis } from "./engine/observe/causes/diagnosis.js";
+export type { Finding } from "./engine/observe/causes/finding.js";
+export type { ClusterEvidence } from "./engine/observe/evidence/cluster-evidence.js";
 export type { Cluster } from "./library/cluster.js";
 export type * from "./library/types.js";
 export { ChangeError } from "./library/change/result.js";

@@ -8,7 +8,7 @@ export type MomentOptions = Pick<Moment, "revision" | "time">;
 const revisionOrLatest = (text: string): bigint | "latest" => (text === "latest" ? text : revision(text));
 
 /** The zone is required: a restore that is wrong by some hours would look like a success. */
-function time(written: string): number {
+export function time(written: string): number {
   const text = written
     .toUpperCase()
     .replace(/ ?(Z|UTC|GMT)$/, "Z")

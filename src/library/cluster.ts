@@ -40,6 +40,8 @@ export interface Cluster {
   watchHealth(options: job.WatchHealthOptions): Promise<ConnectionHealth>;
   /** The verdict on the cluster, what each host and member reports, and the state of the backups. */
   status(): Promise<job.Status>;
+  /** Why the cluster is down or slow, with the evidence and the repair. It changes nothing, and takes some seconds. */
+  doctor(options?: job.DoctorOptions): Promise<job.Examination>;
   /** Problems and risks, each with what to do. */
   advise(): Promise<readonly Advice[]>;
   /** Compare the hash of every member's keys at one revision. */

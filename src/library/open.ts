@@ -32,6 +32,7 @@ import { fileContext } from "./file-context.js";
 import { du } from "./files/du.js";
 import { restoreToFolder } from "./files/restore-to-folder.js";
 import { advise } from "./inspect/advise.js";
+import { doctor } from "./inspect/doctor.js";
 import { drills } from "./inspect/drills.js";
 import { hashCheck, health, watchHealth } from "./inspect/health.js";
 import { journals, logs } from "./inspect/logs.js";
@@ -104,6 +105,7 @@ export function clusterOf(calls: Calls): Cluster {
     health: bind("health", health),
     watchHealth: bind("watchHealth", watchHealth),
     status: bind("status", status),
+    doctor: bind("doctor", doctor),
     advise: bind("advise", advise),
     hashCheck: bind("hashCheck", hashCheck),
     logs: bind("logs", logs),

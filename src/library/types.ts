@@ -29,6 +29,7 @@ export type { ClusterOptions } from "./context.js";
 export type { JobEvent } from "./events.js";
 export type { DuOptions } from "./files/du.js";
 export type { RestoreToFolderOptions } from "./files/restore-to-folder.js";
+export type { DoctorFilesOptions, DoctorOptions, Examination } from "./inspect/doctor.js";
 export type { HealthOptions, WatchHealthOptions } from "./inspect/health.js";
 export type { JournalsOptions, LogsOptions } from "./inspect/logs.js";
 export type { Status } from "./inspect/status.js";

@@ -1,24 +1,24 @@
 /** Collects the evidence of a cluster that can be asked. It changes nothing, issues nothing and takes no lock. */
-import type { HostObservation } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { within } from "../../base/time/within.js";
 import { needsRecordedClient, type Connection } from "../../cluster-file/connection.js";
-import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { observeLogs } from "../../engine/observe/causes/gather.js";
 import { accessTo } from "../../engine/observe/evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
+import type { Access, ClusterEvidence, MemberEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
+import { withCollected } from "../../engine/observe/evidence/merge.js";
 import { evidenceOf } from "../../engine/observe/evidence/of-observation.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
-import { observeEndpoints, perMember, withLinks, withPublished } from "../../engine/observe/observe.js";
-import { questionFor } from "../../engine/observe/question.js";
+import { observeEndpoints, withLinks, withPublished } from "../../engine/observe/observe.js";
+import type { Answers } from "../../engine/observe/verdict/answers.js";
 import { judgeCluster } from "../../engine/observe/verdict/judge-cluster.js";
 import { observeAnswers } from "../../engine/observe/verdict/observe-answers.js";
 import type { ConnectionWorld, World } from "../../world/world.js";
-import { examineMembers, withDetails, type ExamineOptions } from "./examine-members.js";
+import { examineMembers, withDetails, type Details, type ExamineOptions } from "./examine-members.js";
+import { collectedOnHosts } from "./host-members.js";
+import { withHostDeadline } from "./hosts/deadline.js";
+import { examineHosts } from "./hosts/examine-hosts.js";
 import { withInstalled } from "./read-certificates.js";
-import { samplerOf } from "./sample.js";
-
-const hostMs = 10_000;
+import { samplerOf, type Sampler } from "./sample.js";
 
 export async function examineConnection(
   given: Connection,
@@ -37,47 +37,54 @@ export async function examineConnection(
   return { ...withDetails(evidenceOf(answers, judgeCluster(answers)), details), access, at: world.clock.now() };
 }
 
-/** @param options fileFlag: what names the cluster file in an advised command; "" or words that begin with a space */
+export interface ClusterExamineOptions extends ExamineOptions {
+  /** What names the cluster file in an advised command: "", or words that begin with a space. */
+  readonly fileFlag?: string | undefined;
+  /** How far back the logs on the hosts are read. Default: an hour. */
+  readonly sinceMs?: number | undefined;
+}
+
 export async function examineCluster(
   spec: Spec,
   world: World,
-  options: ExamineOptions & { readonly fileFlag?: string } = {},
+  options: ClusterExamineOptions = {},
 ): Promise<ClusterEvidence> {
-  const at = world.clock.now();
+  const bounded = withHostDeadline(spec, world);
   const client = await world.authority.storedClient();
   const ofSpec = accessTo(spec, client?.files);
   const access = { ...ofSpec, flags: `${options.fileFlag ?? ""}${ofSpec.flags}` };
   const sampler = samplerOf(world, options);
   if (client !== undefined || !needsRecordedClient(spec)) for (const one of spec.members) void sampler(one.client.url);
-
-  async function askMembers() {
-    const etcd = await observeEndpoints(spec, world);
-    const observation = await withPublished(spec, world, { at, hosts: {}, trust: {}, etcd });
-    return Promise.all([
-      Promise.all([observeAnswers(spec, world, observation), withLinks(spec, world, observation)]),
-      examineMembers(spec, { ...evidenceOf({ spec, observation }), access }, world, { ...options, sampler }),
-    ]);
-  }
-  const [[[asked, linked], details], hosts] = await Promise.all([
-    askMembers(),
-    perMember(everyone(spec), (member) => observeHost(spec, member, world)),
+  const [{ asked, details }, hosts, examined] = await Promise.all([
+    askMembers(spec, world, access, { ...options, sampler }),
+    observeLogs(spec, bounded),
+    examineHosts(spec, bounded, { sinceMs: options.sinceMs }),
   ]);
-  const etcd = Object.entries(asked.observation.etcd).map(([name, endpoint]) => {
-    return [name, endpoint.state === "serving" ? (linked.etcd[name] ?? endpoint) : endpoint] as const;
-  });
-  const answers = { ...asked, observation: { ...asked.observation, hosts, etcd: Object.fromEntries(etcd) } };
+  const answers = { ...asked, observation: { ...asked.observation, hosts } };
   const evidence = withDetails(evidenceOf(answers, judgeCluster(answers)), details);
   const members = evidence.members.map((member) => withFiles(member, spec, hosts));
-  return { ...evidence, members, access, at: world.clock.now() };
+  const at = world.clock.now();
+  return withCollected({ ...evidence, members, access, at }, collectedOnHosts(examined, at));
 }
 
-function observeHost(spec: Spec, member: MemberSpec, world: World): Promise<HostObservation> {
-  const { name, host } = member;
-  const observed = world.host(name).observe({ ...questionFor(spec, member, []), log: true });
-  // A person may be typing the password.
-  if (host.kind === "ssh" && host.become === "sudo-password") return observed;
-  const error = new QuorateError("E_HOST_TIMEOUT", `${name}: the host gave no answer within ${hostMs / 1000} s`);
-  return within<HostObservation, HostObservation>(hostMs, observed, { reach: "unreachable", error });
+/** It waits for no host. */
+async function askMembers(
+  spec: Spec,
+  world: World,
+  access: Access,
+  options: ExamineOptions & { readonly sampler: Sampler },
+): Promise<{ readonly asked: Answers; readonly details: Details }> {
+  const first = { at: world.clock.now(), hosts: {}, trust: {}, etcd: await observeEndpoints(spec, world) };
+  const observation = await withPublished(spec, world, first);
+  const [answers, linked, details] = await Promise.all([
+    observeAnswers(spec, world, observation),
+    withLinks(spec, world, observation),
+    examineMembers(spec, { ...evidenceOf({ spec, observation }), access }, world, options),
+  ]);
+  // The reads may have shown that a member denies the login.
+  const denials = Object.entries(answers.observation.etcd).filter(([, { state }]) => state === "denied");
+  const etcd = { ...linked.etcd, ...Object.fromEntries(denials) };
+  return { asked: { ...answers, observation: { ...linked, etcd } }, details };
 }
 
 function withFiles(member: MemberEvidence, spec: Spec, hosts: Observation["hosts"]): MemberEvidence {

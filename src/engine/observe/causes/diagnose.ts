@@ -4,6 +4,7 @@ import type { Cause, ClusterVerdict } from "../verdict/verdict.js";
 import type { Diagnosis } from "./diagnosis.js";
 import { everyJudge } from "./every-judge.js";
 import type { Finding, Judge } from "./finding.js";
+import { notOffered } from "./not-offered.js";
 import { isOutage, ranked, withoutConsequences } from "./rank.js";
 import { stepToKnowMore, unexplainedSigns } from "./unexplained.js";
 import { verdictCauseNamed } from "./verdict-causes.js";
@@ -28,7 +29,7 @@ export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = e
     unexplained,
     obstacles,
     next: needsMore ? stepToKnowMore(evidence) : undefined,
-    notSeen: evidence.sources.filter((source) => source.state !== "read" || source.why !== undefined),
+    notSeen: [...evidence.sources.filter((source) => source.state !== "read" || source.why !== undefined), ...notOffered(evidence)],
   };
 }
 
@@ -66,7 +67,7 @@ function stateOf({ verdict, members }: ClusterEvidence, { findings, unexplained 
   if (unexplained.length > 0 && findings.every(({ impact }) => impact === "risk")) return "not-known";
   if (findings.length > 0) return "findings";
   if (verdict !== undefined) return verdict.state === "healthy" ? "healthy" : "not-examined";
-  const isRead = members.some(({ log, data, host }) => log ?? data ?? host?.state === "reached");
+  const isRead = members.some(({ log, data, host }) => (log?.lines ?? 0) > 0 || data?.files !== undefined || host?.state === "reached");
   return isRead ? "no-findings" : "not-examined";
 }
 

@@ -22,6 +22,8 @@ export interface ClusterEvidence {
   readonly listed?: readonly ListedEvidence[] | undefined;
   readonly members: readonly MemberEvidence[];
   readonly usage?: UsageEvidence | undefined;
+  /** The names of keys are not the real ones, so no command may contain one. */
+  readonly areKeysMasked?: boolean | undefined;
 }
 
 /** What the operator has, and so which commands may be advised. */

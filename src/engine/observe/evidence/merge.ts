@@ -7,30 +7,60 @@ export interface Collected {
   readonly sources: readonly SourceReport[];
 }
 
-/** A member is recognised by its ID, or else by its name. What the evidence has already wins. */
+/** A member is recognised by its ID, its name or its client URL, in this order. What the evidence has already wins. */
 export function withCollected(evidence: ClusterEvidence, collected: Collected): ClusterEvidence {
-  const members = [...evidence.members];
+  let joined: ClusterEvidence = { ...evidence, sources: [...evidence.sources, ...collected.sources] };
+  const onlyOne = evidence.members.length === 1 && collected.members.length === 1 ? evidence.members[0] : undefined;
   for (const added of collected.members) {
-    const index = indexOf(added, members, evidence.listed ?? []);
-    const known = members[index];
-    if (known === undefined) members.push({ ...added, name: unusedName(added.name, members) });
-    else members[index] = merged(known, added);
+    const isOnlyOne = onlyOne !== undefined && (onlyOne.id === undefined || added.id === undefined);
+    const known = sameAs(added, joined) ?? (isOnlyOne ? onlyOne : undefined);
+    joined = known === undefined ? withNew(joined, added) : withMerged(joined, known, added);
   }
-  return { ...evidence, members, sources: [...evidence.sources, ...collected.sources] };
+  return joined;
 }
 
-function indexOf(
-  added: MemberEvidence,
-  members: readonly MemberEvidence[],
-  listed: NonNullable<ClusterEvidence["listed"]>,
-): number {
+function sameAs(added: MemberEvidence, { members, listed = [] }: ClusterEvidence): MemberEvidence | undefined {
+  // Two logs or folders that were told apart, such as those before and after a rebuild, stay apart.
+  const free = members.filter(({ log, data }) => !(log && added.log) && !(data && added.data));
   const id = added.id ?? listed.find(({ name }) => name === added.name)?.id;
-  const byId = members.findIndex((member) => id !== undefined && member.id === id);
-  return byId === -1 ? members.findIndex(({ name }) => name === added.name) : byId;
+  const urls = ["advertise-client-urls", "listen-client-urls"].flatMap((flag) => added.settings?.[flag]?.split(",") ?? []);
+  return (
+    free.find((member) => id !== undefined && member.id === id) ??
+    free.find(({ name }) => name === added.name) ??
+    free.find((member) => isEndpoint(member) && urls.includes(member.api?.url ?? ""))
+  );
 }
 
-function unusedName(name: string, members: readonly MemberEvidence[]): string {
-  return members.some((member) => member.name === name) ? unusedName(`${name}'`, members) : name;
+/** An endpoint that has not answered has no other name than its address. */
+const isEndpoint = ({ name, id, api }: MemberEvidence): boolean =>
+  id === undefined && api !== undefined && name.includes(":");
+
+const withNew = (evidence: ClusterEvidence, added: MemberEvidence): ClusterEvidence => ({
+  ...evidence,
+  members: [...evidence.members, { ...added, name: unusedName(added.name, evidence.members) }],
+});
+
+function unusedName(name: string, members: readonly MemberEvidence[], count = 1): string {
+  const candidate = count === 1 ? name : `${name}-${count}`;
+  return members.some((member) => member.name === candidate) ? unusedName(name, members, count + 1) : candidate;
+}
+
+function withMerged(evidence: ClusterEvidence, known: MemberEvidence, added: MemberEvidence): ClusterEvidence {
+  const isUnnamed = known.api === undefined ? known.id === undefined || known.name === known.id : isEndpoint(known);
+  const isNamed = added.id !== undefined || added.settings !== undefined;
+  const others = evidence.members.filter((member) => member !== known);
+  const name = isUnnamed && isNamed ? unusedName(added.name, others) : known.name;
+  const renamed = (old: string): string => (old === known.name ? name : old);
+  const { verdict } = evidence;
+  return {
+    ...evidence,
+    members: evidence.members.map((member) => (member === known ? { ...merged(known, added), name } : member)),
+    verdict: verdict && {
+      ...verdict,
+      members: verdict.members.map((member) => ({ ...member, name: renamed(member.name) })),
+      causes: verdict.causes.map((cause) => ({ ...cause, members: cause.members.map(renamed) })),
+    },
+  };
 }
 
 function merged(known: MemberEvidence, added: MemberEvidence): MemberEvidence {

@@ -1,13 +1,15 @@
 /** The evidence that an observation has anyway, so that whoever has one can ask the judges. Pure. */
 import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import type { Connection } from "../../../cluster-file/connection.js";
+import type { Reachable } from "../../../adapters/host/host.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { readListing, freshest } from "../member-list.js";
-import { servingUrl, type Observation, type ServingEndpoint } from "../observation.js";
+import { reachableHost, servingUrl, type Observation, type ServingEndpoint } from "../observation.js";
 import type { Answers, Read } from "../verdict/answers.js";
 import type { ClusterVerdict } from "../verdict/verdict.js";
 import { accessTo } from "./access.js";
 import type { ApiEvidence, StatusEvidence } from "./api-evidence.js";
 import type { ClusterEvidence, MemberEvidence } from "./cluster-evidence.js";
+import type { DataEvidence } from "./data-evidence.js";
 
 /** `Answers` and the `Evidence` of a verdict's causes are such. */
 export interface Observed {
@@ -26,10 +28,14 @@ export function evidenceOf({ spec, observation, reads = {} }: Observed, verdict?
     const entry = entries.get(name) ?? unexpectedMembers.get(name);
     const member = spec.members.find((one) => one.name === name);
     const url = servingUrl(observation, member ?? { name, client: { url: entry?.clientUrls[0] ?? "" } });
+    const host = reachableHost(observation, name);
+    const stored = host?.data.kind === "member" ? host.data : undefined;
+    const folder = specBehind(spec)?.members.find((one) => one.name === name)?.paths.data;
     return {
       name,
-      id: status?.memberId ?? entry?.id,
-      clusterId: status?.clusterId,
+      id: status?.memberId ?? stored?.memberId ?? entry?.id,
+      clusterId: status?.clusterId ?? stored?.clusterId,
+      data: host && folder !== undefined ? dataOf(host, folder) : undefined,
       version: status?.version,
       api: apiOf(observation, name, url, reads[name]),
     };
@@ -39,6 +45,13 @@ export function evidenceOf({ spec, observation, reads = {} }: Observed, verdict?
   });
   return { at: observation.at, cluster: spec.name, access: accessTo(spec), sources: [], verdict, listed, members };
 }
+
+const dataOf = ({ data, databaseBytes, dataUsers }: Reachable, path: string): DataEvidence => ({
+  path,
+  content: data.kind === "denied" ? "unreadable" : data.kind,
+  databaseBytes,
+  holders: dataUsers?.map(({ pid }) => pid),
+});
 
 function apiOf(
   { etcd, unseen }: Observed["observation"],

@@ -1,0 +1,120 @@
+/** The answer of doctor for people: the cause before its symptoms, on one screen. */
+import type { Diagnosis } from "../engine/observe/causes/diagnosis.js";
+import type { Finding } from "../engine/observe/causes/finding.js";
+import type { ClusterEvidence } from "../engine/observe/evidence/cluster-evidence.js";
+import type { TextLayout } from "./error-text.js";
+import { notSeenClauses } from "./not-seen-text.js";
+import { cut, hanging } from "./wrap.js";
+
+/** How much of each part is printed. */
+interface Room {
+  readonly findings: number;
+  readonly evidence: number;
+  /** Rows of each list, such as that of past faults. */
+  readonly others: number;
+  /** Lines of one piece of outside text. */
+  readonly lines: number;
+}
+
+const screenLines = 23;
+const whole: Room = { findings: Infinity, evidence: Infinity, others: Infinity, lines: Infinity };
+/** The first with which the answer fits is taken. */
+const rooms: readonly Room[] = [
+  { findings: 3, evidence: 4, others: 3, lines: 3 },
+  { findings: 2, evidence: 3, others: 2, lines: 2 },
+  { findings: 2, evidence: 2, others: 2, lines: 2 },
+  { findings: 2, evidence: 1, others: 1, lines: 2 },
+  { findings: 1, evidence: 2, others: 1, lines: 2 },
+];
+
+const labelWidth = 10;
+
+export function doctorLines(diagnosis: Diagnosis, evidence: ClusterEvidence, layout: TextLayout): string[] {
+  const all = linesIn(whole, diagnosis, evidence, layout);
+  if (layout.brief !== true || all.length <= screenLines) return all;
+  let lines = all;
+  for (const room of rooms) {
+    lines = linesIn(room, diagnosis, evidence, layout);
+    if (lines.length < screenLines) break;
+  }
+  return [...lines, layout.style.dim("  --verbose shows all of it.")];
+}
+
+function linesIn(room: Room, diagnosis: Diagnosis, evidence: ClusterEvidence, layout: TextLayout): string[] {
+  const { findings, obstacles, unexplained, past, notes, next } = diagnosis;
+  const list = (label: string, texts: readonly string[], most = room.others): string[] =>
+    listed(label, texts, { most, lines: room.lines }, layout);
+  const leads = diagnosis.state === "findings";
+  const blocks = findings.slice(0, room.findings).map((finding, index) => [
+    ...(leads && index === 0 ? [] : labelled("also", finding.symptom, layout)),
+    ...findingLines(finding, room, layout),
+  ]);
+  const unknown = [
+    ...(diagnosis.state === "not-known" ? labelled("cause", "not known", layout) : []),
+    ...list(leads ? "not known" : "evidence", unexplained, Math.max(room.evidence, room.others)),
+    ...labelled("do", next, layout),
+  ];
+  const rest = [
+    ...list("also", findings.slice(room.findings).map(({ what }) => what)),
+    ...list("past", past.map(pastText)),
+    ...list("note", notes.map(({ what }) => what)),
+    ...list("not seen", notSeenClauses(diagnosis, evidence), room.others + 1),
+  ];
+  const hindered = obstacles.map((obstacle) => findingLines(obstacle, room, layout, "no access"));
+  const parts = leads ? [...blocks, ...hindered, unknown] : [...hindered, unknown, ...blocks];
+  const filled = parts.filter(({ length }) => length > 0);
+  const paragraphs = filled.length === 1 ? [[...filled.flat(), ...rest]] : [...filled, rest];
+  const head = hanging("", layout.style.bold(headline(diagnosis, evidence)), layout.width);
+  return [...head, ...paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]))];
+}
+
+function headline({ state, summary }: Diagnosis, { cluster, members }: ClusterEvidence): string {
+  const clause = oneLine(summary);
+  if (state === "healthy") return `${oneLine(cluster ?? "The cluster")} is healthy: ${clause}.`;
+  if (state === "not-examined") return `Not examined: ${clause}.`;
+  // The names of members and programs keep their case.
+  const isName = ["etcd", "quorate", "systemd", ...members.map(({ name }) => name)].some(
+    (name) => clause.startsWith(name) && !/^\w/.test(clause.slice(name.length)),
+  );
+  return `${isName ? clause : clause.replace(/^[a-z]/, (letter) => letter.toUpperCase())}.`;
+}
+
+function findingLines(finding: Finding, room: Room, layout: TextLayout, label?: string): string[] {
+  const { what, certainty, evidence, test, next, prevent, restoreIsUseless } = finding;
+  return [
+    ...labelled(label ?? { certain: "cause", likely: "likely", possible: "possibly" }[certainty], what, layout),
+    ...listed("evidence", evidence.slice(0, room.evidence), { most: Infinity, lines: room.lines }, layout),
+    ...labelled("test", test, layout),
+    ...labelled("do", next, layout),
+    ...labelled("do not", restoreIsUseless && "restore: the data is not at fault, so that would not help", layout),
+    ...labelled("prevent", prevent, layout),
+  ];
+}
+
+function pastText({ what, certainty, until }: Finding): string {
+  const end = new Date(until ?? Number.NaN);
+  const when = Number.isNaN(end.getTime()) ? "" : ` (until ${end.toISOString().slice(0, 16).replace("T", " ")} UTC)`;
+  return `${certainty === "certain" ? "" : `${certainty === "likely" ? "likely" : "possibly"}: `}${what}${when}`;
+}
+
+/** A line break in outside text could pass for a line of the answer. */
+const oneLine = (text: string): string => text.replaceAll(/[\n\t]+/g, " ");
+
+function labelled(label: string, text: string | undefined, { style, width }: TextLayout): string[] {
+  return text ? hanging(`  ${style.dim(label.padEnd(labelWidth))}`, oneLine(text), width) : [];
+}
+
+function listed(
+  label: string,
+  texts: readonly string[],
+  { most, lines }: { readonly most: number; readonly lines: number },
+  layout: TextLayout,
+): string[] {
+  const rows = texts.slice(0, most).flatMap((text, index) => {
+    const wrapped = labelled(index === 0 ? label : "", text, layout);
+    if (lines === Infinity) return wrapped;
+    const kept = wrapped.slice(0, lines);
+    return kept.map((row, at) => cut(at === lines - 1 && wrapped.length > lines ? `${row} …` : row, layout.width));
+  });
+  return texts.length > most ? [...rows, ...labelled("", `and ${texts.length - most} more`, layout)] : rows;
+}

@@ -1,0 +1,17 @@
+/** What the hosts have shown, as evidence of their members. */
+import type { MemberEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
+import { digestLines } from "../../engine/observe/evidence/log/digest/digest-lines.js";
+import type { Collected } from "../../engine/observe/evidence/merge.js";
+import type { ExaminedHost } from "./hosts/examine-host.js";
+
+export const collectedOnHosts = (hosts: readonly ExaminedHost[], now: number): Collected => ({
+  members: hosts.map((host) => memberOn(host, now)),
+  sources: hosts.flatMap(({ sources }) => sources),
+});
+
+function memberOn({ logLines, sources: _sources, ...examined }: ExaminedHost, now: number): MemberEvidence {
+  if (logLines === undefined) return examined;
+  const { id, clusterId, version, settings, log } = digestLines(logLines, { isLive: true, now });
+  const known = examined.hasAllSettings === true ? examined.settings : { ...settings, ...examined.settings };
+  return { id, clusterId, version, ...examined, settings: known, log };
+}
