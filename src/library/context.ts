@@ -26,7 +26,10 @@ export interface ClusterOptions extends Pick<
   readonly command?: string | undefined;
 }
 
-export interface WorldNeeds extends Pick<OpenOptions, "observing" | "connectSeconds" | "renew" | "behindFence" | "newPasswords"> {
+export interface WorldNeeds extends Pick<
+  OpenOptions,
+  "observing" | "connectSeconds" | "renew" | "behindFence" | "newPasswords"
+> {
   /** Replaces the spec of the cluster file. */
   readonly spec?: Spec | undefined;
   /** Report the file's warnings, and check the supplied certificates before they are used. */

@@ -45,19 +45,27 @@ function linesIn(room: Room, diagnosis: Diagnosis, evidence: ClusterEvidence, la
   const list = (label: string, texts: readonly string[], most = room.others): string[] =>
     listed(label, texts, { most, lines: room.lines }, layout);
   const leads = diagnosis.state === "findings";
-  const blocks = findings.slice(0, room.findings).map((finding, index) => [
-    ...(leads && index === 0 ? [] : labelled("also", finding.symptom, layout)),
-    ...findingLines(finding, room, layout),
-  ]);
+  const blocks = findings
+    .slice(0, room.findings)
+    .map((finding, index) => [
+      ...(leads && index === 0 ? [] : labelled("also", finding.symptom, layout)),
+      ...findingLines(finding, room, layout),
+    ]);
   const unknown = [
     ...(diagnosis.state === "not-known" ? labelled("cause", "not known", layout) : []),
     ...list(leads ? "not known" : "evidence", unexplained, Math.max(room.evidence, room.others)),
     ...labelled("do", next, layout),
   ];
   const rest = [
-    ...list("also", findings.slice(room.findings).map(({ what }) => what)),
+    ...list(
+      "also",
+      findings.slice(room.findings).map(({ what }) => what),
+    ),
     ...list("past", past.map(pastText)),
-    ...list("note", notes.map(({ what }) => what)),
+    ...list(
+      "note",
+      notes.map(({ what }) => what),
+    ),
     ...list("not seen", notSeenClauses(diagnosis, evidence), room.others + 1),
   ];
   const hindered = obstacles.map((obstacle) => findingLines(obstacle, room, layout, "no access"));

@@ -23,11 +23,13 @@ export function notSeenClauses({ notSeen, obstacles }: Diagnosis, { verdict }: C
   ];
   const byReason = new Map<string, SourceReport[]>();
   for (const source of notSeen) {
-    if (source.kind === "api" && source.of !== undefined && (said.includes(source.of) || source.of.includes(":"))) continue;
+    if (source.kind === "api" && source.of !== undefined && (said.includes(source.of) || source.of.includes(":")))
+      continue;
     const reason = `${source.state} ${source.why ?? ""}`;
     byReason.set(reason, [...(byReason.get(reason) ?? []), source]);
   }
-  const rankOf = ([first]: readonly SourceReport[]): number => ["failed", "read", "skipped"].indexOf(first?.state ?? "");
+  const rankOf = ([first]: readonly SourceReport[]): number =>
+    ["failed", "read", "skipped"].indexOf(first?.state ?? "");
   return [...byReason.values()].sort((a, b) => rankOf(a) - rankOf(b)).map(clauseOf);
 }
 

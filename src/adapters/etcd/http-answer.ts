@@ -5,7 +5,10 @@ import { httpGet, HttpStatusError, type GetOptions } from "./transport/http-get.
 
 const requests = {
   v2: { path: "/v2/keys", body: undefined },
-  gateway: { path: "/v3/kv/range", body: JSON.stringify({ key: btoa("health"), serializable: true, count_only: true }) },
+  gateway: {
+    path: "/v3/kv/range",
+    body: JSON.stringify({ key: btoa("health"), serializable: true, count_only: true }),
+  },
 } as const;
 
 /** Characters of an answer. */
@@ -19,11 +22,15 @@ export function httpAnswer(
 ): Promise<HttpAnswer | undefined> {
   const { path, body } = requests[api];
   const options: GetOptions = { tls, through, body, readsErrors: true };
-  const answer = httpGet(clientUrl, path, options, deadline, undefined, longest).then(() => ({ status: 200 }), answerIn);
+  const answer = httpGet(clientUrl, path, options, deadline, undefined, longest).then(
+    () => ({ status: 200 }),
+    answerIn,
+  );
   return within(deadline, answer, undefined);
 }
 
 function answerIn(error: NodeJS.ErrnoException): HttpAnswer | undefined {
-  if (error instanceof HttpStatusError) return { status: error.status ?? 0, error: error.text.slice(0, longest).trim() };
+  if (error instanceof HttpStatusError)
+    return { status: error.status ?? 0, error: error.text.slice(0, longest).trim() };
   return error.code === "EMSGSIZE" ? { status: 200 } : undefined;
 }

@@ -13,7 +13,9 @@ export const namesCluster = (session: Session): boolean =>
 /** @param logs true: the flag has no value */
 export function logInputs({ terminal }: Session, logs: readonly string[] | true | undefined): LogInput[] {
   const paths = logs === true ? ["-"] : [...new Set(logs)];
-  return paths.map((path) => (path === "-" ? { name: "standard input", bytes: terminal.in as AsyncIterable<Buffer> } : path));
+  return paths.map((path) =>
+    path === "-" ? { name: "standard input", bytes: terminal.in as AsyncIterable<Buffer> } : path,
+  );
 }
 
 /** A pipe or a file is at standard input, and nothing else could be meant. */

@@ -5,6 +5,7 @@ import { parseDuration } from "../../cluster-file/quantities.js";
 import type { Diagnosis } from "../../engine/observe/causes/diagnosis.js";
 import { doctor, doctorOfFiles, type DoctorOptions, type Examination } from "../../library/inspect/doctor.js";
 import { doctorLines } from "../../render/doctor-text.js";
+import { timelineLines } from "../../render/timeline-text.js";
 import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { isOnlyInputGiven, logInputs, namesCluster } from "../doctor/sources.js";
 import { time } from "../moment-options.js";
@@ -57,9 +58,10 @@ export const verb: Verb = {
   },
 
   async run(session, [bundle], flags: DoctorFlags) {
-    const { diagnosis, evidence } = await examine(session, bundle, flags);
-    session.answer({ cluster: evidence.cluster, at: evidence.at, diagnosis });
+    const { diagnosis, evidence, timeline } = await examine(session, bundle, flags);
+    session.answer({ cluster: evidence.cluster, at: evidence.at, diagnosis, timeline });
     session.print(...doctorLines(diagnosis, evidence, session.layout));
+    if (timeline !== undefined) session.print("", ...timelineLines(timeline, session.layout));
     return codes[diagnosis.state];
   },
 };

@@ -8,6 +8,7 @@ import { accessToFiles } from "../../engine/observe/evidence/access.js";
 import type { ClusterEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
 import { withMaskedKeys } from "../../engine/observe/evidence/mask-keys.js";
 import { withCollected } from "../../engine/observe/evidence/merge.js";
+import { timelineOf, type Timeline } from "../../engine/observe/evidence/timeline.js";
 import { withoutSecrets } from "../../engine/observe/evidence/without-secrets.js";
 import { readBundle, writeBundle } from "../../use-cases/doctor/bundle.js";
 import { examineFiles, type FileSources } from "../../use-cases/doctor/examine-files.js";
@@ -36,6 +37,8 @@ export interface DoctorFilesOptions extends Omit<DoctorOptions, "sampleMs" | "si
 export interface Examination {
   readonly diagnosis: Diagnosis;
   readonly evidence: ClusterEvidence;
+  /** Only with `since`. */
+  readonly timeline?: Timeline | undefined;
 }
 
 /** Say why the cluster is down or slow. A source that fails is named in the result, and the others are used. */
@@ -82,5 +85,10 @@ async function askCluster(context: Context, options: DoctorOptions, since = Infi
 async function conclude(collected: ClusterEvidence, cwd: string, options: DoctorOptions): Promise<Examination> {
   const evidence = withoutSecrets(options.maskKeys === true ? withMaskedKeys(collected) : collected);
   if (options.bundle !== undefined) await writeBundle(resolve(cwd, options.bundle), evidence);
-  return { diagnosis: diagnose(evidence), evidence };
+  const since = timeOf(options.since, evidence.at);
+  return {
+    diagnosis: diagnose(evidence),
+    evidence,
+    timeline: since === undefined ? undefined : timelineOf(evidence, since),
+  };
 }

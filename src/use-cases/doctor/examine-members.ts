@@ -56,7 +56,12 @@ export function withDetails(evidence: ClusterEvidence, details: Details): Cluste
     const { metrics, served } = detailed;
     if (member.api?.state !== "serving" || detailed.api?.state !== "serving") return { ...member, metrics, served };
     const { read, connectedTo } = member.api;
-    return { ...member, metrics, served, api: { ...detailed.api, read, connectedTo: detailed.api.connectedTo ?? connectedTo } };
+    return {
+      ...member,
+      metrics,
+      served,
+      api: { ...detailed.api, read, connectedTo: detailed.api.connectedTo ?? connectedTo },
+    };
   });
   return { ...evidence, members, usage: details.usage, sources: [...evidence.sources, ...details.sources] };
 }

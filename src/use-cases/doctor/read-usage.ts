@@ -74,7 +74,7 @@ async function countKeys(member: Member, tally: Tally, clock: Clock, deadlineMs:
   const { key: first, rangeEnd } = prefixRange("");
   let key = first;
   let limit = firstPageKeys;
-  for (let total = 0; total < mostBytes && clock.elapsed() < end; ) {
+  for (let total = 0; total < mostBytes && clock.elapsed() < end;) {
     const call = { deadline: Math.ceil(end - clock.elapsed()) };
     const page = await kv.range(key, { rangeEnd, limit: BigInt(limit), serializable: true }, call).catch(asEtcdError);
     if (page instanceof EtcdError) {

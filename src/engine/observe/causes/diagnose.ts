@@ -29,7 +29,10 @@ export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = e
     unexplained,
     obstacles,
     next: needsMore ? stepToKnowMore(evidence) : undefined,
-    notSeen: [...evidence.sources.filter((source) => source.state !== "read" || source.why !== undefined), ...notOffered(evidence)],
+    notSeen: [
+      ...evidence.sources.filter((source) => source.state !== "read" || source.why !== undefined),
+      ...notOffered(evidence),
+    ],
   };
 }
 
@@ -67,7 +70,9 @@ function stateOf({ verdict, members }: ClusterEvidence, { findings, unexplained 
   if (unexplained.length > 0 && findings.every(({ impact }) => impact === "risk")) return "not-known";
   if (findings.length > 0) return "findings";
   if (verdict !== undefined) return verdict.state === "healthy" ? "healthy" : "not-examined";
-  const isRead = members.some(({ log, data, host }) => (log?.lines ?? 0) > 0 || data?.files !== undefined || host?.state === "reached");
+  const isRead = members.some(
+    ({ log, data, host }) => (log?.lines ?? 0) > 0 || data?.files !== undefined || host?.state === "reached",
+  );
   return isRead ? "no-findings" : "not-examined";
 }
 

@@ -7,27 +7,36 @@ export interface Collected {
   readonly sources: readonly SourceReport[];
 }
 
-/** A member is recognised by its ID, its name or its client URL, in this order. What the evidence has already wins. */
+/**
+ * A member is recognised by its ID, its name or its client URL, in this order. What the evidence has already wins,
+ * except for a log and a data folder.
+ */
 export function withCollected(evidence: ClusterEvidence, collected: Collected): ClusterEvidence {
   let joined: ClusterEvidence = { ...evidence, sources: [...evidence.sources, ...collected.sources] };
   const onlyOne = evidence.members.length === 1 && collected.members.length === 1 ? evidence.members[0] : undefined;
   for (const added of collected.members) {
     const isOnlyOne = onlyOne !== undefined && (onlyOne.id === undefined || added.id === undefined);
-    const known = sameAs(added, joined) ?? (isOnlyOne ? onlyOne : undefined);
+    // Members that their source has told apart, such as one before and after a rebuild, stay apart.
+    const untouched = joined.members.filter((member) => evidence.members.includes(member));
+    const known = sameAs(added, untouched, evidence.listed) ?? (isOnlyOne ? onlyOne : undefined);
     joined = known === undefined ? withNew(joined, added) : withMerged(joined, known, added);
   }
   return joined;
 }
 
-function sameAs(added: MemberEvidence, { members, listed = [] }: ClusterEvidence): MemberEvidence | undefined {
-  // Two logs or folders that were told apart, such as those before and after a rebuild, stay apart.
-  const free = members.filter(({ log, data }) => !(log && added.log) && !(data && added.data));
+function sameAs(
+  added: MemberEvidence,
+  members: readonly MemberEvidence[],
+  listed: ClusterEvidence["listed"] = [],
+): MemberEvidence | undefined {
   const id = added.id ?? listed.find(({ name }) => name === added.name)?.id;
-  const urls = ["advertise-client-urls", "listen-client-urls"].flatMap((flag) => added.settings?.[flag]?.split(",") ?? []);
+  const urls = ["advertise-client-urls", "listen-client-urls"].flatMap(
+    (flag) => added.settings?.[flag]?.split(",") ?? [],
+  );
   return (
-    free.find((member) => id !== undefined && member.id === id) ??
-    free.find(({ name }) => name === added.name) ??
-    free.find((member) => isEndpoint(member) && urls.includes(member.api?.url ?? ""))
+    members.find((member) => id !== undefined && member.id === id) ??
+    members.find(({ name }) => name === added.name) ??
+    members.find((member) => isEndpoint(member) && urls.includes(member.api?.url ?? ""))
   );
 }
 
@@ -65,7 +74,8 @@ function withMerged(evidence: ClusterEvidence, known: MemberEvidence, added: Mem
 
 function merged(known: MemberEvidence, added: MemberEvidence): MemberEvidence {
   const defined = Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined));
-  const member: MemberEvidence = { ...added, ...defined };
+  const data = added.data === undefined ? known.data : { ...known.data, ...added.data };
+  const member: MemberEvidence = { ...added, ...defined, log: added.log ?? known.log, data };
   if (known.hasAllSettings === true || added.settings === undefined) return member;
   return { ...member, settings: { ...added.settings, ...known.settings }, hasAllSettings: added.hasAllSettings };
 }

@@ -2,7 +2,8 @@
 import type { MemberMetrics } from "../../../adapters/etcd/cluster.js";
 import type { MetricsReading } from "./api-evidence.js";
 
-const kept = /^(etcd_(disk|server|network|mvcc|cluster|snap|debugging_(mvcc|lease|server))_|process_|os_fd_|go_goroutines$)/;
+const kept =
+  /^(etcd_(disk|server|network|mvcc|cluster|snap|debugging_(mvcc|lease|server))_|process_|os_fd_|go_goroutines$)/;
 /** There is one for each method and status code, and nearly all are 0. */
 const keptAboveZero = /^grpc_server_(started|handled|msg_sent|msg_received)_total/;
 
