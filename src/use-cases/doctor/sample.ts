@@ -60,7 +60,7 @@ async function sampleOf(member: Member, clock: Clock, { sampleMs = 3_500, signal
   return { id, metrics: { first: first.reading, second: isSameProcess ? second : undefined }, timings };
 }
 
-async function readMetrics(
+export async function readMetrics(
   member: Member,
   id: string | undefined,
   clock: Clock,
