@@ -12,6 +12,7 @@ export const catalogue = define({
   E_NEEDS_HOSTS: { title: "this needs the members' hosts", next: "name a cluster file with --file; `quorate adopt` writes one for members that systemd runs" },
   E_NEEDS_LINUX: { title: "this needs Linux", next: "run it on a Linux machine; verbs that take --endpoints or --snapshot also work here" },
   E_DISCOVERY: { title: "no endpoints were found", next: "name the endpoints with --endpoints" },
+  E_BUNDLE: { title: "a file of doctor cannot be read or written", next: "name a file that `quorate doctor --bundle FILE` has written, or a path where you may write" },
   E_YAML: { title: "the cluster file is not valid YAML", next: "correct the named line" },
   E_SPEC: { title: "the cluster file has an invalid value", next: "correct the named line; docs/reference/cluster-file.md lists every field" },
   E_SPEC_ENCODING: { title: "the cluster file is not plain UTF-8 text", next: "save the file as UTF-8" },
