@@ -50,7 +50,13 @@ export function withInstalled(
   };
 }
 
-function described({ subject, issuer, validFrom, validTo, subjectAltName = "" }: X509Certificate): CertificateEvidence {
+export function described({
+  subject,
+  issuer,
+  validFrom,
+  validTo,
+  subjectAltName = "",
+}: X509Certificate): CertificateEvidence {
   return {
     // Node has no subject for a certificate that names only its addresses.
     subject: oneLine(subject),
