@@ -241,6 +241,7 @@ export const catalogue = define({
   E_KEYS_WRITE: { title: "keys could not be written", next: "read etcd's message, and run the same command again: it plans only what still differs" },
   E_KEYS_CHANGED: { title: "a key changed after the plan was made", next: "run the same command again and check the new plan" },
   E_KEYS_FILE: { title: "the file is not a complete export of keys", next: "export the keys again; for a file that you shortened yourself, add --partial" },
+  E_NAMESPACE: { title: "the namespace cannot be brought back like this", next: "correct what the message names, and run the same command again" },
   E_NOT_ARCHIVED: { title: "no backup or archive contains this moment", next: "choose a revision that the message names; `quorate archive status` lists them" },
   E_ARCHIVE_BROKEN: { title: "a segment of the archive cannot be used", next: "choose a revision before this segment, or a later backup" },
   E_ARCHIVE_WATCH: { title: "the archive could not follow the cluster", next: "see `quorate status`, and run the same command again" },
