@@ -1,7 +1,7 @@
 /** The licenses of everything in the executable, which must go wherever it goes. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { project } from "./ready.mjs";
+import { pageLibraries, project } from "./ready.mjs";
 
 const section = (title, text) => `===== ${title} =====\n\n${text.trim()}\n`;
 const textOf = (...path) => readFileSync(join(...path), "utf8");
@@ -10,7 +10,8 @@ const textOf = (...path) => readFileSync(join(...path), "utf8");
 export function licensesOf(modules) {
   const bundled = modules.flatMap((path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
   // The page is bundled on its own.
-  const folders = [...new Set([...bundled, join(project, "node_modules", "preact")])].sort((a, b) => (a < b ? -1 : 1));
+  const ofPage = pageLibraries.map((name) => join(project, "node_modules", name));
+  const folders = [...new Set([...bundled, ...ofPage])].sort((a, b) => (a < b ? -1 : 1));
   return [
     section("quorate", `${textOf(project, "NOTICE")}\n${textOf(project, "LICENSE")}`),
     section(`Node.js ${process.version}`, nodeLicense()),

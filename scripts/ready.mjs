@@ -9,12 +9,14 @@ import {
   existsSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   statSync,
   symlinkSync,
   readlinkSync,
   utimesSync,
+  writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -82,12 +84,19 @@ function bundleCommandLine(dist, onFailure) {
   renameSync(bundled, compiled);
 }
 
-/** The page of `quorate serve`: one script, and the files of src/serve/page/static as they are. */
+/** The libraries that are bundled into the page. */
+export const pageLibraries = ["preact", "uplot"];
+
+/** The page of `quorate serve` and the script of doctor's report, with the files of src/serve/page/static. */
 function bundlePage(dist, onFailure) {
-  const files = ["--input", at("src", "serve", "page", "main.tsx"), "--file", join(dist, "page", "page.js")];
-  rolldown([...files, "--minify"], onFailure);
-  cpSync(at("src", "serve", "page", "static"), join(dist, "page"), { recursive: true });
-  cpSync(at("node_modules", "preact", "LICENSE"), join(dist, "page", "preact.LICENSE"));
+  const source = at("src", "serve", "page");
+  const page = join(dist, "page");
+  rolldown(["--input", join(source, "main.tsx"), "--file", join(page, "page.js"), "--minify"], onFailure);
+  rolldown(["--input", join(source, "report.ts"), "--file", join(page, "report.js"), "--minify"], onFailure);
+  cpSync(join(source, "static"), page, { recursive: true });
+  const styles = [at("node_modules", "uplot", "dist", "uPlot.min.css"), join(page, "page.css")];
+  writeFileSync(join(page, "page.css"), styles.map((path) => readFileSync(path, "utf8")).join("\n"));
+  for (const name of pageLibraries) cpSync(at("node_modules", name, "LICENSE"), join(page, `${name}.LICENSE`));
 }
 
 /** The scripts that run on hosts, as they are. src/adapters/host/script-files.ts reads them. */

@@ -1,0 +1,59 @@
+/** The scales of a chart. Values always start at zero. */
+import type uPlot from "uplot";
+import type { ChartData, TimeAxis } from "../../web/protocol.js";
+import { resolve } from "./colours.js";
+import { units } from "./units.js";
+
+const minuteMs = 60_000;
+const dayMs = 86_400_000;
+
+const style: uPlot.Axis = {
+  font: "12px system-ui, sans-serif",
+  stroke: ({ root }) => resolve("var(--dim)", root),
+  grid: { width: 1, stroke: ({ root }) => resolve("var(--line)", root) },
+  ticks: { show: false },
+};
+
+export const placesOf = ({ x }: ChartData): number[] => ("at" in x ? [...x.at] : x.names.map((_, index) => index));
+
+export function timeText({ isUtc }: TimeAxis, at: number, parts: Intl.DateTimeFormatOptions): string {
+  const zone = isUtc ? { timeZone: "UTC" } : {};
+  return new Date(at).toLocaleString(document.documentElement.lang, { hourCycle: "h23", ...parts, ...zone });
+}
+
+function markParts({ from, to }: TimeAxis, stepMs: number): Intl.DateTimeFormatOptions {
+  if (stepMs >= dayMs) return { month: "short", day: "numeric" };
+  if (to - from > dayMs) return { weekday: "short", hour: "2-digit", minute: "2-digit" };
+  return { timeStyle: stepMs < minuteMs ? "medium" : "short" };
+}
+
+/** @param current the data that is shown now, which changes while the chart lives */
+export function axesOf(current: () => ChartData): uPlot.Axis[] {
+  const { x, unit } = current();
+  const marks: uPlot.Axis.Values = (_plot, places, _axis, _space, step) => {
+    const { x: now } = current();
+    return places.map((place) => ("at" in now ? timeText(now, place, markParts(now, step)) : (now.names[place] ?? "")));
+  };
+  const names: uPlot.Axis = { incrs: units.count.steps, grid: { show: false }, space: 52 };
+  return [
+    { ...style, size: 26, space: 64, values: marks, ...("names" in x && names) },
+    {
+      ...style,
+      size: 62,
+      space: 26,
+      incrs: units[unit].steps,
+      values: (_plot, values) => values.map((value) => units[unit].text(value)),
+    },
+  ];
+}
+
+export function scalesOf(current: () => ChartData): uPlot.Scales {
+  const range = (): uPlot.Range.MinMax => {
+    const { x } = current();
+    return "at" in x ? [x.from, x.to] : [-0.5, x.names.length - 0.5];
+  };
+  return {
+    x: { time: "at" in current().x, range },
+    y: { range: (_plot, _lowest, highest) => [0, (highest || 1) * 1.1] },
+  };
+}
