@@ -23,7 +23,11 @@ const kind = everyPattern.find(({ label }) => label !== undefined)?.kind ?? "";
 
 const reading = (at: number, fast: number, slow: number): MetricsReading => ({
   at,
-  values: { [`${fsync}{le="0.002"}`]: fast, [`${fsync}{le="0.512"}`]: fast + slow, [`${fsync}{le="+Inf"}`]: fast + slow },
+  values: {
+    [`${fsync}{le="0.002"}`]: fast,
+    [`${fsync}{le="0.512"}`]: fast + slow,
+    [`${fsync}{le="+Inf"}`]: fast + slow,
+  },
 });
 
 const amount = { name: bad, keys: 1, bytes: 2048, writes: 3 };
@@ -87,7 +91,9 @@ it("shows markup in logs, keys and names as text, also on a phone", async () => 
 it("charts the calls between the two readings, and every line of an event once", async () => {
   const page = await opened();
   const holders = await page.locator("[data-chart]:has(canvas)").all();
-  const charts = await Promise.all(holders.map(async (one) => JSON.parse((await one.getAttribute("data-chart")) ?? "")));
+  const charts = await Promise.all(
+    holders.map(async (one) => JSON.parse((await one.getAttribute("data-chart")) ?? "")),
+  );
   expect(charts).toMatchObject([
     { x: { names: ["2 ms", "512 ms", "longer"] }, series: [{ values: [3, 7, 0] }] },
     { series: [{ values: [1 << 20] }, { values: [null] }, { name: "Quota", values: [1 << 24] }] },

@@ -15,9 +15,15 @@ function toneOf({ state, findings }: Diagnosis): keyof typeof signs {
 export function answer(diagnosis: Diagnosis): Markup {
   const { summary, findings, obstacles, unexplained, next } = diagnosis;
   const tone = toneOf(diagnosis);
-  const open = facts({ Unexplained: unexplained.length > 0 ? lines(unexplained) : undefined, Next: next && message(next) });
+  const open = facts({
+    Unexplained: unexplained.length > 0 ? lines(unexplained) : undefined,
+    Next: next && message(next),
+  });
   return html`<section class="notice ${tone}">
-    <h2><span class="${tone}" aria-hidden="true">${signs[tone]}</span> ${summary.charAt(0).toUpperCase()}${summary.slice(1)}.</h2>
+    <h2>
+      <span class="${tone}" aria-hidden="true">${signs[tone]}</span>
+      ${summary.charAt(0).toUpperCase()}${summary.slice(1)}.
+    </h2>
     ${[...findings, ...obstacles].map(findingFacts)} ${(unexplained.length > 0 || next !== undefined) && open}
   </section>`;
 }

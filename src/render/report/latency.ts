@@ -1,6 +1,12 @@
 /** How long the disks and the network took, by member. */
 import { html } from "hono/html";
-import { histogramOfInterval, histogramSinceStart, intervalMs, quantileBounds, type Histogram } from "../../engine/observe/causes/metrics.js";
+import {
+  histogramOfInterval,
+  histogramSinceStart,
+  intervalMs,
+  quantileBounds,
+  type Histogram,
+} from "../../engine/observe/causes/metrics.js";
 import type { ClusterEvidence, MemberEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
 import type { ChartSeries } from "../chart-data.js";
 import { card, chart, charts, remark, table, type Content, type Markup } from "./markup.js";

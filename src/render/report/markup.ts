@@ -8,7 +8,10 @@ export type Markup = ReturnType<typeof html>;
 export type Content = Markup | string | undefined;
 
 export const card = (title: string, ...content: readonly Content[]): Markup =>
-  html`<section class="card"><h2>${title}</h2>${content}</section>`;
+  html`<section class="card">
+    <h2>${title}</h2>
+    ${content}
+  </section>`;
 
 export const remark = (text: string): Markup => html`<p class="dim">${text}</p>`;
 
@@ -20,7 +23,13 @@ export const message = (text: string): Markup =>
 
 export function facts(byLabel: Readonly<Record<string, Content>>): Markup {
   const known = Object.entries(byLabel).filter(([, value]) => value !== undefined);
-  return html`<dl class="finding">${known.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>`;
+  return html`<dl class="finding">
+    ${known.map(
+      ([label, value]) =>
+        html`<dt>${label}</dt>
+          <dd>${value}</dd>`,
+    )}
+  </dl>`;
 }
 
 export function table<T>(rows: readonly T[], columns: Readonly<Record<string, (row: T) => Content>>): Markup {
@@ -29,8 +38,22 @@ export function table<T>(rows: readonly T[], columns: Readonly<Record<string, (r
     Object.entries(columns).map(
       ([label, cell]) => html`<td data-label="${label}"><span>${cell(row) ?? unknown}</span></td>`,
     );
-  const body = rows.map((row) => html`<tr>${cellsOf(row)}</tr>`);
-  return html`<table><thead><tr>${headings}</tr></thead><tbody>${body}</tbody></table>`;
+  const body = rows.map(
+    (row) =>
+      html`<tr>
+        ${cellsOf(row)}
+      </tr>`,
+  );
+  return html`<table>
+    <thead>
+      <tr>
+        ${headings}
+      </tr>
+    </thead>
+    <tbody>
+      ${body}
+    </tbody>
+  </table>`;
 }
 
 const unknown = html`<span class="dim">unknown</span>`;
@@ -47,5 +70,10 @@ export const charts = (figures: readonly Markup[]): Markup => html`<div class="g
 /** A report is read in other zones than it was made in, so all its times are UTC. */
 export function timeText(at: number): string | undefined {
   const date = new Date(at);
-  return Number.isNaN(date.getTime()) ? undefined : date.toISOString().replace("T", " ").replace(/\.\d+Z$/, "");
+  return Number.isNaN(date.getTime())
+    ? undefined
+    : date
+        .toISOString()
+        .replace("T", " ")
+        .replace(/\.\d+Z$/, "");
 }

@@ -37,8 +37,14 @@ function stateOf({ id, api }: MemberEvidence): string | undefined {
 export function logsCard({ members }: ClusterEvidence): Content {
   const logs = members.flatMap(({ name, log, api }): Markup[] => {
     if (log === undefined || log.tail.length === 0) return [];
-    const tail = html`<pre class="log" role="region" aria-label="Log of ${name}" tabindex="0">${log.tail.join("\n")}</pre>`;
-    return [html`<details ${api?.state === "silent" && "open"}><summary>${name}</summary>${tail}</details>`];
+    const tail = html`<pre class="log" role="region" aria-label="Log of ${name}" tabindex="0">
+${log.tail.join("\n")}</pre>`;
+    return [
+      html`<details ${api?.state === "silent" && "open"}>
+        <summary>${name}</summary>
+        ${tail}
+      </details>`,
+    ];
   });
   return logs.length === 0 ? undefined : card("The last lines of the logs", ...logs);
 }

@@ -49,7 +49,10 @@ export function reportHtml(evidence: ClusterEvidence, diagnosis: Diagnosis, asse
     timelineCard(evidence),
     logsCard(evidence),
     html`<noscript><p>The charts need JavaScript.</p></noscript>`,
-    html`<details class="dim"><summary>The charts are drawn by uPlot</summary><pre>${assets.license}</pre></details>`,
+    html`<details class="dim">
+      <summary>The charts are drawn by uPlot</summary>
+      <pre>${assets.license}</pre>
+    </details>`,
   ];
   // Characters that turn the direction of text could make a command look like another.
   return String(

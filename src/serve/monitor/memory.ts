@@ -9,19 +9,39 @@ import { refuseNewerRecord } from "../../base/files/record-file.js";
 import { parseRecord } from "../../base/files/record-format.js";
 
 const [text, number] = [z.string(), z.number()];
-const alert = z.object({
-  ...{ kind: text, subject: text, severity: z.enum(["critical", "warning"]) },
-  ...{ message: text, next: text, since: number },
+const certainty = z.enum(["certain", "likely", "possible"]);
+const cause = z.object({
+  id: text,
+  what: text,
+  certainty,
+  evidence: z.readonly(z.array(text)),
+  next: text,
+  test: z.optional(text),
+});
+const problem = { kind: text, subject: text, severity: z.enum(["critical", "warning"]), message: text };
+const alert = z.object({ ...problem, next: text, since: number, cause: z.optional(cause) });
+const pastAlert = z.object({
+  ...problem,
+  since: number,
+  until: number,
+  cause: z.optional(z.object({ what: text, certainty })),
 });
 const notification = z.object({
-  ...{ id: text, status: z.enum(["firing", "resolved"]), cluster: text, ...alert.shape },
-  ...{ since: text, at: text, from: text, text },
+  id: text,
+  status: z.enum(["firing", "resolved"]),
+  cluster: text,
+  ...alert.shape,
+  since: text,
+  at: text,
+  from: text,
+  text,
 });
 const points = z.array(z.array(number));
 
 const shape = z.object({
   format: z.literal(1),
   alerts: z.array(alert),
+  pastAlerts: z.optional(z.array(pastAlert)),
   /** Alerts whose start was put into the outbox, and whose end was not. */
   reported: z.array(alert),
   outbox: z.array(z.object({ channel: text, notification })),

@@ -3,13 +3,17 @@ import type { Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { ConnectedWorld, World } from "../../world/world.js";
 import type { MonitorSettings } from "./settings.js";
-import type { Action, Change, ClusterState, History, Prepared, RunRow, RunView } from "./state.js";
+import type { Action, Change, ClusterState, Examination, History, Prepared, RunRow, RunView } from "./state.js";
 
 export interface Monitor {
   /** Sorted by ID. From memory, like `get` and `history`. */
   list(): readonly ClusterState[];
   get(id: string): ClusterState | undefined;
   history(id: string): History | undefined;
+  /** From memory. It has log lines and names of keys. */
+  examination?(id: string): Examination | undefined;
+  /** Asks for an examination, which starts as soon as its pace allows. @throws QuorateError E_USAGE for an unknown ID */
+  examine?(id: string): void;
   /** @returns a function that ends the subscription */
   subscribe(listener: (change: Change) => void): () => void;
   /** Up to 50 runs, newest first. @param before only runs that are older than this one */

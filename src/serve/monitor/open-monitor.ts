@@ -33,7 +33,7 @@ export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
   };
   const shared: Shared = {
     ...{ ...options, paces: pacesOf(settings), channels: channelsOf(options) },
-    limits: { surveys: limitOf(32), jobs: limitOf(4) },
+    limits: { surveys: limitOf(32), examinations: limitOf(4), jobs: limitOf(4) },
     emit: (change) => listeners.forEach((listener) => void logged(() => listener(change))),
   };
   const fleet = new Fleet(paths, shared);
@@ -54,6 +54,11 @@ export async function openMonitor(options: MonitorOptions): Promise<Monitor> {
     list: () => all().map(stateOf),
     get: (id) => (fleet.byId.has(id) ? stateOf(named(id)) : undefined),
     history: (id) => (fleet.byId.has(id) ? historyOf(named(id).memory.points) : undefined),
+    examination: (id) => fleet.byId.get(id)?.examiner.examination,
+    examine(id) {
+      named(id).examiner.request();
+      named(id).wake("examinations");
+    },
     subscribe(listener) {
       listeners.add(listener);
       return () => void listeners.delete(listener);

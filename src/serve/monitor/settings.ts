@@ -44,6 +44,8 @@ export function pacesOf({ pace, notify, "plan-overdue": overdue }: MonitorSettin
   return {
     api: ms(pace?.api ?? "5s"),
     clues: 3 * ms(pace?.api ?? "5s"),
+    metrics: 3 * ms(pace?.api ?? "5s"),
+    examinations: 6 * ms(pace?.api ?? "5s"),
     hosts: ms(pace?.hosts ?? "3m"),
     backups: ms(pace?.hosts ?? "3m"),
     hashes: ms(pace?.hashes ?? "1h"),

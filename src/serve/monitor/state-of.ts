@@ -29,7 +29,10 @@ export function stateOf(watched: Watched): ClusterState {
     archive: archiver.state,
     hashes: hashes.fresh,
     backups: backups.fresh?.state,
-    ...{ leaderChanges: memory.leaderChanges, alerts: memory.alerts },
+    diagnosis: watched.examiner.diagnosis,
+    leaderChanges: memory.leaderChanges,
+    alerts: memory.alerts,
+    pastAlerts: memory.pastAlerts,
     // The plan is that of the last valid file, which `quorate up` would not apply.
     drift: plan === undefined || fileProblems.length > 0 ? undefined : driftOf(plan, watched),
     runs: watched.runs.rows,

@@ -3,10 +3,13 @@
  * it. Times are milliseconds since the epoch. A field that is absent is unknown, unless its comment says otherwise.
  * Texts may come from hosts, and must be escaped where they are shown.
  */
+import type { Diagnosis } from "../../engine/observe/causes/diagnosis.js";
+import type { Finding } from "../../engine/observe/causes/finding.js";
 import type { ClusterVerdict, VerdictQuorum } from "../../engine/observe/verdict/verdict.js";
 import type { PlanView, ProblemView, RunRow } from "./views.js";
 
 export type * from "./views.js";
+export type { Diagnosis, Finding };
 
 export interface ClusterState {
   /** Unique and safe in a URL: the cluster's name, with a suffix when several files have the same name. */
@@ -25,6 +28,8 @@ export interface ClusterState {
   readonly health: ClusterVerdict["state"];
   /** What `quorate status` begins with. Its state is `health`. */
   readonly verdict?: VerdictState | undefined;
+  /** What the judges of `quorate doctor` find. The names of keys are masked. */
+  readonly diagnosis?: Diagnosis | undefined;
   readonly observed: Readonly<Record<Source, Freshness>>;
   readonly clusterId?: string | undefined;
   readonly leader?: string | undefined;
@@ -48,6 +53,8 @@ export interface ClusterState {
   readonly drills: readonly DrillState[];
   readonly schedules: readonly ScheduleState[];
   readonly alerts: readonly Alert[];
+  /** The newest alerts that have ended, newest first. */
+  readonly pastAlerts?: readonly PastAlert[] | undefined;
   /** Values of the cluster file, such as `etcd.version`. */
   readonly settings: readonly { readonly name: string; readonly value: string }[];
   readonly duty: Duty;
@@ -240,6 +247,15 @@ export interface Alert {
   /** What to type or do. */
   readonly next: string;
   readonly since: number;
+  /** The finding that explains it; absent when there is none. */
+  readonly cause?: AlertCause | undefined;
+}
+
+export type AlertCause = Pick<Finding, "id" | "what" | "certainty" | "evidence" | "next" | "test">;
+
+export interface PastAlert extends Pick<Alert, "kind" | "subject" | "severity" | "message" | "since"> {
+  readonly until: number;
+  readonly cause?: Pick<AlertCause, "what" | "certainty"> | undefined;
 }
 
 /** Only the active `quorate serve` of a cluster runs its schedules. One on standby observes, and notifies nobody. */

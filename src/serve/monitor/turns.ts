@@ -9,9 +9,11 @@ import { claimDuty, dutyLine } from "./duty.js";
 import { addPoint } from "./history.js";
 import { without } from "./notify/alerts.js";
 import { messageOf } from "./problems.js";
-import { apiOfMembers, observeApi, type ApiState, type Clues } from "./observe/api.js";
+import { apiOfMembers, observeApi, type ApiState, type Clues, type Diagnosing } from "./observe/api.js";
 import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
+import { diagnoseObserved } from "./observe/evidence.js";
+import { isAnswering, observeMetrics } from "./observe/metrics.js";
 import { drillsOf } from "./observe/drills.js";
 import { compareSeenMembers, observeWithoutHosts } from "./observe/without-hosts.js";
 import type { OpenCluster } from "./open-cluster.js";
@@ -33,17 +35,21 @@ async function seeMembers(watched: Watched, { connection, world }: OpenCluster):
 
 export async function apiTurn(watched: Watched): Promise<void> {
   const before = watched.api.value;
+  const diagnosing: Diagnosing = (evidence) => diagnoseObserved(evidence, watched.metrics.fresh, watched.changedAt);
   const observe = (clues?: Clues): Promise<ApiState> =>
     watched.asking(async (cluster) =>
       cluster.hosts === undefined
-        ? apiOfMembers(await seeMembers(watched, cluster), cluster.world)
-        : observeApi(cluster.hosts.spec, cluster.hosts.world, clues),
+        ? apiOfMembers(await seeMembers(watched, cluster), cluster.world, diagnosing)
+        : observeApi(cluster.hosts.spec, cluster.hosts.world, diagnosing, clues),
     );
   const now = await watched.api.take(async () => {
     const clues = watched.clues.fresh;
     const first = await observe(clues);
     const isNews = before === undefined || memberStates(first) !== memberStates(before);
-    if (isNews) watched.clues.forget();
+    if (isNews) {
+      watched.clues.forget();
+      watched.changedAt = Date.now();
+    }
     // Bad news is confirmed first: requests also time out when this process was stalled.
     const isConfirmed = first.health === before?.health && !(isNews && clues !== undefined);
     return first.health === "healthy" || isConfirmed ? first : observe();
@@ -69,8 +75,12 @@ export async function apiTurn(watched: Watched): Promise<void> {
   );
   memory.learners = Object.fromEntries(learners.map(({ name }) => [name, memory.learners[name] ?? at]));
   // Endpoints alone would replace the members in the history.
-  if (hasHosts || watched.listing !== undefined)
-    addPoint(memory.points, { at, leaderChanges: memory.leaderChanges, members }, watched.api.staleAfterMs);
+  if (hasHosts || watched.listing !== undefined) {
+    const read = watched.metrics.fresh?.members;
+    const measured = members.map((one) => ({ ...one, ...(isAnswering(one) && read?.get(one.name)?.speed) }));
+    addPoint(memory.points, { at, leaderChanges: memory.leaderChanges, members: measured }, watched.api.staleAfterMs);
+  }
+  if (before === undefined) watched.wake("metrics");
   if (before !== undefined && healthLine(before) === healthLine(now)) return;
   watched.log(now.health === "healthy" ? "info" : "warn", healthLine(now));
   if (before === undefined) return;
@@ -85,6 +95,14 @@ export async function cluesTurn(watched: Watched): Promise<void> {
     const { observation } = await watched.shared.limits.surveys(() => watched.observing(gatherEvidence));
     return observation;
   });
+}
+
+export async function metricsTurn(watched: Watched): Promise<void> {
+  const members = watched.api.fresh?.members;
+  if (members === undefined) return;
+  await watched.metrics.take(() =>
+    watched.asking(({ world }) => observeMetrics(members, world, watched.metrics.fresh)),
+  );
 }
 
 /** After a restore or a recovery, the compared data no longer exists. */
@@ -116,7 +134,8 @@ export async function hashesTurn(watched: Watched): Promise<void> {
     const { verdict, revision, odd } = await hashCheck(cluster.hosts.spec, cluster.hosts.world);
     return { verdict, revision: revision?.toString(), odd };
   };
-  await watched.hashes.take(() => watched.shared.limits.surveys(() => watched.asking(compare)));
+  const { verdict } = await watched.hashes.take(() => watched.shared.limits.surveys(() => watched.asking(compare)));
+  if (verdict === "differ") watched.examiner.request();
 }
 
 export async function backupsTurn(watched: Watched): Promise<void> {
@@ -147,7 +166,10 @@ export async function runsTurn(watched: Watched): Promise<void> {
   watched.changed();
   const ended = changed.filter(({ row }) => row.outcome !== "running");
   if (ended.length > 0) watched.wake("backups");
-  if (ended.some(({ events }) => events[0]?.type === "run-started")) watched.wake("records", "hosts", "duty");
+  if (ended.some(({ events }) => events[0]?.type === "run-started")) {
+    watched.examiner.outdate();
+    watched.wake("records", "hosts", "duty");
+  }
   if (ended.some(({ events: [first] }) => first?.type === "run-started" && replacesData.includes(first.plan?.goal)))
     forgetHashes(watched);
   if (ended.length > 0 && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");

@@ -1,4 +1,6 @@
 /** Plans, runs and history as plain JSON. Types only, with the conventions of state.ts. */
+import type { Diagnosis } from "../../engine/observe/causes/diagnosis.js";
+import type { UsageEvidence } from "../../engine/observe/evidence/api-evidence.js";
 
 export type Action = "apply" | "backup" | "defragment" | "drill";
 
@@ -68,10 +70,41 @@ export interface History {
   readonly at: readonly number[];
   /** The counter `ClusterState.leaderChanges`. */
   readonly leaderChanges: readonly (number | null)[];
-  readonly members: Readonly<Record<string, Readonly<Record<Measure, readonly (number | null)[]>>>>;
+  readonly members: Readonly<Record<string, MemberHistory>>;
 }
 
+type Column = readonly (number | null)[];
+
+export type MemberHistory = Readonly<Record<Measure, Column> & Partial<Record<MoreMeasure, Column>>>;
+
 export type Measure = "latencyMs" | "dbBytes" | "lag";
+
+export type MoreMeasure = keyof Speed | "quotaBytes";
+
+/** From the difference of two readings of a member's metrics. A duration is the bound of its 99th percentile. */
+export interface Speed {
+  readonly fsyncMs?: number | undefined;
+  readonly commitMs?: number | undefined;
+  /** The round trip to its slowest peer. */
+  readonly peerMs?: number | undefined;
+  /** Per second. */
+  readonly requestRate?: number | undefined;
+}
+
+/** What the last examination has read besides the API. It has log lines and names of keys, so only operators get it. */
+export interface Examination {
+  readonly isRunning: boolean;
+  /** Why the last attempt failed. */
+  readonly error?: string | undefined;
+  /** When the last one ended; absent, with all that follows, before the first. */
+  readonly at?: number | undefined;
+  /** `ClusterState.diagnosis` with the names of keys; absent when that is not from this examination. */
+  readonly diagnosis?: Diagnosis | undefined;
+  /** The last lines, by member. */
+  readonly logs?: Readonly<Record<string, readonly string[]>> | undefined;
+  readonly usage?: UsageEvidence | undefined;
+  readonly notSeen?: Diagnosis["notSeen"] | undefined;
+}
 
 /** state: `get` and `history` have news. run: so has `run`. removed: the cluster is no longer observed. */
 export type Change =

@@ -11,6 +11,7 @@ import {
   hashesTurn,
   hostsTurn,
   journalsTurn,
+  metricsTurn,
   recordsTurn,
   runsTurn,
 } from "./turns.js";
@@ -59,6 +60,8 @@ export function watch(watched: Watched, delayMs: number): void {
   loop("duty", () => paces.standby, dutyTurn);
   observer("api", () => paces.api, apiTurn);
   withFile("clues", () => paces.clues, cluesTurn);
+  withFile("metrics", () => paces.metrics, metricsTurn);
+  withFile("examinations", () => paces.api, examinationTurn);
   observer("hosts", hostsPause, hostsTurn);
   observer("hashes", () => paces.hashes, hashesTurn);
   observer("backups", () => paces.backups, backupsTurn);
@@ -73,5 +76,6 @@ export function watch(watched: Watched, delayMs: number): void {
 }
 
 const alertsTurn = (watched: Watched) => raiseAlerts(watched).finally(() => watched.changed());
+const examinationTurn = (watched: Watched) => watched.examiner.turn();
 const archiveTurn = (watched: Watched) => watched.archiver.turn();
 const saveTurn = (watched: Watched) => watched.save();

@@ -1,7 +1,9 @@
 /** Everything that the monitor holds for one cluster file. `watch.ts` keeps it up to date. */
 import { randomUUID } from "node:crypto";
+import { setMaxListeners } from "node:events";
 import { basename, dirname, join } from "node:path";
 import { holderOf } from "../../engine/apply/lock.js";
+import type { ClusterEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
 import type { MemberListing } from "../../adapters/etcd/cluster.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { needsHosts } from "../../cluster-file/needs-hosts.js";
@@ -11,6 +13,7 @@ import { digestOf } from "../../base/files/digest.js";
 import type { World } from "../../world/world.js";
 import { isTooNew } from "../../base/files/record-format.js";
 import { readClusterFile, stampOf, type ClusterFile } from "./cluster-files.js";
+import { Examiner } from "./examiner.js";
 import { FolderLease } from "./folder-lease.js";
 import { KeptWorld } from "./kept-world.js";
 import { readLastValid, removeLastValid, writeLastValid } from "./last-valid-file.js";
@@ -20,7 +23,9 @@ import type { Log, MonitorOptions } from "./monitor.js";
 import type { Channel } from "./notify/channels.js";
 import type { ApiState, Clues } from "./observe/api.js";
 import type { VaultsState } from "./observe/backups.js";
+import { collectEvidence } from "./observe/evidence.js";
 import type { HostsState } from "./observe/hosts.js";
+import type { MetricsState } from "./observe/metrics.js";
 import { Reading } from "./observe/reading.js";
 import { openCluster, type OpenCluster } from "./open-cluster.js";
 import { fileProblemsOf, messageOf } from "./problems.js";
@@ -33,7 +38,7 @@ import type { Change, DrillState, Duty, HashState, Job, ProblemView } from "./st
 export interface Shared extends MonitorOptions {
   readonly paces: Paces;
   readonly channels: readonly Channel[];
-  readonly limits: Readonly<Record<"surveys" | "jobs", Limit>>;
+  readonly limits: Readonly<Record<"surveys" | "examinations" | "jobs", Limit>>;
   emit(change: Change): void;
 }
 
@@ -46,6 +51,10 @@ export class Watched {
   readonly hosts: Reading<HostsState>;
   /** Read only while the cluster is not healthy. */
   readonly clues: Reading<Clues>;
+  readonly metrics: Reading<MetricsState>;
+  /** When the state of a member last changed. Older metrics say nothing about the present. */
+  changedAt = 0;
+  readonly examiner: Examiner;
   /** The last ID that a member reported. */
   clusterId: string | undefined;
   /** Without a cluster file: the last member list, by which the others are found when the endpoints fail. */
@@ -81,9 +90,19 @@ export class Watched {
     private readonly given?: Connection,
   ) {
     const { paces } = shared;
+    // An examination has several waits for each member.
+    setMaxListeners(0, this.signal);
     this.api = new Reading(paces.api);
     this.hosts = new Reading(paces.hosts);
     this.clues = new Reading(paces.clues);
+    this.metrics = new Reading(paces.metrics);
+    this.examiner = new Examiner({
+      settleMs: paces.api,
+      pauseMs: paces.examinations,
+      observed: () => this.api.fresh,
+      collect: () => shared.limits.examinations(() => this.#collect()),
+      changed: () => this.wake("alerts"),
+    });
     this.hashes = new Reading(paces.hashes);
     this.backups = new Reading(paces.backups);
     this.kept = new KeptWorld((connection) => openCluster(shared, connection, { observing: true }));
@@ -155,6 +174,13 @@ export class Watched {
       if (hosts === undefined) throw needsHosts(connection.file);
       return work(hosts.spec, hosts.world);
     });
+  }
+
+  /** Each member reads its whole database for a hash, so hashes are left out unless the data is in doubt. */
+  #collect(): Promise<ClusterEvidence> {
+    const isCorrupt = this.api.fresh?.alarms?.some(({ kind }) => kind === "CORRUPT") === true;
+    const hashes = isCorrupt || this.hashes.fresh?.verdict === "differ";
+    return this.asking((cluster) => collectEvidence(cluster, { hashes, signal: this.signal }));
   }
 
   wake(...loops: readonly string[]): void {

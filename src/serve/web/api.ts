@@ -29,7 +29,7 @@ export function apiOf(site: Site): Hono<Env> {
   api.get("/events", (call) => updates(site, call, undefined, async () => fleetView(monitor)));
   api.get("/events/:id/:run?", (call) => {
     const { id, run } = call.req.param();
-    return updates(site, call, id, () => clusterView(monitor, id, run));
+    return updates(site, call, id, (user) => clusterView(monitor, id, run, user));
   });
   api.get("/clusters/:id/runs", async (call) =>
     call.json(await monitor.runs(call.req.param("id"), call.req.query("before"))),
@@ -37,6 +37,10 @@ export function apiOf(site: Site): Hono<Env> {
 
   api.use(atLeast("operator"));
   api.get("/audit", async (call) => call.json(await audit.read()));
+  api.post("/clusters/:id/examine", (call) => {
+    monitor.examine?.(call.req.param("id"));
+    return call.json({}, 202);
+  });
   for (const action of actions) {
     api.post(`/clusters/:id/${action}/plan`, async (call) =>
       call.json(await monitor.prepare(call.req.param("id"), action)),

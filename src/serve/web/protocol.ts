@@ -1,9 +1,10 @@
 /** What the server and the page exchange. Types only. Times are milliseconds since the epoch. */
-import type { ClusterState, History, RunView } from "../monitor/state.js";
+import type { ClusterState, Examination, History, RunView } from "../monitor/state.js";
 
+export type * from "../../render/chart-data.js";
 export type * from "../monitor/state.js";
 
-/** A viewer reads. An operator also starts runs and reads the audit trail. */
+/** A viewer reads. An operator also starts runs, and reads the audit trail, logs and names of keys. */
 export type Role = "operator" | "viewer";
 
 export interface User {
@@ -26,6 +27,8 @@ export interface Update {
   readonly fleet?: readonly FleetRow[];
   readonly cluster?: ClusterState | null;
   readonly history?: History | null;
+  /** Only for an operator. */
+  readonly examination?: Examination | null;
   readonly run?: RunView | null;
 }
 

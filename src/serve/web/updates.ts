@@ -2,7 +2,7 @@
 import { streamSSE } from "hono/streaming";
 import type { Monitor } from "../monitor/monitor.js";
 import { secretOf, type Call, type Site } from "./context.js";
-import type { ClusterState, FleetRow, Update } from "./protocol.js";
+import type { ClusterState, FleetRow, Update, User } from "./protocol.js";
 
 const tickMs = 500;
 /** An event is sent after this many ticks in any case, so that the page can tell silence from a lost connection. */
@@ -11,7 +11,12 @@ const quietTicks = 10;
 type Parts = Omit<Update, "now">;
 
 /** @param id the cluster whose changes matter; undefined for all */
-export function updates(site: Site, call: Call, id: string | undefined, view: () => Promise<Parts>): Response {
+export function updates(
+  site: Site,
+  call: Call,
+  id: string | undefined,
+  view: (user: User) => Promise<Parts>,
+): Response {
   // Nobody would read or cancel the body.
   if (call.req.method === "HEAD") return call.body(null);
   call.header("X-Accel-Buffering", "no");
@@ -31,7 +36,7 @@ export function updates(site: Site, call: Call, id: string | undefined, view: ()
         if (user === undefined) return;
         if ((ticksLeft -= 1) > 0) continue;
         ticksLeft = quietTicks;
-        const news = Object.fromEntries(Object.entries({ user, ...(await view()) }).filter(isNews));
+        const news = Object.fromEntries(Object.entries({ user, ...(await view(user)) }).filter(isNews));
         await stream.writeSSE({ data: JSON.stringify({ now: Date.now(), ...news }) });
       }
     } catch (error) {
@@ -44,8 +49,14 @@ export function updates(site: Site, call: Call, id: string | undefined, view: ()
 
 export const fleetView = (monitor: Monitor): Parts => ({ fleet: monitor.list().map(rowOf) });
 
-export const clusterView = async (monitor: Monitor, id: string, run: string | undefined): Promise<Parts> => ({
+export const clusterView = async (
+  monitor: Monitor,
+  id: string,
+  run: string | undefined,
+  user: User,
+): Promise<Parts> => ({
   cluster: monitor.get(id) ?? null,
+  ...(user.role === "operator" && { examination: monitor.examination?.(id) ?? null }),
   ...(run === undefined ? { history: monitor.history(id) ?? null } : { run: (await monitor.run(id, run)) ?? null }),
 });
 

@@ -1,5 +1,6 @@
 /** The bodies that receivers of webhooks expect. Pure. */
 import type { Notification } from "../memory.js";
+import { causeLines } from "./cause-lines.js";
 
 /** For an incoming webhook. Slack reads `<…>` as a link or a mention even without its markup. */
 export function slackMessage(notification: Notification): object {
@@ -20,12 +21,14 @@ export function teamsMessage(notification: Notification): object {
 
 const teamsColors = { critical: "attention", warning: "warning" } as const;
 
-const linesOf = ({ status, text, next }: Notification): string[] =>
-  status === "firing" ? [text, `Next: ${next}`] : [text];
+function linesOf(notification: Notification): string[] {
+  const { status, text, next } = notification;
+  return status === "firing" ? [text, ...causeLines(notification), `Next: ${next}`] : [text];
+}
 
 /** For the Events API v2. The start and the end of a problem have the same ID. */
 export function pagerDutyEvent(notification: Notification, routingKey: string): object {
-  const { id, status, cluster, kind, subject, severity, message, next, since, from, text } = notification;
+  const { id, status, cluster, kind, subject, severity, message, next, since, from, text, cause } = notification;
   if (status === "resolved") return { routing_key: routingKey, event_action: "resolve", dedup_key: id };
   return {
     routing_key: routingKey,
@@ -39,7 +42,7 @@ export function pagerDutyEvent(notification: Notification, routingKey: string): 
       timestamp: since,
       class: kind,
       ...(subject !== "" && { component: subject }),
-      custom_details: { message, next, from },
+      custom_details: { message, next, from, ...(cause && { cause }) },
     },
   };
 }
@@ -51,9 +54,10 @@ export function pagerDutyEvent(notification: Notification, routingKey: string): 
 export function alertmanagerAlert(notification: Notification, expiresAt: number): object {
   const { status, cluster, kind, subject, severity, message, next, since, at, from } = notification;
   const end = status === "firing" ? expiresAt : Date.parse(at);
+  const cause = causeLines(notification).join("\n");
   return {
     labels: { alertname: kind, source: "quorate", cluster, severity, ...(subject !== "" && { subject }) },
-    annotations: { summary: message, next, from },
+    annotations: { summary: message, next, from, ...(cause && { cause }) },
     startsAt: since,
     // The clock may have been set back, and an end before the start is refused.
     endsAt: new Date(Math.max(end, Date.parse(since))).toISOString(),

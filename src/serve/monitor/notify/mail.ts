@@ -1,4 +1,5 @@
 import type { Notification } from "../memory.js";
+import { causeLines } from "./cause-lines.js";
 
 /** A message for sendmail. The subject has only printable ASCII, so that text of a host cannot add a header. */
 export const mailText = (notification: Notification, to: readonly string[], sender: string | undefined): string =>
@@ -12,6 +13,7 @@ export const mailText = (notification: Notification, to: readonly string[], send
     "Content-Transfer-Encoding: 8bit",
     "",
     notification.text,
+    ...causeLines(notification),
     "",
     `Since: ${notification.since}`,
     notification.status === "firing" ? `Next:  ${notification.next}` : `Until: ${notification.at}`,

@@ -1,21 +1,32 @@
 /** Notifications are stored before they are sent, and removed afterwards: a crash can repeat one, but loses none. */
+import type { Alert, PastAlert } from "../state.js";
 import { stateOf } from "../state-of.js";
 import type { Watched } from "../watched.js";
 import { nextAlerts, notificationOf, without } from "./alerts.js";
+import { causeOf } from "./causes.js";
 
 export { deliver } from "./deliver.js";
 
 /** For each cluster and channel. */
 const mostWaiting = 100;
+const mostPast = 50;
 
 /** Updates the alerts, and puts their changes into the outbox. */
 export async function raiseAlerts(watched: Watched): Promise<void> {
   const { memory, shared, id } = watched;
   const before = memory.alerts;
-  memory.alerts = nextAlerts(stateOf(watched), watched.turning, Date.now(), shared.paces.alertAfter);
+  const state = stateOf(watched);
+  // An alert outlasts its problem by a while, and keeps its cause meanwhile.
+  const isEnding = ({ kind, subject }: Alert): boolean => watched.turning.has(`${kind} ${subject}`);
+  memory.alerts = nextAlerts(state, watched.turning, Date.now(), shared.paces.alertAfter).map((alert) =>
+    isEnding(alert) ? alert : { ...alert, cause: causeOf(alert, state) },
+  );
   for (const { severity, message, next } of without(memory.alerts, before))
     watched.log(severity === "critical" ? "error" : "warn", `${message}; next: ${next}`);
-  for (const { message } of without(before, memory.alerts)) watched.log("info", `resolved: ${message}`);
+  const resolved = without(before, memory.alerts);
+  for (const { message } of resolved) watched.log("info", `resolved: ${message}`);
+  if (resolved.length > 0)
+    memory.pastAlerts = [...resolved.map(pastAlertOf), ...(memory.pastAlerts ?? [])].slice(0, mostPast);
   if (!watched.ownsMemory) return;
   // A process that has gone on standby still reports the end of what it has reported.
   const started = watched.duty?.role === "standby" ? [] : without(memory.alerts, memory.reported);
@@ -34,4 +45,9 @@ export async function raiseAlerts(watched: Watched): Promise<void> {
   });
   await watched.save();
   watched.wake(...shared.channels.map(({ key }) => key));
+}
+
+function pastAlertOf({ kind, subject, severity, message, since, cause }: Alert): PastAlert {
+  const short = cause && { what: cause.what, certainty: cause.certainty };
+  return { kind, subject, severity, message, since, until: Date.now(), cause: short };
 }

@@ -1,5 +1,8 @@
 /** The frequent observation: status, member list and one linearizable read of each member. It needs no host. */
 import type { Connection } from "../../../cluster-file/connection.js";
+import { diagnose } from "../../../engine/observe/causes/diagnose.js";
+import type { ClusterEvidence } from "../../../engine/observe/evidence/cluster-evidence.js";
+import { evidenceOf } from "../../../engine/observe/evidence/of-observation.js";
 import type { SeenMembers } from "../../../engine/observe/identify-members.js";
 import { freshest, readListing } from "../../../engine/observe/member-list.js";
 import { servingUrl, type Observation } from "../../../engine/observe/observation.js";
@@ -14,24 +17,36 @@ import { memberState } from "./member.js";
 
 export type ApiState = Pick<
   ClusterState,
-  "health" | "verdict" | "clusterId" | "leader" | "quorum" | "members" | "alarms"
+  "health" | "verdict" | "diagnosis" | "clusterId" | "leader" | "quorum" | "members" | "alarms"
 >;
 
 /** What the hosts showed lately while the cluster was not healthy, and the members' connections at that time. */
 export type Clues = Pick<Observation, "at" | "hosts" | "etcd">;
 
-export async function observeApi(connection: Connection, world: ConnectionWorld, clues?: Clues): Promise<ApiState> {
+/** Asks the judges. */
+export type Diagnosing = (evidence: ClusterEvidence) => ApiState["diagnosis"];
+
+export async function observeApi(
+  connection: Connection,
+  world: ConnectionWorld,
+  diagnosing: Diagnosing = diagnose,
+  clues?: Clues,
+): Promise<ApiState> {
   const etcd = await observeEndpoints(connection, world);
   const observation = await withPublished(connection, world, { at: world.clock.now(), hosts: {}, trust: {}, etcd });
   const answers = await observeAnswers(connection, world, observation);
-  return apiStateOf(clues === undefined ? answers : { ...answers, observation: withClues(observation, clues) });
+  return apiStateOf(
+    clues === undefined ? answers : { ...answers, observation: withClues(observation, clues) },
+    diagnosing,
+  );
 }
 
 /** The same without a cluster file. */
 export const apiOfMembers = async (
   { connection, observation }: SeenMembers,
   world: ConnectionWorld,
-): Promise<ApiState> => apiStateOf(await observeAnswers(connection, world, observation));
+  diagnosing: Diagnosing,
+): Promise<ApiState> => apiStateOf(await observeAnswers(connection, world, observation), diagnosing);
 
 function withClues(observation: Observation, { at, hosts, etcd: earlier }: Clues): Observation {
   const etcd = Object.entries(observation.etcd).map(([name, endpoint]) => {
@@ -43,9 +58,10 @@ function withClues(observation: Observation, { at, hosts, etcd: earlier }: Clues
   return { ...observation, at, hosts, etcd: Object.fromEntries(etcd) };
 }
 
-function apiStateOf(answers: Answers): ApiState {
+function apiStateOf(answers: Answers, diagnosing: Diagnosing): ApiState {
   const { spec, observation } = answers;
-  const { state, summary, causes, next, quorum, members: verdicts } = judgeCluster(answers);
+  const whole = judgeCluster(answers);
+  const { state, summary, causes, next, quorum, members: verdicts } = whole;
   const { entries, unexpectedMembers } = readListing(spec, observation);
   const members = verdicts.map((verdict): MemberState => {
     const desired = spec.members.find(({ name }) => name === verdict.name);
@@ -60,6 +76,7 @@ function apiStateOf(answers: Answers): ApiState {
   return {
     health: state,
     verdict: { summary, causes, next },
+    diagnosis: diagnosing(evidenceOf(answers, whole)),
     clusterId: freshest(observation)?.clusterId,
     leader: members.find(({ healthy, readOnly, role }) => role !== "learner" && (readOnly ?? healthy))?.follows,
     quorum,

@@ -23,7 +23,8 @@ export function drawChart(holder: HTMLElement, label: string, first: ChartData):
   let data = first;
   const current = (): ChartData => data;
   const colour = (_plot: uPlot, index: number): string => variableOf(data.series[index - 1]!);
-  const fill = (plot: uPlot, index: number): string => (data.series[index - 1]?.look === "limit" ? "" : colour(plot, index));
+  const fill = (plot: uPlot, index: number): string =>
+    data.series[index - 1]?.look === "limit" ? "" : colour(plot, index);
   const options: uPlot.Options = {
     width: holder.clientWidth,
     height,

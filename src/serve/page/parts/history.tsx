@@ -1,36 +1,71 @@
 import { useState } from "preact/hooks";
-import { size } from "../../../render/size.js";
-import type { History, Measure } from "../../web/protocol.js";
+import type { ChartData, ChartSeries, ChartUnit, History, Measure, MoreMeasure } from "../../web/protocol.js";
 import { duration } from "../format.js";
 import { t } from "../words.js";
 import { Chart } from "./chart.js";
 import { Card } from "./layout.js";
 
-/** The newest points of a history are single observations. Older ones are the peaks of five minutes. */
-const singlePoints = 120;
+type Column = ChartSeries["values"];
+
+const ranges = [10, 60, 360, 1_440].map((minutes) => minutes * 60_000);
+/** The axis of a young history is this long at least. */
+const shortestMs = 60_000;
+
+/** It is kept while the user moves between views. */
+let chosenMs = ranges[0]!;
 
 /** @param only a member; all by default */
 export function Charts({ history, only }: { history: History | null | undefined; only?: string }) {
-  const [wholeDay, setWholeDay] = useState(false);
+  const [rangeMs, setRangeMs] = useState(chosenMs);
   if (!history?.at.length) return null;
-  const from = wholeDay ? 0 : -singlePoints;
-  const [at, leaderChanges] = [history.at.slice(from), history.leaderChanges.slice(from)];
-  const shown = Object.entries(history.members).filter(([name]) => (only ?? name) === name);
-  const of = (measure: Measure) => shown.map(([name, values]) => [name, values[measure].slice(from)] as const);
-  const before = leaderChanges.find((count) => count !== null) ?? 0;
-  const changes = leaderChanges.map((count) => (count === null ? null : count - before));
+  const to = history.at.at(-1)!;
+  const first = history.at.findIndex((at) => at >= to - rangeMs);
+  const at = history.at.slice(first);
+  const from = rangeMs === ranges[0] ? Math.min(at[0]!, to - shortestMs) : to - rangeMs;
+  const chart = (unit: ChartUnit, series: readonly ChartSeries[]): ChartData => ({ unit, x: { at, from, to }, series });
+  const linesOf = (measure: Measure | MoreMeasure): ChartSeries[] =>
+    Object.entries(history.members).flatMap(([name, columns], colour) =>
+      (only ?? name) === name ? { name, values: columns[measure]?.slice(first) ?? [], look: "line", colour } : [],
+    );
+  const quota: ChartSeries = { name: t("Quota"), values: lowestOf(linesOf("quotaBytes")), look: "limit", colour: 0 };
+  const changes = sinceFirst(history.leaderChanges.slice(first));
   return (
     <Card title="History">
       <label class="row dim">
-        <input type="checkbox" onChange={(event) => setWholeDay(event.currentTarget.checked)} />
-        {t("Include the peaks of the last 24 hours")}
+        {t("Time range")}
+        <select value={rangeMs} onChange={(event) => setRangeMs((chosenMs = Number(event.currentTarget.value)))}>
+          {ranges.map((ms) => (
+            <option value={ms}>{duration(ms)}</option>
+          ))}
+        </select>
+        {rangeMs !== ranges[0] && t("Older points are the peaks of five minutes.")}
       </label>
       <div class="grid charts">
-        <Chart title="Latency" at={at} series={of("latencyMs")} format={duration} />
-        <Chart title="DB size" at={at} series={of("dbBytes")} format={size} />
-        <Chart title="Lag" at={at} series={of("lag")} format={String} />
-        <Chart title="Leader changes" at={at} series={[[t("in this period"), changes]]} format={String} />
+        <Chart title="Log sync (fsync)" note="99th percentile, at most" data={chart("ms", linesOf("fsyncMs"))} />
+        <Chart title="Database commit" note="99th percentile, at most" data={chart("ms", linesOf("commitMs"))} />
+        <Chart title="Round trip to peers" note="99th percentile, at most" data={chart("ms", linesOf("peerMs"))} />
+        <Chart title="Requests" note="per second" data={chart("perSecond", linesOf("requestRate"))} />
+        <Chart title="DB size" note="against the quota" data={chart("bytes", [...linesOf("dbBytes"), quota])} />
+        <Chart title="Latency" note="of one linearizable read" data={chart("ms", linesOf("latencyMs"))} />
+        <Chart title="Lag" note="entries to apply" data={chart("count", linesOf("lag"))} />
+        <Chart
+          title="Leader changes"
+          note="in this period"
+          data={chart("count", [{ name: t("Leader changes"), values: changes, look: "line", colour: 0 }])}
+        />
       </div>
     </Card>
   );
+}
+
+/** The first member to reach its quota stops the writes of all. */
+const lowestOf = (lines: readonly ChartSeries[]): Column =>
+  (lines[0]?.values ?? []).map((_, index) => {
+    const known = lines.flatMap(({ values }) => values[index] ?? []);
+    return known.length === 0 ? null : Math.min(...known);
+  });
+
+function sinceFirst(counter: Column): Column {
+  const before = counter.find((count) => count !== null) ?? 0;
+  return counter.map((count) => (count === null ? null : count - before));
 }

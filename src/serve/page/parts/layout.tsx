@@ -5,17 +5,18 @@ import { t, type Word } from "../words.js";
 
 export const Unknown = () => <span class="dim">{t("unknown")}</span>;
 
-export const Card = ({ title, children }: { title: Word; children: ComponentChildren }) => (
+/** @param of replaces {0} in the title */
+export const Card = ({ title, of = "", children }: { title: Word; of?: string; children: ComponentChildren }) => (
   <section class="card">
-    <h2>{t(title)}</h2>
+    <h2>{t(title, of)}</h2>
     {children}
   </section>
 );
 
 const entriesOf = <T,>(byWord: Partial<Record<Word, T>>) => Object.entries(byWord) as [Word, T][];
 
-export const Facts = ({ of }: { of: Partial<Record<Word, ComponentChildren>> }) => (
-  <dl>
+export const Facts = ({ of, look }: { of: Partial<Record<Word, ComponentChildren>>; look?: string }) => (
+  <dl class={look}>
     {entriesOf(of).map(([name, value]) => (
       <>
         <dt>{t(name)}</dt>

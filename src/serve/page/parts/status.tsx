@@ -6,7 +6,17 @@ import { Message } from "./layout.js";
 
 const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
   good: ["healthy", "done", "proven", "held", "equal", "matches the file", "reachable", "valid", "no alarms"],
-  warn: ["degraded", "warning", "interrupted", "unfinished", "inconclusive", "differs from the file", "expires soon"],
+  warn: [
+    "slow",
+    "at risk",
+    "degraded",
+    "warning",
+    "interrupted",
+    "unfinished",
+    "inconclusive",
+    "differs from the file",
+    "expires soon",
+  ],
   bad: [
     "down",
     "unhealthy",

@@ -1,4 +1,5 @@
 import { bytes, date, duration, ifKnown } from "../format.js";
+import { Log } from "../parts/examination.js";
 import { Freshness } from "../parts/freshness.js";
 import { Charts } from "../parts/history.js";
 import { Card, Facts } from "../parts/layout.js";
@@ -52,6 +53,7 @@ export function Member({ cluster, live, item }: ViewProps) {
           </Card>
         )}
       </div>
+      <Log cluster={cluster} live={live} member={member.name} />
       <Charts history={live.history} only={member.name} />
       {cluster.advice?.filter((advice) => advice.member === member.name).map(adviceNotice)}
     </>

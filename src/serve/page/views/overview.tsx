@@ -1,26 +1,26 @@
 import type { ClusterState } from "../../web/protocol.js";
-import { bytes, date, duration, ifKnown } from "../format.js";
+import { bytes, duration, ifKnown } from "../format.js";
+import { Alerts, PastAlerts } from "../parts/alerts.js";
+import { Log, Sizes } from "../parts/examination.js";
 import { Freshness } from "../parts/freshness.js";
 import { Charts } from "../parts/history.js";
 import { Card, Facts, Table, when } from "../parts/layout.js";
-import { driftStatus, healthOf, Notice, quorumText, Status } from "../parts/status.js";
+import { driftStatus, healthOf, quorumText, Status } from "../parts/status.js";
 import { Topology } from "../parts/topology.js";
 import { Verdict } from "../parts/verdict.js";
 import { linkTo } from "../route.js";
-import { t, type Word } from "../words.js";
+import { t } from "../words.js";
 import { soonestFirst } from "./certificates.js";
 import type { ViewProps } from "./view.js";
 
 export const Overview = ({ cluster, live }: ViewProps) => (
   <>
-    {!live.lost && <Verdict cluster={cluster} />}
-    {cluster.alerts.map(({ kind, severity, message, next, since }) => (
-      <Notice is={severity} message={message} next={`\`${next}\``}>
-        <p class="dim">
-          {t(kind as Word)} · {t("since {0}", date(since))}
-        </p>
-      </Notice>
-    ))}
+    {!live.lost && <Verdict cluster={cluster} live={live} />}
+    <Alerts cluster={cluster} />
+    {cluster.withoutHosts === undefined &&
+      cluster.members
+        .filter(({ role }) => role === "silent")
+        .map(({ name }) => <Log cluster={cluster} live={live} member={name} />)}
     <div class="grid">
       <Card title="Topology">
         <Topology cluster={cluster} />
@@ -45,6 +45,8 @@ export const Overview = ({ cluster, live }: ViewProps) => (
       />
     </Card>
     <Charts history={live.history} />
+    <Sizes cluster={cluster} live={live} />
+    <PastAlerts cluster={cluster} />
     <Freshness cluster={cluster} source="api" />
   </>
 );

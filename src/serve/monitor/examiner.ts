@@ -1,0 +1,141 @@
+/**
+ * Collects what `quorate doctor` does (logs, hosts, sizes by prefix) while something is wrong, and on request. It has
+ * its own loop, so no observation and no alert waits for it.
+ */
+import { milliseconds } from "../../base/time/monotonic.js";
+import { diagnose } from "../../engine/observe/causes/diagnose.js";
+import type { ClusterEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
+import { withMaskedKeys } from "../../engine/observe/evidence/mask-keys.js";
+import { withoutSecrets } from "../../engine/observe/evidence/without-secrets.js";
+import type { ApiState } from "./observe/api.js";
+import { messageOf } from "./problems.js";
+import type { Diagnosis, Examination } from "./state.js";
+
+export interface ExaminerOptions {
+  /** How long a trouble must stay the same before it is examined. */
+  readonly settleMs: number;
+  /** The shortest pause between two examinations. It doubles while the trouble stays the same. */
+  readonly pauseMs: number;
+  /** undefined while the last observation is stale. */
+  observed(): ApiState | undefined;
+  collect(): Promise<ClusterEvidence>;
+  changed(): void;
+  now?(): number;
+}
+
+interface Result extends Omit<Examination, "isRunning" | "error"> {
+  /** See `troubleOf`. */
+  readonly trouble: string;
+  readonly masked: Diagnosis;
+}
+
+const mostDoublings = 3;
+
+/** An examination is outdated when this changes. */
+const troubleOf = ({ health, members, alarms, verdict, diagnosis }: ApiState): string =>
+  JSON.stringify([
+    health,
+    members.map(({ name, role, healthy }) => [name, role === "silent", healthy]),
+    alarms,
+    verdict?.causes.map(({ id }) => id),
+    diagnosis?.findings.map(({ id }) => id),
+  ]);
+
+export class Examiner {
+  #result: Result | undefined;
+  #error: string | undefined;
+  #isRunning = false;
+  #isRequested = false;
+  #current = { trouble: "", since: 0, attempts: 0 };
+  #endedAt = -Infinity;
+
+  constructor(private readonly options: ExaminerOptions) {}
+
+  /** With masked names of keys. That of the last examination as long as it applies, since it has seen more. */
+  get diagnosis(): Diagnosis | undefined {
+    return this.#applying()?.masked ?? this.options.observed()?.diagnosis;
+  }
+
+  get examination(): Examination {
+    const { at, logs, usage, notSeen } = this.#result ?? {};
+    const isRunning = this.#isRunning || this.#isRequested;
+    return { isRunning, error: this.#error, at, diagnosis: this.#applying()?.diagnosis, logs, usage, notSeen };
+  }
+
+  request(): void {
+    this.#isRequested = true;
+    this.options.changed();
+  }
+
+  /** After a run, the same symptoms may have another cause. */
+  outdate(): void {
+    this.#current = { trouble: "", since: 0, attempts: 0 };
+    this.#result &&= { ...this.#result, trouble: "" };
+  }
+
+  /** Never rejects. */
+  async turn(): Promise<void> {
+    const observed = this.options.observed();
+    const trouble = observed === undefined ? "" : troubleOf(observed);
+    if (trouble !== this.#current.trouble) {
+      this.outdate();
+      this.#current = { trouble, since: this.#now(), attempts: 0 };
+    }
+    if (!this.#isDue(observed)) return;
+    const current = this.#current;
+    current.attempts += 1;
+    this.#isRequested = false;
+    this.#isRunning = true;
+    this.options.changed();
+    try {
+      const evidence = withoutSecrets(await this.options.collect());
+      this.#result = this.#resultOf(evidence, current === this.#current ? trouble : "");
+      this.#error = undefined;
+    } catch (error) {
+      this.#error = messageOf(error);
+    }
+    this.#isRunning = false;
+    this.#endedAt = this.#now();
+    this.options.changed();
+  }
+
+  #isDue(observed: ApiState | undefined): boolean {
+    const { settleMs, pauseMs } = this.options;
+    const { since, attempts } = this.#current;
+    const pausedMs = this.#now() - this.#endedAt;
+    if (this.#isRequested) return pausedMs >= settleMs;
+    if (observed === undefined || this.#now() - since < settleMs) return false;
+    const isAiling = observed.health === "down" || observed.health === "degraded";
+    const isWrong = isAiling || this.diagnosis?.state === "findings" || this.diagnosis?.state === "not-known";
+    return isWrong && pausedMs >= pauseMs * 2 ** Math.min(Math.max(0, attempts - 1), mostDoublings);
+  }
+
+  /** One that has found nothing hides nothing that the frequent observation finds. */
+  #applying(): Result | undefined {
+    const observed = this.options.observed();
+    const result = this.#result;
+    if (observed === undefined || result?.trouble !== troubleOf(observed)) return undefined;
+    const hasFound = result.masked.findings.length > 0;
+    return hasFound || (result.masked.state === "not-known" && observed.diagnosis?.state === "not-known")
+      ? result
+      : undefined;
+  }
+
+  #resultOf(evidence: ClusterEvidence, trouble: string): Result {
+    const diagnosis = diagnose(evidence);
+    const logs = evidence.members.flatMap(({ name, log }) => (log === undefined ? [] : [[name, log.tail] as const]));
+    return {
+      trouble,
+      at: evidence.at,
+      diagnosis,
+      masked: diagnose(withMaskedKeys(evidence)),
+      logs: Object.fromEntries(logs),
+      usage: evidence.usage,
+      notSeen: diagnosis.notSeen,
+    };
+  }
+
+  #now(): number {
+    return this.options.now?.() ?? milliseconds();
+  }
+}

@@ -1,0 +1,26 @@
+/** The evidence that the judges get from `quorate serve`: what it observes anyway, and what it collects in trouble. */
+import { diagnose } from "../../../engine/observe/causes/diagnose.js";
+import type { ClusterEvidence } from "../../../engine/observe/evidence/cluster-evidence.js";
+import { examineCluster, examineConnection } from "../../../use-cases/doctor/examine-cluster.js";
+import type { ExamineOptions } from "../../../use-cases/doctor/examine-members.js";
+import type { OpenCluster } from "../open-cluster.js";
+import type { Diagnosis } from "../state.js";
+import { lastTwo, type MetricsState } from "./metrics.js";
+
+/** @param since readings from before this time are left out */
+export function diagnoseObserved(evidence: ClusterEvidence, read: MetricsState | undefined, since: number): Diagnosis {
+  const members = evidence.members.map((member) => {
+    const readings = read?.members.get(member.name)?.readings ?? [];
+    return { ...member, metrics: lastTwo(readings.filter(({ at }) => at >= since)) };
+  });
+  return diagnose({ ...evidence, members });
+}
+
+/** What `quorate doctor` collects. */
+export const collectEvidence = (
+  { connection, world, hosts }: OpenCluster,
+  options: ExamineOptions,
+): Promise<ClusterEvidence> =>
+  hosts === undefined
+    ? examineConnection(connection, world, options)
+    : examineCluster(hosts.spec, hosts.world, options);

@@ -1,0 +1,44 @@
+/** A cause with its evidence. The sentences are the judges', so only their labels are translated. */
+import type { AlertCause, Finding } from "../../web/protocol.js";
+import { t } from "../words.js";
+import { Facts, Message } from "./layout.js";
+
+export const CauseText = ({ what, certainty }: Pick<AlertCause, "what"> & Partial<Pick<AlertCause, "certainty">>) => (
+  <>
+    <Message text={what} /> {certainty && <span class="tag">{t(certainty)}</span>}
+  </>
+);
+
+/** Log lines are not searched for commands. */
+export const Lines = ({ of }: { of: readonly string[] }) => (
+  <>
+    {of.map((line) => (
+      <p lang="en">{line}</p>
+    ))}
+  </>
+);
+
+export function CauseFacts({ cause }: { cause: Pick<Finding, "what" | "evidence" | "next"> & Partial<Finding> }) {
+  const { evidence, test, next, prevent, restoreIsUseless } = cause;
+  return (
+    <Facts
+      look="finding"
+      of={{
+        Cause: (
+          <b>
+            <CauseText {...cause} />
+          </b>
+        ),
+        ...(evidence.length > 0 && { Evidence: <Lines of={evidence} /> }),
+        ...(test && { "To tell": <Message text={test} /> }),
+        Next: (
+          <>
+            <Message text={next} />
+            {restoreIsUseless && <p>{t("A restore would not help.")}</p>}
+          </>
+        ),
+        ...(prevent && { Prevent: <Message text={prevent} /> }),
+      }}
+    />
+  );
+}
