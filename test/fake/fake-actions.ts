@@ -103,6 +103,11 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
       lastPid: undefined,
       memoryLimitBytes: undefined,
     }),
+  "find-etcd": (_machine, { answer }) => answer({ units: [], containers: [] }),
+  "measure-disk": () => {
+    throw new Error("a fake machine has no disk to measure");
+  },
+  "measure-round-trips": (_machine, { targets, answer }) => answer(targets.map(() => ({ failure: "no network" }))),
   resolve: (_machine, { answer }) => answer([]),
   "reload-units": ({ supervisor }) => supervisor.reload(),
   enable: ({ supervisor }, { unit }) => supervisor.enable(unit),
@@ -179,6 +184,8 @@ export function describeAction(action: HostAction): string {
       return `write ${action.name} in ${action.staged}`;
     case "probe-routes":
     case "resolve":
+    case "find-etcd":
+    case "measure-round-trips":
     case "sample":
     case "read-logs":
       return action.do;

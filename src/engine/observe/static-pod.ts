@@ -15,23 +15,32 @@ export function staticPodOf(text: string): StaticPod | undefined {
   for (const container of list(at(spec, "containers"))) {
     const words = [...list(at(container, "command")), ...list(at(container, "args"))].map(String);
     if (!/(^|\/)etcd$/.test(words[0] ?? "")) continue;
-    const mounts = mountsOf(container, spec);
     return {
       arguments: words,
       environment: Object.fromEntries(
         list(at(container, "env")).map((each) => [String(at(each, "name")), String(at(each, "value") ?? "")]),
       ),
-      hostPath(path) {
-        const mount = mounts.find(([inside]) => path === inside || path.startsWith(`${inside}/`));
-        return mount === undefined ? path : mount[1] + path.slice(mount[0].length);
-      },
+      hostPath: hostPathBy(mountsOf(container, spec)),
     };
   }
   return undefined;
 }
 
-/** Pairs of a path in the container and its path on the host, longest container path first. */
-function mountsOf(container: unknown, spec: unknown): [string, string][] {
+interface Mount {
+  readonly inside: string;
+  readonly onHost: string;
+}
+
+/** A path in no mount stays as it is. */
+export function hostPathBy(mounts: readonly Mount[]): StaticPod["hostPath"] {
+  const longestFirst = mounts.toSorted((a, b) => b.inside.length - a.inside.length);
+  return (path) => {
+    const mount = longestFirst.find(({ inside }) => path === inside || path.startsWith(`${inside}/`));
+    return mount === undefined ? path : mount.onHost + path.slice(mount.inside.length);
+  };
+}
+
+function mountsOf(container: unknown, spec: unknown): Mount[] {
   const volumes = new Map(
     list(at(spec, "volumes")).map((volume) => [
       String(at(volume, "name")),
@@ -39,9 +48,8 @@ function mountsOf(container: unknown, spec: unknown): [string, string][] {
     ]),
   );
   return list(at(container, "volumeMounts"))
-    .map((mount): [string, string] => [String(at(mount, "mountPath")), volumes.get(String(at(mount, "name"))) ?? ""])
-    .filter(([, path]) => path !== "")
-    .sort(([a], [b]) => b.length - a.length);
+    .map((mount) => ({ inside: String(at(mount, "mountPath")), onHost: volumes.get(String(at(mount, "name"))) ?? "" }))
+    .filter(({ onHost }) => onHost !== "");
 }
 
 const at = (value: unknown, key: string): unknown =>

@@ -1,5 +1,5 @@
 /** Data about an etcd member that was found on a host and that quorate did not create. */
-import type { ProcessFact, Reachable, UnitFact } from "../../adapters/host/host.js";
+import type { ContainerFact, ProcessFact, Reachable, UnitFact } from "../../adapters/host/host.js";
 import { tidy } from "../../cluster-file/spec.js";
 import type { Alarm, ListedMember, MemberListing, MemberStatus } from "../../adapters/etcd/cluster.js";
 import type { Flags } from "../../engine/observe/flags.js";
@@ -11,7 +11,7 @@ export type Supervisor =
   /** kubelet starts etcd from the manifest at `path`. */
   | { readonly kind: "static-pod"; readonly path: string }
   /** A container, recognized by its control group or by a root directory of its own. */
-  | { readonly kind: "container" }
+  | { readonly kind: "container"; readonly fact?: ContainerFact | undefined }
   /** No supervisor: a shell or a script started etcd. */
   | { readonly kind: "none" };
 

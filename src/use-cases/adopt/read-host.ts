@@ -15,7 +15,7 @@ import { type Flags, configurationFileOf, flagsInForce } from "../../engine/obse
 import { hostSpecifiers, specifierFiles, withoutShell } from "./stopped-unit.js";
 import type { Target } from "./target.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
-import { staticPodOf, type StaticPod } from "../../engine/observe/static-pod.js";
+import { hostPathBy, staticPodOf, type StaticPod } from "../../engine/observe/static-pod.js";
 import { environmentFilesOf, serviceSection, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
 
 /** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */
@@ -40,17 +40,36 @@ export async function readHost(
   unit: string | undefined,
   usual = "etcd",
 ): Promise<DiscoveredMember> {
+  const search: Search = { unit: unit ?? usual, choose: (observed) => choose(target.host, observed, unit, usual) };
+  return (await searchHost(host, target, search)).member;
+}
+
+/** How the member is found in the observations of its host. */
+export interface Search {
+  /** The unit that is observed even if no etcd runs in it. */
+  readonly unit: string;
+  choose(observed: Reachable): Chosen;
+  /** What else to ask when the member is known. */
+  more?(chosen: Chosen, flags: Flags): Partial<HostQuestion>;
+}
+
+/** @returns also the last observation @throws as `readHost`, and the errors of `search.choose` */
+export async function searchHost(
+  host: Host,
+  target: Target,
+  search: Search,
+): Promise<{ member: DiscoveredMember; observed: Reachable }> {
   const texts: Record<string, string> = {};
   const stats: Record<string, PathStat> = {};
   const certificates: Record<string, string> = {};
   const asked = new Set<string>();
   let ask: Partial<HostQuestion> = { texts: wellKnown };
   for (let round = 0; ; round += 1) {
-    const observed = await observe(host, unit ?? usual, ask);
+    const observed = await observe(host, search.unit, ask);
     Object.assign(texts, observed.texts);
     Object.assign(stats, observed.stats);
     Object.assign(certificates, observed.certificates);
-    const { supervisor, process } = choose(target.host, observed, unit, usual);
+    const { supervisor, process } = search.choose(observed);
     const reading = readingOf({ supervisor, process }, texts);
     const next = questionsFor(reading, process === undefined ? Object.values(specifierFiles) : []);
     const all = [...(next.texts ?? []), ...(next.stats ?? []), ...(next.certificates ?? []), next.data ?? ""];
@@ -58,10 +77,10 @@ export async function readHost(
       const { arch, machineId, clockSkew, data, dataOwners = [] } = observed;
       const folders = Object.fromEntries(Object.entries(observed.disks).map(([path, { real }]) => [path, real]));
       const found = { target, supervisor, process, ...reading, stats, certificates, data, folders, clockSkew };
-      return { ...found, layout: layoutOf(found), arch, machineId, dataOwners };
+      return { member: { ...found, layout: layoutOf(found), arch, machineId, dataOwners }, observed };
     }
     for (const path of all) asked.add(path);
-    ask = next;
+    ask = { ...next, ...search.more?.({ supervisor, process }, reading.flags) };
   }
 }
 
@@ -144,7 +163,7 @@ type Texts = Readonly<Record<string, string>>;
  * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`
  * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL
  */
-function choose(host: string, observed: Reachable, unit: string | undefined, usual: string): Chosen {
+export function choose(host: string, observed: Reachable, unit: string | undefined, usual: string): Chosen {
   const { processes = [], units = {} } = observed;
   const ofUnit = unit === undefined ? processes : processes.filter((process) => process.unit === unit);
   const [process, another] = ofUnit;
@@ -242,13 +261,16 @@ function unitReading({ name, fact }: Extract<Supervisor, { kind: "unit" }>, text
 }
 
 function podReading(supervisor: Supervisor, texts: Texts): Written | undefined {
-  if (supervisor.kind !== "static-pod") return undefined;
-  const text = texts[supervisor.path];
-  const pod = text === undefined ? undefined : staticPodOf(text);
+  if (supervisor.kind === "static-pod") return containerReading(staticPodOf(texts[supervisor.path] ?? ""), [supervisor.path], texts);
+  if (supervisor.kind !== "container" || supervisor.fact === undefined) return undefined;
+  return containerReading({ ...supervisor.fact, hostPath: hostPathBy(supervisor.fact.mounts) }, [], texts);
+}
+
+function containerReading(pod: StaticPod | undefined, sources: readonly string[], texts: Texts): Written {
   return {
     flags: pod === undefined ? undefined : inForce(pod.arguments, pod.environment, texts, pod),
     unset: [],
-    sources: [supervisor.path],
+    sources,
     configuration: pod === undefined ? undefined : configurationFileOf(pod.arguments, pod.environment),
     ...(pod !== undefined && { pod }),
   };

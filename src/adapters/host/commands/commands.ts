@@ -14,7 +14,8 @@ import {
   sealRelease,
   syncFolders,
 } from "./file-commands.js";
-import { readLogs, sample } from "../examine/examine-commands.js";
+import { findEtcd, readLogs, sample } from "../examine/examine-commands.js";
+import { measureDisk, measureRoundTrips } from "../examine/measure-commands.js";
 import { lease } from "./lease-command.js";
 import { receiveFile } from "../receive-file.js";
 import { exchangeData, returnData, unpackSnapshot } from "./restore-commands.js";
@@ -114,6 +115,12 @@ function commandFor(
       return sample(action);
     case "read-logs":
       return readLogs(action);
+    case "find-etcd":
+      return findEtcd(action);
+    case "measure-disk":
+      return measureDisk(action);
+    case "measure-round-trips":
+      return measureRoundTrips(action);
     case "reload-units":
     case "enable":
     case "disable":

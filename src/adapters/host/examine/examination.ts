@@ -1,4 +1,4 @@
-/** The actions with which `doctor` examines a host, and their answers. They change nothing. Types only. */
+/** The actions with which `doctor` examines a host, and their answers. They leave nothing behind. Types only. */
 import type { EtcdStart } from "../host.js";
 
 export type ExamineAction =
@@ -20,7 +20,58 @@ export type ExamineAction =
       /** How far back the kernel's log is searched. */
       readonly seconds: number;
       readonly answer: (logs: HostLogs) => void;
+    }
+  /** List what may run etcd, also when that is stopped. */
+  | { readonly do: "find-etcd"; readonly answer: (runners: EtcdRunners) => void }
+  /** Time synced appends in a folder or its nearest existing parent: `writes` of them, or fewer in `seconds`. */
+  | {
+      readonly do: "measure-disk";
+      readonly path: string;
+      readonly writes: number;
+      readonly bytes: number;
+      readonly seconds: number;
+      readonly answer: (times: DiskTimes) => void;
+    }
+  /** Time `count` round trips to each target. Nothing has to listen there. */
+  | {
+      readonly do: "measure-round-trips";
+      readonly targets: readonly { readonly address: string; readonly port: number }[];
+      readonly count: number;
+      readonly answer: (trips: readonly RoundTrips[]) => void;
     };
+
+export interface EtcdRunners {
+  /** systemd's services with "etcd" in their names, without .service. */
+  readonly units: readonly string[];
+  /** Of docker and podman, the newest first. */
+  readonly containers: readonly ContainerFact[];
+}
+
+/** A container whose command is etcd. */
+export interface ContainerFact extends Pick<EtcdStart, "arguments" | "environment"> {
+  readonly id: string;
+  readonly mounts: readonly { readonly inside: string; readonly onHost: string }[];
+  /** How it last ended. */
+  readonly hasFailed: boolean;
+  readonly wasOutOfMemory: boolean;
+  readonly restarts: number;
+  readonly memoryLimitBytes: number | undefined;
+}
+
+export interface DiskTimes {
+  /** The real path of the folder that was written to. */
+  readonly folder: string;
+  /** As `stat -f` names it. */
+  readonly fileSystem: string;
+  /** The file's blocks were allocated before; otherwise only its size was set. */
+  readonly isAllocated: boolean;
+  /** Of each write with its sync. Empty when the host's dd reports no times. */
+  readonly tookMs: readonly number[];
+}
+
+export type RoundTrips =
+  | { readonly method: "tcp" | "ping"; readonly tookMs: readonly number[] }
+  | { readonly failure: string };
 
 /** What keeps a member's output. */
 export type LogSource =

@@ -7,6 +7,7 @@ import { shellScript, type Argument } from "../shell-script.js";
 import type { ActionOf } from "../supervisors/controls.js";
 import type { LogSource } from "./examination.js";
 import { logBytes, logsIn } from "./parse-logs.js";
+import { runnersIn } from "./parse-runners.js";
 import { sampleIn } from "./parse-sample.js";
 
 export function sample({ pid = 0, paths, answer }: ActionOf<"sample">): Command {
@@ -17,6 +18,10 @@ export function readLogs(action: ActionOf<"read-logs">): Command {
   const { source, file, lines, seconds, answer } = action;
   const args = [lines, logBytes, seconds, quoteOptionalPath(file), quote(source.kind), ...namesOf(source)];
   return inSections("read the logs", "read-logs", args, (sections) => answer(logsIn(sections, action)));
+}
+
+export function findEtcd({ answer }: ActionOf<"find-etcd">): Command {
+  return inSections("look for etcd", "find-etcd", [], (sections) => answer(runnersIn(sections)));
 }
 
 function namesOf(source: LogSource): Argument[] {

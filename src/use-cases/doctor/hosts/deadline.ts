@@ -1,7 +1,7 @@
 /** Hosts for which nobody waits beyond a deadline. What they were asked goes on until they are closed. */
 import type { Host } from "../../../adapters/host/host.js";
 import { QuorateError } from "../../../base/errors/errors.js";
-import type { Spec } from "../../../cluster-file/spec.js";
+import type { HostSpec, Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
 
 /** With the start of quorate and the two seconds that closing a silent host takes, the answer comes within 15 s. */
@@ -39,10 +39,14 @@ export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, end: n
 /** A person needs time to type sudo's password. */
 const typingMs = 120_000;
 
+/** @returns milliseconds */
+export const deadlineFor = (hosts: readonly HostSpec[], ms: number = hostDeadlineMs): number =>
+  hosts.some((host) => host.kind === "ssh" && host.become === "sudo-password") ? ms + typingMs : ms;
+
 /** The same world, in which all hosts share one deadline that begins now. */
 export function withHostDeadline(spec: Spec, world: World, deadlineMs: number = hostDeadlineMs): World {
-  const asksPassword = spec.members.some(({ host }) => host.kind === "ssh" && host.become === "sudo-password");
-  const ms = deadlineMs + (asksPassword ? typingMs : 0);
+  const hosts = spec.members.map(({ host }) => host);
+  const ms = deadlineFor(hosts, deadlineMs);
   const end = performance.now() + ms;
   return Object.create(world, {
     host: { value: (name: string) => hostWithDeadline(world.host(name), ms, end) },

@@ -1,4 +1,4 @@
-/** Examines the host of one member, wherever that member is known from. Two round trips; nothing is changed. */
+/** Examines the host of one member, wherever that member is known from. Nothing is changed. */
 import type {
   Host,
   HostAction,
@@ -9,13 +9,16 @@ import type {
   Route,
 } from "../../../adapters/host/host.js";
 import { QuorateError } from "../../../base/errors/errors.js";
+import type { DataPlace } from "../../../data/salvage/folders.js";
 import type { Clock } from "../../../base/time/clock.js";
-import type { SourceReport } from "../../../engine/observe/evidence/cluster-evidence.js";
-import type { HostEvidence, SupervisorEvidence } from "../../../engine/observe/evidence/host-evidence.js";
+import type { MemberEvidence, SourceReport } from "../../../engine/observe/evidence/cluster-evidence.js";
+import type { HostEvidence, LimitEvidence, SupervisorEvidence } from "../../../engine/observe/evidence/host-evidence.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import { examinedHostOf } from "./examined-host.js";
-import { logFileOf, type Settings } from "./settings.js";
+import { readHostData } from "./host-data.js";
+import { whyOf } from "./why.js";
+import { logFileOf } from "./settings.js";
 
 export interface HostOptions {
   /** How far back logs are read; an hour by default. */
@@ -27,27 +30,27 @@ export interface HostOptions {
 /** A member as a first observation of its host has found it. */
 export interface HostSubject {
   readonly name: string;
-  readonly observed: Pick<Reachable, "machineId" | "clockSkew" | "disks" | "listeners">;
+  readonly observed: Reachable;
   /** undefined: it does not run. */
   readonly pid: number | undefined;
   readonly supervisor: Omit<SupervisorEvidence, "log"> | undefined;
   readonly logSource: LogSource;
   /** As far as they are known before its process is asked; undefined when they are not. */
   readonly flags: Flags | undefined;
-  readonly data: string | undefined;
-  readonly wal: string | undefined;
+  /** The folders about which the observation asked; undefined when they are unknown. */
+  readonly place: DataPlace | undefined;
+  /** The version that is to start on them. */
+  readonly version?: string | undefined;
+  /** What its supervisor knows of them when it is down. */
+  readonly limits?: LimitEvidence | undefined;
   readonly peers: readonly Peer[];
 }
 
-export interface ExaminedHost {
-  /** The member's. */
-  readonly name: string;
+export interface ExaminedHost extends Omit<MemberEvidence, "api" | "metrics" | "log"> {
   readonly host: HostEvidence;
-  readonly settings?: Settings | undefined;
-  readonly hasAllSettings?: boolean | undefined;
   /** Oldest first, as journalctl, a container runtime or the file has them. Absent when the log was not read. */
   readonly logLines?: readonly string[] | undefined;
-  /** About the host and the log. */
+  /** About the host, the log and the data. */
   readonly sources: readonly SourceReport[];
 }
 
@@ -69,7 +72,7 @@ const mostLines = 30_000;
 export async function examineHost(
   host: Host,
   subject: HostSubject,
-  clock: Clock,
+  clock: Pick<Clock, "now" | "sleep">,
   { sinceMs, intervalMs = usualIntervalMs }: HostOptions,
 ): Promise<ExaminedHost> {
   const answers: Answers = {};
@@ -81,8 +84,8 @@ export async function examineHost(
       answers.failure ??= whyOf(error, host.name);
     }
   }
-  const { pid, observed, data, wal, peers, flags = {} } = subject;
-  const paths = [data, wal].flatMap((path) => observed.disks[path ?? ""]?.real ?? []);
+  const { pid, observed, place, peers, flags = {} } = subject;
+  const paths = [place?.paths.data, place?.paths.walDir].flatMap((path) => observed.disks[path ?? ""]?.real ?? []);
   async function sampleTwice(): Promise<void> {
     await ask({ do: "sample", pid, paths, answer: (sample) => (answers.first = sample) });
     if (answers.first === undefined) return;
@@ -91,7 +94,7 @@ export async function examineHost(
   }
   const windowMs = sinceMs ?? hourMs;
   // The host works in this order, so reading the logs is no part of the load that the samples show.
-  await Promise.all([
+  const asking = Promise.all([
     ask({
       do: "read-logs",
       source: subject.logSource,
@@ -103,14 +106,12 @@ export async function examineHost(
     sampleTwice(),
     ask({ do: "probe-routes", targets: peers, connects: true, answer: (routes) => (answers.routes = routes) }),
   ]);
-  return examinedHostOf(subject, answers, windowMs, clock.now());
+  const [{ sources, ...data }] = await Promise.all([readHostData(host, subject), asking]);
+  const examined = examinedHostOf(subject, answers, windowMs, clock.now());
+  return { ...examined, ...data, sources: [...examined.sources, ...sources] };
 }
 
 /** A host of which nothing is known. */
-export function unreachedHost(name: string, error: QuorateError): ExaminedHost {
-  const why = whyOf(error, name);
+export function unreachedHost(name: string, why: string): ExaminedHost {
   return { name, host: { state: "unreachable", why }, sources: [{ kind: "host", of: name, state: "failed", why }] };
 }
-
-const whyOf = ({ message }: QuorateError, name: string): string =>
-  message.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;

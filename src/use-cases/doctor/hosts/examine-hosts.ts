@@ -4,14 +4,16 @@ import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js"
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import { questionFor } from "../../../engine/observe/question.js";
-import { configIn } from "../../../engine/observe/unit-flags.js";
+import { configIn, versionIn } from "../../../engine/observe/unit-flags.js";
 import type { World } from "../../../world/world.js";
 import { withHostDeadline } from "./deadline.js";
 import { examineHost, unreachedHost, type ExaminedHost, type HostOptions, type HostSubject } from "./examine-host.js";
+import { otherPeers } from "./peers.js";
 import { flagsOfStart, flagsOfUnit } from "./settings.js";
+import { whyOf } from "./why.js";
 
 /**
- * All hosts in parallel, with three round trips each. Changes nothing.
+ * All hosts in parallel, with three round trips each, and more for the files of a member that is down. Changes nothing.
  * @returns one entry per member; never rejects because of a host, and waits for none beyond `hostDeadlineMs`
  */
 export function examineHosts(spec: Spec, world: World, options: HostOptions = {}): Promise<ExaminedHost[]> {
@@ -20,7 +22,7 @@ export function examineHosts(spec: Spec, world: World, options: HostOptions = {}
     spec.members.map(async (member) => {
       const host = bounded.host(member.name);
       const observed = await host.observe(questionFor(spec, member, []));
-      if (observed.reach === "unreachable") return unreachedHost(member.name, observed.error);
+      if (observed.reach === "unreachable") return unreachedHost(member.name, whyOf(observed.error, member.name));
       return examineHost(host, subjectOf(spec, member, observed), world.clock, options);
     }),
   );
@@ -36,11 +38,9 @@ function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSub
     supervisor: { kind: spec.service.kind, unit: logSource.kind === "unit" ? member.unit : undefined, state, restarts },
     logSource,
     flags: writtenFlags(member, observed),
-    data: member.paths.data,
-    wal: member.paths.walDir,
-    peers: spec.members
-      .filter((other) => other !== member)
-      .map(({ name, peer }) => ({ name, address: peer.address, port: peer.port })),
+    place: member,
+    version: versionIn(observed.texts[member.paths.unit] ?? ""),
+    peers: otherPeers(spec, member),
   };
 }
 

@@ -41,8 +41,8 @@ function logReport(log: LogWindow | undefined, failure: string | undefined): Pic
 function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: Answers): ReachedHost {
   const { observed, pid, supervisor, peers } = subject;
   const samples: Samples | undefined = first && { first, last: second ?? first };
-  const disk = observed.disks[subject.data ?? ""];
-  const walDisk = observed.disks[subject.wal ?? ""];
+  const disk = observed.disks[subject.place?.paths.data ?? ""];
+  const walDisk = observed.disks[subject.place?.paths.walDir ?? ""];
   const unsampled: ProcessEvidence =
     pid === undefined ? { state: "absent", lastPid: logs?.lastPid } : { state: "unknown", pid };
   return {
@@ -53,7 +53,7 @@ function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: An
     process: pid === undefined || samples === undefined ? unsampled : processOf(pid, samples),
     supervisor: supervisor && { ...supervisor, log: logs?.supervisor ?? [] },
     kernelLog: logs?.kernel,
-    limits: (samples && limitsOf(samples)) ?? limitsOfUnit(supervisor?.unit, logs?.memoryLimitBytes),
+    limits: (samples && limitsOf(samples)) ?? subject.limits ?? limitsOfUnit(supervisor?.unit, logs?.memoryLimitBytes),
     disk: disk && diskOf(disk, samples),
     walDisk: walDisk === undefined || walDisk.mount === disk?.mount ? undefined : diskOf(walDisk, samples),
     listeners: observed.listeners.map(({ port, pid, command }) => ({

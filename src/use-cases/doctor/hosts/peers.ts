@@ -1,0 +1,29 @@
+/** The peer ports that a host dials. Pure. */
+import { isAnyAddress, isLoopback } from "../../../cluster-file/address.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import type { Peer } from "../../../engine/observe/peer-routes.js";
+import { nameOf, valueOf, type DiscoveredMember } from "../../adopt/discovered-member.js";
+import { urlsIn } from "../../adopt/urls.js";
+
+/** Also those on the same machine. */
+export const otherPeers = ({ members }: Spec, member: MemberSpec): Peer[] =>
+  members.filter((other) => other !== member).map(({ name, peer }) => ({ name, address: peer.address, port: peer.port }));
+
+const peersAt = (name: string, urls: string | undefined): Peer[] =>
+  urlsIn(urls)
+    .filter(({ host }) => !isLoopback(host) && !isAnyAddress(host))
+    .slice(0, 1)
+    .map(({ host, port }) => ({ name, address: host, port }));
+
+/** More than any cluster has; the flags come from a host. */
+const mostPeers = 16;
+
+/** The members that were found, and those that they were first started with. What a member says of itself wins. */
+export function peersAmong(members: readonly DiscoveredMember[]): Peer[] {
+  const own = members.flatMap((member) => peersAt(nameOf(member), valueOf(member.flags, "initial-advertise-peer-urls")));
+  const initial = members
+    .flatMap(({ flags }) => (valueOf(flags, "initial-cluster") ?? "").split(","))
+    .flatMap((pair) => peersAt(pair.slice(0, pair.indexOf("=")).trim(), pair.slice(pair.indexOf("=") + 1)));
+  const all = [...own, ...initial];
+  return all.filter(({ name }, index) => all.findIndex((peer) => peer.name === name) === index).slice(0, mostPeers);
+}
