@@ -1,0 +1,70 @@
+/** Measures the hosts of a cluster file, whether a cluster runs on them or not, or else a folder of this machine. */
+import type { Host, Reachable } from "../../../adapters/host/host.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { peersOf } from "../../../engine/observe/peer-routes.js";
+import { questionFor } from "../../../engine/observe/question.js";
+import type { World } from "../../../world/world.js";
+import { hostWithDeadline, withHostDeadline } from "../hosts/deadline.js";
+import { whyOf } from "../hosts/why.js";
+import { measureDisk, measureRoundTrips, writeBytes } from "./measure-host.js";
+import type { DiskMeasurement, MeasureFailure, Measurement, RoundTripMeasurement } from "./measurement.js";
+import { proposeQuota, proposeTimeouts, type Room } from "./propose.js";
+import { withSetting } from "./with-setting.js";
+
+type Result = DiskMeasurement | RoundTripMeasurement | MeasureFailure;
+
+/** For each measurement of a host. */
+const deadlineMs = 30_000;
+
+const measurementOf = (results: readonly Result[]): Measurement => ({
+  writeBytes,
+  disks: results.filter((result) => "folder" in result),
+  roundTrips: results.filter((result) => "from" in result),
+  failures: results.filter((result) => "why" in result),
+});
+
+export async function measureFolder(host: Host, folder: string): Promise<Measurement> {
+  return measurementOf([await measureDisk(hostWithDeadline(host, deadlineMs), folder)]);
+}
+
+/** Never rejects because of a host. @param text of the cluster file */
+export async function measureCluster(spec: Spec, world: World, text: string): Promise<Measurement> {
+  const results: Result[] = [];
+  const reached: { member: MemberSpec; observed: Reachable }[] = [];
+  const bounded = withHostDeadline(spec, world);
+  const looks = spec.members.map(async (member) => ({
+    member,
+    observed: await bounded.host(member.name).observe(questionFor(spec, member, [])),
+  }));
+  for (const { member, observed } of await Promise.all(looks)) {
+    if (observed.reach === "reachable") reached.push({ member, observed });
+    else results.push({ of: member.name, why: whyOf(observed.error, member.name) });
+  }
+  const hostOf = ({ name }: MemberSpec): Host => hostWithDeadline(world.host(name), deadlineMs);
+  const trips = await Promise.all(reached.map(({ member }) => measureRoundTrips(hostOf(member), peersOf(spec, member))));
+  // One after the other, since hosts may share their storage.
+  for (const { member } of reached) results.push(await measureDisk(hostOf(member), member.paths.wal ?? member.paths.data));
+  const measured = measurementOf([...results, ...trips.flat()]);
+  if (measured.disks.length < spec.members.length) return measured;
+
+  const { settings } = spec.etcd;
+  const rooms = reached.map(({ member, observed }) => roomOf(spec, member, observed));
+  const known = rooms.filter((room) => room !== undefined);
+  const proposals = [...proposeTimeouts(settings, measured), ...proposeQuota(settings, known.length < rooms.length ? [] : known)];
+  const after = proposals.reduce<string | undefined>((before, { setting, value }) => before && withSetting(before, setting, value), text);
+  const isChanged = after !== undefined && after !== text;
+  return { ...measured, proposals, change: isChanged ? { before: text, after } : undefined };
+}
+
+/** Members on this machine share its disk and its memory. */
+function roomOf(spec: Spec, { name, paths, host }: MemberSpec, { disks, memoryTotal, data }: Reachable): Room | undefined {
+  const disk = disks[paths.data];
+  if (disk === undefined) return undefined;
+  const sharers = host.kind === "local" ? spec.members.length : 1;
+  return {
+    name,
+    freeBytes: Math.floor(disk.freeBytes / sharers),
+    memoryBytes: Math.min(Math.floor(memoryTotal / sharers), spec.service.memoryMax ?? memoryTotal),
+    hasData: data.kind !== "absent" && data.kind !== "empty",
+  };
+}
