@@ -1,9 +1,5 @@
 /** The answer of `doctor --measure`. */
-import type {
-  DiskMeasurement,
-  Measurement,
-  RoundTripMeasurement,
-} from "../use-cases/doctor/measure/measurement.js";
+import type { DiskMeasurement, Measurement, RoundTripMeasurement } from "../use-cases/doctor/measure/measurement.js";
 import { diffLines } from "./diff-text.js";
 import { unifiedDiff } from "./diff.js";
 import type { TextLayout } from "./error-text.js";
@@ -11,7 +7,10 @@ import { titledTable } from "./table.js";
 import { hanging, wrap } from "./wrap.js";
 
 /** The same, with the lines of a unified diff in place of the file's texts. */
-export const measurementJson = ({ change, ...measured }: Measurement): Omit<Measurement, "change"> & { diff: string[] } => ({
+export const measurementJson = ({
+  change,
+  ...measured
+}: Measurement): Omit<Measurement, "change"> & { diff: string[] } => ({
   ...measured,
   diff: change === undefined ? [] : unifiedDiff(change.before, change.after),
 });

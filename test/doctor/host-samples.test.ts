@@ -148,7 +148,9 @@ it("reads the recent lines of a long log, and its last start before them", async
   writeFileSync(path, `${all.join("\n")}\n`);
   const found: HostLogs[] = [];
   const answer = (logs: HostLogs): number => found.push(logs);
-  await host.act([{ do: "read-logs", source: { kind: "file", path }, file: undefined, lines: 500, seconds: 9, answer }]);
+  await host.act([
+    { do: "read-logs", source: { kind: "file", path }, file: undefined, lines: 500, seconds: 9, answer },
+  ]);
   const [logs] = found as [HostLogs];
   const start = all.slice(1_000, 1_061);
   expect(logWindow(logs, 99_000, undefined)).toEqual({ lines: [...start, ...all.slice(-100)], isCut: false });

@@ -1,6 +1,15 @@
 /** strace delays every fdatasync, so that the disk is slow by far more than the noise of a busy machine. */
 import { execFile, spawn } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statfsSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -66,7 +75,10 @@ async function medianOfFio(folder: string): Promise<number> {
 test("agrees with fio about a slow disk, and times every sync once", async () => {
   const folder = newFolder();
   const { host, syncs } = slowHost();
-  const [{ disks }, fioMs] = await Promise.all([measureFolder(host, join(folder, "not/yet")), medianOfFio(newFolder())]);
+  const [{ disks }, fioMs] = await Promise.all([
+    measureFolder(host, join(folder, "not/yet")),
+    medianOfFio(newFolder()),
+  ]);
   const { p50Ms = 0, samples } = disks[0] ?? {};
   expect(disks).toMatchObject([{ folder, verdict: expect.not.stringMatching("good") }]);
   expect(Math.min(p50Ms, fioMs * 1.02)).toBeGreaterThanOrEqual(delayMs);

@@ -6,7 +6,8 @@ import { percentilesOf } from "../../src/use-cases/doctor/measure/percentiles.js
 import { proposeQuota, proposeTimeouts, type Room } from "../../src/use-cases/doctor/measure/propose.js";
 import { withSetting } from "../../src/use-cases/doctor/measure/with-setting.js";
 
-const values = (proposals: readonly Proposal[]): string[] => proposals.map(({ setting, value }) => `${setting} ${value}`);
+const values = (proposals: readonly Proposal[]): string[] =>
+  proposals.map(({ setting, value }) => `${setting} ${value}`);
 
 it("takes percentiles by rank", () => {
   const samples = Array.from({ length: 200 }, (_, index) => 200 - index);
@@ -55,8 +56,14 @@ describe("a setting in the text of a cluster file", () => {
     ["etcd:\n    version: 3.6.16 # new\n\n# TLS\ntls: on\n", ["+    settings:", `+      ${entry}`]],
     ["etcd:\n  settings:\n    log-level: warn\ntls: on\n", [`+    ${entry}`]],
     ["etcd:\n  settings:\n", [`+    ${entry}`]],
-    ["etcd:\n  settings:\n    election-timeout: '1s' # ours\n", ["-    election-timeout: '1s' # ours", `+    ${entry} # ours`]],
-    ["etcd: { version: 3.6.16 }\n", ["-etcd: { version: 3.6.16 }", `+etcd: { version: 3.6.16, settings: { ${entry} } }`]],
+    [
+      "etcd:\n  settings:\n    election-timeout: '1s' # ours\n",
+      ["-    election-timeout: '1s' # ours", `+    ${entry} # ours`],
+    ],
+    [
+      "etcd: { version: 3.6.16 }\n",
+      ["-etcd: { version: 3.6.16 }", `+etcd: { version: 3.6.16, settings: { ${entry} } }`],
+    ],
     ["etcd: {}\n", ["-etcd: {}", `+etcd: { settings: { ${entry} } }`]],
   ])("changes nothing else of %j", (rest, changes) => {
     const after = withSetting(head + rest, "election-timeout", "2000ms") ?? "";

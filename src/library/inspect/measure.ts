@@ -15,7 +15,8 @@ export interface MeasureOptions {
  */
 export async function measure(context: Context, { folder }: MeasureOptions = {}): Promise<Measurement> {
   const text = folder === undefined ? await context.readText() : undefined;
-  if (text !== undefined) return context.inWorld({ observing: true }, (spec, world) => measureCluster(spec, world, text));
+  if (text !== undefined)
+    return context.inWorld({ observing: true }, (spec, world) => measureCluster(spec, world, text));
   // A file that the caller has named must exist.
   if (folder === undefined && context.file !== "cluster.yaml") await context.readSpec();
   const host = openBareHost("this machine", { kind: "local" });

@@ -261,7 +261,8 @@ function unitReading({ name, fact }: Extract<Supervisor, { kind: "unit" }>, text
 }
 
 function podReading(supervisor: Supervisor, texts: Texts): Written | undefined {
-  if (supervisor.kind === "static-pod") return containerReading(staticPodOf(texts[supervisor.path] ?? ""), [supervisor.path], texts);
+  if (supervisor.kind === "static-pod")
+    return containerReading(staticPodOf(texts[supervisor.path] ?? ""), [supervisor.path], texts);
   if (supervisor.kind !== "container" || supervisor.fact === undefined) return undefined;
   return containerReading({ ...supervisor.fact, hostPath: hostPathBy(supervisor.fact.mounts) }, [], texts);
 }

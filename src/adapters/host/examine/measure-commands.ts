@@ -33,6 +33,8 @@ function roundTripsIn(lines: readonly string[], index: number): RoundTrips {
   const own = lines.filter((line) => line.startsWith(`${index} `)).map((line) => line.split(" ").slice(1));
   const [method, ...why] = own[0] ?? [];
   if (method !== "tcp" && method !== "ping") return { failure: why.join(" ").slice(0, 200) || "no answer" };
-  const times = own.map(([, first, second]) => (method === "ping" ? Number(first) : (Number(second) - Number(first)) * 1_000));
+  const times = own.map(([, first, second]) =>
+    method === "ping" ? Number(first) : (Number(second) - Number(first)) * 1_000,
+  );
   return { method, tookMs: times.filter((time) => time >= 0) };
 }

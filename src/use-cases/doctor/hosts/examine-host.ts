@@ -12,7 +12,11 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import type { DataPlace } from "../../../data/salvage/folders.js";
 import type { Clock } from "../../../base/time/clock.js";
 import type { MemberEvidence, SourceReport } from "../../../engine/observe/evidence/cluster-evidence.js";
-import type { HostEvidence, LimitEvidence, SupervisorEvidence } from "../../../engine/observe/evidence/host-evidence.js";
+import type {
+  HostEvidence,
+  LimitEvidence,
+  SupervisorEvidence,
+} from "../../../engine/observe/evidence/host-evidence.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import { examinedHostOf } from "./examined-host.js";
@@ -99,7 +103,7 @@ export async function examineHost(
       do: "read-logs",
       source: subject.logSource,
       file: logFileOf(flags),
-      lines: sinceMs === undefined ? usualLines : mostLines,
+      lines: windowMs > hourMs ? mostLines : usualLines,
       seconds: Math.ceil(windowMs / 1_000),
       answer: (logs) => (answers.logs = logs),
     }),

@@ -59,10 +59,12 @@ function chooseAny(
   if (unit === undefined && processes.length === 0) {
     if (manifest !== undefined) return { supervisor: { kind: "static-pod", path: manifest }, process: undefined };
     const [fact] = containers;
-    if (fact !== undefined && units[usual] === undefined) return { supervisor: { kind: "container", fact }, process: undefined };
+    if (fact !== undefined && units[usual] === undefined)
+      return { supervisor: { kind: "container", fact }, process: undefined };
   }
   const { supervisor, process } = choose(host, observed, unit, usual);
-  if (supervisor.kind === "static-pod") return { supervisor: { ...supervisor, path: manifest ?? supervisor.path }, process };
+  if (supervisor.kind === "static-pod")
+    return { supervisor: { ...supervisor, path: manifest ?? supervisor.path }, process };
   const fact = containers.find(({ id }) => process?.controlGroup.includes(id));
   return { supervisor: fact === undefined ? supervisor : { kind: "container", fact }, process };
 }

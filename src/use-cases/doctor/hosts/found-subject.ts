@@ -53,7 +53,8 @@ function supervisionOf({ supervisor, process }: DiscoveredMember, observed: Reac
   }
   if (supervisor.kind === "static-pod")
     return { supervisor: { kind: "kubelet", state: pid > 0 ? "running" : "unknown" }, logSource: { kind: "pod" } };
-  if (supervisor.kind === "container" && supervisor.fact !== undefined) return containerSupervision(supervisor.fact, pid);
+  if (supervisor.kind === "container" && supervisor.fact !== undefined)
+    return containerSupervision(supervisor.fact, pid);
   const id = /[0-9a-f]{64}/.exec(process?.controlGroup ?? "")?.[0];
   if (id !== undefined) return { supervisor: undefined, logSource: { kind: "container", id } };
   const unit = process?.unit;

@@ -16,7 +16,10 @@ type HostData = Pick<ExaminedHost, "id" | "clusterId" | "data" | "sources">;
 /** The database of another machine is copied to this one, and that must fit into the time for hosts. */
 const mostBytes = 256 * 2 ** 20;
 
-export async function readHostData(host: Host, { name, pid, observed, place, version }: HostSubject): Promise<HostData> {
+export async function readHostData(
+  host: Host,
+  { name, pid, observed, place, version }: HostSubject,
+): Promise<HostData> {
   if (place === undefined) return { sources: [] };
   const found = observed.data;
   const data: DataEvidence = {
@@ -28,7 +31,9 @@ export async function readHostData(host: Host, { name, pid, observed, place, ver
   if (found.kind !== "member") return { data, sources: [] };
   const known = { id: found.memberId, clusterId: found.clusterId, data };
   if (pid !== undefined || data.holders !== undefined) return { ...known, sources: [] };
-  const report = (state: SourceReport["state"], why?: string): SourceReport[] => [{ kind: "data", of: name, state, why }];
+  const report = (state: SourceReport["state"], why?: string): SourceReport[] => [
+    { kind: "data", of: name, state, why },
+  ];
   try {
     const sizes = await new MemberFiles(host, place).list();
     if ([...sizes.values()].some((bytes) => bytes > mostBytes))

@@ -7,7 +7,9 @@ import { urlsIn } from "../../adopt/urls.js";
 
 /** Also those on the same machine. */
 export const otherPeers = ({ members }: Spec, member: MemberSpec): Peer[] =>
-  members.filter((other) => other !== member).map(({ name, peer }) => ({ name, address: peer.address, port: peer.port }));
+  members
+    .filter((other) => other !== member)
+    .map(({ name, peer }) => ({ name, address: peer.address, port: peer.port }));
 
 const peersAt = (name: string, urls: string | undefined): Peer[] =>
   urlsIn(urls)
@@ -20,7 +22,9 @@ const mostPeers = 16;
 
 /** The members that were found, and those that they were first started with. What a member says of itself wins. */
 export function peersAmong(members: readonly DiscoveredMember[]): Peer[] {
-  const own = members.flatMap((member) => peersAt(nameOf(member), valueOf(member.flags, "initial-advertise-peer-urls")));
+  const own = members.flatMap((member) =>
+    peersAt(nameOf(member), valueOf(member.flags, "initial-advertise-peer-urls")),
+  );
   const initial = members
     .flatMap(({ flags }) => (valueOf(flags, "initial-cluster") ?? "").split(","))
     .flatMap((pair) => peersAt(pair.slice(0, pair.indexOf("=")).trim(), pair.slice(pair.indexOf("=") + 1)));

@@ -41,23 +41,36 @@ export async function measureCluster(spec: Spec, world: World, text: string): Pr
     else results.push({ of: member.name, why: whyOf(observed.error, member.name) });
   }
   const hostOf = ({ name }: MemberSpec): Host => hostWithDeadline(world.host(name), deadlineMs);
-  const trips = await Promise.all(reached.map(({ member }) => measureRoundTrips(hostOf(member), peersOf(spec, member))));
+  const trips = await Promise.all(
+    reached.map(({ member }) => measureRoundTrips(hostOf(member), peersOf(spec, member))),
+  );
   // One after the other, since hosts may share their storage.
-  for (const { member } of reached) results.push(await measureDisk(hostOf(member), member.paths.wal ?? member.paths.data));
+  for (const { member } of reached)
+    results.push(await measureDisk(hostOf(member), member.paths.wal ?? member.paths.data));
   const measured = measurementOf([...results, ...trips.flat()]);
   if (measured.disks.length < spec.members.length) return measured;
 
   const { settings } = spec.etcd;
   const rooms = reached.map(({ member, observed }) => roomOf(spec, member, observed));
   const known = rooms.filter((room) => room !== undefined);
-  const proposals = [...proposeTimeouts(settings, measured), ...proposeQuota(settings, known.length < rooms.length ? [] : known)];
-  const after = proposals.reduce<string | undefined>((before, { setting, value }) => before && withSetting(before, setting, value), text);
+  const proposals = [
+    ...proposeTimeouts(settings, measured),
+    ...proposeQuota(settings, known.length < rooms.length ? [] : known),
+  ];
+  const after = proposals.reduce<string | undefined>(
+    (before, { setting, value }) => before && withSetting(before, setting, value),
+    text,
+  );
   const isChanged = after !== undefined && after !== text;
   return { ...measured, proposals, change: isChanged ? { before: text, after } : undefined };
 }
 
 /** Members on this machine share its disk and its memory. */
-function roomOf(spec: Spec, { name, paths, host }: MemberSpec, { disks, memoryTotal, data }: Reachable): Room | undefined {
+function roomOf(
+  spec: Spec,
+  { name, paths, host }: MemberSpec,
+  { disks, memoryTotal, data }: Reachable,
+): Room | undefined {
   const disk = disks[paths.data];
   if (disk === undefined) return undefined;
   const sharers = host.kind === "local" ? spec.members.length : 1;

@@ -20,7 +20,14 @@ const roundTrips = 9;
 export async function measureDisk(host: Host, path: string): Promise<DiskMeasurement | MeasureFailure> {
   const found: DiskTimes[] = [];
   const answer = (times: DiskTimes): void => void found.push(times);
-  const failure = await tried(host, { do: "measure-disk", path, writes, bytes: writeBytes, seconds: diskSeconds, answer });
+  const failure = await tried(host, {
+    do: "measure-disk",
+    path,
+    writes,
+    bytes: writeBytes,
+    seconds: diskSeconds,
+    answer,
+  });
   const [times] = found;
   const percentiles = times && percentilesOf(times.tookMs);
   if (times === undefined || percentiles === undefined)
@@ -44,7 +51,9 @@ export async function measureRoundTrips(
     const trip = trips[index] ?? { failure: failure ?? "no answer" };
     if ("failure" in trip) return { of, why: trip.failure };
     const percentiles = percentilesOf(trip.tookMs);
-    return percentiles === undefined ? { of, why: "no answer" } : { from: host.name, to, method: trip.method, ...percentiles };
+    return percentiles === undefined
+      ? { of, why: "no answer" }
+      : { from: host.name, to, method: trip.method, ...percentiles };
   });
 }
 

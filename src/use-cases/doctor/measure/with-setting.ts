@@ -27,7 +27,10 @@ function withValue(text: string, map: YAMLMap, path: readonly string[], value: s
 function withEntry(text: string, map: YAMLMap, path: readonly string[], value: string): string {
   const last = map.items.at(-1);
   if (map.flow === true) {
-    const entry = path.reduceRight((inner, key, index) => `${key}: ${index === path.length - 1 ? inner : `{ ${inner} }`}`, value);
+    const entry = path.reduceRight(
+      (inner, key, index) => `${key}: ${index === path.length - 1 ? inner : `{ ${inner} }`}`,
+      value,
+    );
     const end = last === undefined ? startOf(map) + 1 : ((last.value as Node | null)?.range?.[1] ?? 0);
     return spliced(text, end, end, last === undefined ? ` ${entry} ` : `, ${entry}`);
   }
