@@ -16,7 +16,7 @@ const floors = [
   "adapters/(release|pki|host|etcd)",
   "adapters/(vault|schedule)",
   "adapters/records",
-  "data/(backup|keys)",
+  "data/(backup|keys|kubernetes)",
   "data/(archive|salvage)",
   "world",
   "engine/observe",

@@ -14,7 +14,12 @@ import { buildIfStale, install, project } from "./ready.mjs";
 const sentinelFuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
 
 /** What `packageText` reads (src/base/files/package-file.ts). */
-const assetFiles = ["package.json", "schema/cluster.schema.json", "docs/reference/errors.md"];
+const assetFiles = [
+  "package.json",
+  "schema/cluster.schema.json",
+  "schema/kubernetes-protobuf.json",
+  "docs/reference/errors.md",
+];
 const assetFolders = ["dist/shell", "dist/page"];
 
 /** The module's own `createRequire` would look for files. */

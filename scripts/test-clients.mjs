@@ -1,5 +1,5 @@
 /**
- * Installs two real clients of etcd for the tests of recoveries: kube-apiserver from conda-forge, and Patroni from PyPI.
+ * Installs real clients of etcd for tests: Kubernetes' control plane and kubectl from conda-forge, and Patroni from PyPI.
  * They are kept in the user's cache folder, where every checkout finds them.
  */
 import { spawnSync } from "node:child_process";
@@ -12,30 +12,41 @@ const kubernetes = "1.34.3";
 const patroni = "4.1.0";
 const cache = process.env.XDG_CACHE_HOME || join(homedir(), ".cache");
 const folder = join(cache, "quorate-tests", `kubernetes-${kubernetes}-patroni-${patroni}`);
-const done = join(folder, "installed");
+const kubectlFolder = join(cache, "quorate-tests", `kubectl-${kubernetes}`);
 
 export const clients = {
   apiServer: join(folder, "bin", "kube-apiserver"),
+  controllerManager: join(folder, "bin", "kube-controller-manager"),
+  kubectl: join(kubectlFolder, "bin", "kubectl"),
   python: join(folder, "bin", "python"),
 };
 
-export const hasClients = () => existsSync(done);
+const create = ["micromamba", "create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"];
+const commandsByFolder = {
+  [folder]: [
+    [...create, folder, `kubernetes-server=${kubernetes}`, "python=3.12", "pip"],
+    [clients.python, "-m", "pip", "install", "--quiet", `patroni[etcd3,psycopg2-binary]==${patroni}`],
+  ],
+  [kubectlFolder]: [[...create, kubectlFolder, `kubernetes-client=${kubernetes}`]],
+};
+
+const isInstalled = (place) => existsSync(join(place, "installed"));
+
+export const hasClients = () => Object.keys(commandsByFolder).every(isInstalled);
 
 /** Returns why the programs cannot be had, or nothing if they are there. */
 export function installClients() {
   if (hasClients()) return undefined;
   if (spawnSync("micromamba", ["--version"]).status !== 0) return "micromamba is not installed";
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(join(folder, ".."), { recursive: true });
-  const packages = [`kubernetes-server=${kubernetes}`, "python=3.12", "pip"];
-  const commands = [
-    ["micromamba", "create", "--yes", "--quiet", "--prefix", folder, "--channel", "conda-forge", ...packages],
-    [clients.python, "-m", "pip", "install", "--quiet", `patroni[etcd3,psycopg2-binary]==${patroni}`],
-  ];
-  for (const [program, ...words] of commands) {
-    if (spawnSync(program, words, { stdio: "inherit", timeout: 900_000 }).status !== 0) return `${program} failed`;
+  for (const [place, commands] of Object.entries(commandsByFolder)) {
+    if (isInstalled(place)) continue;
+    rmSync(place, { recursive: true, force: true });
+    mkdirSync(join(place, ".."), { recursive: true });
+    for (const [program, ...words] of commands) {
+      if (spawnSync(program, words, { stdio: "inherit", timeout: 900_000 }).status !== 0) return `${program} failed`;
+    }
+    writeFileSync(join(place, "installed"), "");
   }
-  writeFileSync(done, "");
   return undefined;
 }
 

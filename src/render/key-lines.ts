@@ -18,10 +18,12 @@ export const keyLine = (key: Uint8Array, { bytes, createRevision, modRevision, v
     keyText(key),
   );
 
+export const differenceSign = (change: KeyDifference["change"], style: Style): string =>
+  ({ added: style.green("+"), removed: style.red("-"), value: style.yellow("~"), lease: style.yellow("~") })[change];
+
 export function differenceLine({ key, change, before, after }: KeyDifference, style: Style): string {
-  const sign = { added: style.green("+"), removed: style.red("-"), value: style.yellow("~"), lease: style.yellow("~") };
   const states = [before, after].flatMap((state) => (state === undefined ? [] : [stateText(state)]));
-  return `${sign[change]} ${keyText(key)}  ${style.dim(`${change === "lease" ? "same value: " : ""}${states.join(" -> ")}`)}`;
+  return `${differenceSign(change, style)} ${keyText(key)}  ${style.dim(`${change === "lease" ? "same value: " : ""}${states.join(" -> ")}`)}`;
 }
 
 /** The keys of an export have no revision. */

@@ -22,7 +22,10 @@ const acting =
 
 /** JSON.stringify, but with characters that a terminal could interpret as \u escapes. */
 export const jsonText = (value: unknown, indent?: number): string =>
-  JSON.stringify(value, undefined, indent).replaceAll(
-    acting,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
+  escapeActing(JSON.stringify(value, undefined, indent));
+
+/** Those characters as \u escapes, which JSON and YAML read as the characters again. */
+export const escapeActing = (text: string): string => text.replaceAll(acting, unicodeEscape);
+
+export const unicodeEscape = (character: string): string =>
+  `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;

@@ -18,14 +18,15 @@ const cells: Readonly<Record<string, (amounts: Amounts) => string>> = {
 export function usageLines(usage: Usage, layout: TextLayout): string[] {
   const { total, others } = usage;
   const history = total.revisions === undefined ? [] : ["STORED", "REVISIONS"];
-  const prefixes = usage.prefixes.map((one): Row => [one, keyText(one.name) || "(no prefix)"]);
+  const prefixes = usage.prefixes.map((one): Row => [one, keyText(one.resource === undefined ? one.name : Buffer.from(one.resource)) || "(no prefix)"]);
+  const title = usage.prefixes[0]?.resource === undefined ? "PREFIX" : "KIND";
   if (others.prefixes > 0) prefixes.push([others, `(${others.prefixes} more)`]);
   const keyLines = (title: string, keys: readonly NamedAmounts[]): string[] =>
     keys.length === 0 ? [] : ["", ...columnLines([...history, "SIZE", "WRITES"], title, keys.map(keyRow), layout)];
   return [
     ...wrap(`Revision ${usage.revision} of ${usage.source}`, layout.width),
     "",
-    ...columnLines([...history, "SIZE", "KEYS", "WRITES"], "PREFIX", [...prefixes, [total, "(total)"]], layout),
+    ...columnLines([...history, "SIZE", "KEYS", "WRITES"], title, [...prefixes, [total, "(total)"]], layout),
     ...keyLines("LARGEST KEYS", usage.largest),
     ...keyLines("MOST REWRITTEN KEYS", usage.mostRewritten),
   ];
@@ -49,7 +50,7 @@ export const usageJson = ({ source, revision, total, prefixes, others, largest, 
   source,
   revision: String(revision),
   total: amountsJson(total),
-  prefixes: prefixes.map((one) => ({ ...bytesField("prefix", one.name), ...amountsJson(one) })),
+  prefixes: prefixes.map((one) => ({ ...bytesField("prefix", one.name), resource: one.resource, ...amountsJson(one) })),
   others: { prefixes: others.prefixes, ...amountsJson(others) },
   largest: largest.map(keyJson),
   mostRewritten: mostRewritten.map(keyJson),

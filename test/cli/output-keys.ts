@@ -9,7 +9,20 @@ const state = { bytes: number, createRevision: text, modRevision: text, version:
 const side = z.strictObject(state).nullable();
 const change = z.enum(["added", "removed", "value", "lease"]);
 
-export const keyDifference = line({ type: z.literal("key-difference"), ...key, change, before: side, after: side });
+const objectKey = { resource: text, namespace: text.nullable(), name: text };
+const optional = <S extends z.ZodRawShape>(shape: S) => z.object(shape).partial().shape;
+const fields = z.array(z.strictObject({ path: text, before: z.unknown().optional(), after: z.unknown().optional() }));
+const problem = text.nullable();
+const encryption = z.strictObject({ provider: text, keyName: text }).nullable();
+
+export const keyDifference = line({
+  type: z.literal("key-difference"),
+  ...key,
+  change,
+  before: side,
+  after: side,
+  ...optional({ ...objectKey, fields, problem }),
+});
 
 const ofWriter = <S extends z.ZodRawShape>(type: string, shape: S) =>
   line({ type: z.literal(type), at: text, ...shape });
@@ -51,14 +64,23 @@ export const keyAnswers = {
     source: text,
     revision: text,
     total: z.strictObject(amounts),
-    prefixes: z.array(z.strictObject({ prefix: text.optional(), prefixBase64: text.optional(), ...amounts })),
+    prefixes: z.array(z.strictObject({ prefix: text.optional(), prefixBase64: text.optional(), resource: text.optional(), ...amounts })),
     others: z.strictObject({ prefixes: number, ...amounts }),
     largest: keyAmounts,
     mostRewritten: keyAmounts,
   }),
-  "backup ls": line({ ...key, ...state }),
+  "backup ls": line({ ...key, ...state, ...optional({ ...objectKey, encryption, problem }) }),
   "backup cat": line({ ...key, ...state, ...value }),
   "backup diff": keyDifference,
+  "backup history": line({
+    type: z.literal("key-history"),
+    change: z.enum(["created", "changed", "deleted", "gone", "compacted", "end"]),
+    revision: text,
+    seenAt: text.nullable(),
+    bytes: number.nullable(),
+    fields,
+    problem,
+  }),
   "export keys": z.union([
     line({ type: z.literal("keys"), source: text, revision: text, prefixBase64: text }),
     z.strictObject({ type: z.literal("lease"), id: text, ttl: number }),

@@ -11,8 +11,8 @@ import { onTestFinished } from "vitest";
 import { freePorts } from "../support/free-ports.js";
 import { testAuthority } from "../support/test-certificates.js";
 
-const { clients, hasClients } = (await import(new URL("../../scripts/test-clients.mjs", import.meta.url).href)) as {
-  clients: Record<"apiServer" | "python", string>;
+export const { clients, hasClients } = (await import(new URL("../../scripts/test-clients.mjs", import.meta.url).href)) as {
+  clients: Record<"apiServer" | "controllerManager" | "kubectl" | "python", string>;
   hasClients: () => boolean;
 };
 
@@ -29,7 +29,14 @@ export function needClients(): void {
 }
 
 /** @returns a function that sends a request, and gives its status and body; status 0 when there is no answer */
-export async function startApiServer(folder: string, { endpoints, files }: Etcd) {
+export async function startApiServer(folder: string, etcd: Etcd) {
+  const { child, send } = await launchApiServer(folder, etcd);
+  onTestFinished(() => void child.kill("SIGKILL"));
+  return send;
+}
+
+/** The caller ends the process. */
+export async function launchApiServer(folder: string, { endpoints, files }: Etcd, more: Record<string, string> = {}) {
   const [port] = await freePorts(1);
   const token = randomUUID();
   const authority = testAuthority(folder);
@@ -53,22 +60,23 @@ export async function startApiServer(folder: string, { endpoints, files }: Etcd)
     "service-account-key-file": "accounts.key",
     "service-account-signing-key-file": "accounts.key",
     "service-account-issuer": "trial",
+    ...more,
   };
   const log = openSync(join(folder, "api-server.log"), "a");
   const argv = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
   const child = spawn(clients.apiServer, argv, { cwd: folder, env: {}, stdio: ["ignore", log, log] });
-  onTestFinished(() => void child.kill("SIGKILL"));
-  return (path: string, body?: object) =>
+  const send = (path: string, body?: object, method = body === undefined ? "GET" : "POST") =>
     new Promise<{ status: number; body: string }>((resolve, reject) => {
       if (child.exitCode !== null) reject(new Error(`kube-apiserver has ended with ${child.exitCode}`));
       const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
-      const options = { method: body === undefined ? "GET" : "POST", headers, ca: authority.ca };
+      const options = { method, headers, ca: authority.ca };
       request(`https://127.0.0.1:${port}${path}`, options, (answer) =>
         resolve(text(answer).then((all) => ({ status: answer.statusCode ?? 0, body: all }))),
       )
         .on("error", () => resolve({ status: 0, body: "" }))
         .end(JSON.stringify(body));
     });
+  return { child, send, url: `https://127.0.0.1:${port}`, token, caFile: authority.caFile };
 }
 
 /** @returns a function that has Patroni write a text, and gives what it reads back */

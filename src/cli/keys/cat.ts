@@ -5,17 +5,23 @@ import { stateOf } from "../../data/keys/differences.js";
 import { bytesField, parseKey } from "../../data/keys/key-text.js";
 import { keyJson } from "../../render/key-lines.js";
 import { exit, type Session } from "../session.js";
+import type { ObjectOutput } from "./cat-object.js";
 import { written } from "./output.js";
 import { sourceOf, withKeys, type SourceOptions } from "./source.js";
 
-export async function run(session: Session, [key = ""]: readonly string[], options: SourceOptions): Promise<number> {
+export async function run(session: Session, [key = ""]: readonly string[], options: SourceOptions & ObjectOutput): Promise<number> {
   if (key === "") throw new QuorateError("E_USAGE", "`backup cat` needs a key");
+  if (options.output !== undefined && session.json)
+    throw new QuorateError("E_USAGE", "--output and --json exclude each other", { next: "use `-o json`" });
+  if (options.output === undefined && (options.showSecrets ?? options.showManagedFields) !== undefined)
+    throw new QuorateError("E_USAGE", "without --output, the whole value is printed as it is", { next: "add `-o yaml`" });
   return withKeys(session, { ...options, prefix: key }, sourceOf(options), async (keys) => {
     const kv = await keys.get(parseKey(key));
     if (kv === undefined)
       throw new QuorateError("E_NO_KEY", `${keys.source} has no key ${key} at revision ${keys.revision}`, {
         next: options.snapshot && `list its keys with \`quorate backup ls --snapshot ${adviceWord(options.snapshot)}\``,
       });
+    if (options.output !== undefined) return (await import("./cat-object.js")).printObject(session, kv, options);
     if (session.json) session.answer({ ...keyJson(kv.key, stateOf(kv)), ...bytesField("value", kv.value) });
     // A terminal must not get control characters; a file or a pipe gets the exact bytes.
     else if ("isTTY" in session.terminal.out) session.print(Buffer.from(kv.value).toString());

@@ -7,10 +7,11 @@ import type { KeySet } from "../../data/keys/key-set.js";
 import { parseKey } from "../../data/keys/key-text.js";
 import { parseMoment } from "../moment-options.js";
 import { exit, type Session } from "../session.js";
+import { objectChoiceOf, type ObjectOptions } from "./object-options.js";
 import { printDifferences } from "./output.js";
 import { living, withKeys, type KeySource, type ReadingOptions } from "./source.js";
 
-interface DiffOptions extends ReadingOptions {
+interface DiffOptions extends ReadingOptions, ObjectOptions {
   readonly snapshot?: readonly string[];
 }
 
@@ -21,12 +22,18 @@ export async function run(session: Session, words: readonly string[], options: D
   const [earlier = { name: "latest" }, later = { name: living }] = sides;
   const withSide = (side: KeySource, work: (keys: KeySet) => Promise<number>): Promise<number> =>
     withKeys(session, side.snapshot === undefined ? { ...options, skipHashCheck: false } : options, side, work);
-  const count = await withSide(earlier, (before) =>
-    withSide(later, (after) =>
-      printDifferences(session, keyDifferences(before, after, parseKey(options.prefix ?? ""))),
-    ),
-  );
-  if (count === 0) session.note("No key differs in its value or lease.");
+  const objects = objectChoiceOf(options);
+  const { allKinds, showSecrets } = options;
+  const prefix = parseKey(options.prefix ?? "");
+  async function print(before: KeySet, after: KeySet): Promise<number> {
+    if (objects === undefined) return printDifferences(session, keyDifferences(before, after, prefix));
+    const { printObjectDifferences } = await import("./diff-objects.js");
+    return printObjectDifferences(session, before, after, { ...objects, prefix, allKinds, showSecrets });
+  }
+  const count = await withSide(earlier, (before) => withSide(later, (after) => print(before, after)));
+  if (count === 0) session.note(objects === undefined ? "No key differs in its value or lease." : "No object differs.");
+  if (objects !== undefined && objects.kinds === undefined && allKinds !== true)
+    session.note("Leases and events are left out; see --all-kinds.");
   return count === 0 ? exit.done : exit.changes;
 }
 

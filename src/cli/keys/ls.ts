@@ -4,11 +4,17 @@ import { parseKey } from "../../data/keys/key-text.js";
 import { keyHeading, keyJson, keyLine } from "../../render/key-lines.js";
 import { jsonText } from "../../render/printable.js";
 import { exit, format, type Session } from "../session.js";
+import { objectChoiceOf, type ObjectOptions } from "./object-options.js";
 import { printEach } from "./output.js";
 import { sourceOf, withKeys, type SourceOptions } from "./source.js";
 
-export const run = (session: Session, [prefix = ""]: readonly string[], options: SourceOptions): Promise<number> =>
-  withKeys(session, { ...options, prefix }, sourceOf(options), async (keys) => {
+export async function run(session: Session, [prefix = ""]: readonly string[], options: SourceOptions & ObjectOptions): Promise<number> {
+  const objects = objectChoiceOf(options);
+  return withKeys(session, { ...options, prefix }, sourceOf(options), async (keys) => {
+    if (objects !== undefined) {
+      await (await import("./ls-objects.js")).printObjects(session, keys, parseKey(prefix), objects);
+      return exit.done;
+    }
     session.print(session.layout.style.dim(keyHeading));
     const count = await printEach(session, keys.list(parseKey(prefix)), (kv) =>
       session.json ? jsonText({ format, ...keyJson(kv.key, stateOf(kv)) }) : keyLine(kv.key, stateOf(kv)),
@@ -16,3 +22,4 @@ export const run = (session: Session, [prefix = ""]: readonly string[], options:
     if (count === 0) session.note(prefix === "" ? "There are no keys." : `No key begins with ${prefix}.`);
     return exit.done;
   });
+}

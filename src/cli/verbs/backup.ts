@@ -1,7 +1,7 @@
 /** `quorate backup`: take, prove, prune and schedule backups, and look into them. */
 import { declareConnection } from "../connection/flags.js";
 import { declareJob } from "../install-job.js";
-import { cat, diff, ls, verify } from "../keys/subcommands.js";
+import { cat, diff, history, ls, verify } from "../keys/subcommands.js";
 import { declareBackupKeys, declareVaultUrl } from "../vault-options.js";
 import { examples, loading, notes, type Subcommand, type VerbGroup } from "../verb.js";
 
@@ -60,6 +60,6 @@ export const verb: VerbGroup = {
       ["quorate backup take --help", "the options of a subcommand"],
     ]);
   },
-  subcommands: { take, verify, schedule, prune, ls, cat, diff },
+  subcommands: { take, verify, schedule, prune, ls, cat, diff, history },
   byDefault: "take",
 };

@@ -1,16 +1,18 @@
 /** `quorate du`: where the bytes of a database are. */
+import { QuorateError } from "../../base/errors/errors.js";
 import { parseKey } from "../../data/keys/key-text.js";
 import type { DuOptions } from "../../library/files/du.js";
 import { duOfFile } from "../../library/files/read-file.js";
 import { usageJson, usageLines } from "../../render/usage-text.js";
 import { declareConnection } from "../connection/flags.js";
+import { declareObjects, objectChoiceOf, type ObjectOptions } from "../keys/object-options.js";
 import { declareSnapshot, printSnapshotNotes } from "../keys/snapshot-options.js";
 import { living, type SourceOptions } from "../keys/source.js";
 import { exit } from "../session.js";
 import { declareVault } from "../vault-options.js";
 import { examples, notes, numberOf, type Verb } from "../verb.js";
 
-interface DuFlags extends SourceOptions {
+interface DuFlags extends SourceOptions, ObjectOptions {
   readonly depth?: number;
   readonly top?: number;
 }
@@ -25,6 +27,7 @@ export const verb: Verb = {
       .option("--depth <number>", "group by this many parts between slashes; default: 2", wholeNumber(0, 100))
       .option("--top <number>", "rows of each list; default: 10", wholeNumber(1, 10_000))
       .option("--from <backup>", "read this backup, not the running cluster");
+    declareObjects(command);
     declareSnapshot(command, { onlyLooks: true });
     declareVault(command);
     declareConnection(command);
@@ -32,6 +35,7 @@ export const verb: Verb = {
       ["quorate du --snapshot a.db", "what fills a file, with its history"],
       ["quorate du --endpoints 10.0.0.1:2379", "the keys of a running cluster"],
       ["quorate du /registry/pods/ --from latest", "one prefix of a backup"],
+      ["quorate du --namespace shop", "Kubernetes' objects by kind"],
     ]);
     notes(
       command,
@@ -42,6 +46,9 @@ export const verb: Verb = {
 
   async run(session, [prefix = ""], options: DuFlags) {
     const { from = options.vault === undefined ? living : "latest", snapshot, skipHashCheck, depth, top } = options;
+    const objects = objectChoiceOf(options);
+    if (objects !== undefined && depth !== undefined)
+      throw new QuorateError("E_USAGE", "objects are grouped by their kind", { next: "leave out --depth" });
     const choice: DuOptions = {
       onEvent: (event) => printSnapshotNotes(session, event),
       backup: from === living ? undefined : from,
@@ -50,6 +57,7 @@ export const verb: Verb = {
       prefix: parseKey(prefix),
       depth,
       top,
+      objects,
     };
     const usage =
       snapshot === undefined

@@ -10,9 +10,9 @@ export function indexedKeys(
 ): Omit<KeySet, "source" | "revision"> {
   const read = ({ file, position, length }: Place): KeyValue => KeyValue.decode(file.read(position, length));
   return {
-    async *list(prefix) {
+    async *list(prefix, only) {
       const start = nameOf(bytesOf(prefix));
-      const chosen = [...index].filter(([name]) => name.startsWith(start));
+      const chosen = [...index].filter(([name]) => name.startsWith(start) && only?.(name) !== false);
       for (const [, place] of chosen.sort(([one], [other]) => (one < other ? -1 : 1))) yield read(place);
     },
     async get(key) {

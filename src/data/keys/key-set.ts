@@ -8,8 +8,11 @@ export interface KeySet {
   readonly revision: bigint;
   /** Only keys with this prefix were exported. */
   readonly scope?: Uint8Array;
-  /** The keys with this prefix, in the order of their bytes. */
-  list(prefix: Bytes): AsyncGenerator<KeyValue, void>;
+  /**
+   * The keys with this prefix, in the order of their bytes.
+   * @param only gets a key with one character per byte. Those that it refuses need not be read, but may be listed
+   */
+  list(prefix: Bytes, only?: (key: string) => boolean): AsyncGenerator<KeyValue, void>;
   get(key: Bytes): Promise<KeyValue | undefined>;
   /** The seconds that a lease was granted for. */
   ttlOf(lease: bigint): Promise<bigint>;

@@ -36,10 +36,10 @@ export function storedKeys(database: OpenDatabase, at?: bigint): KeySet {
   return {
     source,
     revision,
-    async *list(prefix) {
+    async *list(prefix, only) {
       const table = tableFor(bytesOf(prefix));
       await database.confirm();
-      for (const name of sortedNames(table, bytesOf(prefix))) {
+      for (const name of sortedNames(table, bytesOf(prefix), only)) {
         const kv = read(table, table.find(Buffer.from(name, "latin1")));
         if (kv !== undefined) yield kv;
       }
@@ -56,12 +56,12 @@ export function storedKeys(database: OpenDatabase, at?: bigint): KeySet {
 }
 
 /** One character per byte, so that names sort as etcd's keys do. */
-function sortedNames(table: NameTable, prefix: Uint8Array): string[] {
+function sortedNames(table: NameTable, prefix: Uint8Array, only?: (key: string) => boolean): string[] {
   const start = Buffer.from(prefix).toString("latin1");
   const names: string[] = [];
   table.forEach((row) => {
     const name = table.nameOf(row).toString("latin1");
-    if (name.startsWith(start)) names.push(name);
+    if (name.startsWith(start) && only?.(name) !== false) names.push(name);
   });
   return names.sort();
 }

@@ -2,6 +2,7 @@
 import { viewOf } from "../../../adapters/etcd/database/byte-view.js";
 import { storeState } from "../../../adapters/etcd/database/mvcc.js";
 import { stopIfAborted } from "../../backup/failure.js";
+import { selectedKeys } from "../../kubernetes/selection.js";
 import type { KeySet } from "../key-set.js";
 import { keyColumn, keyTableOf } from "../key-table.js";
 import type { OpenDatabase } from "../open-database.js";
@@ -34,7 +35,8 @@ export async function usageOfDatabase(database: OpenDatabase, choice: UsageChoic
 /** Without history. @throws the errors of `keys`; QuorateError E_USAGE, E_INTERRUPTED */
 export async function usageOfKeys(keys: KeySet, choice: UsageChoice, signal?: AbortSignal): Promise<Usage> {
   const tally = new Tally(choice, false);
-  for await (const { key, value, version } of keys.list(tally.prefix)) {
+  const chosen = tally.selection === undefined ? keys : selectedKeys(keys, tally.selection);
+  for await (const { key, value, version } of chosen.list(tally.prefix)) {
     stopIfAborted(signal);
     const bytes = key.length + value.length;
     const amounts = { keys: 1, bytes, writes: Number(version), revisions: undefined, storedBytes: undefined };

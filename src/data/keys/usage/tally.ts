@@ -1,15 +1,19 @@
 /** Sums keys up by their prefixes. Its memory grows with the number of prefixes only. */
+import { bytesIn } from "../../../adapters/etcd/database/byte-view.js";
 import { bytesOf } from "../../../adapters/etcd/keys/bytes.js";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { parseObjectKey } from "../../kubernetes/object-key.js";
+import { selectionOf, type Selection } from "../../kubernetes/selection.js";
 import { NameTable } from "../name-table.js";
 import { Ranking } from "./ranking.js";
-import type { Amounts, Usage, UsageChoice } from "./usage.js";
+import type { Amounts, NamedAmounts, Usage, UsageChoice } from "./usage.js";
 
 const slash = 0x2f;
 const column = { keys: 0, bytes: 1, writes: 2, revisions: 3, storedBytes: 4 } as const;
 
 export class Tally {
   readonly prefix: Uint8Array;
+  readonly selection: Selection | undefined;
   readonly #depth: number;
   readonly #top: number;
   readonly #hasHistory: boolean;
@@ -18,10 +22,11 @@ export class Tally {
   readonly #mostRewritten: Ranking;
 
   /** @param hasHistory the amounts have `revisions` and `storedBytes` @throws QuorateError E_USAGE */
-  constructor({ prefix = "", depth = 2, top = 10 }: UsageChoice, hasHistory: boolean) {
+  constructor({ prefix = "", depth = 2, top = 10, objects }: UsageChoice, hasHistory: boolean) {
     if (!Number.isInteger(depth) || depth < 0 || !Number.isInteger(top) || top < 1)
       throw new QuorateError("E_USAGE", "--depth takes a whole number from 0, and --top one from 1");
     this.prefix = bytesOf(prefix);
+    this.selection = objects && selectionOf(objects);
     this.#depth = depth;
     this.#top = top;
     this.#hasHistory = hasHistory;
@@ -35,7 +40,9 @@ export class Tally {
   /** Count one key, whose name is in `bytes` from `start` to before `end`. No argument is kept. */
   add(key: Amounts, bytes: DataView, start: number, end: number): void {
     const table = this.#prefixes;
-    const row = table.rowOf(bytes, start, this.#prefixEnd(bytes, start, end));
+    const groupEnd = this.selection === undefined ? this.#prefixEnd(bytes, start, end) : this.#kindEnd(bytes, start, end);
+    if (groupEnd === undefined) return;
+    const row = table.rowOf(bytes, start, groupEnd);
     table.add(row, column.keys, key.keys);
     table.add(row, column.bytes, key.bytes);
     table.add(row, column.writes, key.writes);
@@ -57,7 +64,7 @@ export class Tally {
       total = this.#amounts((name) => (total[name] ?? 0) + (amounts[name] ?? 0));
       ranking.offer(amounts, table.bytesOf(row), table.nameAt(row), table.nameEnd(row));
     });
-    const prefixes = ranking.highest();
+    const prefixes = ranking.highest().map((one) => this.#withResource(one));
     const others = this.#amounts((name) => prefixes.reduce((rest, one) => rest - (one[name] ?? 0), total[name] ?? 0));
     return {
       total,
@@ -76,6 +83,18 @@ export class Tally {
       revisions: this.#hasHistory ? valueOf("revisions") : undefined,
       storedBytes: this.#hasHistory ? valueOf("storedBytes") : undefined,
     };
+  }
+
+  /** Behind the folder of the object's kind; undefined for a key that is not chosen. */
+  #kindEnd(bytes: DataView, start: number, end: number): number | undefined {
+    const object = this.selection?.objectOf(bytesIn(bytes, start, end).toString("latin1"));
+    if (object === undefined) return undefined;
+    return end - object.name.length - (object.namespace === undefined ? 0 : object.namespace.length + 1);
+  }
+
+  #withResource(prefix: NamedAmounts): NamedAmounts {
+    const object = this.selection && parseObjectKey(this.selection.root, `${Buffer.from(prefix.name).toString()}name`);
+    return object === undefined ? prefix : { ...prefix, resource: object.resource };
   }
 
   /** Behind the last slash that counts. A slash right after the chosen prefix begins no part. */

@@ -1,5 +1,6 @@
 /** Where the bytes of a database are. Bytes count keys and values, without what etcd and bbolt add to them. */
 import type { Bytes } from "../../../adapters/etcd/keys/bytes.js";
+import type { ObjectChoice } from "../../kubernetes/selection.js";
 
 export interface UsageChoice {
   /** Only the keys that begin with this; all by default. */
@@ -8,6 +9,8 @@ export interface UsageChoice {
   readonly depth?: number | undefined;
   /** Rows of each list; 10 by default. */
   readonly top?: number | undefined;
+  /** Only these objects of Kubernetes, grouped by their kind and not by `depth`. `{}` chooses all. */
+  readonly objects?: ObjectChoice | undefined;
 }
 
 export interface Amounts {
@@ -24,6 +27,8 @@ export interface Amounts {
 export interface NamedAmounts extends Amounts {
   /** A prefix or a key. */
   readonly name: Uint8Array;
+  /** Of a prefix, with `objects`: as `kubectl get` takes it. */
+  readonly resource?: string;
 }
 
 export interface Usage {

@@ -1,0 +1,50 @@
+/** `quorate backup history KEY`. */
+import type { KeyValue } from "../../adapters/etcd/keys/api.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { HistoryEntry } from "../../data/keys/history-entry.js";
+import { parseKey } from "../../data/keys/key-text.js";
+import { storedFormOf } from "../../data/kubernetes/decode/stored-form.js";
+import { objectChanges } from "../../data/kubernetes/field-changes.js";
+import type { ObjectChanges } from "../../data/kubernetes/object-changes.js";
+import { readHistory } from "../../library/keys/key-history.js";
+import { historyJson, historyLines } from "../../render/history-lines.js";
+import { jsonText } from "../../render/printable.js";
+import { exit, format, type Session } from "../session.js";
+import { contextOf } from "../world.js";
+import type { ObjectOptions } from "./object-options.js";
+import { printEach } from "./output.js";
+import { printSnapshotNotes } from "./snapshot-options.js";
+import { living, type SourceOptions } from "./source.js";
+
+type HistoryOptions = SourceOptions & Pick<ObjectOptions, "showSecrets">;
+
+export async function run(session: Session, [key = ""]: readonly string[], options: HistoryOptions): Promise<number> {
+  const { from, snapshot, skipHashCheck, checkHash } = options;
+  if (key === "") throw new QuorateError("E_USAGE", "`backup history` needs a key");
+  if (from === living) throw new QuorateError("E_USAGE", "`backup history` reads backups and files, not a cluster");
+  let previous: KeyValue | undefined;
+  let changes = 0;
+  const lineOf = (entry: HistoryEntry): string => {
+    const kv = entry.type === "change" ? entry.kv : undefined;
+    const fields = previous && kv && changesOf(previous, kv, options);
+    if (entry.type === "change") changes += 1;
+    if (entry.type === "change" || entry.type === "gone") previous = kv;
+    if (session.json) return jsonText({ format, ...historyJson(entry, fields) });
+    return historyLines(entry, fields, session.layout).join("\n");
+  };
+  const source = { backup: from, snapshot, skipHashCheck, quick: checkHash !== true };
+  await readHistory(
+    contextOf(session, options),
+    { ...source, key: parseKey(key), onEvent: (event) => printSnapshotNotes(session, event) },
+    (history) => printEach(session, history, lineOf),
+  );
+  if (changes === 0) throw new QuorateError("E_NO_KEY", `none of these revisions has the key ${key}`);
+  return exit.done;
+}
+
+/** Of a value that is not Kubernetes', nothing is shown. */
+function changesOf(before: KeyValue, after: KeyValue, options: HistoryOptions): ObjectChanges | undefined {
+  const changes = objectChanges(before.value, after.value, options);
+  const { form } = storedFormOf(after.value);
+  return changes.fields.length > 0 || form === "protobuf" || form === "encrypted" ? changes : undefined;
+}

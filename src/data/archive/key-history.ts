@@ -1,0 +1,72 @@
+/** The changes of one key, through the backups of a cluster and the segments after each. */
+import { Event_EventType } from "../../adapters/etcd/proto/kv.js";
+import { isUsable } from "../backup/backup.js";
+import { readCatalogue } from "../backup/catalogue.js";
+import { chooseBackup } from "../backup/choose.js";
+import { errorOf, stopIfAborted } from "../backup/failure.js";
+import type { Transfer } from "../backup/fetch.js";
+import { ownAndOthers } from "../backup/owner.js";
+import type { Store } from "../backup/store.js";
+import { withBackupDatabase } from "../keys/backup-database.js";
+import type { HistoryEntry } from "../keys/history-entry.js";
+import { storedHistory } from "../keys/key-history.js";
+import { readChain, type Chain } from "./chain.js";
+import { contentsIn } from "./contents.js";
+
+/**
+ * A later backup is fetched only where the archive does not lead to it.
+ * @param from the first backup; by default the oldest that has an archive, or else the latest
+ * @throws like `chooseBackup`, `fetchSnapshot` and `fromAnySegment`
+ */
+export async function* archivedHistory(
+  store: Store,
+  key: Uint8Array,
+  from: string | undefined,
+  transfer: Transfer,
+): AsyncGenerator<HistoryEntry, void> {
+  let known = 0n;
+  let exists = false;
+  for (const chain of await chainsFrom(store, from)) {
+    const { backup, end } = chain;
+    if (BigInt(backup.manifest.revision) > known) {
+      const read = await withBackupDatabase(store, backup, transfer, async ({ file }) =>
+        storedHistory(file, key, known, exists),
+      );
+      const last = read.findLast(({ type }) => type !== "compacted");
+      if (last !== undefined) exists = last.type === "change" && last.kv !== undefined;
+      yield* read;
+      known = BigInt(backup.manifest.revision);
+    }
+    for await (const { transactions } of contentsIn(store, chain, { first: known + 1n, last: end })) {
+      stopIfAborted(transfer.signal);
+      for (const { revision, seenAt, events } of transactions) {
+        if (revision <= known) continue;
+        known = revision;
+        const event = events.findLast(({ kv }) => kv !== undefined && Buffer.compare(kv.key, key) === 0);
+        if (event === undefined) continue;
+        exists = event.type !== Event_EventType.DELETE;
+        yield { type: "change", revision, kv: exists ? event.kv : undefined, seenAt: new Date(seenAt).toISOString() };
+      }
+    }
+  }
+  yield { type: "end", revision: known };
+}
+
+/** The oldest first. A restored cluster has another ID, and another history. */
+async function chainsFrom(store: Store, from: string | undefined): Promise<Chain[]> {
+  const catalogue = await readCatalogue(store);
+  const chosen = chooseBackup(catalogue, from ?? "latest");
+  const { cluster, clusterId } = chosen.manifest;
+  const backups = ownAndOthers(catalogue)
+    .backups.filter((one) => one.manifest.cluster === cluster && one.manifest.clusterId === clusterId)
+    .filter((one) => one.name === chosen.name || isUsable(one))
+    .reverse();
+  const place = backups.findIndex(({ name }) => name === chosen.name);
+  const chains: Chain[] = [];
+  for (const backup of backups.slice(from === undefined ? 0 : place)) {
+    const chain = await readChain(backup);
+    if (chain.unreachable[0] !== undefined) throw errorOf(chain.unreachable[0]);
+    if (chains.length > 0 || chain.segments.length > 0 || backup.name === chosen.name) chains.push(chain);
+  }
+  return chains;
+}

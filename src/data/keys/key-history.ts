@@ -1,0 +1,27 @@
+/** The changes of one key that a database still has. */
+import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
+import type { HistoryEntry } from "./history-entry.js";
+
+/**
+ * @param after the last revision that the caller knows
+ * @param existed whether the key existed then
+ * @throws DamagedDatabase
+ */
+export function storedHistory(file: BoltFile, key: Uint8Array, after = 0n, existed = false): HistoryEntry[] {
+  const { compactRevision } = storeState(file);
+  const kept: HistoryEntry[] = [];
+  const later: HistoryEntry[] = [];
+  let isKept = false;
+  for (const { revision, deleted, kv } of changesIn(file)) {
+    if (Buffer.compare(kv.key, key) !== 0) continue;
+    const isCompacted = revision <= compactRevision;
+    isKept ||= isCompacted;
+    if (revision <= after) continue;
+    const copy = deleted ? undefined : { ...kv, key, value: Buffer.from(kv.value) };
+    (isCompacted ? kept : later).push({ type: "change", revision, kv: copy, seenAt: undefined });
+  }
+  if (compactRevision <= after) return later;
+  if (existed && !isKept) kept.push({ type: "gone", revision: compactRevision });
+  return [...kept, { type: "compacted", revision: compactRevision }, ...later];
+}

@@ -1,0 +1,36 @@
+import { storeState } from "../../adapters/etcd/database/mvcc.js";
+import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.js";
+import { archivedHistory } from "../../data/archive/key-history.js";
+import type { HistoryEntry } from "../../data/keys/history-entry.js";
+import { storedHistory } from "../../data/keys/key-history.js";
+import type { Context } from "../context.js";
+import { demandOneSource, withSnapshotFile, type ReadingChoice } from "../files/snapshot-file.js";
+import type { JobOptions } from "../job.js";
+
+/** `backup` is the first one to read; by default the oldest that has an archive, or else the latest. */
+export interface KeyHistoryOptions extends Omit<ReadingChoice, "revision" | "time" | "living">, JobOptions {
+  readonly key: Bytes;
+}
+
+/** Call `work` with the changes of one key, the oldest first. They can be read only until it ends. */
+export async function readHistory<T>(
+  context: Context,
+  options: KeyHistoryOptions,
+  work: (history: AsyncIterable<HistoryEntry>) => Promise<T>,
+): Promise<T> {
+  const { snapshot, backup, signal } = options;
+  const key = bytesOf(options.key);
+  demandOneSource(options);
+  if (snapshot === undefined)
+    return context.inVaults(async (world) => work(archivedHistory(await world.backups(), key, backup, { signal })));
+  return withSnapshotFile(context.cwd, snapshot, options, (database) => {
+    async function* history(): AsyncGenerator<HistoryEntry, void> {
+      const entries = storedHistory(database.file, key);
+      const { revision } = storeState(database.file);
+      await database.confirm();
+      yield* entries;
+      yield { type: "end", revision };
+    }
+    return work(history());
+  });
+}
