@@ -16,7 +16,12 @@ const row = (first: string, second: string, name: string): string =>
 
 export const objectHeading: string = row("SIZE", "MODIFIED", "KEY");
 
-export function objectLine(key: Uint8Array, { bytes, modRevision }: KeyState, stored: StoredForm, style: Style): string {
+export function objectLine(
+  key: Uint8Array,
+  { bytes, modRevision }: KeyState,
+  stored: StoredForm,
+  style: Style,
+): string {
   const line = row(size(bytes), String(modRevision), keyText(key));
   const below = (remark: string): string => `${line}\n${style.dim(row("", "", `  ${remark}`))}`;
   if (stored.form === "encrypted") return below(`encrypted by ${stored.provider} with the key ${stored.keyName}`);

@@ -18,7 +18,10 @@ const cells: Readonly<Record<string, (amounts: Amounts) => string>> = {
 export function usageLines(usage: Usage, layout: TextLayout): string[] {
   const { total, others } = usage;
   const history = total.revisions === undefined ? [] : ["STORED", "REVISIONS"];
-  const prefixes = usage.prefixes.map((one): Row => [one, keyText(one.resource === undefined ? one.name : Buffer.from(one.resource)) || "(no prefix)"]);
+  const prefixes = usage.prefixes.map((one): Row => [
+    one,
+    keyText(one.resource === undefined ? one.name : Buffer.from(one.resource)) || "(no prefix)",
+  ]);
   const title = usage.prefixes[0]?.resource === undefined ? "PREFIX" : "KIND";
   if (others.prefixes > 0) prefixes.push([others, `(${others.prefixes} more)`]);
   const keyLines = (title: string, keys: readonly NamedAmounts[]): string[] =>

@@ -64,7 +64,9 @@ export const keyAnswers = {
     source: text,
     revision: text,
     total: z.strictObject(amounts),
-    prefixes: z.array(z.strictObject({ prefix: text.optional(), prefixBase64: text.optional(), resource: text.optional(), ...amounts })),
+    prefixes: z.array(
+      z.strictObject({ prefix: text.optional(), prefixBase64: text.optional(), resource: text.optional(), ...amounts }),
+    ),
     others: z.strictObject({ prefixes: number, ...amounts }),
     largest: keyAmounts,
     mostRewritten: keyAmounts,

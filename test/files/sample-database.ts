@@ -9,7 +9,7 @@ import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
 import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
 
 /** Without a value, the key is deleted. */
-export type Write = readonly [key: string, value?: string];
+export type Write = readonly [key: string, value?: string | Buffer];
 
 const pair = (key: string, value: string | Buffer): Pair => ({ key: Buffer.from(key), value: Buffer.from(value) });
 

@@ -11,7 +11,9 @@ import { onTestFinished } from "vitest";
 import { freePorts } from "../support/free-ports.js";
 import { testAuthority } from "../support/test-certificates.js";
 
-export const { clients, hasClients } = (await import(new URL("../../scripts/test-clients.mjs", import.meta.url).href)) as {
+export const { clients, hasClients } = (await import(
+  new URL("../../scripts/test-clients.mjs", import.meta.url).href
+)) as {
   clients: Record<"apiServer" | "controllerManager" | "kubectl" | "python", string>;
   hasClients: () => boolean;
 };

@@ -46,15 +46,26 @@ function undecoded({ key, value }: KeyValue, decoded: DecodedObject, { showSecre
 /** YAML allows three more characters only as escapes. */
 const escaped = (text: string): string => escapeActing(text).replaceAll(/[\ufeff\ufffe\uffff]/g, unicodeEscape);
 
+/** Strings that the library would not quote, and that Go may read as something else. */
+const misread = /^\s|^(<<|=)$|^[+-]?0[box]|^[\d.+-].*_/i;
+
 /** kubectl reads YAML 1.1, in which `on` and `0123` are no strings, and some numbers of 1.2 too. */
 function yamlOf(object: JsonObject): string {
-  const document = new Document(object, { version: "1.1", compat: "core", sortMapEntries: true });
+  const document = new Document(object, {
+    version: "1.1",
+    compat: "core",
+    sortMapEntries: true,
+    aliasDuplicateObjects: false,
+    // With this tag, the string "<<" would be written as the operator.
+    merge: false,
+    customTags: (tags) => tags.filter((tag) => typeof tag === "string" || !tag.tag.endsWith(":merge")),
+  });
   visit(document, {
     Scalar(_, node) {
       const { value } = node;
       if (typeof value !== "string") return;
       // Only double quotes can have escapes.
-      if (escaped(value) !== value || /^\s|^(<<|=)$|^[+-]?0[box]/i.test(value)) node.type = Scalar.QUOTE_DOUBLE;
+      if (escaped(value) !== value || misread.test(value)) node.type = Scalar.QUOTE_DOUBLE;
     },
   });
   return document.toString({ indentSeq: false, lineWidth: 0, directives: false, doubleQuotedAsJSON: true });

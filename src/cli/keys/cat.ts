@@ -9,12 +9,18 @@ import type { ObjectOutput } from "./cat-object.js";
 import { written } from "./output.js";
 import { sourceOf, withKeys, type SourceOptions } from "./source.js";
 
-export async function run(session: Session, [key = ""]: readonly string[], options: SourceOptions & ObjectOutput): Promise<number> {
+export async function run(
+  session: Session,
+  [key = ""]: readonly string[],
+  options: SourceOptions & ObjectOutput,
+): Promise<number> {
   if (key === "") throw new QuorateError("E_USAGE", "`backup cat` needs a key");
   if (options.output !== undefined && session.json)
     throw new QuorateError("E_USAGE", "--output and --json exclude each other", { next: "use `-o json`" });
   if (options.output === undefined && (options.showSecrets ?? options.showManagedFields) !== undefined)
-    throw new QuorateError("E_USAGE", "without --output, the whole value is printed as it is", { next: "add `-o yaml`" });
+    throw new QuorateError("E_USAGE", "without --output, the whole value is printed as it is", {
+      next: "add `-o yaml`",
+    });
   return withKeys(session, { ...options, prefix: key }, sourceOf(options), async (keys) => {
     const kv = await keys.get(parseKey(key));
     if (kv === undefined)

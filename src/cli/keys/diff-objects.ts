@@ -18,10 +18,13 @@ export function printObjectDifferences(
 ): Promise<number> {
   const { layout } = session;
   return printEach(session, objectDifferences(before, after, options), (one) => {
-    if (session.json) return jsonText({ format, ...differenceJson(one), ...objectKeyJson(one.object), ...changesJson(one) });
+    if (session.json)
+      return jsonText({ format, ...differenceJson(one), ...objectKeyJson(one.object), ...changesJson(one) });
     const lines = fieldLines(one, layout);
     const isSilent = one.change === "value" && lines.length === 0;
-    const below = isSilent ? [layout.style.dim("    only its managedFields or its encoding")] : lines;
+    const below = isSilent
+      ? [layout.style.dim("    only managedFields, the order of conditions, or the encoding")]
+      : lines;
     return [`${differenceSign(one.change, layout.style)} ${keyText(one.key)}`, ...below].join("\n");
   });
 }

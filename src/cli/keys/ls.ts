@@ -8,7 +8,11 @@ import { objectChoiceOf, type ObjectOptions } from "./object-options.js";
 import { printEach } from "./output.js";
 import { sourceOf, withKeys, type SourceOptions } from "./source.js";
 
-export async function run(session: Session, [prefix = ""]: readonly string[], options: SourceOptions & ObjectOptions): Promise<number> {
+export async function run(
+  session: Session,
+  [prefix = ""]: readonly string[],
+  options: SourceOptions & ObjectOptions,
+): Promise<number> {
   const objects = objectChoiceOf(options);
   return withKeys(session, { ...options, prefix }, sourceOf(options), async (keys) => {
     if (objects !== undefined) {

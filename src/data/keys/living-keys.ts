@@ -25,7 +25,7 @@ export async function livingKeys(member: Member, source: string, at?: bigint, re
   const revision = at ?? header?.revision ?? 0n;
   async function* pages(first: Uint8Array, rangeEnd: Uint8Array, keysOnly: boolean): AsyncGenerator<KeyValue, void> {
     let key = first;
-    for (let limit = firstPageKeys; ; ) {
+    for (let limit = firstPageKeys; ;) {
       const page = await kv.range(key, { rangeEnd, revision, keysOnly, limit: BigInt(limit) }).catch(asEtcdError);
       if (page instanceof EtcdError) {
         limit = isTooLarge(page) && limit > 1 ? 1 : failed(page);

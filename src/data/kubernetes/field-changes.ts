@@ -32,7 +32,7 @@ function* changesBetween(before: Side, after: Side, path: string): Generator<Fie
     yield { path: path.slice(1), before: before.shown, after: after.shown };
     return;
   }
-  const identity = areObjects ? undefined : sharedIdentity(before.value, after.value);
+  const identity = areObjects ? undefined : sharedIdentity(before.value, after.value, path);
   const earlier = partsOf(before, identity);
   const later = partsOf(after, identity);
   const absent: Side = { value: undefined, shown: undefined };
@@ -51,15 +51,18 @@ function partsOf({ value, shown }: Side, identity: string | undefined): Map<stri
 }
 
 /** The field by which the items of two lists are paired, so that one new item does not shift all others. */
-function sharedIdentity(before: Json | undefined, after: Json | undefined): string | undefined {
+function sharedIdentity(before: Json | undefined, after: Json | undefined, path: string): string | undefined {
   return ["name", "type"].find((field) => {
     const earlier = identitiesIn(before, field);
     const later = identitiesIn(after, field);
     if (earlier === undefined || later === undefined) return false;
-    // Another order is a change too, which only positions show.
-    return isDeepStrictEqual(
-      [...earlier].filter((one) => later.has(one)),
-      [...later].filter((one) => earlier.has(one)),
+    // Conditions have a type, and no order. Elsewhere another order is a change, which only positions show.
+    return (
+      (field === "type" && path.endsWith(".conditions")) ||
+      isDeepStrictEqual(
+        [...earlier].filter((one) => later.has(one)),
+        [...later].filter((one) => earlier.has(one)),
+      )
     );
   });
 }

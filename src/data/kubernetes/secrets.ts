@@ -27,6 +27,9 @@ export function maskSecret(object: JsonObject): JsonObject {
 
 function maskedAt(object: JsonObject, field: string, isMasked: (value: Json) => boolean): JsonObject {
   if (object[field] === undefined) return object;
-  const entries = Object.entries(objectAt(object, field)).map(([name, value]) => [name, isMasked(value) ? mask : value]);
+  const entries = Object.entries(objectAt(object, field)).map(([name, value]) => [
+    name,
+    isMasked(value) ? mask : value,
+  ]);
   return { ...object, [field]: Object.fromEntries(entries) as JsonObject };
 }

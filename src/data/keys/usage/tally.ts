@@ -40,7 +40,8 @@ export class Tally {
   /** Count one key, whose name is in `bytes` from `start` to before `end`. No argument is kept. */
   add(key: Amounts, bytes: DataView, start: number, end: number): void {
     const table = this.#prefixes;
-    const groupEnd = this.selection === undefined ? this.#prefixEnd(bytes, start, end) : this.#kindEnd(bytes, start, end);
+    const groupEnd =
+      this.selection === undefined ? this.#prefixEnd(bytes, start, end) : this.#kindEnd(bytes, start, end);
     if (groupEnd === undefined) return;
     const row = table.rowOf(bytes, start, groupEnd);
     table.add(row, column.keys, key.keys);

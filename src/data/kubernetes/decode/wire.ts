@@ -11,7 +11,7 @@ export interface WireField {
 /** @throws Error for bytes that are no message */
 export function wireFields(message: Uint8Array): WireField[] {
   const fields: WireField[] = [];
-  for (const reader = new BinaryReader(message); reader.pos < reader.len; ) {
+  for (const reader = new BinaryReader(message); reader.pos < reader.len;) {
     const [number, wireType] = reader.tag();
     if (wireType === WireType.StartGroup) throw new Error("it has a group");
     const bytes = wireType === WireType.LengthDelimited ? reader.bytes() : reader.skip(wireType);
