@@ -2,6 +2,7 @@
 import type { Figure } from "./measure.js";
 import { backup } from "./cases/backup.js";
 import { defragment } from "./cases/defragment.js";
+import { doctor } from "./cases/doctor.js";
 import { archive } from "./cases/archive.js";
 import { archiveMonth } from "./cases/archive-month.js";
 import { cat, du } from "./cases/files.js";
@@ -33,6 +34,7 @@ export const cases: readonly Case[] = [
   help,
   formation,
   health,
+  doctor,
   page,
   planning,
   rolling,

@@ -36,7 +36,7 @@ export function notSeenClauses({ notSeen, obstacles }: Diagnosis, { verdict }: C
 function clauseOf(sources: readonly SourceReport[]): string {
   const owners = [...new Set(sources.flatMap(({ of }) => of ?? []))];
   const plural = (noun: string): string => (owners.length !== 1 && ["log", "host"].includes(noun) ? `${noun}s` : noun);
-  const kinds = namesText([...new Set(sources.map(({ kind }) => plural(nouns[kind])))]);
+  const kinds = namesText([...new Set(sources.map(({ kind }) => plural(nouns[kind] ?? kind)))]);
   const [first] = sources;
   const subject = owners.length === 0 ? kinds : `${kinds} of ${namesText(owners)}`;
   return `${first?.state === "read" ? "part of the " : ""}${subject}${first?.why === undefined ? "" : ` (${first.why})`}`;

@@ -113,7 +113,7 @@ test("without evidence, the text says that the cause is not known", () => {
   expect(verdictLines("prod", verdictOn([leader, follower, hanging]), { style: plain, width: 80 })).toEqual([
     "! prod is degraded: 2 of 3 voters serve, none to spare; no answer from c",
     "  cause    not known",
-    "  next     read the log with `quorate logs c`",
+    "  next     run `quorate doctor`, or read the log with `quorate logs c`",
   ]);
 });
 

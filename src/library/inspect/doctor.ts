@@ -10,8 +10,9 @@ import { withMaskedKeys } from "../../engine/observe/evidence/mask-keys.js";
 import { withCollected } from "../../engine/observe/evidence/merge.js";
 import { timelineOf, type Timeline } from "../../engine/observe/evidence/timeline.js";
 import { withoutSecrets } from "../../engine/observe/evidence/without-secrets.js";
-import { readBundle, writeBundle } from "../../use-cases/doctor/bundle.js";
+import { bundleText, damagedBundle, readBundle } from "../../use-cases/doctor/bundle.js";
 import { examineFiles, type FileSources } from "../../use-cases/doctor/examine-files.js";
+import { demandWritable, writeOutput } from "../../use-cases/doctor/output-file.js";
 import type { Context } from "../context.js";
 
 export interface DoctorOptions extends FileSources {
@@ -43,6 +44,7 @@ export interface Examination {
 
 /** Say why the cluster is down or slow. A source that fails is named in the result, and the others are used. */
 export async function doctor(context: Context, options: DoctorOptions = {}): Promise<Examination> {
+  await demandOutputs(context.cwd, options);
   const since = timeOf(options.since, Date.now());
   const ofCluster = await askCluster(context, options, since);
   // Reading a large file would delay the timed requests.
@@ -58,10 +60,19 @@ export async function doctorOfFiles(options: DoctorFilesOptions): Promise<Examin
   const { from, logs = [], dataDirs = [], cwd = process.cwd() } = options;
   if (from === undefined && logs.length + dataDirs.length === 0)
     throw new QuorateError("E_USAGE", "doctor has nothing to read", { next: "name logs, a data folder or a bundle" });
+  await demandOutputs(cwd, options);
   const saved = from === undefined ? undefined : await readBundle(resolve(cwd, from));
   const known = saved ?? { at: Date.now(), access: accessToFiles, sources: [], members: [] };
   const ofFiles = await examineFiles(options, cwd, timeOf(options.since, known.at));
-  return conclude(ofFiles.reduce(withCollected, known), cwd, options);
+  return conclude(ofFiles.reduce(withCollected, known), cwd, options).catch((error: unknown) => {
+    // The check of a bundle lets unknown fields pass, whatever they contain.
+    const isOfShape = error instanceof TypeError || error instanceof RangeError;
+    throw from !== undefined && isOfShape ? damagedBundle(resolve(cwd, from), error.message) : error;
+  });
+}
+
+async function demandOutputs(cwd: string, { bundle }: DoctorOptions): Promise<void> {
+  if (bundle !== undefined) await demandWritable(resolve(cwd, bundle), "bundle");
 }
 
 const timeOf = (since: DoctorOptions["since"], now: number): number | undefined =>
@@ -84,7 +95,7 @@ async function askCluster(context: Context, options: DoctorOptions, since = Infi
 
 async function conclude(collected: ClusterEvidence, cwd: string, options: DoctorOptions): Promise<Examination> {
   const evidence = withoutSecrets(options.maskKeys === true ? withMaskedKeys(collected) : collected);
-  if (options.bundle !== undefined) await writeBundle(resolve(cwd, options.bundle), evidence);
+  if (options.bundle !== undefined) await writeOutput(resolve(cwd, options.bundle), bundleText(evidence));
   const since = timeOf(options.since, evidence.at);
   return {
     diagnosis: diagnose(evidence),

@@ -1,20 +1,41 @@
 /** The evidence in a file, so that it can be judged elsewhere. */
+import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { mebibyte, readBounded } from "../../base/files/bounded-file.js";
-import { replaceFile } from "../../base/files/durable-file.js";
+import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
 import { parseRecord, recordText } from "../../base/files/record-format.js";
 import type { ClusterEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
 
 const kind = "bundle of doctor";
 const mostBytes = 32 * mebibyte;
 
-export async function writeBundle(path: string, evidence: ClusterEvidence): Promise<void> {
-  await replaceFile(path, recordText(kind, { kind, evidence }), 0o600);
+export const bundleText = (evidence: ClusterEvidence): string => recordText(kind, { kind, evidence });
+
+/** @throws QuorateError E_BUNDLE; E_RECORD_FORMAT when a newer quorate has written it */
+export async function readBundle(path: string): Promise<ClusterEvidence> {
+  const text = textOf(path);
+  if (!/"kind":\s*"bundle of doctor"/.test(text))
+    throw new QuorateError("E_BUNDLE", `${path} is not a bundle of doctor`, { where: path, next: otherFlag(path) });
+  const { value } = parseRecord(kind, text, path);
+  if (value === undefined) throw damagedBundle(path, "it is cut, or not JSON");
+  const { evidence } = value as { readonly evidence?: unknown };
+  const { evidenceShape } = await import("./bundle-shape.js");
+  const [issue] = evidenceShape.safeParse(evidence).error?.issues ?? [];
+  if (issue !== undefined) throw damagedBundle(path, `${["evidence", ...issue.path].join(".")}: ${issue.message}`);
+  return evidence as ClusterEvidence;
 }
 
-export async function readBundle(path: string): Promise<ClusterEvidence> {
-  const { value } = parseRecord(kind, readBounded(path, mostBytes).toString(), path);
-  const evidence = (value as { readonly evidence?: ClusterEvidence } | undefined)?.evidence;
-  if (evidence === undefined) throw new QuorateError("E_USAGE", `${path} is not a bundle of doctor`, { where: path });
-  return evidence;
+export const damagedBundle = (path: string, found: string): QuorateError =>
+  new QuorateError("E_BUNDLE", `${path} is damaged`, { where: path, found, next: "copy it again, or save a new one" });
+
+const otherFlag = (path: string): string => `if it is a log, run \`quorate doctor --logs ${adviceWord(path)}\``;
+
+function textOf(path: string): string {
+  try {
+    return readBounded(path, mostBytes).toString();
+  } catch (cause) {
+    const why = whyUnreadable(cause);
+    const ofFolder = `if it is a data folder, run \`quorate doctor --data-dir ${adviceWord(path)}\``;
+    const next = why === "EISDIR" ? ofFolder : /^E[A-Z]+$/.test(why) ? "check the path" : otherFlag(path);
+    throw new QuorateError("E_BUNDLE", `${path} cannot be read as a bundle: ${why}`, { where: path, next, cause });
+  }
 }

@@ -13,10 +13,10 @@ export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = e
   const judged = judges.flatMap((one) => one.judge(evidence).map((found): Finding => ({ id: one.id, ...found })));
   const found = [...judged, ...ofVerdict(evidence.verdict, judged, judges)];
   const all = withoutConsequences(found);
-  const faults = all.filter(({ impact, onlyQuorate }) => impact !== "note" && onlyQuorate !== true);
-  const findings = ranked(faults.filter(({ isPast }) => isPast !== true));
+  const faults = all.filter(isFault);
+  const findings = ranked(faults.filter(lasts));
   const obstacles = all.filter(({ onlyQuorate }) => onlyQuorate === true);
-  const unexplained = unexplainedSigns(evidence, found.filter(isLastingOutage));
+  const unexplained = unexplainedSigns(evidence, found.filter(isFault).filter(lasts));
   const answer = { findings, unexplained, obstacles };
   const state = stateOf(evidence, answer);
   const needsMore = unexplained.length > 0 || (state === "not-examined" && obstacles.length === 0);
@@ -36,8 +36,8 @@ export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = e
   };
 }
 
-const isLastingOutage = (finding: Finding): boolean =>
-  isOutage(finding) && finding.isPast !== true && finding.onlyQuorate !== true;
+const isFault = ({ impact, onlyQuorate }: Finding): boolean => impact !== "note" && onlyQuorate !== true;
+const lasts = ({ isPast }: Finding): boolean => isPast !== true;
 
 /** The judges have seen at least as much as the verdict, so theirs is the finding that is kept. */
 function ofVerdict(
@@ -46,7 +46,7 @@ function ofVerdict(
   judges: readonly Judge[],
 ): Finding[] {
   if (verdict === undefined) return [];
-  const lasting = judged.filter(({ isPast }) => isPast !== true);
+  const lasting = judged.filter(lasts);
   const isReplaced = ({ id, members }: Cause): boolean => {
     const known = verdictCauseNamed(id);
     if (known === undefined) return judges.some((judge) => judge.id === id);

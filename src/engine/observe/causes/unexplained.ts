@@ -1,29 +1,67 @@
 /** The signs of trouble that no finding accounts for, and how to learn more. Pure. */
 import { withFlags } from "../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
 import type { ClusterVerdict } from "../verdict/verdict.js";
 import type { Finding } from "./finding.js";
+import { eventsOfLastRun } from "./log-events.js";
+import { isOutage } from "./rank.js";
 
-/** @param outages the findings that last, and keep the cluster or a member from serving */
-export function unexplainedSigns({ verdict }: ClusterEvidence, outages: readonly Finding[]): string[] {
-  return verdict === undefined ? [] : signsInVerdict(verdict, outages);
+/** Most of a member's timed reads took this long, which a single stall does not cause. */
+const slowReadMs = 1_000;
+const leastReads = 2;
+
+/** @param faults the findings that last, also those that others explain */
+export function unexplainedSigns({ verdict, members }: ClusterEvidence, faults: readonly Finding[]): string[] {
+  const outages = faults.filter(isOutage);
+  const isBlamed = (name: string): boolean =>
+    outages.some((finding) => finding.members.length === 0 || finding.members.includes(name));
+  const ofMembers = new Map<string, string>();
+  for (const member of members.filter(({ name, api }) => !isBlamed(name) && api?.state !== "serving")) {
+    const sign = signOfEnd(member) ?? (outages.length === 0 ? signOfNoLeader(member) : undefined);
+    if (sign !== undefined) ofMembers.set(member.name, sign);
+  }
+  for (const { name, state, why = "it does not serve" } of verdict?.members ?? []) {
+    // A member that answers and does not serve may only suffer from another's fault.
+    const isOpen = state === "silent" ? !isBlamed(name) : state === "failing" && outages.length === 0;
+    if (isOpen && !ofMembers.has(name)) ofMembers.set(name, why);
+  }
+  const signs = [...ofMembers].map(([name, sign]) => `${name}: ${sign}`);
+  if (signs.length > 0 || outages.length > 0) return signs;
+  if (isAiling(verdict)) return [verdict.summary];
+  return faults.some(({ impact }) => impact === "slow") ? [] : members.flatMap(signsOfSlowness);
 }
 
-function signsInVerdict(verdict: ClusterVerdict, outages: readonly Finding[]): string[] {
-  if (verdict.state === "healthy") return [];
-  const isBlamed = (name: string): boolean =>
-    outages.some(({ members }) => members.length === 0 || members.includes(name));
-  // A member that answers and does not serve may only suffer from another's fault.
-  const signs = verdict.members
-    .filter(({ name, state }) => (state === "silent" ? !isBlamed(name) : state === "failing" && outages.length === 0))
-    .map(({ name, why }) => `${name}: ${why ?? "it does not serve"}`);
-  return signs.length > 0 || outages.length > 0 || verdict.state === "unknown" ? signs : [verdict.summary];
+const isAiling = (verdict: ClusterVerdict | undefined): verdict is ClusterVerdict =>
+  verdict?.state === "down" || verdict?.state === "degraded";
+
+function signOfEnd(member: MemberEvidence): string | undefined {
+  const [fatal] = eventsOfLastRun(member, "fatal");
+  if (fatal !== undefined) return `its log ends with: ${fatal.text}`;
+  const { host } = member;
+  return host?.state === "reached" && host.process.state === "absent" ? "its host runs no process of it" : undefined;
+}
+
+function signOfNoLeader(member: MemberEvidence): string | undefined {
+  const events = eventsOfLastRun(member, "campaign", "leader-lost", "election", "stop");
+  const last = events.at(-1);
+  // Every election begins so. One that is called again has failed.
+  const isRepeated = last?.kind === "campaign" && (last.count > 1 || events.at(-2)?.kind === "campaign");
+  return isRepeated ? "its log ends with elections that find no leader" : undefined;
+}
+
+function signsOfSlowness({ name, api }: MemberEvidence): string[] {
+  const times = api?.state === "serving" ? (api.timings?.linearizableMs ?? []) : [];
+  const slow = times.filter((ms) => ms >= slowReadMs).length;
+  if (slow < leastReads || 2 * slow <= times.length) return [];
+  return [`${name}: ${slow} of ${times.length} reads took over ${slowReadMs / 1000} s`];
 }
 
 export function stepToKnowMore({ access, members, verdict }: ClusterEvidence): string {
   if (verdict?.state === "unknown" && verdict.next !== undefined) return verdict.next;
-  const doctor = withFlags("`quorate doctor --since 1h`", access.flags);
-  if (access.kind === "files") return "add the logs of the other members, and the cluster's --endpoints";
-  if (members.some(({ log }) => log !== undefined)) return `see what happened when, with ${doctor}`;
-  return "run doctor again with the members' logs (--logs FILE) or hosts (--ssh HOST)";
+  if (verdict === undefined) return "run doctor with the logs of all members, and with their --endpoints";
+  if (access.kind !== "cluster-file" && members.some(({ log }) => log === undefined))
+    return "run doctor again with the members' logs (--logs) or hosts (--ssh)";
+  const hasLiveLog = access.kind === "cluster-file";
+  const timeline = hasLiveLog ? `run ${withFlags("`quorate doctor --since 1h`", access.flags)}` : "add --since 1h";
+  return `${timeline} to see what happened when, and read the members' logs there`;
 }

@@ -105,14 +105,14 @@ export function nextStepOf(findings: Findings): string {
   const ailing = members.filter((member) => !isServing(member));
   const own = ailing.filter(({ name }) => answers.spec.members.some((member) => member.name === name));
   const first = own.find(({ state }) => state === "silent") ?? own[0];
-  return first === undefined ? "run `quorate advise`" : readLogStep(first.name);
+  return first === undefined ? "run `quorate advise`" : `run \`quorate doctor\`, or ${readLogStep(first.name)}`;
 }
 
 function nextStepWithoutHosts({ answers, alarms = [], members }: Findings): string {
   const run = (command: string): string => `run ${withFlags(command, connectionFlags(answers.spec))}`;
   // A member that is down matters first: the repair of an alarm needs all of them.
   if (members.some((member) => !isServing(member) && member.unseen === undefined))
-    return "check the endpoints, and read the members' logs";
+    return `check the endpoints, and ${run("`quorate doctor`")}, which also takes the members' logs`;
   if (alarms.some(({ kind }) => kind === "CORRUPT"))
     return `${run("`quorate hash-check`")}, which names the member that differs`;
   if (alarms.some(({ kind }) => kind === "NOSPACE")) return run("`quorate recover-space`");

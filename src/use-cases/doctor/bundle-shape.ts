@@ -1,0 +1,136 @@
+/** The shape of the evidence in a bundle, which may come from anyone. A later quorate may add fields. */
+import { z } from "zod";
+
+const text = z.string();
+const texts = z.array(text);
+const number = z.number();
+const flag = z.boolean();
+/** Within the range of a Date, with room for a clock's skew. */
+const time = number.min(-1e15).max(1e15);
+const object = z.looseObject;
+const optional = <Shape extends z.ZodRawShape>(shape: Shape): z.ZodType => object(shape).partial();
+
+const mostMembers = 256;
+const mostEvents = 20_000;
+
+/** Advised commands end with these, so they must be nothing but quoted words. */
+const flags = text.max(10_000).regex(/^(?: (?:[\w./:@%+=,[\]-]+|(?:'[^']*'|\\')+))*$/, "not a list of flags");
+
+const alarms = z.array(object({ memberId: text, kind: text }));
+const httpAnswer = object({ status: number, error: text.optional() }).optional();
+
+const api = z.discriminatedUnion("state", [
+  object({ state: z.enum(["silent", "denied", "unseen"]), url: text.optional(), why: text, kind: text.optional() }),
+  object({
+    state: z.literal("serving"),
+    url: text,
+    leaderId: text.optional(),
+    isLearner: flag,
+    raftTerm: number,
+    raftIndex: number,
+    appliedIndex: number.optional(),
+    revision: number,
+    databaseBytes: number,
+    inUseBytes: number.optional(),
+    quotaBytes: number.optional(),
+    alarms: alarms.optional(),
+    read: z.union([object({ tookMs: number }), object({ error: text })]).optional(),
+    timings: object({ localMs: z.array(number), linearizableMs: z.array(number) }).optional(),
+    hash: object({ revision: number, compactRevision: number, hash: number }).optional(),
+    connectedTo: texts.optional(),
+    v2: httpAnswer,
+    gateway: httpAnswer,
+  }),
+]);
+
+const reading = object({ at: time, values: z.record(text, number) });
+const certificate = object({ subject: text, issuer: text, notBefore: time, notAfter: time, names: texts });
+
+const event = object({
+  kind: text,
+  count: number,
+  first: time.optional(),
+  last: time.optional(),
+  run: number,
+  longestMs: number.optional(),
+  fields: z.record(text, text),
+  text,
+});
+
+const log = object({
+  from: time.optional(),
+  to: time.optional(),
+  isLive: flag,
+  lacksZone: flag,
+  lines: number,
+  skipped: number,
+  events: z.array(event).max(mostEvents),
+  tail: texts,
+});
+
+const timedLines = z.array(object({ at: time.optional(), text }));
+
+const host = z.discriminatedUnion("state", [
+  object({ state: z.literal("unreachable"), why: text }),
+  object({
+    state: z.literal("reached"),
+    clockSkewMs: time.optional(),
+    process: object({ state: text, pid: number.optional(), startedAt: time.optional() }),
+    supervisor: object({ kind: text, unit: text.optional(), state: text, log: timedLines }).optional(),
+    kernelLog: timedLines.optional(),
+    limits: object({ controlGroup: text }).optional(),
+    disk: object({ mount: text, freeBytes: number, isReadOnly: flag }).optional(),
+    listeners: z.array(object({ port: number })).optional(),
+    dials: z.array(object({ to: text, address: text, port: number, result: text })).optional(),
+  }),
+]);
+
+const files = optional({
+  damage: object({ part: text, detail: text }),
+  database: object({ alarms, voters: z.array(object({ id: text, name: text, peerUrls: texts })) }),
+});
+
+const member = object({
+  name: text,
+  id: text.optional(),
+  clusterId: text.optional(),
+  version: text.optional(),
+  settings: z.record(text, text).optional(),
+  api: api.optional(),
+  metrics: object({ first: reading, second: reading.optional() }).optional(),
+  served: optional({ client: certificate, peer: certificate, authorities: z.array(certificate) }).optional(),
+  log: log.optional(),
+  data: object({ path: text, content: text, files: files.optional() }).optional(),
+  host: host.optional(),
+});
+
+const verdict = object({
+  state: z.enum(["healthy", "degraded", "down", "unknown"]),
+  summary: text,
+  causes: z.array(object({ id: text, members: texts, what: text, evidence: texts, next: text })).max(mostMembers),
+  next: text.optional(),
+  members: z.array(object({ name: text, state: text, why: text.optional() })).max(mostMembers),
+});
+
+const amounts = { keys: number, bytes: number, writes: number };
+const rows = z.array(object({ name: text, ...amounts })).max(1_000);
+const source = object({
+  kind: text,
+  of: text.optional(),
+  state: z.enum(["read", "failed", "skipped"]),
+  why: text.optional(),
+});
+
+export const evidenceShape: z.ZodType = object({
+  at: time,
+  cluster: text.optional(),
+  access: object({ kind: z.enum(["cluster-file", "connection", "files"]), flags, etcdctlFlags: flags.optional() }),
+  sources: z.array(source).max(10_000),
+  verdict: verdict.optional(),
+  listed: z
+    .array(object({ id: text, name: text, isLearner: flag, peerUrls: texts, clientUrls: texts }))
+    .max(mostMembers)
+    .optional(),
+  members: z.array(member).max(mostMembers),
+  usage: object({ total: object(amounts), isWhole: flag, prefixes: rows, largest: rows, mostRewritten: rows }).optional(),
+});

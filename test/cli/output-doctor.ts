@@ -1,0 +1,66 @@
+/** The JSON of `doctor`. */
+import { z } from "zod";
+
+const text = z.string();
+const texts = z.array(text);
+const time = z.number().describe("Milliseconds since the epoch.");
+
+const findings = z.array(
+  z.strictObject({
+    id: text.describe("One of those in docs/reference/causes.md."),
+    symptom: text,
+    what: text,
+    members: texts.describe("Those at fault, not those that suffer."),
+    impact: z.enum(["down", "member", "slow", "risk", "note"]),
+    certainty: z.enum(["certain", "likely", "possible"]),
+    evidence: texts,
+    test: text.optional().describe("How to tell this cause from the others that fit."),
+    next: text,
+    prevent: text.optional(),
+    restoreIsUseless: z.literal(true).optional(),
+    isPast: z.boolean().optional(),
+    since: time.optional(),
+    until: time.optional(),
+    explains: z.array(z.strictObject({ id: text, members: texts.optional() })).optional(),
+    onlyQuorate: z.literal(true).optional(),
+  }),
+);
+
+const source = z.strictObject({
+  kind: z.enum(["api", "metrics", "certificates", "hashes", "usage", "log", "data", "host"]),
+  of: text.optional(),
+  state: z.enum(["read", "failed", "skipped"]),
+  why: text.optional(),
+});
+
+const diagnosis = z.strictObject({
+  state: z.enum(["healthy", "no-findings", "findings", "not-known", "not-examined"]),
+  summary: text,
+  findings: findings.describe("The faults that last, the likeliest root cause first."),
+  past: findings.describe("The faults that are over, the latest first."),
+  notes: findings.describe("No faults, but they explain what someone may have seen."),
+  unexplained: texts.describe("Signs of trouble that no finding explains."),
+  obstacles: findings.describe("Why quorate could not ask members, which may serve all other clients."),
+  next: text.optional().describe("How to learn more."),
+  notSeen: z.array(source).describe("The sources that were not read, or not whole."),
+});
+
+const timeline = z.strictObject({
+  entries: z.array(
+    z.strictObject({
+      first: time,
+      last: time,
+      members: texts,
+      kind: text,
+      label: text,
+      detail: text.optional(),
+      count: z.number(),
+      longestMs: z.number().optional(),
+    }),
+  ),
+  omitted: z.number(),
+  withoutZone: texts,
+  withoutTimes: texts,
+});
+
+export const examination = { cluster: text.optional(), at: time, diagnosis, timeline: timeline.optional() };
