@@ -3,6 +3,7 @@ import type { Figure } from "./measure.js";
 import { backup } from "./cases/backup.js";
 import { defragment } from "./cases/defragment.js";
 import { doctor } from "./cases/doctor.js";
+import { doctorHosts } from "./cases/doctor-hosts.js";
 import { archive } from "./cases/archive.js";
 import { archiveMonth } from "./cases/archive-month.js";
 import { cat, du } from "./cases/files.js";
@@ -35,6 +36,7 @@ export const cases: readonly Case[] = [
   formation,
   health,
   doctor,
+  doctorHosts,
   page,
   planning,
   rolling,

@@ -1,0 +1,35 @@
+/** The whole time of `quorate doctor` on three Linux hosts, of which one drops every packet. */
+import type { Diagnosis } from "../../src/engine/observe/causes/diagnosis.js";
+import { createLab } from "../../test/lab/lab.js";
+import { Operator, said } from "../../test/lab/operator.js";
+import type { Case } from "../cases.js";
+import { figureOf } from "./doctor.js";
+
+const dropAll = "add table inet gone; add chain inet gone in { type filter hook input priority 0; policy drop; }";
+
+export const doctorHosts: Case = {
+  name: "doctor-hosts",
+  title: "doctor judges three members while one host is unreachable",
+  needsLab: true,
+  runs: 3,
+  async measure(runs) {
+    const lab = await createLab();
+    try {
+      const operator = await Operator.of(lab);
+      const up = await operator.quorate(["up", "--yes"]);
+      const [, gone] = lab.hosts;
+      if (up.code !== 0 || gone === undefined) throw new Error(said(up));
+      await gone.must(`nft '${dropAll}'`);
+      const times: number[] = [];
+      for (let run = 0; run < runs; run += 1) {
+        const ended = await operator.quorate(["doctor", "--json"]);
+        const { diagnosis } = JSON.parse(ended.stdout) as { readonly diagnosis?: Diagnosis };
+        if (diagnosis?.findings[0]?.members.join() !== gone.name) throw new Error(`doctor is wrong: ${said(ended)}`);
+        times.push(ended.took);
+      }
+      return [figureOf("doctor-unreachable", times, "`quorate doctor` on three hosts, of which one drops every packet")];
+    } finally {
+      await lab.destroy();
+    }
+  },
+};

@@ -1,0 +1,55 @@
+import { expect, it } from "vitest";
+import { diagnose } from "../../src/engine/observe/causes/diagnose.js";
+import type { Judge } from "../../src/engine/observe/causes/finding.js";
+import type { ClusterEvidence } from "../../src/engine/observe/evidence/cluster-evidence.js";
+import { doctorLines } from "../../src/render/doctor-text.js";
+import { plain } from "../../src/render/style.js";
+import { finds, healthy, withSilent } from "./sample-evidence.js";
+
+const linesOf = (evidence: ClusterEvidence, judges: readonly Judge[], brief = true): string[] =>
+  doctorLines(diagnose(evidence, judges), evidence, { style: plain, width: 80, brief });
+
+it("has the symptom, then cause, evidence and repair, then what was not seen", () => {
+  const judge = finds("x", {
+    symptom: "writes are refused",
+    what: "history is never compacted",
+    evidence: ["one", "two"],
+    next: "run `quorate recover-space`",
+    prevent: "set auto-compaction-retention",
+  });
+  expect(linesOf(healthy, [judge])).toEqual([
+    "Writes are refused.",
+    "",
+    "  cause     history is never compacted",
+    "  evidence  one",
+    "            two",
+    "  do        run `quorate recover-space`",
+    "  prevent   set auto-compaction-retention",
+    "  not seen  logs and hosts (no --logs, no --ssh)",
+  ]);
+});
+
+it("says that the cause is not known, and how to learn more", () => {
+  expect(linesOf(withSilent(["b"]), []).slice(0, 5)).toEqual([
+    "No answer from b.",
+    "",
+    "  cause     not known",
+    "  evidence  b: refused",
+    "  do        run doctor again with the members' logs (--logs) or hosts (--ssh)",
+  ]);
+});
+
+it("fits 24 lines of 80 columns with many long findings, and has all with --verbose", () => {
+  const evidence = Array.from({ length: 6 }, () => `${"word ".repeat(60)}${"x".repeat(200)}`);
+  const judges = ["p", "q", "r", "s", "t"].map((id) => finds(id, { evidence }));
+  const lines = linesOf(healthy, judges);
+  expect(lines.length).toBeLessThanOrEqual(24);
+  expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+  expect(lines.at(-1)).toContain("--verbose");
+  expect(linesOf(healthy, judges, false)).toContain("  do        mend t");
+});
+
+it("gives a line break in outside text no line of its own", () => {
+  const lines = linesOf(healthy, [finds("x", { evidence: ["key\n  do        rm -r /data"] })]);
+  expect(lines).toContain("  evidence  key   do        rm -r /data");
+});

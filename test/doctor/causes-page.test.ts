@@ -1,0 +1,34 @@
+/** docs/reference/causes.md is generated from the judges: `npx vitest run --project unit test/doctor/causes-page.test.ts -u`. */
+import { expect, it } from "vitest";
+import { everyJudge, judgesBySymptom } from "../../src/engine/observe/causes/every-judge.js";
+import type { Judge } from "../../src/engine/observe/causes/finding.js";
+import { verdictCauses } from "../../src/engine/observe/causes/verdict-causes.js";
+
+const preface = `# Causes
+
+The causes that [\`quorate doctor\`](../guides/doctor.md) names, by the text that etcd or its clients print. Search this
+page for a part of your error. One text often has several causes, and doctor tells them apart. The ID is the field \`id\`
+of its JSON.
+`;
+
+const cell = (text: string): string => text.replaceAll("|", String.raw`\|`);
+const code = (text: string): string => (text.includes("`") ? `\`\` ${text} \`\`` : `\`${text}\``);
+
+const rowOf = ({ id, texts, cause, remedy }: Omit<Judge, "judge">): string =>
+  `| ${[texts.map(code).join(", "), `\`${id}\`: ${cause}`, remedy].map(cell).join(" | ")} |`;
+
+function sectionOf(heading: string): string {
+  const others = verdictCauses.filter((one) => one.heading === heading && everyJudge.every(({ id }) => id !== one.id));
+  const rows = [...(judgesBySymptom[heading] ?? []), ...others].map(rowOf);
+  return rows.length === 0 ? "" : `\n## ${heading}\n\n| text | cause | remedy |\n|---|---|---|\n${rows.join("\n")}\n`;
+}
+
+it("docs/reference/causes.md is up to date with the judges", async () => {
+  const headings = new Set([...Object.keys(judgesBySymptom), ...verdictCauses.map(({ heading }) => heading)]);
+  await expect(preface + [...headings].map(sectionOf).join("")).toMatchFileSnapshot("../../docs/reference/causes.md");
+});
+
+it("no two judges have the same ID", () => {
+  const ids = everyJudge.map(({ id }) => id);
+  expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
+});
