@@ -27,7 +27,9 @@ export const doctorHosts: Case = {
         if (diagnosis?.findings[0]?.members.join() !== gone.name) throw new Error(`doctor is wrong: ${said(ended)}`);
         times.push(ended.took);
       }
-      return [figureOf("doctor-unreachable", times, "`quorate doctor` on three hosts, of which one drops every packet")];
+      return [
+        figureOf("doctor-unreachable", times, "`quorate doctor` on three hosts, of which one drops every packet"),
+      ];
     } finally {
       await lab.destroy();
     }

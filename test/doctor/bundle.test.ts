@@ -13,7 +13,7 @@ afterAll(() => rmSync(cwd, { recursive: true }));
 
 function doctorOn(text: string, ...flags: readonly string[]): Promise<Said> {
   writeFileSync(join(cwd, "case"), text);
-  return quorate(["doctor", "case", ...flags], { cwd });
+  return quorate(["doctor", "case", ...flags], { cwd, width: 400 });
 }
 
 it.each([
@@ -45,7 +45,7 @@ it.each([
 it("refuses a huge file by its size", async () => {
   writeFileSync(join(cwd, "huge"), "");
   truncateSync(join(cwd, "huge"), 2 ** 33);
-  expect((await quorate(["doctor", "huge"], { cwd })).err).toContain("larger than 32 MiB");
+  expect((await quorate(["doctor", "huge"], { cwd, width: 400 })).err).toContain("larger than 32 MiB");
 });
 
 it("prints control characters of a bundle as text", async () => {

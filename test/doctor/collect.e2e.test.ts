@@ -71,7 +71,8 @@ it("calls a cluster that refuses the login not examined, and saves no password",
 it("reads metrics and sizes from a member without a quorum", async () => {
   const [left, ...lost] = etcd.members;
   await Promise.all(lost.map((member) => member.kill()));
-  const status = (): Promise<{ stdout: string }> => etcd.etcdctl(`--endpoints=${left?.clientUrl}`, "endpoint", "status");
+  const status = (): Promise<{ stdout: string }> =>
+    etcd.etcdctl(`--endpoints=${left?.clientUrl}`, "endpoint", "status");
   await until(async () => (await status()).stdout.includes("no leader"));
   const { diagnosis, evidence } = await examine();
   expect(diagnosis.state).toMatch(/^(findings|not-known)$/);

@@ -5,7 +5,11 @@ import type { ClusterEvidence } from "../../src/engine/observe/evidence/cluster-
 import { causeOf, finds, healthy, logOf, withSilent, withVerdict } from "./sample-evidence.js";
 
 const ids = (findings: readonly Finding[]): string[] => findings.map(({ id }) => id);
-const ofFiles = (...members: ClusterEvidence["members"]): ClusterEvidence => ({ ...healthy, verdict: undefined, members });
+const ofFiles = (...members: ClusterEvidence["members"]): ClusterEvidence => ({
+  ...healthy,
+  verdict: undefined,
+  members,
+});
 
 describe("the order", () => {
   it("has what is sure before what is possible, and any fault before a risk", () => {
@@ -21,7 +25,10 @@ describe("the order", () => {
   it("leaves out a consequence, but only that of the named members", () => {
     const root = finds("root", { impact: "slow", explains: [{ id: "effect", members: ["b"] }] });
     expect(ids(diagnose(healthy, [finds("effect", { members: ["b"] }), root]).findings)).toEqual(["root"]);
-    expect(ids(diagnose(healthy, [finds("effect", { members: ["b", "c"] }), root]).findings)).toEqual(["effect", "root"]);
+    expect(ids(diagnose(healthy, [finds("effect", { members: ["b", "c"] }), root]).findings)).toEqual([
+      "effect",
+      "root",
+    ]);
   });
 
   it("keeps findings that explain each other", () => {
@@ -38,7 +45,9 @@ describe("the order", () => {
 describe("a cause of the verdict", () => {
   it("gives way to a judge with its ID", () => {
     const evidence = withSilent(["a"], [causeOf("data-missing", ["a"])]);
-    expect(diagnose(evidence, [finds("data-missing", { what: "judged" })]).findings).toMatchObject([{ what: "judged" }]);
+    expect(diagnose(evidence, [finds("data-missing", { what: "judged" })]).findings).toMatchObject([
+      { what: "judged" },
+    ]);
   });
 
   it("that says only that members do not run gives way when each of them has a reason", () => {
@@ -65,7 +74,10 @@ describe("the state", () => {
   });
 
   it("names a second silent member as unexplained", () => {
-    expect(diagnose(withSilent(["a", "b"]), [finds("x")])).toMatchObject({ state: "findings", unexplained: ["b: refused"] });
+    expect(diagnose(withSilent(["a", "b"]), [finds("x")])).toMatchObject({
+      state: "findings",
+      unexplained: ["b: refused"],
+    });
   });
 
   it("is not known under an alarm that nothing explains", () => {
@@ -79,7 +91,11 @@ describe("the state", () => {
 
   it("is not known when the last process of a log has crashed for an unknown reason", () => {
     const crash = { kind: "fatal", text: "panic: new" };
-    expect(diagnose(ofFiles({ name: "a", log: logOf(crash) }), []).unexplained).toEqual(["a: its log ends with: panic: new"]);
-    expect(diagnose(ofFiles({ name: "a", log: logOf(crash, { kind: "start", run: 2 }) }), []).state).toBe("no-findings");
+    expect(diagnose(ofFiles({ name: "a", log: logOf(crash) }), []).unexplained).toEqual([
+      "a: its log ends with: panic: new",
+    ]);
+    expect(diagnose(ofFiles({ name: "a", log: logOf(crash, { kind: "start", run: 2 }) }), []).state).toBe(
+      "no-findings",
+    );
   });
 });

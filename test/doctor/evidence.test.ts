@@ -11,25 +11,43 @@ const log = logOf();
 
 describe("merging", () => {
   const merged = (known: MemberEvidence[], added: MemberEvidence[]): [string, boolean][] =>
-    withCollected(of(...known), { members: added, sources: [] }).members.map((one) => [one.name, one.log !== undefined]);
+    withCollected(of(...known), { members: added, sources: [] }).members.map((one) => [
+      one.name,
+      one.log !== undefined,
+    ]);
   const silent = (address: string): MemberEvidence => ({
     name: address,
     api: { state: "silent", url: `http://${address}`, why: "refused" },
   });
 
   it("goes by the ID before the name", () => {
-    const known = [{ name: "a", id: "1" }, { name: "b", id: "2" }];
-    expect(merged(known, [{ name: "a", id: "2", log }])).toEqual([["a", false], ["b", true]]);
+    const known = [
+      { name: "a", id: "1" },
+      { name: "b", id: "2" },
+    ];
+    expect(merged(known, [{ name: "a", id: "2", log }])).toEqual([
+      ["a", false],
+      ["b", true],
+    ]);
   });
 
   it("gives a silent endpoint the name in the log that advertises it", () => {
     const added = { name: "b", settings: { "advertise-client-urls": "http://h:2" }, log };
-    expect(merged([silent("h:1"), silent("h:2")], [added])).toEqual([["h:1", false], ["b", true]]);
+    expect(merged([silent("h:1"), silent("h:2")], [added])).toEqual([
+      ["h:1", false],
+      ["b", true],
+    ]);
   });
 
   it("keeps two logs of one name apart", () => {
-    const added = [{ name: "a", id: "1", log }, { name: "a", id: "2", log }];
-    expect(merged([], added)).toEqual([["a", true], ["a-2", true]]);
+    const added = [
+      { name: "a", id: "1", log },
+      { name: "a", id: "2", log },
+    ];
+    expect(merged([], added)).toEqual([
+      ["a", true],
+      ["a-2", true],
+    ]);
   });
 });
 
@@ -58,7 +76,10 @@ it("masked keys keep their common prefixes, in sizes and in logs", () => {
   const total = { keys: 1, bytes: 1, writes: 1 };
   const usage = { total, isWhole: true, prefixes: [{ ...total, name: "/pay/" }], largest: [], mostRewritten: [] };
   const masked = withMaskedKeys({ ...of({ name: "a", log: logOf({ fields: { key: "/pay/ann" } }) }), usage });
-  expect([masked.usage?.prefixes[0]?.name, masked.members[0]?.log?.events[0]?.fields["key"]]).toEqual(["/k1/", "/k1/k2"]);
+  expect([masked.usage?.prefixes[0]?.name, masked.members[0]?.log?.events[0]?.fields["key"]]).toEqual([
+    "/k1/",
+    "/k1/k2",
+  ]);
 });
 
 it("rates and quantiles count only what happened between the readings", () => {

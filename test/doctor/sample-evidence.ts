@@ -30,7 +30,9 @@ export const withSilent = (silent: readonly string[], causes: readonly Cause[] =
     state: "degraded",
     summary: `no answer from ${silent.join(" and ")}`,
     causes,
-    members: names.map((name) => (silent.includes(name) ? { name, state: "silent", why: "refused" } : { name, state: "healthy" })),
+    members: names.map((name) =>
+      silent.includes(name) ? { name, state: "silent", why: "refused" } : { name, state: "healthy" },
+    ),
   });
 
 export const causeOf = (id: string, members: readonly string[]): Cause => ({
@@ -47,7 +49,9 @@ export const finds = (id: string, found: Partial<Finding> = {}): Judge => ({
   texts: [],
   cause: "",
   remedy: "",
-  judge: () => [{ ...causeOf(id, ["a"]), symptom: `symptom of ${id}`, impact: "member", certainty: "certain", ...found }],
+  judge: () => [
+    { ...causeOf(id, ["a"]), symptom: `symptom of ${id}`, impact: "member", certainty: "certain", ...found },
+  ],
 });
 
 export const logOf = (...events: readonly Partial<LogEvent>[]): LogEvidence => ({

@@ -132,5 +132,11 @@ export const evidenceShape: z.ZodType = object({
     .max(mostMembers)
     .optional(),
   members: z.array(member).max(mostMembers),
-  usage: object({ total: object(amounts), isWhole: flag, prefixes: rows, largest: rows, mostRewritten: rows }).optional(),
+  usage: object({
+    total: object(amounts),
+    isWhole: flag,
+    prefixes: rows,
+    largest: rows,
+    mostRewritten: rows,
+  }).optional(),
 });

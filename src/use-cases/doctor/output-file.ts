@@ -30,4 +30,6 @@ export async function demandWritable(path: string, kind: keyof typeof beginnings
 
 /** @throws QuorateError E_BUNDLE */
 export const writeOutput = (path: string, text: string): Promise<void> =>
-  replaceFile(path, text, 0o600).catch((cause: unknown) => Promise.reject(unwritable(path, whyUnreadable(cause), cause)));
+  replaceFile(path, text, 0o600).catch((cause: unknown) =>
+    Promise.reject(unwritable(path, whyUnreadable(cause), cause)),
+  );
