@@ -17,7 +17,7 @@ import { openWorld as openTodaysWorld, type OpenOptions } from "./world/open.js"
 
 export { connect, open, type ConnectOptions } from "./library/open.js";
 export { openSnapshot, type Snapshot, type SnapshotOptions } from "./library/files/open-snapshot.js";
-export { doctorOfFiles as doctor } from "./library/inspect/doctor.js";
+export { doctorWithoutCluster as doctor } from "./library/inspect/doctor.js";
 export type { Diagnosis as DoctorDiagnosis } from "./engine/observe/causes/diagnosis.js";
 export type { Finding } from "./engine/observe/causes/finding.js";
 export type { ClusterEvidence } from "./engine/observe/evidence/cluster-evidence.js";

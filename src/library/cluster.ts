@@ -42,6 +42,8 @@ export interface Cluster {
   status(): Promise<job.Status>;
   /** Why the cluster is down or slow, with the evidence and the repair. It changes nothing, and takes some seconds. */
   doctor(options?: job.DoctorOptions): Promise<job.Examination>;
+  /** Measure fdatasync on the hosts and the round trips between them, and propose settings. No member needs to run. */
+  measure(options?: job.MeasureOptions): Promise<job.Measurement>;
   /** Problems and risks, each with what to do. */
   advise(): Promise<readonly Advice[]>;
   /** Compare the hash of every member's keys at one revision. */

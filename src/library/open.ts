@@ -36,6 +36,7 @@ import { doctor } from "./inspect/doctor.js";
 import { drills } from "./inspect/drills.js";
 import { hashCheck, health, watchHealth } from "./inspect/health.js";
 import { journals, logs } from "./inspect/logs.js";
+import { measure } from "./inspect/measure.js";
 import { status } from "./inspect/status.js";
 import type { JobOptions } from "./job.js";
 import { readKeys } from "./keys/read-keys.js";
@@ -106,6 +107,7 @@ export function clusterOf(calls: Calls): Cluster {
     watchHealth: bind("watchHealth", watchHealth),
     status: bind("status", status),
     doctor: bind("doctor", doctor),
+    measure: bind("measure", measure),
     advise: bind("advise", advise),
     hashCheck: bind("hashCheck", hashCheck),
     logs: bind("logs", logs),

@@ -1,6 +1,7 @@
 /** The options and results of the jobs. */
 export type { Replayed } from "../data/archive/snapshot-at.js";
 export type { Amounts, NamedAmounts, Usage, UsageChoice } from "../data/keys/usage/usage.js";
+export type { Measurement } from "../use-cases/doctor/measure/measurement.js";
 export type { FolderChoice } from "../use-cases/files/restore-to-folder.js";
 export type { RestoredFolders } from "../use-cases/files/restored-folders.js";
 export type { VerifiedSnapshot } from "../use-cases/files/verify-snapshot.js";
@@ -29,9 +30,10 @@ export type { ClusterOptions } from "./context.js";
 export type { JobEvent } from "./events.js";
 export type { DuOptions } from "./files/du.js";
 export type { RestoreToFolderOptions } from "./files/restore-to-folder.js";
-export type { DoctorFilesOptions, DoctorOptions, Examination } from "./inspect/doctor.js";
+export type { DoctorOptions, DoctorWithoutClusterOptions, Examination } from "./inspect/doctor.js";
 export type { HealthOptions, WatchHealthOptions } from "./inspect/health.js";
 export type { JournalsOptions, LogsOptions } from "./inspect/logs.js";
+export type { MeasureOptions } from "./inspect/measure.js";
 export type { Status } from "./inspect/status.js";
 export type { JobOptions } from "./job.js";
 export type { ReadKeysOptions } from "./keys/read-keys.js";

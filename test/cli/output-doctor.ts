@@ -64,3 +64,25 @@ const timeline = z.strictObject({
 });
 
 export const examination = { cluster: text.optional(), at: time, diagnosis, timeline: timeline.optional() };
+
+const ms = z.number();
+const percentiles = { samples: z.number(), p50Ms: ms, p90Ms: ms, p99Ms: ms, maxMs: ms };
+
+/** Of `doctor --measure`. */
+export const measurement = z.strictObject({
+  writeBytes: z.number(),
+  disks: z.array(
+    z.strictObject({
+      name: text,
+      folder: text,
+      fileSystem: text,
+      isAllocated: z.boolean(),
+      verdict: z.enum(["good", "slow", "volatile"]),
+      ...percentiles,
+    }),
+  ),
+  roundTrips: z.array(z.strictObject({ from: text, to: text, method: z.enum(["tcp", "ping"]), ...percentiles })),
+  failures: z.array(z.strictObject({ of: text, why: text })),
+  proposals: z.array(z.strictObject({ setting: text, value: text, why: text })).optional(),
+  diff: texts,
+});

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { printedStepFields } from "../../src/library/deprecated/step-fields.js";
 import { unseen, verdict } from "./output-verdict.js";
-import { examination } from "./output-doctor.js";
+import { examination, measurement } from "./output-doctor.js";
 import { fileEvents, keyAnswers, keyDifference } from "./output-keys.js";
 import { diagnosis } from "../recovery/output.js";
 import { backupAnswers } from "./backup-output.js";
@@ -108,7 +108,7 @@ export const answers = {
     backup: z.strictObject(backupAnswers.status).optional(),
     unexpected: z.array(z.strictObject({ member: text, memberId: text, started: z.boolean() })),
   }),
-  doctor: answer(examination),
+  doctor: z.union([answer(examination), answer({ measurement })]),
   advise: answer({
     cluster: text,
     advice: z.array(

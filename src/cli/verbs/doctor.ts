@@ -1,22 +1,30 @@
 /** `quorate doctor`: the cause of a fault, its evidence, and the repair. */
-import { InvalidArgumentError } from "commander";
+import { resolve } from "node:path";
+import { InvalidArgumentError, Option } from "commander";
 import { QuorateError } from "../../base/errors/errors.js";
 import { parseDuration } from "../../cluster-file/quantities.js";
 import type { Diagnosis } from "../../engine/observe/causes/diagnosis.js";
-import { doctor, doctorOfFiles, type DoctorOptions, type Examination } from "../../library/inspect/doctor.js";
+import { doctor, doctorWithoutCluster, type DoctorOptions, type Examination } from "../../library/inspect/doctor.js";
 import { doctorLines } from "../../render/doctor-text.js";
 import { timelineLines } from "../../render/timeline-text.js";
+import { demandWritable } from "../../use-cases/doctor/output-file.js";
 import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { isOnlyInputGiven, logInputs, namesCluster } from "../doctor/sources.js";
 import { time } from "../moment-options.js";
-import { declareSecrets, type SecretOptions } from "../secrets.js";
+import { declareSecrets, secretsOf, type SecretOptions } from "../secrets.js";
 import { exit, type Session } from "../session.js";
 import { collect, examples, notes, seconds, type Verb } from "../verb.js";
 
-interface DoctorFlags extends SecretOptions, ConnectionFlags, Pick<DoctorOptions, "since" | "bundle" | "maskKeys"> {
+interface DoctorFlags
+  extends
+    SecretOptions,
+    ConnectionFlags,
+    Pick<DoctorOptions, "since" | "bundle" | "maskKeys" | "ssh" | "unit" | "become"> {
   readonly logs?: readonly string[] | true;
   readonly dataDir?: readonly string[];
   readonly sample?: number;
+  readonly html?: string;
+  readonly measure?: string | true;
 }
 
 /** As with `advise`, 3 means that there is something to do. */
@@ -28,7 +36,7 @@ const codes: Readonly<Record<Diagnosis["state"], number>> = {
   "not-examined": exit.trouble,
 };
 
-function since(text: string): Date | number {
+function parseSince(text: string): Date | number {
   if (/^\d{4}-/.test(text)) return new Date(time(text));
   const agoMs = parseDuration(text);
   if (agoMs !== undefined && agoMs > 0) return agoMs;
@@ -41,10 +49,32 @@ export const verb: Verb = {
       .argument("[bundle]", "judge the evidence in this file, which --bundle has saved")
       .option("--logs [files...]", "read these logs of etcd; none or -: standard input")
       .option("--data-dir <folder>", "read the data of a member that does not start; repeatable", collect)
-      .option("--since <time>", "add a timeline of all members, such as 2h", since)
+      .option("--ssh <host>", "examine this host, such as root@10.0.0.1; repeatable", collect)
+      .option("--unit <unit>", "with --ssh: the systemd unit that runs etcd")
+      .addOption(
+        new Option("--become <how>", "with --ssh: how to become root").choices(["none", "sudo", "sudo-password"]),
+      )
+      .option("--since <time>", "add a timeline of all members, such as 2h", parseSince)
       .option("--sample <seconds>", "time between two readings of the metrics (default: 3.5)", seconds)
       .option("--bundle <file>", "save the evidence, without values and secrets")
-      .option("--mask-keys", "replace the names of keys by numbers");
+      .option("--html <file>", "write the answer and charts as one HTML file")
+      .option("--mask-keys", "replace the names of keys by numbers")
+      .addOption(
+        new Option("--measure [folder]", "instead, measure the hosts' disks and round trips, or one folder").conflicts([
+          "logs",
+          "dataDir",
+          "ssh",
+          "unit",
+          "become",
+          "since",
+          "sample",
+          "bundle",
+          "html",
+          "maskKeys",
+          "endpoints",
+          "preset",
+        ]),
+      );
     declareSecrets(command);
     declareConnection(command);
     examples(command, [
@@ -53,36 +83,54 @@ export const verb: Verb = {
       ["quorate doctor --logs a.log b.log.gz", "logs alone; nothing is dialled"],
       ["quorate doctor --bundle case.json", "save the evidence"],
       ["quorate doctor case.json", "the same answer elsewhere"],
+      ["quorate doctor --measure", "propose timeouts and a quota"],
     ]);
-    notes(command, "Exit codes: 0 no fault, 3 a fault, whether its cause is known or not, 1 not examined.");
+    notes(
+      command,
+      "Exit codes: 0 no fault, 3 a fault, whether its cause is known or not, 1 not examined.",
+      "With --measure: 3 a disk is not good enough or a part was not measured, 1 no disk was.",
+    );
   },
 
   async run(session, [bundle], flags: DoctorFlags) {
+    demandFitting(session, bundle, flags);
+    if (flags.measure !== undefined) {
+      const { printMeasurement } = await import("../doctor/measure.js");
+      return printMeasurement(session, flags, flags.measure === true ? undefined : flags.measure);
+    }
+    const html = flags.html === undefined ? undefined : resolve(session.terminal.cwd, flags.html);
+    if (html !== undefined) await demandWritable(html, "html");
     const { diagnosis, evidence, timeline } = await examine(session, bundle, flags);
     session.answer({ cluster: evidence.cluster, at: evidence.at, diagnosis, timeline });
     session.print(...doctorLines(diagnosis, evidence, session.layout));
     if (timeline !== undefined) session.print("", ...timelineLines(timeline, session.layout));
+    if (html !== undefined) await (await import("../report-file.js")).writeReport(html, evidence, diagnosis);
     return codes[diagnosis.state];
   },
 };
 
-async function examine(session: Session, from: string | undefined, flags: DoctorFlags): Promise<Examination> {
-  const hasFiles = (from ?? flags.logs ?? flags.dataDir) !== undefined;
-  const readsInput = !hasFiles && isOnlyInputGiven(session);
-  const options: DoctorOptions = {
-    logs: logInputs(session, readsInput || flags.logs),
-    dataDirs: flags.dataDir,
-    since: flags.since,
-    sampleMs: flags.sample && flags.sample * 1000,
-    bundle: flags.bundle,
-    maskKeys: flags.maskKeys,
-  };
-  if (from !== undefined && namesCluster(session))
-    throw new QuorateError("E_USAGE", `${from} is read as a bundle, so no cluster can be named beside it`, {
+/** @throws QuorateError E_USAGE */
+function demandFitting(session: Session, bundle: string | undefined, flags: DoctorFlags): void {
+  if (bundle !== undefined && (namesCluster(session) || (flags.ssh ?? flags.measure) !== undefined))
+    throw new QuorateError("E_USAGE", `${bundle} is read as a bundle, so no cluster or host can be named beside it`, {
       next: "leave one of them out; logs are named with --logs",
     });
-  if (readsInput || (hasFiles && !namesCluster(session)))
-    return doctorOfFiles({ ...options, from, cwd: session.terminal.cwd });
+  if (flags.ssh === undefined && (flags.unit ?? flags.become) !== undefined)
+    throw new QuorateError("E_USAGE", "--unit and --become are for the hosts of --ssh", {
+      next: "name the hosts with --ssh, or leave them out",
+    });
+}
+
+async function examine(session: Session, from: string | undefined, flags: DoctorFlags): Promise<Examination> {
+  const hasSources = (from ?? flags.logs ?? flags.dataDir ?? flags.ssh) !== undefined;
+  const readsInput = !hasSources && isOnlyInputGiven(session);
+  const { ssh, unit, become, since, bundle, maskKeys, sample, dataDir: dataDirs } = flags;
+  const logs = logInputs(session, readsInput || flags.logs);
+  const options: DoctorOptions = { logs, dataDirs, ssh, unit, become, since, bundle, maskKeys };
+  if (readsInput || (hasSources && !namesCluster(session))) {
+    const { sudoPassword } = secretsOf(session, flags);
+    return doctorWithoutCluster({ ...options, from, cwd: session.terminal.cwd, sudoPassword });
+  }
   const { contextOf } = await import("../world.js");
-  return doctor(contextOf(session, flags), options);
+  return doctor(contextOf(session, flags), { ...options, sampleMs: sample && sample * 1000 });
 }

@@ -1,21 +1,24 @@
 import { resolve } from "node:path";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { specBehind } from "../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { diagnose } from "../../engine/observe/causes/diagnose.js";
 import type { Diagnosis } from "../../engine/observe/causes/diagnosis.js";
 import { accessToFiles } from "../../engine/observe/evidence/access.js";
 import type { ClusterEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
 import { withMaskedKeys } from "../../engine/observe/evidence/mask-keys.js";
-import { withCollected } from "../../engine/observe/evidence/merge.js";
+import { withCollected, type Collected } from "../../engine/observe/evidence/merge.js";
 import { timelineOf, type Timeline } from "../../engine/observe/evidence/timeline.js";
 import { withoutSecrets } from "../../engine/observe/evidence/without-secrets.js";
 import { bundleText, damagedBundle, readBundle } from "../../use-cases/doctor/bundle.js";
 import { examineFiles, type FileSources } from "../../use-cases/doctor/examine-files.js";
 import { demandWritable, writeOutput } from "../../use-cases/doctor/output-file.js";
-import type { Context } from "../context.js";
+import type { ClusterOptions, Context } from "../context.js";
+import type { SshOptions } from "./examine-ssh.js";
 
-export interface DoctorOptions extends FileSources {
+export interface DoctorOptions extends FileSources, Pick<SshOptions, "unit" | "become"> {
+  /** Hosts that are in no cluster file: HOST, USER@HOST or USER@HOST:PORT, as for ssh. */
+  readonly ssh?: readonly string[] | undefined;
   /** Where the timeline begins: a time, or milliseconds before the collection. Log files are read from there. */
   readonly since?: Date | number | undefined;
   /** Between the two readings of the metrics. Default: 3.5 s. */
@@ -28,11 +31,10 @@ export interface DoctorOptions extends FileSources {
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface DoctorFilesOptions extends Omit<DoctorOptions, "sampleMs" | "signal"> {
+export interface DoctorWithoutClusterOptions
+  extends Omit<DoctorOptions, "sampleMs" | "signal">, Pick<ClusterOptions, "cwd" | "sudoPassword"> {
   /** A bundle that was saved earlier. */
   readonly from?: string | undefined;
-  /** Where relative paths start. Default: the current directory. */
-  readonly cwd?: string | undefined;
 }
 
 export interface Examination {
@@ -46,29 +48,51 @@ export interface Examination {
 export async function doctor(context: Context, options: DoctorOptions = {}): Promise<Examination> {
   await demandOutputs(context.cwd, options);
   const since = timeOf(options.since, Date.now());
-  const ofCluster = await askCluster(context, options, since);
+  // A password is asked for before any deadline begins.
+  const asking = context.readConnection();
+  await asking.catch(() => undefined);
+  const [ofCluster, ofHosts] = await Promise.all([
+    asking
+      .then((connection) => askCluster(context, connection, options, since))
+      .catch((error: unknown) => (hasOtherSources(options) ? withoutCluster(error) : Promise.reject(error))),
+    askHosts(context, options, since),
+  ]);
+  const known = { ...ofCluster, at: Date.now() };
   // Reading a large file would delay the timed requests.
   const ofFiles = await examineFiles(options, context.cwd, since);
-  return conclude(ofFiles.reduce(withCollected, ofCluster), context.cwd, options);
+  return conclude([...ofHosts, ...ofFiles].reduce(withCollected, known), context.cwd, options);
 }
 
 /**
- * Say what logs, data folders or a saved bundle show. Nothing is dialled.
+ * Say what logs, data folders, the hosts of `ssh` or a saved bundle show. No member is asked.
  * @throws QuorateError E_USAGE without any of them; E_BUNDLE, E_RECORD_FORMAT
  */
-export async function doctorOfFiles(options: DoctorFilesOptions): Promise<Examination> {
-  const { from, logs = [], dataDirs = [], cwd = process.cwd() } = options;
-  if (from === undefined && logs.length + dataDirs.length === 0)
+export async function doctorWithoutCluster(options: DoctorWithoutClusterOptions): Promise<Examination> {
+  const { from, cwd = process.cwd() } = options;
+  if (from === undefined && !hasOtherSources(options))
     throw new QuorateError("E_USAGE", "doctor has nothing to read", { next: "name logs, a data folder or a bundle" });
   await demandOutputs(cwd, options);
   const saved = from === undefined ? undefined : await readBundle(resolve(cwd, from));
-  const known = saved ?? { at: Date.now(), access: accessToFiles, sources: [], members: [] };
-  const ofFiles = await examineFiles(options, cwd, timeOf(options.since, known.at));
-  return conclude(ofFiles.reduce(withCollected, known), cwd, options).catch((error: unknown) => {
+  const since = timeOf(options.since, saved?.at ?? Date.now());
+  const ofHosts = await askHosts({ options }, options, since);
+  const known = saved ?? noEvidence();
+  const ofFiles = await examineFiles(options, cwd, since);
+  return conclude([...ofHosts, ...ofFiles].reduce(withCollected, known), cwd, options).catch((error: unknown) => {
     // The check of a bundle lets unknown fields pass, whatever they contain.
     const isOfShape = error instanceof TypeError || error instanceof RangeError;
     throw from !== undefined && isOfShape ? damagedBundle(resolve(cwd, from), error.message) : error;
   });
+}
+
+const hasOtherSources = ({ logs = [], dataDirs = [], ssh = [] }: DoctorOptions): boolean =>
+  logs.length + dataDirs.length + ssh.length > 0;
+
+const noEvidence = (): ClusterEvidence => ({ at: Date.now(), access: accessToFiles, sources: [], members: [] });
+
+/** @param error why the cluster could not even be dialled, such as a certificate that cannot be read */
+function withoutCluster(error: unknown): ClusterEvidence {
+  if (!(error instanceof QuorateError) || error.code === "E_USAGE") throw error;
+  return { ...noEvidence(), sources: [{ kind: "api", state: "failed", why: error.message }] };
 }
 
 async function demandOutputs(cwd: string, { bundle }: DoctorOptions): Promise<void> {
@@ -81,16 +105,35 @@ const timeOf = (since: DoctorOptions["since"], now: number): number | undefined 
 const hourMs = 3_600_000;
 const connectSeconds = 5;
 
-async function askCluster(context: Context, options: DoctorOptions, since = Infinity): Promise<ClusterEvidence> {
+/** The cause of a fault may be older than the timeline that is asked for. */
+const reachMs = (since = Infinity): number => Math.max(hourMs, Date.now() - since);
+
+async function askCluster(
+  context: Context,
+  connection: Connection,
+  { sampleMs, signal }: DoctorOptions,
+  since: number | undefined,
+): Promise<ClusterEvidence> {
   const { examineCluster, examineConnection } = await import("../../use-cases/doctor/examine-cluster.js");
-  const { sampleMs, signal } = options;
-  if (specBehind(await context.readConnection()) === undefined)
-    return context.inConnection((connection, world) => examineConnection(connection, world, { sampleMs, signal }));
+  if (specBehind(connection) === undefined)
+    return context.inConnection((given, world) => examineConnection(given, world, { sampleMs, signal }));
   const fileFlag = context.file === "cluster.yaml" ? "" : ` -f ${adviceWord(context.file)}`;
-  const sinceMs = Math.max(hourMs, Date.now() - since);
   return context.inWorld({ observing: true, connectSeconds }, (spec, world) =>
-    examineCluster(spec, world, { sampleMs, signal, fileFlag, sinceMs }),
+    examineCluster(spec, world, { sampleMs, signal, fileFlag, sinceMs: reachMs(since) }),
   );
+}
+
+async function askHosts(
+  context: Pick<Context, "options">,
+  { ssh = [], unit, become }: DoctorOptions,
+  since: number | undefined,
+): Promise<Collected[]> {
+  if (ssh.length === 0) return [];
+  const { examineSsh } = await import("./examine-ssh.js");
+  const { collectedOnHosts } = await import("../../use-cases/doctor/host-members.js");
+  const { hosts, sources } = await examineSsh(context, { ssh, unit, become, sinceMs: reachMs(since) });
+  const collected = collectedOnHosts(hosts, Date.now());
+  return [{ ...collected, sources: [...sources, ...collected.sources] }];
 }
 
 async function conclude(collected: ClusterEvidence, cwd: string, options: DoctorOptions): Promise<Examination> {

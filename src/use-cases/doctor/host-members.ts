@@ -13,5 +13,12 @@ function memberOn({ logLines, sources: _sources, ...examined }: ExaminedHost, no
   if (logLines === undefined) return examined;
   const { id, clusterId, version, settings, log } = digestLines(logLines, { isLive: true, now });
   const known = examined.hasAllSettings === true ? examined.settings : { ...settings, ...examined.settings };
-  return { id, clusterId, version, ...examined, settings: known, log };
+  return {
+    ...examined,
+    id: examined.id ?? id,
+    clusterId: examined.clusterId ?? clusterId,
+    version: examined.version ?? version,
+    settings: known,
+    log,
+  };
 }

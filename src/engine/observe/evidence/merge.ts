@@ -1,4 +1,5 @@
 /** Joins what several sources show of the same members. Pure. */
+import type { ServedEvidence } from "./api-evidence.js";
 import type { ClusterEvidence, MemberEvidence, SourceReport } from "./cluster-evidence.js";
 
 /** What one kind of source has given. */
@@ -30,14 +31,25 @@ function sameAs(
   listed: ClusterEvidence["listed"] = [],
 ): MemberEvidence | undefined {
   const id = added.id ?? listed.find(({ name }) => name === added.name)?.id;
-  const urls = ["advertise-client-urls", "listen-client-urls"].flatMap(
-    (flag) => added.settings?.[flag]?.split(",") ?? [],
-  );
+  const byId = members.filter((member) => id !== undefined && member.id === id);
+  const hasName = ({ name }: MemberEvidence): boolean => name === added.name;
+  // Of a host that does not answer, only its address is known.
+  const onHost = members.filter((member) => added.host !== undefined && hostOf(member) === added.name);
   return (
-    members.find((member) => id !== undefined && member.id === id) ??
-    members.find(({ name }) => name === added.name) ??
-    members.find((member) => isEndpoint(member) && urls.includes(member.api?.url ?? ""))
+    byId.find(hasName) ??
+    byId[0] ??
+    members.find(hasName) ??
+    endpointOf(added, members) ??
+    (onHost.length === 1 ? onHost[0] : undefined)
   );
+}
+
+const hostOf = ({ api }: MemberEvidence): string | undefined =>
+  api?.url !== undefined && URL.canParse(api.url) ? new URL(api.url).hostname : undefined;
+
+function endpointOf({ settings = {} }: MemberEvidence, members: readonly MemberEvidence[]): MemberEvidence | undefined {
+  const urls = ["advertise-client-urls", "listen-client-urls"].flatMap((flag) => settings[flag]?.split(",") ?? []);
+  return members.find((member) => isEndpoint(member) && urls.includes(member.api?.url ?? ""));
 }
 
 /** An endpoint that has not answered has no other name than its address. */
@@ -59,23 +71,41 @@ function withMerged(evidence: ClusterEvidence, known: MemberEvidence, added: Mem
   const isNamed = added.id !== undefined || added.settings !== undefined;
   const others = evidence.members.filter((member) => member !== known);
   const name = isUnnamed && isNamed ? unusedName(added.name, others) : known.name;
-  const renamed = (old: string): string => (old === known.name ? name : old);
+  // A member that has never published its client URL is in the member list and among the endpoints.
+  const twin = known.api?.state === "serving" ? undefined : endpointOf(added, others);
+  const member = { ...merged(known, added), name, ...(twin && { api: twin.api, served: twin.served ?? known.served }) };
+  const renamed = (old: string): string => (old === known.name || old === twin?.name ? name : old);
   const { verdict } = evidence;
   return {
     ...evidence,
-    members: evidence.members.map((member) => (member === known ? { ...merged(known, added), name } : member)),
+    members: evidence.members.filter((one) => one !== twin).map((one) => (one === known ? member : one)),
+    sources: evidence.sources.map((source) =>
+      source.kind === "api" ? { ...source, of: source.of && renamed(source.of) } : source,
+    ),
     verdict: verdict && {
       ...verdict,
-      members: verdict.members.map((member) => ({ ...member, name: renamed(member.name) })),
-      causes: verdict.causes.map((cause) => ({ ...cause, members: cause.members.map(renamed) })),
+      members: verdict.members
+        .filter((one) => one.name !== twin?.name)
+        .map((one) => ({ ...one, name: renamed(one.name) })),
+      causes: verdict.causes.map((cause) => ({ ...cause, members: [...new Set(cause.members.map(renamed))] })),
     },
   };
 }
 
 function merged(known: MemberEvidence, added: MemberEvidence): MemberEvidence {
-  const defined = Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined));
-  const data = added.data === undefined ? known.data : { ...known.data, ...added.data };
-  const member: MemberEvidence = { ...added, ...defined, log: added.log ?? known.log, data };
+  const data = added.data && known.data ? { ...known.data, ...definedIn(added.data) } : (added.data ?? known.data);
+  const served = added.served && known.served ? servedOf(known.served, added.served) : (known.served ?? added.served);
+  const member: MemberEvidence = { ...added, ...definedIn(known), log: added.log ?? known.log, data, served };
   if (known.hasAllSettings === true || added.settings === undefined) return member;
   return { ...member, settings: { ...added.settings, ...known.settings }, hasAllSettings: added.hasAllSettings };
 }
+
+/** The files of a host complete what the listeners present, and only they tell which CAs the member trusts. */
+const servedOf = (presented: ServedEvidence, installed: ServedEvidence): ServedEvidence => ({
+  client: presented.client ?? installed.client,
+  peer: presented.peer ?? installed.peer,
+  authorities: installed.authorities?.length ? installed.authorities : presented.authorities,
+});
+
+const definedIn = (fields: object): object =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
