@@ -4,6 +4,7 @@ import { rowsOf } from "../../data/backup/rows.js";
 import { backup as takeBackup } from "../../library/backups/backup.js";
 import { backupWarnings, provenLines, signedLines, vaultProblemLines } from "../../render/backup-text.js";
 import { elapsed } from "../../render/duration.js";
+import { count } from "../../render/plan-text.js";
 import { size } from "../../render/size.js";
 import { fitted } from "../../render/wrap.js";
 import type { Round } from "../../use-cases/backup/backup-round.js";
@@ -80,7 +81,8 @@ function print(
   if (backup !== undefined) {
     const { name, revision, keys, member, bytes, encrypted, stale, hasV2Keys } = backup;
     const title = `${stale === undefined ? "Backup" : "Stale copy"} ${name}`;
-    const heading = `${title}: revision ${revision}, ${keys} keys, from ${member} in ${elapsed(taken?.tookMs ?? 0)}`;
+    const content = `revision ${revision}, ${count(keys, "key")}`;
+    const heading = `${title}: ${content}, from ${member} in ${elapsed(taken?.tookMs ?? 0)}`;
     session.print(...(specBehind(connection) === undefined ? fitted([heading], layout.width) : [heading]));
     if (hasV2Keys === true) done("with the keys of the v2 API");
     for (const { vault } of backup.copies)

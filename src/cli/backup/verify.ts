@@ -3,6 +3,7 @@ import { isStale } from "../../data/backup/backup.js";
 import { verify } from "../../library/backups/verify.js";
 import { demandOneSource } from "../../library/files/snapshot-file.js";
 import { provenLines, vaultProblemLines } from "../../render/backup-text.js";
+import { count } from "../../render/plan-text.js";
 import { followJob } from "../follow-job.js";
 import type { SourceOptions } from "../keys/source.js";
 import { verifyFile } from "../keys/verify-snapshot.js";
@@ -17,7 +18,7 @@ export async function run(session: Session, [which]: readonly string[], options:
   const { revision, source } = backup.manifest;
   session.answer({ ...verified, problems });
   session.print(
-    `${isStale(backup) ? "Stale copy" : "Backup"} ${backup.name}: revision ${revision}, ${source.keys} keys`,
+    `${isStale(backup) ? "Stale copy" : "Backup"} ${backup.name}: revision ${revision}, ${count(source.keys, "key")}`,
     ...provenLines(verified, session.layout, isStale(backup)),
   );
   if (!backup.signed) session.warn("! Its manifest has no trusted signature, so the result is not recorded.");
