@@ -31,7 +31,7 @@ export async function readLogs(inputs: readonly LogInput[], options: DigestOptio
     }
     const sorted = sorter.finish();
     pieces.push(...sorted.pieces);
-    sources.push({ kind: "log", of: name, ...outcomeOf(sorted, failure) });
+    sources.push({ kind: "log", of: name, ...outcomeOf(sorted, failure, options) });
   }
   const { members, dropped } = joinPieces(pieces);
   if (dropped > 0) sources.push({ kind: "log", state: "read", why: tooMany });
@@ -63,7 +63,7 @@ function whyUnread(error: unknown): string {
 
 const linesText = (count: number): string => (count === 1 ? "1 line" : `${count} lines`);
 
-function outcomeOf(sorted: Sorted, failure: string | undefined): Pick<SourceReport, "state" | "why"> {
+function outcomeOf(sorted: Sorted, failure: string | undefined, { since }: DigestOptions): Pick<SourceReport, "state" | "why"> {
   const { pieces, lines, skipped, dropped, unassigned } = sorted;
   if (pieces.length === 0)
     return { state: "failed", why: failure ?? (lines === 0 ? "it is empty" : "it is no etcd log") };
@@ -72,6 +72,7 @@ function outcomeOf(sorted: Sorted, failure: string | undefined): Pick<SourceRepo
     skipped > 0 && `skipped ${linesText(skipped)} (cut, huge or binary)`,
     unassigned > 0 && `it mixes members, and nothing tells the member of ${linesText(unassigned)}`,
     dropped > 0 && tooMany,
+    since !== undefined && pieces.some((piece) => piece.lacksZone) && "its times have no zone, and were read as UTC",
     pieces.every((piece) => piece.lines === 0) && "it has no line in the time that was asked for",
   ].filter((flaw) => typeof flaw === "string");
   return flaws.length === 0 ? { state: "read" } : { state: "read", why: flaws.join("; ") };

@@ -20,9 +20,12 @@ export interface LogDigest extends Pick<MemberEvidence, "id" | "clusterId" | "ve
 
 /** @param lines oldest first, with or without the prefixes of a journal or a container runtime */
 export function digestLines(lines: Iterable<string>, options: DigestOptions & { readonly isLive: boolean }): LogDigest {
-  const reader = new LineReader(options.now);
+  const { since = 0, now, isLive } = options;
+  // A local time may be hours behind, which would hide what a member logs right now.
+  const counts = (at: number, hasZone: boolean): boolean => at >= since || (isLive && !hasZone);
+  const reader = new LineReader(now);
   const whole = new Piece("");
-  let run = new Piece("", options.since);
+  let run = new Piece("", counts);
   for (const text of lines) {
     const line = reader.read(text);
     if (line === "skipped") whole.skipped += 1;
@@ -30,7 +33,7 @@ export function digestLines(lines: Iterable<string>, options: DigestOptions & { 
     const start = startIn(line, run.phase);
     if (start?.isNew === true) {
       whole.append(run);
-      run = new Piece("", options.since);
+      run = new Piece("", counts);
     }
     run.phase = start?.phase ?? run.phase;
     run.identity.id = ownIdIn(line) ?? run.identity.id;
@@ -38,5 +41,5 @@ export function digestLines(lines: Iterable<string>, options: DigestOptions & { 
   }
   whole.append(run);
   whole.skipped += reader.unfinished;
-  return { ...whole.identity, log: whole.evidence(options.isLive) };
+  return { ...whole.identity, log: whole.evidence(isLive) };
 }

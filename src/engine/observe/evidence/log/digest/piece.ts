@@ -44,10 +44,10 @@ export class Piece {
   private readonly tally = new Tally();
   private tail: TailLine[] = [];
 
-  /** @param place where its lines come from @param since lines before this time only tell who the member is */
+  /** @param place where its lines come from @param counts false for a line that only tells who the member is */
   constructor(
     readonly place: string,
-    private readonly since = -Infinity,
+    private readonly counts: (at: number, hasZone: boolean) => boolean = () => true,
   ) {}
 
   /** A process that ends at once leaves only plain text. */
@@ -63,9 +63,9 @@ export class Piece {
     if (at !== undefined) {
       this.begin ??= at;
       this.end = Math.max(at, this.end ?? at);
-      if (at < this.since) return;
-      this.from ??= at;
       this.lacksZone ||= !line.hasZone;
+      if (!this.counts(at, line.hasZone)) return;
+      this.from ??= at;
     }
     this.lines += 1;
     if (isStart) {
@@ -116,6 +116,15 @@ export class Piece {
     const { at, hasZone, level, envelope } = line;
     this.tail.push({ at, hasZone, level, line: envelope.body.length > mostHeld ? readable(line) : line });
     if (this.tail.length > 4 * tailLines) this.tail = this.tail.slice(-tailLines);
+  }
+
+  /** Makes the texts of its events now, which need less memory than the lines. */
+  settle(): void {
+    for (const event of this.tally.all()) settle(event);
+  }
+
+  get events(): number {
+    return this.tally.size;
   }
 
   /** Takes over a later piece, which must not be used again. */

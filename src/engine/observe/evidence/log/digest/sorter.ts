@@ -5,7 +5,7 @@ import type { DigestOptions } from "./digest-lines.js";
 import { LineReader } from "./line-reader.js";
 import { joinPieces, mostMembers } from "./members.js";
 import { Piece } from "./piece.js";
-import { ownIdIn, phase, startIn } from "./start-lines.js";
+import { ownIdIn, startIn } from "./start-lines.js";
 
 export interface Sorted {
   readonly pieces: readonly Piece[];
@@ -29,6 +29,7 @@ interface Strand {
 
 const mostStrands = 64;
 const mostClosed = 128;
+const mostAddedEvents = 10_000;
 /** A time that is so much earlier than the one before begins another file, as in the output of `cat`. */
 const backwardsMs = 5000;
 
@@ -43,6 +44,8 @@ export class Sorter {
   private lines = 0;
   private skipped = 0;
   private dropped = 0;
+  /** The events of the pieces that were closed since they were last joined. */
+  private addedEvents = 0;
 
   /** @param file names the place of lines that have no prefix; the same for the rotated files of one log */
   constructor(
@@ -59,9 +62,14 @@ export class Sorter {
     this.lines += 1;
     const strand = this.strandOf(line);
     const id = line.format === "foreign" ? undefined : ownIdIn(line);
-    const isStart = strand.byId === undefined && this.advance(strand, line, id);
+    const start = startIn(line, strand.current.phase);
+    const isStart = start?.isNew === true;
+    if (strand.byId === undefined) this.advance(strand, line, id, isStart);
+    strand.current.phase = start?.phase ?? strand.current.phase;
     this.last = (id === undefined ? undefined : this.pieceWithId(strand, id)) ?? strand.current;
     this.last.add(line, isStart);
+    const { origin } = line.envelope;
+    if (this.last.isEtcd || !this.latest.has(origin)) this.latest.set(origin, strand);
   }
 
   /** Counts a line that cannot be read. */
@@ -74,27 +82,31 @@ export class Sorter {
   finish(): Sorted {
     for (let left = this.reader.unfinished; left > 0; left -= 1) this.skip();
     for (const key of this.strands.keys()) this.closeStrand(key);
+    if (this.closed.length > mostMembers) this.fold();
     const pieces = this.closed;
+    for (const piece of pieces) piece.settle();
     const [first] = pieces;
     if (first !== undefined) first.skipped += this.skipped - pieces.reduce((sum, piece) => sum + piece.skipped, 0);
     const unassigned = pieces.reduce((sum, piece) => sum + (piece.isMixed ? piece.lines : 0), 0);
     return { pieces, lines: this.lines, skipped: this.skipped, dropped: this.dropped, unassigned };
   }
 
-  private strandOf({ format, program, envelope: { origin, pid } }: ParsedLine): Strand {
+  private strandOf(line: ParsedLine): Strand {
+    const { origin, pid } = line.envelope;
     const key = pid === undefined ? origin : `${origin} ${pid}`;
-    const isEtcds = format === "json" || format === "text" || program?.includes("etcd") === true;
-    const latest = this.latest.get(origin);
-    let strand = this.strands.get(key) ?? (isEtcds ? undefined : latest);
-    if (strand === undefined) {
-      const place = origin === "" ? this.file : shortened(origin);
-      strand = { place, current: new Piece(place, this.options.since), left: new Set() };
-      if (this.strands.size >= mostStrands) this.closeStrand(this.idlest());
-      this.strands.set(isEtcds ? key : origin, strand);
-    }
-    if (latest === undefined || (isEtcds && latest !== strand && strand.current.isEtcd))
-      this.latest.set(origin, strand);
+    const own = this.strands.get(key);
+    const known = mayBeEtcds(line) || own?.current.isEtcd === true ? own : (this.latest.get(origin) ?? own);
+    if (known !== undefined) return known;
+    const place = origin === "" ? this.file : shortened(origin);
+    const strand: Strand = { place, current: this.newPiece(place), left: new Set() };
+    if (this.strands.size >= mostStrands) this.closeStrand(this.idlest());
+    this.strands.set(key, strand);
     return strand;
+  }
+
+  private newPiece(place: string): Piece {
+    const { since = 0 } = this.options;
+    return new Piece(place, (at) => at >= since);
   }
 
   private idlest(): string {
@@ -102,43 +114,35 @@ export class Sorter {
     return byEnd[0]?.[0] ?? "";
   }
 
-  /** Begins a new piece where the line belongs to another process or member. @returns whether a process starts */
-  private advance(strand: Strand, line: ParsedLine, id: string | undefined): boolean {
+  /** Begins a new piece where the line belongs to another process, member or file. */
+  private advance(strand: Strand, line: ParsedLine, id: string | undefined, isStart: boolean): void {
     const { identity, end } = strand.current;
     const isOther = id !== undefined && identity.id !== undefined && id !== identity.id;
-    if (isOther && strand.left.has(id)) {
-      this.mix(strand);
-      return false;
-    }
-    const start = startIn(line, strand.current.phase);
-    const isEtcds = line.format === "json" || line.format === "text";
-    const isEarlier = isEtcds && line.at !== undefined && end !== undefined && line.at < end - backwardsMs;
-    if (start?.isNew === true || isEarlier) strand.left.clear();
+    if (isOther && strand.left.has(id)) return this.mix(strand);
+    const isEarlier = line.at !== undefined && end !== undefined && line.at < end - backwardsMs && mayBeEtcds(line);
+    if (isStart || isEarlier) strand.left.clear();
     else if (isOther && identity.id !== undefined && strand.left.size < mostMembers) strand.left.add(identity.id);
-    if (start?.isNew === true || isEarlier || isOther) {
+    if (isStart || isEarlier || isOther) {
       this.close(strand.current);
-      strand.current = new Piece(strand.place, this.options.since);
+      strand.current = this.newPiece(strand.place);
     }
-    strand.current.phase = start?.phase ?? strand.current.phase;
     strand.current.identity.id ??= id;
-    return start?.isNew === true;
   }
 
   /** What was sorted so far, by the order of the lines, cannot be trusted. */
   private mix(strand: Strand): void {
-    const mixed = new Piece(strand.place, this.options.since);
+    const mixed = this.newPiece(strand.place);
     for (const piece of this.closed.filter(({ place }) => place === strand.place)) mixed.append(piece);
     this.closed = this.closed.filter(({ place }) => place !== strand.place);
     mixed.append(strand.current);
     mixed.isMixed = true;
-    mixed.phase = phase.running;
     strand.current = mixed;
     strand.byId = new Map();
   }
 
   private pieceWithId({ byId, place }: Strand, id: string): Piece | undefined {
     if (byId === undefined || byId.has(id) || byId.size >= mostMembers) return byId?.get(id);
-    const piece = new Piece(place, this.options.since);
+    const piece = this.newPiece(place);
     piece.identity.id = id;
     byId.set(id, piece);
     return piece;
@@ -156,9 +160,17 @@ export class Sorter {
   private close(piece: Piece): void {
     if (!piece.isEtcd) return;
     this.closed.push(piece);
-    if (this.closed.length <= mostClosed) return;
+    this.addedEvents += piece.events;
+    if (this.closed.length > mostClosed || this.addedEvents > mostAddedEvents) this.fold();
+  }
+
+  private fold(): void {
     const { members, dropped } = joinPieces(this.closed);
     this.closed = members;
     this.dropped += dropped;
+    this.addedEvents = 0;
   }
 }
+
+const mayBeEtcds = ({ format, program }: ParsedLine): boolean =>
+  format === "json" || format === "text" || program?.includes("etcd") === true;

@@ -44,6 +44,10 @@ export class Tally {
     this.byKind.set(next.kind, events.length > mostOfKind ? coarsened(events) : events);
   }
 
+  get size(): number {
+    return [...this.byKind.values()].reduce((sum, events) => sum + events.length, 0);
+  }
+
   all(): Counted[] {
     return [...this.byKind.values()].flat().sort((a, b) => a.position - b.position);
   }

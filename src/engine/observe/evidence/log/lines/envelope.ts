@@ -18,6 +18,8 @@ export interface Envelope {
   readonly stream?: string | undefined;
   /** The next line of the same stream continues this one. */
   readonly isPartial?: boolean | undefined;
+  /** The journal has left out the message. */
+  readonly isLost?: boolean | undefined;
 }
 
 const isoTime = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)`;
@@ -50,7 +52,7 @@ function fromRecord(line: string): Envelope | undefined {
     return { body, origin: "", stamp: stampOf(text("time") ?? ""), stream: text("stream"), isPartial: body === log };
   }
   const body = journalMessage(record["MESSAGE"]);
-  if (body === undefined) return undefined;
+  if (body === undefined) return { body: "", origin: "", isLost: true };
   return {
     body: body.trimEnd(),
     origin: (text("CONTAINER_NAME") ?? text("_HOSTNAME") ?? "").slice(0, 255),
@@ -77,6 +79,8 @@ function fromJournal(line: string): Envelope | undefined {
   const [prefix, time = "", origin = "", program, pid] = found;
   const body = line.slice(prefix.length);
   if (syslog !== null) return { body, origin, program, pid, yearless: time };
+  // With kubectl's time before it, "fatal error: " looks like a host and a program.
+  if (pid === undefined && program !== "kernel" && /Z$|\.\d{7}/.test(time)) return undefined;
   const stamp = time.includes("T") ? stampOf(time.replace(",", ".")) : epochStamp(Number(time) * 1000);
   return { body, origin, program, pid, stamp };
 }

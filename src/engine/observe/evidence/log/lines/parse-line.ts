@@ -50,7 +50,7 @@ export function envelopeOf(line: string): Envelope {
 export function parseBody(envelope: Envelope): ParsedLine {
   const { body } = envelope;
   if (body.startsWith("{")) return jsonLine(envelope, body);
-  if (binary.test(body)) return unformatted(envelope, "broken");
+  if (envelope.isLost === true || binary.test(body)) return unformatted(envelope, "broken");
   if (foreignLog.test(body)) return unformatted(envelope, "foreign");
   const text = textLine(envelope) ?? consoleLine(envelope);
   if (text !== undefined) return text;
@@ -58,7 +58,7 @@ export function parseBody(envelope: Envelope): ParsedLine {
   if (start > 0) return jsonLine(behindPrefix(envelope, start), body.slice(start));
   // The end of a JSON line, as `tail -c` leaves it.
   if (body.endsWith("}") && /":["\d[tf]|"\}$/.test(body)) return unformatted(envelope, "broken");
-  if (stackLine.test(body)) return unformatted(envelope, "stack");
+  if (stackLine.test(body.slice(0, 500))) return unformatted(envelope, "stack");
   // Under systemd, 3.3 and 3.4 send the journal only their message.
   const isEtcds = envelope.program === "etcd" && envelope.level !== undefined;
   return isEtcds ? lineOf(envelope, "text", undefined, envelope.level, body) : unformatted(envelope, "plain");
@@ -82,7 +82,8 @@ function jsonLine(envelope: Envelope, text: string): ParsedLine {
   if (typeof msg !== "string") return unformatted(envelope, "foreign");
   const stamp = typeof ts === "string" ? stampOf(ts) : typeof ts === "number" ? epochStamp(ts * 1000) : undefined;
   // k3s and the API server log the errors of etcd's client in the same format.
-  if (logger === "etcd-client") return lineOf(envelope, "foreign", stamp, "", msg);
+  const isClients = logger === "etcd-client" || msg === "retrying of unary invoker failed";
+  if (isClients) return lineOf(envelope, "foreign", stamp, "", msg);
   return lineOf(envelope, "json", stamp, typeof level === "string" ? level.slice(0, 10) : "", msg, fields);
 }
 

@@ -6,9 +6,9 @@ const mostExamined = 4000;
 
 /** In the order in which they apply. The later ones cut all that follows, so they also cover lines that are cut. */
 const removals: readonly (readonly [RegExp, string])[] = [
-  [/\brequest ".*" (with re(?:sult|sponse) "|took too long)/s, "request … $1"],
+  [/^([^"]{0,200}?\brequest )?.*" (with re(?:sult|sponse) "|took too long)/s, "$1… $2"],
   [/\bdetail:.*(\(duration: )/s, "… $1"],
-  [/\b(request "|request content = |detail:|range_begin:|keyIndex ).*/s, "$1…"],
+  [/\b(request "|request content = |detail:|range_begin:|range_end:|keyIndex ).*/s, "$1…"],
   [/\b(key|range_end|value|val|path|password|hashedPassword|token|simple_token):\\*["'].*/is, "$1:…"],
   [/\b(auth token:|deleting token|JWT token:?) (?!for\b)\S+/g, "$1 …"],
   [/(Key not found|Key already exists|Compare failed|Not a file|Not a directory) \(.*/s, "$1"],
