@@ -7,6 +7,7 @@ import type { Case } from "../cases.js";
 import { kubernetesKey } from "../kubernetes-keys.js";
 import { main, version } from "../local-cluster.js";
 import { takeTurns, type Figure } from "../measure.js";
+import { peakMegabytes, reportingMemory } from "../peak-memory.js";
 import { snapshotFiles, type SnapshotFile } from "../snapshot-files.js";
 
 interface Reader {
@@ -14,10 +15,6 @@ interface Reader {
   readonly words: readonly string[];
   readonly isRight: (output: string, file: SnapshotFile) => boolean;
 }
-
-/** Makes quorate print its own status at its end, which has its peak memory. */
-const reporter = `data:text/javascript,import fs from "node:fs";
-  process.on("exit", () => fs.writeSync(2, fs.readFileSync("/proc/self/status")))`;
 
 async function succeed(argv: readonly string[], { path }: SnapshotFile): Promise<Ended> {
   const ended = await execute(argv, { cwd: dirname(path), timeout: 600_000 });
@@ -32,10 +29,10 @@ async function measure({ name, words, isRight }: Reader, runs: number): Promise<
   if (small === undefined || large === undefined) throw new Error("there is no snapshot to read");
   const peaks: number[] = [];
   const read = async (file: SnapshotFile, ...flags: readonly string[]): Promise<number> => {
-    const argv = [process.execPath, "--import", reporter, main, ...words, "--snapshot", file.path, ...flags];
+    const argv = [process.execPath, ...reportingMemory, main, ...words, "--snapshot", file.path, ...flags];
     const { stdout, stderr, took } = await succeed(argv, file);
     if (!isRight(stdout, file)) throw new Error(`quorate ${name} printed something else:\n${stdout}`);
-    if (file === large) peaks.push(Math.round((Number(/VmHWM:\s*(\d+)/.exec(stderr)?.[1]) * 1024) / 1e6));
+    if (file === large) peaks.push(peakMegabytes(stderr));
     return took;
   };
   const status = [join(etcdFolder(version), "etcdutl"), "snapshot", "status", large.path];

@@ -61,12 +61,17 @@ function whyUnread(error: unknown): string {
   return reasons[code] ?? message;
 }
 
+function whyUseless({ lines, isIndented }: Sorted): string {
+  if (isIndented) return "it is JSON over several lines, but a log has one record per line, as jq -c prints it";
+  return lines === 0 ? "it is empty" : "it is no etcd log";
+}
+
 const linesText = (count: number): string => (count === 1 ? "1 line" : `${count} lines`);
 
 function outcomeOf(sorted: Sorted, failure: string | undefined, { since }: DigestOptions): Pick<SourceReport, "state" | "why"> {
-  const { pieces, lines, skipped, dropped, unassigned } = sorted;
+  const { pieces, skipped, dropped, unassigned } = sorted;
   if (pieces.length === 0)
-    return { state: "failed", why: failure ?? (lines === 0 ? "it is empty" : "it is no etcd log") };
+    return { state: "failed", why: failure ?? whyUseless(sorted) };
   const flaws = [
     failure,
     skipped > 0 && `skipped ${linesText(skipped)} (cut, huge or binary)`,

@@ -1,6 +1,7 @@
 /** What judges ask of a member's log. Without a log there are no events, which says nothing about the member. */
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
 import type { LogEvent } from "../evidence/log-evidence.js";
+import { quarterHourMs } from "../evidence/log/lines/times.js";
 
 /** @returns the events of these kinds, in the order of their last lines */
 export const eventsOf = ({ log }: MemberEvidence, ...kinds: readonly string[]): LogEvent[] =>
@@ -30,7 +31,7 @@ export function spanOf(events: readonly LogEvent[]): { since?: number; until?: n
   return times.length === 0 ? {} : { since: Math.min(...times), until: Math.max(...times) };
 }
 
-const quarterHourMs = 900_000;
+
 const toleratedSkewMs = 60_000;
 
 /** The latest moment that the log tells about, by its own clock: now if it is live, or else its last line. */

@@ -4,6 +4,7 @@ import type { LogEvidence } from "../../log-evidence.js";
 import { LineReader } from "./line-reader.js";
 import { Piece } from "./piece.js";
 import { ownIdIn, startIn } from "./start-lines.js";
+import { SyslogClock } from "./syslog-clock.js";
 
 export interface DigestOptions {
   /** Lines before this time do not count. They still tell the member's name and settings. */
@@ -23,9 +24,13 @@ export function digestLines(lines: Iterable<string>, options: DigestOptions & { 
   const { since = 0, now, isLive } = options;
   // A local time may be hours behind, which would hide what a member logs right now.
   const counts = (at: number, hasZone: boolean): boolean => at >= since || (isLive && !hasZone);
-  const reader = new LineReader(now);
+  
   const whole = new Piece("");
   let run = new Piece("", counts);
+  const clock = new SyslogClock(now, (offsetMs) => {
+    for (const piece of [whole, run]) piece.giveZone(offsetMs);
+  });
+  const reader = new LineReader(clock);
   for (const text of lines) {
     const line = reader.read(text);
     if (line === "skipped") whole.skipped += 1;

@@ -15,7 +15,7 @@ const noFacts: LineFacts = {};
 /** Other Go programs log JSON of the same shape. */
 const etcdCaller =
   /^(?:etcdmain|etcdserver|embed|rafthttp|raft|mvcc|wal|snap|v3rpc|v3compactor|traceutil|membership|etcdhttp|txn|lease|osutil|backend|v3@[^/]*|raft@[^/]*)\/[\w-]+\.go:/;
-const etcdText = /^(?:raft\d|etcd Version: )| \| (?:etcd|embed|raft|mvcc|wal|snap|pkg\/|auth|compactor|lease)/;
+const etcdText = /^(?:raft\d|etcd Version: |\[WARNING\] Deprecated '--logger)| \| (?:etcd|embed|raft|mvcc|wal|snap|pkg\/|auth|compactor|lease)/;
 
 interface TailLine {
   readonly at: number | undefined;
@@ -116,6 +116,21 @@ export class Piece {
     const { at, hasZone, level, envelope } = line;
     this.tail.push({ at, hasZone, level, line: envelope.body.length > mostHeld ? readable(line) : line });
     if (this.tail.length > 4 * tailLines) this.tail = this.tail.slice(-tailLines);
+  }
+
+  /** Corrects its times, if they were read as UTC. */
+  giveZone(offsetMs: number): void {
+    if (!this.lacksZone) return;
+    const moved = (at: number | undefined): number | undefined => (at === undefined ? at : at + offsetMs);
+    this.lacksZone = false;
+    this.begin = moved(this.begin);
+    this.from = moved(this.from);
+    this.end = moved(this.end);
+    this.tail = this.tail.map((line) => ({ ...line, at: moved(line.at), hasZone: true }));
+    for (const event of this.tally.all()) {
+      event.first = moved(event.first);
+      event.last = moved(event.last);
+    }
   }
 
   /** Makes the texts of its events now, which need less memory than the lines. */

@@ -6,6 +6,7 @@ import { LineReader } from "./line-reader.js";
 import { joinPieces, mostMembers } from "./members.js";
 import { Piece } from "./piece.js";
 import { ownIdIn, startIn } from "./start-lines.js";
+import { SyslogClock } from "./syslog-clock.js";
 
 export interface Sorted {
   readonly pieces: readonly Piece[];
@@ -15,6 +16,8 @@ export interface Sorted {
   readonly dropped: number;
   /** Lines among those of several members that do not say whose they are. */
   readonly unassigned: number;
+  /** It begins as JSON does that is printed over several lines. */
+  readonly isIndented: boolean;
 }
 
 /** The lines that have the same prefix. */
@@ -44,6 +47,7 @@ export class Sorter {
   private lines = 0;
   private skipped = 0;
   private dropped = 0;
+  private isIndented = false;
   /** The events of the pieces that were closed since they were last joined. */
   private addedEvents = 0;
 
@@ -52,10 +56,15 @@ export class Sorter {
     private readonly file: string,
     private readonly options: DigestOptions,
   ) {
-    this.reader = new LineReader(options.now);
+    const clock = new SyslogClock(options.now, (offsetMs) => {
+      const open = [...this.strands.values()].map(({ current }) => current);
+      for (const piece of [...this.closed, ...open]) piece.giveZone(offsetMs);
+    });
+    this.reader = new LineReader(clock);
   }
 
   add(text: string): void {
+    if (this.lines === 0) this.isIndented = /^[{[]\s*$/.test(text);
     const line = this.reader.read(text);
     if (line === "skipped") this.skip();
     if (typeof line !== "object") return;
@@ -88,7 +97,8 @@ export class Sorter {
     const [first] = pieces;
     if (first !== undefined) first.skipped += this.skipped - pieces.reduce((sum, piece) => sum + piece.skipped, 0);
     const unassigned = pieces.reduce((sum, piece) => sum + (piece.isMixed ? piece.lines : 0), 0);
-    return { pieces, lines: this.lines, skipped: this.skipped, dropped: this.dropped, unassigned };
+    const { lines, skipped, dropped, isIndented } = this;
+    return { pieces, lines, skipped, dropped, unassigned, isIndented };
   }
 
   private strandOf(line: ParsedLine): Strand {

@@ -23,13 +23,15 @@ export interface Envelope {
 }
 
 const isoTime = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)`;
+/** short-unix, short-full and short-monotonic. */
+const otherTime = String.raw`\d{10}\.\d{6}|[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d:\d\d [\w+-]{1,6}|\[ *\d{1,10}\.\d{6}\]`;
 const sender = String.raw`([\w.:-]{1,255}) ([\w.@()/-]{1,255})(?:\[(\d{1,10})\])?:(?: |$)`;
 
 const kubectlPrefix = /^\[pod\/([\w.-]{1,253})\/([\w.-]{1,63})\] /;
 const composePrefix = /^(?:\d\d:\d\d:\d\d +)?([\w.@-]{1,255}) +\|(?: |$)/;
 const timePrefix = new RegExp(`^(${isoTime})(?: (stdout|stderr) ([PF]))?(?: |$)`);
 const syslogPrefix = new RegExp(String.raw`^([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d{1,9})?) ${sender}`);
-const journalPrefix = new RegExp(String.raw`^(${isoTime}|\d{10}\.\d{6}) ${sender}`);
+const journalPrefix = new RegExp(String.raw`^(${isoTime}|${otherTime}) ${sender}`);
 
 /** By syslog's priority. */
 const levels = ["fatal", "fatal", "fatal", "error", "warn", "info", "info", "debug"];
@@ -81,8 +83,14 @@ function fromJournal(line: string): Envelope | undefined {
   if (syslog !== null) return { body, origin, program, pid, yearless: time };
   // With kubectl's time before it, "fatal error: " looks like a host and a program.
   if (pid === undefined && program !== "kernel" && /Z$|\.\d{7}/.test(time)) return undefined;
-  const stamp = time.includes("T") ? stampOf(time.replace(",", ".")) : epochStamp(Number(time) * 1000);
-  return { body, origin, program, pid, stamp };
+  return { body, origin, program, pid, stamp: journalStamp(time) };
+}
+
+/** The names of zones other than UTC are ambiguous. */
+function journalStamp(time: string): Stamp | undefined {
+  if (time.endsWith(" UTC")) return stampOf(`${time.slice(4, 14)}T${time.slice(15, 23)}Z`);
+  if (/^\d{4}-/.test(time)) return stampOf(time.replace(",", "."));
+  return epochStamp(Number(time) * 1000);
 }
 
 function fromContainer(line: string): Envelope {

@@ -2,7 +2,7 @@
 import { jsonIn } from "../../../../../base/files/json.js";
 import type { LogLine } from "../pattern.js";
 import { unwrap, type Envelope } from "./envelope.js";
-import { epochStamp, stampOf, type Stamp } from "./times.js";
+import { epochStamp, stampOf, zoneOffsetMs, type Stamp } from "./times.js";
 
 export interface ParsedLine extends LogLine {
   /**
@@ -22,6 +22,7 @@ const raftLog = /^raft(\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d) (?:(DEBUG|INFO|WARN|ERR
 const consoleLog = /^(\d{4}-[\d:.TZ+-]{15,35})\t([a-z]{4,6})\t(?:[\w.-]{1,40}\t)?(\S{1,200}\.go:\d+)\t([^\t]*)\t?/;
 /** klog, logrus, and gRPC's logger. */
 const foreignLog = /^(?:[IWEF]\d{4} \d\d:\d\d:\d\d\.\d+ |time="\d{4}-|(?:INFO|WARNING|ERROR): \d{4}\/)/;
+const indentedJson = /^\s{1,20}"[^"]{1,80}" ?: |^\}$/;
 const stackLine =
   /^(?:\s|$|goroutine \d+ |created by |runtime stack:|PC=0x|[a-z]\w{1,5} +0x[\da-f]+$|[\w./%@-]+(?:\.\(\*?[\w.[\]]+\)[\w.-]*)?(?:\[\.\.\.\][\w.]*)?\([^()]*\)$|[\w.-]+\/[\w./%@-]+\.[\w.()*]+$)/;
 // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
@@ -58,16 +59,17 @@ export function parseBody(envelope: Envelope): ParsedLine {
   if (start > 0) return jsonLine(behindPrefix(envelope, start), body.slice(start));
   // The end of a JSON line, as `tail -c` leaves it.
   if (body.endsWith("}") && /":["\d[tf]|"\}$/.test(body)) return unformatted(envelope, "broken");
+  if (indentedJson.test(body)) return unformatted(envelope, "broken");
   if (stackLine.test(body.slice(0, 500))) return unformatted(envelope, "stack");
   // Under systemd, 3.3 and 3.4 send the journal only their message.
   const isEtcds = envelope.program === "etcd" && envelope.level !== undefined;
   return isEtcds ? lineOf(envelope, "text", undefined, envelope.level, body) : unformatted(envelope, "plain");
 }
 
-/** A prefix of an unknown kind, as of grep or stern, names the origin unless it has a time or is the rest of a line. */
+/** A prefix of an unknown kind, as of grep or stern, names the origin unless it has a number or is the rest of a line. */
 function behindPrefix(envelope: Envelope, length: number): Envelope {
   const prefix = envelope.body.slice(0, length).replace(/(?::\d+)?:? ?$/, "");
-  const isName = envelope.origin === "" && /^[\w ./@[\]-]{1,200}$/.test(prefix) && /[a-z]/i.test(prefix);
+  const isName = envelope.origin === "" && /^[\w ./@[\]-]{1,200}$/.test(prefix) && !/(?:^|[ [])[\d.]+(?:$|[ \]])/.test(prefix);
   return isName ? { ...envelope, origin: prefix } : envelope;
 }
 
@@ -121,10 +123,10 @@ function lineOf(
   return { at: stamp?.at, level, message, fields, program, format, hasZone: stamp?.hasZone ?? false, envelope };
 }
 
-const quarterHourMs = 900_000;
 
-/** A line's own time is the more exact one, and its envelope shows the zone: offsets are multiples of 15 minutes. */
+
+/** A line's own time is the more exact one, and its envelope shows the zone. */
 function zoned(own: Stamp | undefined, outer: Stamp | undefined): Stamp | undefined {
   if (own === undefined || outer?.hasZone !== true) return own ?? outer;
-  return { at: own.at + Math.round((outer.at - own.at) / quarterHourMs) * quarterHourMs, hasZone: true };
+  return { at: own.at + zoneOffsetMs(outer.at, own.at), hasZone: true };
 }

@@ -7,7 +7,7 @@ export interface Stamp {
 }
 
 const zone = /(?:Z|[+-]\d\d:?\d\d)$/;
-const dayMs = 86_400_000;
+
 const latest = Date.UTC(9999, 0);
 
 /** @param text as in RFC 3339, also with a space for the T, slashes in the date, or no zone */
@@ -21,18 +21,18 @@ export function stampOf(text: string): Stamp | undefined {
 export const epochStamp = (ms: number): Stamp | undefined =>
   ms >= 0 && ms < latest ? { at: Math.floor(ms), hasZone: true } : undefined;
 
-/**
- * Reads syslog's time, such as "Dec 26 05:52:27", as UTC.
- * @param near a time that it is not much later than, which gives the year
- */
-export function yearlessTime(text: string, near: number): number | undefined {
-  const year = new Date(near).getUTCFullYear();
-  for (const candidate of [year + 1, year, year - 1]) {
-    const at = Date.parse(`${candidate} ${text} UTC`);
-    if (at <= near + 31 * dayMs) return at;
-  }
-  return undefined;
+/** Reads syslog's time, such as "Dec 26 05:52:27", as UTC, in the last year in which it is not after `bound`. */
+export function yearlessTime(text: string, bound: number): number | undefined {
+  const year = new Date(bound).getUTCFullYear();
+  return [year, year - 1].map((one) => Date.parse(`${one} ${text} UTC`)).find((at) => at <= bound);
 }
+
+/** Zones differ by multiples of this. */
+export const quarterHourMs = 900_000;
+
+/** @returns what must be added to `local` to bring it into the zone of `other`, which is nearly the same moment */
+export const zoneOffsetMs = (other: number, local: number): number =>
+  Math.round((other - local) / quarterHourMs) * quarterHourMs;
 
 const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 36e5 };
 

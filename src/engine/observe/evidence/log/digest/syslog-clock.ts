@@ -1,0 +1,39 @@
+/** Reads syslog's times, which have neither a year nor a zone. Lines with a time of their own show both. */
+import type { ParsedLine } from "../lines/parse-line.js";
+import { yearlessTime, zoneOffsetMs, type Stamp } from "../lines/times.js";
+
+const dayMs = 86_400_000;
+
+export class SyslogClock {
+  /** What must be added to syslog's time, read as UTC. */
+  private offsetMs: number | undefined;
+  private latest: number | undefined;
+  private text = "";
+  private written: number | undefined;
+
+  /** @param onZone called once, with what must be added to the times that were given before */
+  constructor(
+    now: number | undefined,
+    private readonly onZone: (offsetMs: number) => void,
+  ) {
+    this.latest = now === undefined ? undefined : now + 2 * dayMs;
+  }
+
+  timeOf({ at, hasZone }: ParsedLine, yearless: string): Stamp | undefined {
+    if (at !== undefined) this.latest = at + 180 * dayMs;
+    const isZoneNew = hasZone && this.offsetMs === undefined;
+    if (this.latest !== undefined && (yearless !== this.text || isZoneNew)) {
+      this.text = yearless;
+      this.written = yearlessTime(yearless, this.latest);
+    }
+    if (this.written === undefined) return undefined;
+    if (at !== undefined && hasZone) {
+      this.offsetMs = zoneOffsetMs(at, this.written);
+      if (isZoneNew) this.onZone(this.offsetMs);
+      return undefined;
+    }
+    // journalctl may run in another zone than etcd, so all lines go by one clock.
+    const bySyslog = at === undefined ? this.written : at + zoneOffsetMs(this.written, at);
+    return { at: bySyslog + (this.offsetMs ?? 0), hasZone: this.offsetMs !== undefined };
+  }
+}

@@ -1,0 +1,32 @@
+/** Logs of real members, and short ways to read logs. */
+import { readFileSync } from "node:fs";
+import { Readable } from "node:stream";
+import type { MemberEvidence } from "../../../src/engine/observe/evidence/cluster-evidence.js";
+import { readLogs, type LogInput, type ReadLogs } from "../../../src/use-cases/doctor/read-logs.js";
+
+/**
+ * What m1 of three members logged: it starts, compacts, defragments, loses the others for a while with requests
+ * pending, is stopped, starts again, and ends with a dump of its stack. Its keys begin with /secret.
+ */
+export const sample = (version: "3.4.23" | "3.6.16"): string =>
+  readFileSync(new URL(`samples/etcd-${version}.txt`, import.meta.url), "utf8");
+
+export function inputOf(content: string | Buffer, name = "etcd.log", chunkBytes = 4093): LogInput {
+  const bytes = Buffer.from(content);
+  const chunks = Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, index) =>
+    bytes.subarray(index * chunkBytes, (index + 1) * chunkBytes),
+  );
+  return { name, bytes: Readable.from(chunks) };
+}
+
+export const read = (content: string | Buffer, since?: number): Promise<ReadLogs> =>
+  readLogs([inputOf(content)], { since });
+
+/** Who the member is, and what happened to it: that must not depend on the form of its log. */
+export const storyOf = ({ log, ...identity }: MemberEvidence): object => ({
+  ...identity,
+  events: log?.events.map(({ kind, count, run, text }) => `${count} ${kind} in run ${run}: ${text}`),
+});
+
+export const linesOfKind = ({ log }: MemberEvidence, kind: string): number =>
+  (log?.events ?? []).reduce((sum, event) => sum + (event.kind === kind ? event.count : 0), 0);
