@@ -71,7 +71,14 @@ async function measure(runs: number): Promise<Figure[]> {
     const of = `${megabytes} MB of log`;
     return [
       { name: "doctor-logs", kind: "ratio", limit: 3, ...compared, what: `doctor --logs ÷ \`jq -c .level\`, ${of}` },
-      { name: "doctor-logs-memory", kind: "count", limit: 256, ours: peaks, anchor: [], what: `peak memory in MB, ${of}` },
+      {
+        name: "doctor-logs-memory",
+        kind: "count",
+        limit: 256,
+        ours: peaks,
+        anchor: [],
+        what: `peak memory in MB, ${of}`,
+      },
     ];
   } finally {
     rmSync(folder, { recursive: true });

@@ -68,17 +68,21 @@ function whyUseless({ lines, isIndented }: Sorted): string {
 
 const linesText = (count: number): string => (count === 1 ? "1 line" : `${count} lines`);
 
-function outcomeOf(sorted: Sorted, failure: string | undefined, { since }: DigestOptions): Pick<SourceReport, "state" | "why"> {
+function outcomeOf(
+  sorted: Sorted,
+  failure: string | undefined,
+  { since }: DigestOptions,
+): Pick<SourceReport, "state" | "why"> {
   const { pieces, skipped, dropped, unassigned } = sorted;
-  if (pieces.length === 0)
-    return { state: "failed", why: failure ?? whyUseless(sorted) };
+  if (pieces.length === 0) return { state: "failed", why: failure ?? whyUseless(sorted) };
+  const isAllEarlier = pieces.some(({ end }) => end !== undefined) && pieces.every(({ from }) => from === undefined);
   const flaws = [
     failure,
     skipped > 0 && `skipped ${linesText(skipped)} (cut, huge or binary)`,
     unassigned > 0 && `it mixes members, and nothing tells the member of ${linesText(unassigned)}`,
     dropped > 0 && tooMany,
     since !== undefined && pieces.some((piece) => piece.lacksZone) && "its times have no zone, and were read as UTC",
-    pieces.every((piece) => piece.lines === 0) && "it has no line in the time that was asked for",
+    isAllEarlier && "it has no line in the time that was asked for",
   ].filter((flaw) => typeof flaw === "string");
   return flaws.length === 0 ? { state: "read" } : { state: "read", why: flaws.join("; ") };
 }

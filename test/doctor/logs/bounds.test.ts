@@ -81,7 +81,10 @@ test("a damaged log gives plain JSON with printable texts, however its bytes arr
     const result = await read(bytes);
     expect(result.sources[0]?.why ?? "").toMatch(ownReasons);
     expect(JSON.parse(JSON.stringify(result))).toEqual(result);
-    const texts = result.members.flatMap(({ log }) => [...(log?.tail ?? []), ...(log?.events ?? []).map((e) => e.text)]);
+    const texts = result.members.flatMap(({ log }) => [
+      ...(log?.tail ?? []),
+      ...(log?.events ?? []).map((e) => e.text),
+    ]);
     expect(texts.filter((text) => text.length > 450 || /[\p{Cc}\p{Cf}]/u.test(text))).toEqual([]);
     expect(await readLogs([inputOf(bytes, "etcd.log", chunkBytes)])).toEqual(result);
   };

@@ -105,8 +105,12 @@ describe.each(samples)("the log of $version", async ({ version, id, restart }) =
       ...written,
       line("systemd", 1, "etcd.service: Main process exited, code=exited, status=2/INVALIDARGUMENT"),
       line("sudo", 7, "root : COMMAND=/usr/bin/etcdctl put a b"),
+      line("kubelet", 8, "panic: not in etcd"),
+      line("other", 9, "panic: not in etcd"),
     ];
-    const last = (await read(logOf(journal, naming.journalctl))).members[0]?.log?.tail.at(-1) ?? "";
+    const { tail = [], events = [] } = (await read(logOf(journal, naming.journalctl))).members[0]?.log ?? {};
+    const last = tail.at(-1);
+    expect(events.filter(({ kind }) => kind === "fatal")).toMatchObject([{ count: 1, run: 2, text: "SIGQUIT: quit" }]);
     const time = version === "3.4.23" ? "2026-12-26T15:00:00.000" : "2026-12-26T06:00:00.000Z";
     expect(last).toContain(`${time} etcd.service: Main process exited`);
   });
@@ -145,6 +149,16 @@ test("a local time gets its zone from the runtime's time", () => {
   ]);
 });
 
+test.each([
+  '{"level":"fatal","ts":"2026-12-26T05:52:27Z","caller":"etcdmain/etcd.go:204","msg":"unheard of"}',
+  "2026-12-26T05:52:27.000Z\tpanic\tetcdmain/etcd.go:204\tunheard of",
+  "2026-12-26 05:52:27.000001 C | etcdmain: unheard of",
+  "panic: unheard of\n\ngoroutine 1 [running]:\ngo.etcd.io/etcd/server/v3/etcdmain.Main({0xc0, 0x1})",
+])("%j is a fatal event, whatever it says", async (text) => {
+  const events = (await read(text)).members[0]?.log?.events;
+  expect(events).toMatchObject([{ kind: "fatal", count: 1, text: expect.stringMatching(/unheard of$/) }]);
+});
+
 test("masking replaces the field `key`, and no other", () => {
   const event = { kind: "slow", count: 1, run: 0, text: "", fields: { key: "/a", remote: "b" } };
   const log = { isLive: false, lacksZone: false, lines: 1, skipped: 0, events: [event], tail: [] };
@@ -164,7 +178,10 @@ test.each([
   [Buffer.from("28b52ffd00", "hex"), "it is compressed with zstd; pass it through zstdcat"],
   [Buffer.from("1f8b0900000000000003", "hex"), "its gzip data is damaged"],
 ])("%j is reported: %s", async (content, why) => {
-  expect(await read(content)).toEqual({ members: [], sources: [{ kind: "log", of: "etcd.log", state: "failed", why }] });
+  expect(await read(content)).toEqual({
+    members: [],
+    sources: [{ kind: "log", of: "etcd.log", state: "failed", why }],
+  });
 });
 
 test("a file that cannot be read is reported, and the others are used", async () => {

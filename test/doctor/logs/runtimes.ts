@@ -61,7 +61,7 @@ type Runtime = (line: Written) => string[];
 
 /** Those whose prefix tells members apart. */
 export const naming = {
-  "journalctl": journal((line) => `${syslogTime(line.at)} ${sender(line)} ${line.text}`),
+  journalctl: journal((line) => `${syslogTime(line.at)} ${sender(line)} ${line.text}`),
   "journalctl -o short-iso": journal(
     (line) => `${local(line.at).toISOString().slice(0, 19)}+0900 ${sender(line)} ${line.text}`,
   ),

@@ -16,7 +16,11 @@ function event(second: number, kind: string, more: Partial<LogEvent> = {}): LogE
 
 function member(name: string, events: readonly LogEvent[], more: Partial<LogEvidence> = {}): MemberEvidence {
   const to = events.at(-1)?.last;
-  return { name, id: `${name}f`, log: { to, isLive: false, lacksZone: false, lines: 9, skipped: 0, events, tail: [], ...more } };
+  return {
+    name,
+    id: `${name}f`,
+    log: { to, isLive: false, lacksZone: false, lines: 9, skipped: 0, events, tail: [], ...more },
+  };
 }
 
 const evidenceOf = (members: readonly MemberEvidence[], at = begin): ClusterEvidence => ({

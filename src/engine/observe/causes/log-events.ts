@@ -31,7 +31,6 @@ export function spanOf(events: readonly LogEvent[]): { since?: number; until?: n
   return times.length === 0 ? {} : { since: Math.min(...times), until: Math.max(...times) };
 }
 
-
 const toleratedSkewMs = 60_000;
 
 /** The latest moment that the log tells about, by its own clock: now if it is live, or else its last line. */

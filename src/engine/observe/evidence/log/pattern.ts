@@ -19,6 +19,8 @@ export interface LogPattern {
   readonly kind: string;
   /** It applies to a line whose message, or whose field `error`, contains one of these. */
   readonly texts: readonly string[];
+  /** It also applies to every line of these levels. */
+  readonly levels?: readonly string[];
   /** Its entry in a timeline, such as "slow write to the log"; absent when it has none. */
   readonly label?: string;
   /** What to keep of the line; undefined when it is not of this kind after all. By default nothing is kept. */

@@ -24,7 +24,7 @@ export function digestLines(lines: Iterable<string>, options: DigestOptions & { 
   const { since = 0, now, isLive } = options;
   // A local time may be hours behind, which would hide what a member logs right now.
   const counts = (at: number, hasZone: boolean): boolean => at >= since || (isLive && !hasZone);
-  
+
   const whole = new Piece("");
   let run = new Piece("", counts);
   const clock = new SyslogClock(now, (offsetMs) => {

@@ -20,9 +20,16 @@ function patternsOf(text: string): readonly LogPattern[] {
   return found;
 }
 
-export function patternsFor({ message, fields }: LogLine): readonly LogPattern[] {
+const byLevel: ReadonlyMap<string, readonly LogPattern[]> = new Map(
+  everyPattern
+    .flatMap(({ levels = [] }) => levels)
+    .map((level) => [level, everyPattern.filter(({ levels }) => levels?.includes(level))]),
+);
+
+export function patternsFor({ level, message, fields }: LogLine): readonly LogPattern[] {
   const { error } = fields;
-  const byMessage = patternsOf(message);
-  const byError = typeof error === "string" ? patternsOf(error) : none;
-  return byError.length === 0 ? byMessage : [...new Set([...byMessage, ...byError])];
+  const ofMessage = patternsOf(message);
+  const ofError = typeof error === "string" ? patternsOf(error) : none;
+  const ofLevel = byLevel.get(level) ?? none;
+  return ofError.length + ofLevel.length === 0 ? ofMessage : [...new Set([...ofMessage, ...ofError, ...ofLevel])];
 }

@@ -15,7 +15,8 @@ const noFacts: LineFacts = {};
 /** Other Go programs log JSON of the same shape. */
 const etcdCaller =
   /^(?:etcdmain|etcdserver|embed|rafthttp|raft|mvcc|wal|snap|v3rpc|v3compactor|traceutil|membership|etcdhttp|txn|lease|osutil|backend|v3@[^/]*|raft@[^/]*)\/[\w-]+\.go:/;
-const etcdText = /^(?:raft\d|etcd Version: |\[WARNING\] Deprecated '--logger)| \| (?:etcd|embed|raft|mvcc|wal|snap|pkg\/|auth|compactor|lease)/;
+const etcdText =
+  /^(?:raft\d|etcd Version: |\[WARNING\] Deprecated '--logger)| \| (?:etcd|embed|raft|mvcc|wal|snap|pkg\/|auth|compactor|lease)/;
 
 interface TailLine {
   readonly at: number | undefined;

@@ -36,6 +36,8 @@ const mostAddedEvents = 10_000;
 /** A time that is so much earlier than the one before begins another file, as in the output of `cat`. */
 const backwardsMs = 5000;
 
+const supervising = /^(?:systemd|kernel|kubelet|containerd|crio|docker|dockerd|podman)$/;
+
 export class Sorter {
   private readonly reader: LineReader;
   /** By origin and process. */
@@ -70,6 +72,7 @@ export class Sorter {
     if (typeof line !== "object") return;
     this.lines += 1;
     const strand = this.strandOf(line);
+    if (strand === undefined) return;
     const id = line.format === "foreign" ? undefined : ownIdIn(line);
     const start = startIn(line, strand.current.phase);
     const isStart = start?.isNew === true;
@@ -101,11 +104,14 @@ export class Sorter {
     return { pieces, lines, skipped, dropped, unassigned, isIndented };
   }
 
-  private strandOf(line: ParsedLine): Strand {
+  /** @returns undefined for a line of a program that has nothing to do with etcd */
+  private strandOf(line: ParsedLine): Strand | undefined {
     const { origin, pid } = line.envelope;
     const key = pid === undefined ? origin : `${origin} ${pid}`;
     const own = this.strands.get(key);
-    const known = mayBeEtcds(line) || own?.current.isEtcd === true ? own : (this.latest.get(origin) ?? own);
+    const isOwn = mayBeEtcds(line) || own?.current.isEtcd === true;
+    if (!isOwn && line.program !== undefined && !supervising.test(line.program)) return undefined;
+    const known = isOwn ? own : (this.latest.get(origin) ?? own);
     if (known !== undefined) return known;
     const place = origin === "" ? this.file : shortened(origin);
     const strand: Strand = { place, current: this.newPiece(place), left: new Set() };

@@ -69,7 +69,8 @@ export function parseBody(envelope: Envelope): ParsedLine {
 /** A prefix of an unknown kind, as of grep or stern, names the origin unless it has a number or is the rest of a line. */
 function behindPrefix(envelope: Envelope, length: number): Envelope {
   const prefix = envelope.body.slice(0, length).replace(/(?::\d+)?:? ?$/, "");
-  const isName = envelope.origin === "" && /^[\w ./@[\]-]{1,200}$/.test(prefix) && !/(?:^|[ [])[\d.]+(?:$|[ \]])/.test(prefix);
+  const isName =
+    envelope.origin === "" && /^[\w ./@[\]-]{1,200}$/.test(prefix) && !/(?:^|[ [])[\d.]+(?:$|[ \]])/.test(prefix);
   return isName ? { ...envelope, origin: prefix } : envelope;
 }
 
@@ -122,8 +123,6 @@ function lineOf(
   const { program } = envelope;
   return { at: stamp?.at, level, message, fields, program, format, hasZone: stamp?.hasZone ?? false, envelope };
 }
-
-
 
 /** A line's own time is the more exact one, and its envelope shows the zone. */
 function zoned(own: Stamp | undefined, outer: Stamp | undefined): Stamp | undefined {

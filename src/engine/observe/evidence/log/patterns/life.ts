@@ -13,11 +13,21 @@ const groups =
 const took = ({ message, fields }: LogLine): number | undefined =>
   durationMs(fields["took"] ?? /\(took (\S+)\)/.exec(message)?.[1]);
 
+/** What Go's runtime prints when it ends a process. */
+const crash = /^(?:panic|fatal error|SIG[A-Z]+): /;
+const otherGoProgram = /^(?:kubelet|containerd|crio|dockerd)$/;
+
 export const lifePatterns: readonly LogPattern[] = [
   // Which line is the first of a process depends on those before it: see digest/start-lines.ts.
   { kind: "start", texts: [], label: "started" },
   { kind: "ready", texts: ["ready to serve client requests"], label: "ready for clients" },
   { kind: "stop", texts: ["received signal; shutting down", " signal, shutting down"], label: "told to stop" },
+  { kind: "fatal", texts: [], levels: ["fatal", "panic"], label: "ended with an error" },
+  {
+    kind: "fatal",
+    texts: ["panic: ", "fatal error: ", "SIGABRT: ", "SIGBUS: ", "SIGILL: ", "SIGQUIT: ", "SIGSEGV: "],
+    read: ({ message, program = "" }) => (crash.test(message) && !otherGoProgram.test(program) ? {} : undefined),
+  },
   {
     kind: "campaign",
     texts: ["is starting a new election at term"],
