@@ -1,0 +1,59 @@
+/** How long a member's writes to its log take. */
+import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
+import { countAbove, histogramOfInterval, histogramSinceStart, meanOf, type Histogram } from "../metrics.js";
+import { eventsOf } from "../log-events.js";
+import { latestEpisode, type Episode } from "./episodes.js";
+import { msText } from "./figures.js";
+import { readsOf } from "./reads.js";
+
+export interface Syncs {
+  readonly histogram: Histogram;
+  readonly meanMs: number;
+  /** false: too little was written between the readings, so these are all since the start of the process. */
+  readonly areRecent: boolean;
+}
+
+export const syncMetric = "etcd_disk_wal_fsync_duration_seconds";
+
+export function syncsOf({ metrics }: MemberEvidence): Syncs | undefined {
+  const recent = histogramOfInterval(metrics, syncMetric);
+  const areRecent = recent !== undefined && (recent.count >= 3 || recent.sum >= 2);
+  const histogram = areRecent ? recent : histogramSinceStart(metrics, syncMetric);
+  if (histogram === undefined || (!areRecent && histogram.count < 30)) return undefined;
+  return { histogram, meanMs: 1000 * (meanOf(histogram) ?? 0), areRecent };
+}
+
+/**
+ * Most syncs are slower than the limit, and they fill so much time that one stall cannot be the reason. A process that
+ * waits for a CPU also measures its syncs too long, so they must be much slower than its other work.
+ * @param limit in seconds, the bound of a bucket
+ */
+export function hasSlowSyncs(member: MemberEvidence, limit: number): boolean {
+  const syncs = syncsOf(member);
+  if (syncs === undefined || syncs.meanMs < 3 * (readsOf(member)?.delayMs ?? 0)) return false;
+  const { histogram } = syncs;
+  const slow = countAbove(histogram, limit);
+  return slow > histogram.count / 2 && histogram.sum >= 1 && (slow >= 5 || countAbove(histogram, 0.512) >= 2);
+}
+
+/** Bad enough without a quicker member to compare with. */
+export const hasVerySlowSyncs = (member: MemberEvidence): boolean => hasSlowSyncs(member, 0.128);
+
+export function hasQuickSyncs(member: MemberEvidence): boolean {
+  const syncs = syncsOf(member);
+  return syncs?.areRecent === true && syncs.histogram.count >= 5 && countAbove(syncs.histogram, 0.512) === 0;
+}
+
+export function syncsText(member: MemberEvidence): string[] {
+  const syncs = syncsOf(member);
+  if (syncs === undefined) return [];
+  const when = syncs.areRecent ? "just now" : "since its start";
+  return [`${member.name}: ${syncs.histogram.count} syncs ${when} took ${msText(syncs.meanMs)} on average`];
+}
+
+/** etcd logs the syncs that take over a second. */
+export const stallsOf = (member: MemberEvidence): Episode | undefined =>
+  latestEpisode(eventsOf(member, "slow-sync"), ({ count }) => count >= 4);
+
+export const stallsText = ({ name }: MemberEvidence, { count, longestMs }: Episode): string =>
+  `${name} logged ${count} ${count === 1 ? "sync" : "syncs"} of over 1 s, the longest ${msText(longestMs)}`;
