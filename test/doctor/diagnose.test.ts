@@ -84,6 +84,16 @@ describe("the state", () => {
     expect(diagnose(withVerdict({ state: "degraded", summary: "alarm" }), []).state).toBe("not-known");
   });
 
+  it("is not known when endpoints only refuse, and the advice is to check them", () => {
+    const diagnosis = diagnose(withSilent(["a"], [causeOf("no-answer", ["a"])]), []);
+    expect(diagnosis).toMatchObject({ state: "not-known", next: expect.stringMatching(/^mend no-answer; then/) });
+  });
+
+  it("is not examined when a source has failed, and the others show nothing", () => {
+    const sources = [{ kind: "api", state: "failed", why: "no CA" }] as const;
+    expect(diagnose({ ...ofFiles({ name: "a", log: logOf() }), sources }, []).state).toBe("not-examined");
+  });
+
   it("is never healthy from files alone", () => {
     expect(diagnose(ofFiles({ name: "a", log: logOf() }), []).state).toBe("no-findings");
     expect(diagnose(ofFiles({ name: "a", log: { ...logOf(), lines: 0 } }), []).state).toBe("not-examined");

@@ -39,6 +39,11 @@ describe("merging", () => {
     ]);
   });
 
+  it("joins a listed member with the silent endpoint that its log advertises", () => {
+    const added = { name: "c", id: "3", settings: { "advertise-client-urls": "http://h:3" }, log };
+    expect(merged([{ name: "c", id: "3" }, silent("h:3")], [added])).toEqual([["c", true]]);
+  });
+
   it("keeps two logs of one name apart", () => {
     const added = [
       { name: "a", id: "1", log },

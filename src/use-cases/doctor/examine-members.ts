@@ -119,6 +119,7 @@ function isAuthEnabled(gateway: HttpAnswer | undefined): boolean | undefined {
 
 function reportsOn({ name, api, metrics }: MemberEvidence): SourceReport[] {
   if (api === undefined) return [];
+  if (api.state === "unseen") return [{ kind: "api", of: name, state: "skipped", why: "no endpoint leads there" }];
   if (api.state !== "serving") return [{ kind: "api", of: name, state: "failed", why: api.why }];
   const ofApi: SourceReport = { kind: "api", of: name, state: "read" };
   if (metrics === undefined) return [ofApi, { kind: "metrics", of: name, state: "failed", why: "/metrics gives none" }];

@@ -50,6 +50,7 @@ function ofVerdict(
   const isReplaced = ({ id, members }: Cause): boolean => {
     const known = verdictCauseNamed(id);
     if (known === undefined) return judges.some((judge) => judge.id === id);
+    if (known.isOnlySign === true) return true;
     const better = lasting.filter((other) => other.id === id || (known.isGeneral === true && isOutage(other)));
     return members.every((member) => better.some((other) => other.members.includes(member)));
   };
@@ -66,20 +67,22 @@ function ofVerdict(
 
 type Answer = Pick<Diagnosis, "findings" | "unexplained" | "obstacles">;
 
-function stateOf({ verdict, members }: ClusterEvidence, { findings, unexplained }: Answer): Diagnosis["state"] {
+function stateOf({ verdict, members, sources }: ClusterEvidence, { findings, unexplained }: Answer): Diagnosis["state"] {
   if (unexplained.length > 0 && findings.every(({ impact }) => impact === "risk")) return "not-known";
   if (findings.length > 0) return "findings";
   if (verdict !== undefined) return verdict.state === "healthy" ? "healthy" : "not-examined";
   const isRead = members.some(
     ({ log, data, host }) => (log?.lines ?? 0) > 0 || data?.files !== undefined || host?.state === "reached",
   );
-  return isRead ? "no-findings" : "not-examined";
+  return isRead && sources.every(({ state }) => state !== "failed") ? "no-findings" : "not-examined";
 }
 
-function summaryOf({ verdict }: ClusterEvidence, state: Diagnosis["state"], answer: Answer): string {
+function summaryOf({ verdict, sources }: ClusterEvidence, state: Diagnosis["state"], answer: Answer): string {
   if (state === "findings") return answer.findings[0]?.symptom ?? "";
   if (state === "no-findings") return "what was read shows no fault that lasts";
   if (state === "not-known" && (verdict === undefined || verdict.state === "healthy"))
-    return answer.unexplained[0] ?? "";
-  return verdict?.summary ?? "no source could be read";
+    return "there are signs of a fault";
+  if (verdict !== undefined) return verdict.summary;
+  const isPartlyRead = sources.some((one) => one.state === "read") && sources.some((one) => one.state === "failed");
+  return isPartlyRead ? "a source failed, and the others show no fault that lasts" : "nothing could be read";
 }

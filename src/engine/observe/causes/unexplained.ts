@@ -5,6 +5,7 @@ import type { ClusterVerdict } from "../verdict/verdict.js";
 import type { Finding } from "./finding.js";
 import { eventsOfLastRun } from "./log-events.js";
 import { isOutage } from "./rank.js";
+import { verdictCauseNamed } from "./verdict-causes.js";
 
 /** Most of a member's timed reads took this long, which a single stall does not cause. */
 const slowReadMs = 1_000;
@@ -17,7 +18,7 @@ export function unexplainedSigns({ verdict, members }: ClusterEvidence, faults: 
     outages.some((finding) => finding.members.length === 0 || finding.members.includes(name));
   const ofMembers = new Map<string, string>();
   for (const member of members.filter(({ name, api }) => !isBlamed(name) && api?.state !== "serving")) {
-    const sign = signOfEnd(member) ?? (outages.length === 0 ? signOfNoLeader(member) : undefined);
+    const sign = signOfEnd(member) ?? signOfLostPeer(member, members) ?? (outages.length === 0 ? signOfNoLeader(member) : undefined);
     if (sign !== undefined) ofMembers.set(member.name, sign);
   }
   for (const { name, state, why = "it does not serve" } of verdict?.members ?? []) {
@@ -41,6 +42,16 @@ function signOfEnd(member: MemberEvidence): string | undefined {
   return host?.state === "reached" && host.process.state === "absent" ? "its host runs no process of it" : undefined;
 }
 
+/** The verdict on a member that cannot be asked is from before the sampling, when its peers may still have had it. */
+function signOfLostPeer({ id, api }: MemberEvidence, members: readonly MemberEvidence[]): string | undefined {
+  const reports = members.flatMap((other) => {
+    const isWitness = other.api?.state === "serving" && other.api.leaderId !== undefined;
+    return isWitness && other.api.connectedTo !== undefined ? [other.api.connectedTo] : [];
+  });
+  const isLost = id !== undefined && reports.length > 0 && reports.every((peers) => !peers.includes(id));
+  return api?.state === "unseen" && isLost ? "its peers have no connection to it" : undefined;
+}
+
 function signOfNoLeader(member: MemberEvidence): string | undefined {
   const events = eventsOfLastRun(member, "campaign", "leader-lost", "election", "stop");
   const last = events.at(-1);
@@ -58,9 +69,11 @@ function signsOfSlowness({ name, api }: MemberEvidence): string[] {
 
 export function stepToKnowMore({ access, members, verdict }: ClusterEvidence): string {
   if (verdict?.state === "unknown" && verdict.next !== undefined) return verdict.next;
+  if (members.length === 0) return "name etcd's log with --logs, or the cluster with --endpoints";
   if (verdict === undefined) return "run doctor with the logs of all members, and with their --endpoints";
+  const check = verdict.causes.find(({ id }) => verdictCauseNamed(id)?.isOnlySign === true)?.next;
   if (access.kind !== "cluster-file" && members.some(({ log }) => log === undefined))
-    return "run doctor again with the members' logs (--logs) or hosts (--ssh)";
+    return `${check === undefined ? "" : `${check}; then `}run doctor again with the members' logs (--logs) or hosts (--ssh)`;
   const hasLiveLog = access.kind === "cluster-file";
   const timeline = hasLiveLog ? `run ${withFlags("`quorate doctor --since 1h`", access.flags)}` : "add --since 1h";
   return `${timeline} to see what happened when, and read the members' logs there`;

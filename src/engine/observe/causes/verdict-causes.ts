@@ -6,6 +6,8 @@ export interface VerdictCause extends Omit<Judge, "judge"> {
   readonly heading: string;
   /** It says only that members fail. So it gives way to any finding that says why they do. */
   readonly isGeneral?: true;
+  /** It does not say why at all, so for doctor the cause is not known. */
+  readonly isOnlySign?: true;
   readonly restoreIsUseless?: Finding["restoreIsUseless"];
 }
 
@@ -64,9 +66,9 @@ export const verdictCauses: readonly VerdictCause[] = [
     id: "no-answer",
     heading: ending,
     texts: ["connection refused", "context deadline exceeded"],
-    cause: "no endpoint answers: connections are refused, closed at once, or left without an answer",
+    cause: "no endpoint answers; `status` says so, and for doctor the cause is not known",
     remedy: "check the endpoints, and give doctor the members' logs",
-    isGeneral: true,
+    isOnlySign: true,
   },
   {
     id: "ca-expired",
