@@ -20,6 +20,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   serve: ["openMonitor", "metricsText"],
   du: ["openSnapshot"],
   logs: ["memberLog"],
+  doctor: ["doctor"],
   advise: ["advise"],
   "hash-check": ["hashCheck"],
   defrag: ["surveyDatabase"],

@@ -10,12 +10,15 @@ import { connectionFlags, type Connection } from "../../cluster-file/connection.
 import type { AdvisedCluster } from "../../diagnosis/advise/input.js";
 import { advisedMembers } from "../../diagnosis/advise/of-members.js";
 import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import { accessTo } from "../../engine/observe/evidence/access.js";
+import { evidenceOf } from "../../engine/observe/evidence/of-observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import { verdictOnMembers } from "../../engine/observe/verdict/of-members.js";
 import type { BackupWorld, ConnectionWorld, World } from "../../world/world.js";
 import { backupSummary } from "../backup/backup-summary.js";
 import { observeHosts, textOn, type Hosts } from "../change/observe-hosts.js";
 import { restoreNeeds } from "../restore/restore-needs.js";
+import { withCauses } from "./advice-causes.js";
 import { connectionCertificates, expiriesOf, type ConnectionCertificates } from "./connection-certificates.js";
 
 /** @returns the most severe advice first; it includes hosts and members that do not answer */
@@ -32,7 +35,10 @@ export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
   const cluster = advisedCluster(spec, observation, (member, path) => configurations[`${member}:${path}`]);
   const needs = await Promise.all(spec.members.map((member) => restoreNeeds(spec, world, observation, member)));
   const members = cluster.members.map((member, index) => ({ ...member, restore: needs[index] }));
-  return advise({ ...cluster, members, backup, verdict: await observeVerdict(spec, world, observation) });
+  const verdict = await observeVerdict(spec, world, observation);
+  const access = accessTo(spec, (await world.authority.storedClient())?.files);
+  const evidence = { ...evidenceOf({ spec, observation }, verdict), access };
+  return withCauses(advise({ ...cluster, members, backup, verdict }), evidence, world);
 }
 
 /** The same without a cluster file: what the members' API, their metrics and their certificates show. */
@@ -50,12 +56,15 @@ export async function adviceOnMembers(
   world: ConnectionWorld,
   backup?: AdvisedCluster["backup"],
 ): Promise<Advice[]> {
-  return advise({
+  const { connection, observation } = seen;
+  const verdict = await verdictOnMembers(seen, world);
+  const all = advise({
     ...advisedMembers(seen, expiriesOf(certificates)),
     backup,
-    verdict: await verdictOnMembers(seen, world),
-    withoutHosts: { flags: connectionFlags(seen.connection) },
+    verdict,
+    withoutHosts: { flags: connectionFlags(connection) },
   });
+  return withCauses(all, evidenceOf({ spec: connection, observation }, verdict), world);
 }
 
 /** Read the configuration files that etcd runs with in adopted clusters. Without any, no host is asked again. */
