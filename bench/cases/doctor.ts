@@ -8,7 +8,7 @@ import type { Figure } from "../measure.js";
 const limitMs = 15_000;
 
 export const doctor: Case = {
-  name: "doctor",
+  name: "doctor-local",
   title: "doctor judges three members",
   needsLab: false,
   runs: 3,
