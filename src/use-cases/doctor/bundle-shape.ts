@@ -87,7 +87,8 @@ const host = z.discriminatedUnion("state", [
 
 const files = optional({
   damage: object({ part: text, detail: text }),
-  database: object({ alarms, voters: z.array(object({ id: text, name: text, peerUrls: texts })) }),
+  database: object({ alarms }),
+  voters: z.array(object({ id: text, name: text, peerUrls: texts })),
 });
 
 const member = object({

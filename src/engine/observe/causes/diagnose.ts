@@ -67,7 +67,10 @@ function ofVerdict(
 
 type Answer = Pick<Diagnosis, "findings" | "unexplained" | "obstacles">;
 
-function stateOf({ verdict, members, sources }: ClusterEvidence, { findings, unexplained }: Answer): Diagnosis["state"] {
+function stateOf(
+  { verdict, members, sources }: ClusterEvidence,
+  { findings, unexplained }: Answer,
+): Diagnosis["state"] {
   if (unexplained.length > 0 && findings.every(({ impact }) => impact === "risk")) return "not-known";
   if (findings.length > 0) return "findings";
   if (verdict !== undefined) return verdict.state === "healthy" ? "healthy" : "not-examined";

@@ -18,7 +18,10 @@ export function unexplainedSigns({ verdict, members }: ClusterEvidence, faults: 
     outages.some((finding) => finding.members.length === 0 || finding.members.includes(name));
   const ofMembers = new Map<string, string>();
   for (const member of members.filter(({ name, api }) => !isBlamed(name) && api?.state !== "serving")) {
-    const sign = signOfEnd(member) ?? signOfLostPeer(member, members) ?? (outages.length === 0 ? signOfNoLeader(member) : undefined);
+    const sign =
+      signOfEnd(member) ??
+      signOfLostPeer(member, members) ??
+      (outages.length === 0 ? signOfNoLeader(member) : undefined);
     if (sign !== undefined) ofMembers.set(member.name, sign);
   }
   for (const { name, state, why = "it does not serve" } of verdict?.members ?? []) {
