@@ -26,6 +26,8 @@ export interface LabOptions {
   readonly resolves?: boolean;
   /** Every host has docker, podman and containerd. */
   readonly containers?: boolean;
+  /** A folder for each host with what an earlier lab has changed on its disk. It is only read. */
+  readonly disks?: (host: string) => string;
 }
 
 export interface Lab {
@@ -58,7 +60,8 @@ export async function createLab(options: LabOptions = {}): Promise<Lab> {
   try {
     await createNetwork(name, wanted);
     const hosts = wanted.map((host) => new LabHost(name, host.name, host.address, join(folder, host.name)));
-    const operator = await equipOperator(join(folder, "operator"), hosts, rootfs);
+    const layersOf = (host: string): string => (options.disks ? `${options.disks(host)}:${rootfs}` : rootfs);
+    const operator = await equipOperator(join(folder, "operator"), hosts, layersOf);
     await Promise.all(hosts.map((host) => host.boot()));
     const names = join(folder, "operator", "hosts");
     await writeFile(names, `127.0.0.1 localhost\n${hosts.map((host) => `${host.address} ${host.name}\n`).join("")}`);
@@ -72,7 +75,11 @@ export async function createLab(options: LabOptions = {}): Promise<Lab> {
 /**
  * Create the operator's key and the hosts' disks, and exchange their public keys, so that host key checks are strict.
  */
-async function equipOperator(folder: string, hosts: readonly LabHost[], rootfs: string): Promise<string> {
+async function equipOperator(
+  folder: string,
+  hosts: readonly LabHost[],
+  layersOf: (host: string) => string,
+): Promise<string> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const [identity, knownHosts, config] = ["identity", "known_hosts", "ssh_config"].map((file) =>
     join(folder, file),
@@ -81,7 +88,7 @@ async function equipOperator(folder: string, hosts: readonly LabHost[], rootfs: 
   const authorizedKey = await readFile(`${identity}.pub`, "utf8");
   const names = hosts.map((host) => `${host.address} ${host.name}\n`).join("");
   await Promise.all(
-    hosts.map((host) => host.makeDisk(rootfs, { authorizedKey, hosts: `127.0.0.1 localhost\n${names}` })),
+    hosts.map((host) => host.makeDisk(layersOf(host.name), { authorizedKey, hosts: `127.0.0.1 localhost\n${names}` })),
   );
   const keys = await Promise.all(hosts.map(async (host) => `${host.address},${host.ipv6} ${await host.publicKey()}\n`));
   await writeFile(knownHosts, keys.join(""));
