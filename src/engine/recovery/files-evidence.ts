@@ -1,11 +1,13 @@
 /** What the reading of a member's files for a recovery finds, as evidence for the judges. Changes nothing. */
 import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { fieldsOf, numberAt } from "../../adapters/etcd/wal/fields.js";
+import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
 import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { snapshotName } from "../../adapters/etcd/wal/raft-snapshot.js";
+import { snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
 import type { StoredFiles } from "../../data/salvage/member-files.js";
 import type { DamageEvidence, DatabaseEvidence, FilesEvidence } from "../observe/evidence/data-evidence.js";
+import { raftMembers } from "./raft-members.js";
 import { readFiles } from "./read-files.js";
 import { hasEveryWrite, type Survivor } from "./survivor.js";
 
@@ -22,6 +24,7 @@ type Found = Omit<Survivor, "name" | "id">;
 
 interface Buckets extends Pick<DatabaseEvidence, "alarms" | "clusterVersion"> {
   readonly removed: readonly string[];
+  readonly names: ReadonlyMap<string, string>;
 }
 
 /** The member must not write meanwhile. @throws the errors of `files` */
@@ -32,6 +35,11 @@ export async function filesEvidence({ files, memberId, version, copy }: FilesRea
   const found = await readFiles(reading);
   const { log, store, database } = found;
   const buckets = database === undefined ? undefined : bucketsAt(files.localPath(database) ?? `${copy}-${database}`);
+  const snapshot = found.snapshot && (await files.readSnapshot(snapshotName(found.snapshot)));
+  const upTo = log.commit > (store?.consistentIndex ?? 0n) ? log.commit : (store?.consistentIndex ?? 0n);
+  // Names are in no change of the member list.
+  const named = (id: string): string | undefined => buckets?.names.get(id);
+  const members = raftMembers(snapshot, log, store?.members ?? [], upTo).filter(({ isLearner }) => !isLearner);
   return {
     damage: damageOf(found, hasDatabase),
     database: store && {
@@ -39,14 +47,12 @@ export async function filesEvidence({ files, memberId, version, copy }: FilesRea
       appliedIndex: Number(store.consistentIndex),
       clusterVersion: buckets?.clusterVersion,
       alarms: buckets?.alarms ?? [],
-      voters: store.members
-        .filter(({ isLearner }) => !isLearner)
-        .map(({ id, name, peerUrls }) => ({ id, name, peerUrls })),
     },
     lastIndex: Number(log.lastIndex),
     commitIndex: Number(log.commit),
     hasEveryWrite: log.damage?.torn !== false && hasEveryWrite(log),
-    hasV2Content: await hasV2Content(files, log, found),
+    voters: members.map(({ id, name, peerUrls }) => ({ id, name: name || (named(id) ?? ""), peerUrls })),
+    hasV2Content: hasV2Content(log, snapshot),
     isRemoved: memberId !== undefined && buckets?.removed.includes(memberId) === true,
   };
 }
@@ -55,6 +61,8 @@ function damageOf({ damage, log, store, snapshot }: Found, hasDatabase: boolean)
   if (damage === undefined) return undefined;
   const { kind, detail } = damage;
   if (kind === "unknown-format") return { part: kind, detail };
+  if (kind === "damaged-wal" && log?.damage === undefined)
+    return { part: "no-log", detail: "there is no file of a log" };
   if (kind === "damaged-wal" || kind === "lost-snapshot") return { part: "log", detail };
   const applied = store?.consistentIndex ?? 0n;
   // etcd discards an incomplete last write, unless it has applied it.
@@ -64,11 +72,10 @@ function damageOf({ damage, log, store, snapshot }: Found, hasDatabase: boolean)
 }
 
 /** The folder /0 has the members, /1 the keys, and /2 the users. */
-async function hasV2Content(files: StoredFiles, log: RaftLog, { snapshot }: Found): Promise<boolean> {
+function hasV2Content(log: RaftLog, snapshot: RaftSnapshot | undefined): boolean {
   if (log.lastV2Index > (snapshot?.index ?? 0n)) return true;
-  const read = snapshot && (await files.readSnapshot(snapshotName(snapshot)));
-  if (read === undefined) return false;
-  const folders = Object.entries(parseV2Store(read.v2Store).Root.Children ?? {});
+  if (snapshot === undefined) return false;
+  const folders = Object.entries(parseV2Store(snapshot.v2Store).Root.Children ?? {});
   return folders.some(([name, { Children }]) => name !== "0" && Object.keys(Children ?? {}).length > 0);
 }
 
@@ -77,7 +84,7 @@ function bucketsAt(path: string | undefined): Buckets | undefined {
   try {
     return path === undefined ? undefined : withBoltFile(path, bucketsIn, { mayBeCut: true });
   } catch (error) {
-    if (error instanceof RangeError) return undefined;
+    if (error instanceof RangeError || error instanceof SyntaxError) return undefined;
     throw error;
   }
 }
@@ -87,6 +94,9 @@ const alarmKinds: readonly string[] = ["NONE", "NOSPACE", "CORRUPT"];
 
 const bucketsIn = (file: BoltFile): Buckets => ({
   clusterVersion: [...file.entries("cluster")].find(({ key }) => key.toString() === "clusterVersion")?.value.toString(),
+  names: new Map(
+    Array.from(file.entries("members"), ({ key, value }) => [key.toString(), storedMember(key.toString(), value).name]),
+  ),
   removed: Array.from(file.entries("members_removed"), ({ key }) => key.toString()),
   alarms: Array.from(file.entries("alarm"), ({ key }) => {
     const fields = fieldsOf(key);

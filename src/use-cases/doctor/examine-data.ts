@@ -57,7 +57,7 @@ async function examineFolder(path: string): Promise<ExaminedData> {
   const files = await filesEvidence({ files: folder, memberId: id, copy: "" });
   // Files that change while they are read look damaged.
   if (JSON.stringify(await folder.all()) !== JSON.stringify(before)) return unread("a running etcd writes to it");
-  const name = files.database?.voters.find((voter) => voter.id === id)?.name || (id ?? path);
+  const name = files.voters.find((voter) => voter.id === id)?.name || (id ?? path);
   return {
     member: { name, id, clusterId, data: { ...data, files } },
     source: { kind: "data", of: path, state: "read" },

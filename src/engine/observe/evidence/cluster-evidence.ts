@@ -8,6 +8,7 @@ import type { ApiEvidence, ListedEvidence, MetricsEvidence, ServedEvidence, Usag
 import type { DataEvidence } from "./data-evidence.js";
 import type { HostEvidence } from "./host-evidence.js";
 import type { LogEvidence } from "./log-evidence.js";
+import type { ServiceEvidence } from "./service-evidence.js";
 
 export interface ClusterEvidence {
   /** When the collection ended. */
@@ -65,4 +66,6 @@ export interface MemberEvidence {
   readonly log?: LogEvidence | undefined;
   readonly data?: DataEvidence | undefined;
   readonly host?: HostEvidence | undefined;
+  /** From the cluster file. */
+  readonly service?: ServiceEvidence | undefined;
 }

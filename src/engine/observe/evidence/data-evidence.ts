@@ -24,6 +24,8 @@ export interface FilesEvidence {
   readonly commitIndex: number;
   /** The log has every write since the cluster began, so the database can be made anew from it. */
   readonly hasEveryWrite: boolean;
+  /** The voters that it knows, itself included. */
+  readonly voters: readonly { readonly id: string; readonly name: string; readonly peerUrls: readonly string[] }[];
   readonly hasV2Content: boolean;
   /** Its own ID is among those of the removed members. */
   readonly isRemoved: boolean;
@@ -31,7 +33,7 @@ export interface FilesEvidence {
 
 export interface DamageEvidence {
   /** log: also a Raft snapshot. old-database: it is sound or missing, and lacks entries that the log no longer has. */
-  readonly part: "log" | "database" | "old-database" | "unknown-format";
+  readonly part: "log" | "no-log" | "database" | "old-database" | "unknown-format";
   readonly detail: string;
 }
 
@@ -41,6 +43,4 @@ export interface DatabaseEvidence {
   /** Such as "3.5.0". */
   readonly clusterVersion?: string | undefined;
   readonly alarms: readonly { readonly memberId: string; readonly kind: string }[];
-  /** The voters that it knows, itself included. */
-  readonly voters: readonly { readonly id: string; readonly name: string; readonly peerUrls: readonly string[] }[];
 }

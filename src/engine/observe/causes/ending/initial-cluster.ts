@@ -1,0 +1,20 @@
+/** The value of --initial-cluster with which a member can join. */
+import { adviceWord } from "../../../../base/errors/advice.js";
+import type { Ended } from "./ending.js";
+
+/** Its error has the member list, in which a member that has never started has no name. */
+export function listedSetting({ member, event }: Ended): string | undefined {
+  const listed = event?.fields["listed"] ?? "";
+  const entries = listed.split(",").map((entry) => (entry.startsWith("=") ? `${member.name}${entry}` : entry));
+  const own = member.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
+  const named = entries.filter((entry) => entry.startsWith(`${member.name}=`));
+  const isOwn = named.join() === own.map((url) => `${member.name}=${url}`).join();
+  return listed === "" || listed.endsWith("…") || !isOwn
+    ? undefined
+    : `--initial-cluster=${adviceWord(entries.join())}`;
+}
+
+export const listedSigns = ({ event }: Ended): string[] => {
+  const listed = event?.fields["listed"] ?? "";
+  return listed === "" ? [] : [`the cluster lists ${listed.replaceAll(/(^|,)=/g, "$1").replaceAll(",", ", ")}`];
+};

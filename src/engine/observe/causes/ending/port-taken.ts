@@ -1,0 +1,21 @@
+import type { Ending } from "./ending.js";
+
+export const portTaken: Ending = {
+  id: "port-taken",
+  texts: ["bind: address already in use"],
+  cause: "another process listens at one of its ports",
+  remedy: "stop that process, or choose another port",
+  explain: ({ member: { name, host }, event, start }) => {
+    const { address = "", port = "" } = event?.fields ?? {};
+    const listener = host?.state === "reached" ? host.listeners?.find((one) => one.port === Number(port)) : undefined;
+    const holder =
+      listener?.pid === undefined ? undefined : `process ${listener.pid} (${listener.command ?? "unknown"})`;
+    return {
+      clause: `another process listens at ${address}`,
+      what: `${name} cannot listen at ${address}: another process does`,
+      signs: holder === undefined ? [] : [`host of ${name}: ${holder} listens at port ${port}`],
+      next: `see whether ${holder ?? "that process (ss -ltnp names it)"} is needed; stop it or change a port, and ${start}`,
+      restoreIsUseless: true,
+    };
+  },
+};

@@ -1,0 +1,27 @@
+/** Whether what ended a member's process still keeps it from serving. */
+import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
+import type { LogEvent } from "../../evidence/log-evidence.js";
+import { fatalKinds } from "../../evidence/log/patterns/ending.js";
+import { eventsOf, lastEvent } from "../log-events.js";
+
+export const isAbsent = ({ host }: MemberEvidence): boolean =>
+  host?.state === "reached" && host.process.state === "absent";
+
+/** Its own process answers, and not another at its port. */
+export const isServing = (member: MemberEvidence): boolean =>
+  (member.api?.state === "serving" || member.api?.state === "denied") && !isAbsent(member);
+
+/** A process that logs one of these has read its flags and its data. */
+export const progressKinds: readonly string[] = ["ready", "publish-failed"];
+
+/** In a loop of restarts, the newest process may not have come as far yet. */
+export function isOver(member: MemberEvidence, event: LogEvent): boolean {
+  if (isServing(member) || lastEvent(member, ...fatalKinds) !== event) return true;
+  return eventsOf(member, ...progressKinds, "database-locked", "fatal").some(({ run }) => run > event.run);
+}
+
+/** The line that says why the member does not run. */
+export function lastingEnd(member: MemberEvidence): LogEvent | undefined {
+  const event = lastEvent(member, ...fatalKinds);
+  return event === undefined || isOver(member, event) ? undefined : event;
+}

@@ -1,0 +1,31 @@
+import { adviceWord } from "../../../../base/errors/advice.js";
+import { size } from "../../../../base/files/size-text.js";
+import type { Judge } from "../finding.js";
+
+/** The judges of space say why the database is full, but need a member that answers. */
+export const spaceAlarm: Judge = {
+  id: "space-alarm",
+  texts: ["database space exceeded"],
+  cause: "the data folder has the alarm NOSPACE, which outlasts restarts",
+  remedy: "start etcd, and run `quorate recover-space`",
+  judge({ members }) {
+    if (members.some(({ api }) => api?.state === "serving")) return [];
+    const member = members.find(({ data }) => data?.files?.database?.alarms.some(({ kind }) => kind === "NOSPACE"));
+    if (member?.data === undefined) return [];
+    const { path, databaseBytes } = member.data;
+    const file = databaseBytes === undefined ? "" : `; the database has ${size(databaseBytes)}`;
+    return [
+      {
+        members: [],
+        symptom: "writes are refused: the database has reached its quota",
+        impact: "down",
+        certainty: "likely",
+        what: "the alarm NOSPACE is stored in the database, and outlasts restarts",
+        evidence: [`files of ${member.name}: alarm NOSPACE${file}`],
+        next: `see what fills it with \`quorate du --snapshot ${adviceWord(path)}\`; once etcd runs, use quorate recover-space`,
+        restoreIsUseless: true,
+        explains: [{ id: "quota-reached" }],
+      },
+    ];
+  },
+};
