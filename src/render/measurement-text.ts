@@ -52,7 +52,7 @@ function diskLines({ disks, writeBytes }: Measurement, layout: TextLayout): stri
   }));
   const sparse = disks.filter(({ isAllocated }) => !isAllocated).map(({ name }) => name);
   const notes = [
-    `Each time is one write of ${writeBytes} bytes and its fdatasync, as dd reports it.`,
+    `Each time is one write of ${writeBytes} bytes and its fdatasync, as dd reports it, with any wait for a CPU.`,
     "etcd needs a P99 below 10 ms.",
     ...(sparse.length === 0 ? [] : [`On ${sparse.join(", ")} the file could not be allocated before.`]),
     ...(disks.some(({ verdict }) => verdict === "volatile") ? ["A folder in memory loses its data at a reboot."] : []),

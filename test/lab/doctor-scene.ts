@@ -1,4 +1,8 @@
 /** A lab with a cluster that is up, for the trials of `doctor`. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import type { ClusterEvidence } from "../../src/engine/observe/evidence/cluster-evidence.js";
+import { readBundle } from "../../src/use-cases/doctor/bundle.js";
 import { labShell } from "../doctor/trials/shell.js";
 import type { Scene, Setting } from "../doctor/trials/trial.js";
 import { createLab, type Lab, type LabOptions } from "./lab.js";
@@ -46,4 +50,14 @@ export async function labCluster({ version, atEnd }: Setting, options: LabCluste
     sshFlags: lab.hosts.flatMap(({ address }) => ["--ssh", `root@${address}`]),
     isHealthy: async () => (await shell(`etcdctl ${endpointFlags.join(" ")} endpoint health`)).code === 0,
   };
+}
+
+/** What `quorate doctor ARGS` collects. */
+export async function evidenceBy(operator: Operator, args: readonly string[]): Promise<ClusterEvidence> {
+  const bundle = join(operator.folder, "bundle.json");
+  rmSync(bundle, { force: true });
+  const ended = await operator.quorate(["doctor", ...args, "--bundle", bundle]);
+  return readBundle(bundle).catch((cause: unknown) => {
+    throw new Error(said(ended), { cause });
+  });
 }
