@@ -71,13 +71,15 @@ describe("one member paused, one killed and one cut off from it", () => {
     });
   });
 
-  test("and the others are examined when a host drops every packet", async () => {
+  test("and the last is examined when one host drops every packet, and one hangs at the login", async () => {
     const { lab, operator, sshFlags, endpointFlags } = cluster;
     await partition(lab.host("etcd-host0"), [{ address: "10.64.3.1" }]);
+    await lab.host("etcd-host1").must("echo 'exec sleep 600' >/root/.bashrc");
     for (const args of [[], [...sshFlags, ...endpointFlags]]) {
       const evidence = await evidenceBy(operator, args);
       expect(evidence.members).toHaveLength(3);
       expect(memberOf(evidence, 0)?.host?.state).toBe("unreachable");
+      expect(memberOf(evidence, 1)?.host).toEqual({ state: "unreachable", why: "its host has not answered within 11 s" });
       expect(memberOf(evidence, 2)?.host).toMatchObject({ process: { state: "running" } });
       expect(evidence.sources).toContainEqual(expect.objectContaining({ kind: "host", state: "failed" }));
     }

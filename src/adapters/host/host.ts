@@ -24,6 +24,8 @@ export interface Host {
   unlock(): Promise<void>;
   /** Number of round trips to the host so far, for benchmarks and tests. */
   readonly roundTrips: number;
+  /** Nobody waits for its answers any more, so `close` does not wait either. */
+  abandon?(): void;
   close(): Promise<void>;
 }
 

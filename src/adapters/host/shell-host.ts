@@ -25,6 +25,7 @@ export class ShellHost implements Host {
   private shell: Shell | undefined;
   private lockedBy: Shell | undefined;
   private underWay = 0;
+  private isAbandoned = false;
 
   /**
    * @param open starts a shell. It must return at once; if the start fails, the shell rejects all requests
@@ -79,11 +80,15 @@ export class ShellHost implements Host {
     });
   }
 
+  abandon(): void {
+    this.isAbandoned = true;
+  }
+
   async close(): Promise<void> {
     const shell = this.shell;
     this.shell = undefined;
     this.lockedBy = undefined;
-    await shell?.close();
+    await (this.isAbandoned ? shell?.kill() : shell?.close());
   }
 
   /** Concurrent operations wait for the host at the same time, so they count as one round trip. */

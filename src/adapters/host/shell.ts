@@ -155,7 +155,11 @@ export class Shell {
     await Promise.race([this.sending.catch(() => undefined), this.over, pause(10_000)]);
     if (this.ended === undefined) this.child.stdin.end();
     await Promise.race([this.over, pause(2_000)]);
-    await this.end({ reason: "closed", status: undefined });
+    await this.kill();
+  }
+
+  kill(): Promise<void> {
+    return this.end({ reason: "closed", status: undefined });
   }
 
   private async write(id: number, chain: number, request: Request, payload: Payload | undefined): Promise<void> {

@@ -50,6 +50,8 @@ export interface EtcdRunners {
 /** A container whose command is etcd. */
 export interface ContainerFact extends Pick<EtcdStart, "arguments" | "environment"> {
   readonly id: string;
+  /** undefined while it is stopped. */
+  readonly pid: number | undefined;
   readonly mounts: readonly { readonly inside: string; readonly onHost: string }[];
   /** How it last ended. */
   readonly hasFailed: boolean;

@@ -6,7 +6,9 @@
 # Output: the section units with a name on each line, and a section containers with JSON for each runtime
 # Exit codes: 0
 
-patience_seconds=2
+. ./runtimes.sh
+
+patience_seconds=3
 
 if [ -d /run/systemd/system ]; then
   section units
@@ -26,9 +28,6 @@ print_containers() {
   timeout "$patience_seconds" "$1" inspect $ids | head -c 1048576
 }
 
-# Asking a runtime that is not in use would start its daemon, or create its folders.
-if [ -f /run/docker.pid ]; then print_containers docker 2>/dev/null; fi
-if [ -d /var/lib/containers/storage/overlay-containers ] || [ -d /var/lib/containers/storage/vfs-containers ]; then
-  print_containers podman 2>/dev/null
-fi
-exit 0
+for runtime in docker podman; do
+  if runtime_is_used "$runtime"; then print_containers "$runtime" 2>/dev/null; fi
+done

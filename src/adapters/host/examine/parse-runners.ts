@@ -25,6 +25,7 @@ function containerOf(inspected: unknown): ContainerFact[] {
   const ownVariables = variables.filter((variable) => variable.startsWith("ETCD_"));
   const container: ContainerFact = {
     id,
+    pid: Number(fieldOf(inspected, "State", "Pid")) || undefined,
     // For a command of one word, podman repeats it.
     arguments: words[0] === program ? words : [program, ...words],
     environment: fieldsOf(ownVariables, "="),

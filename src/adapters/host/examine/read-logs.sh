@@ -10,6 +10,8 @@
 # Output: the sections log, start, supervisor, unit, record, kernel, dmesg and now, as far as they can be read
 # Exit codes: 0
 
+. ./runtimes.sh
+
 lines=$1
 bytes=$2
 seconds=$3
@@ -63,6 +65,7 @@ print_pod_log() {
 
 print_container_log() {
   for runtime in docker podman nerdctl crictl; do
+    runtime_is_used "$runtime" || continue
     timeout "$patience_seconds" "$runtime" inspect "$name" >/dev/null 2>&1 || continue
     section log
     timeout "$patience_seconds" "$runtime" logs --timestamps --tail "$lines" "$name" 2>&1 | tail -c "$bytes"

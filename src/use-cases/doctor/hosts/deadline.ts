@@ -4,7 +4,7 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import type { HostSpec, Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
 
-/** With the start of quorate and the two seconds that closing a silent host takes, the answer comes within 15 s. */
+/** With the start of quorate and the judging, the answer comes within 15 s. */
 export const hostDeadlineMs = 11_000;
 
 /** @param ms counted from now */
@@ -15,7 +15,10 @@ export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, end: n
     if (performance.now() >= end) throw late;
     let timer: NodeJS.Timeout | undefined;
     const expiry = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(late), end - performance.now());
+      timer = setTimeout(() => {
+        host.abandon?.();
+        reject(late);
+      }, end - performance.now());
     });
     return Promise.race([ask(), expiry]).finally(() => clearTimeout(timer));
   }
@@ -32,6 +35,7 @@ export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, end: n
     get roundTrips() {
       return host.roundTrips;
     },
+    abandon: () => host.abandon?.(),
     close: () => host.close(),
   };
 }

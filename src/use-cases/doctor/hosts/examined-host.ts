@@ -1,5 +1,5 @@
 /** Turns the answers of a host into evidence. Pure. */
-import type { Route } from "../../../adapters/host/host.js";
+import type { Reachable, Route } from "../../../adapters/host/host.js";
 import type { SourceReport } from "../../../engine/observe/evidence/cluster-evidence.js";
 import type {
   DialEvidence,
@@ -56,14 +56,16 @@ function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: An
     limits: (samples && limitsOf(samples)) ?? subject.limits ?? limitsOfUnit(supervisor?.unit, logs?.memoryLimitBytes),
     disk: disk && diskOf(disk, samples),
     walDisk: walDisk === undefined || walDisk.mount === disk?.mount ? undefined : diskOf(walDisk, samples),
-    listeners: observed.listeners.map(({ port, pid, command }) => ({
-      port,
-      ...(pid !== undefined && { pid }),
-      ...(command !== undefined && { command }),
-    })),
+    listeners: listenersOf(observed),
     dials: routes && peers.map((peer, index) => dialOf(peer, routes[index])),
   };
 }
+
+/** A process may listen at one port of several addresses. */
+const listenersOf = ({ listeners }: Reachable): NonNullable<ReachedHost["listeners"]> =>
+  listeners
+    .filter((one, index) => listeners.findIndex(({ port, pid }) => port === one.port && pid === one.pid) === index)
+    .map(({ port, pid, command }) => ({ port, ...(pid !== undefined && { pid }), ...(command !== undefined && { command }) }));
 
 /** A member that is down has no control group, but its unit has the limit. */
 const limitsOfUnit = (unit: string | undefined, memoryBytes: number | undefined): LimitEvidence | undefined =>
