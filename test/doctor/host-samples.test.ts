@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { logsIn } from "../../src/adapters/host/examine/parse-logs.js";
 import { runnersIn } from "../../src/adapters/host/examine/parse-runners.js";
 import { sampleIn } from "../../src/adapters/host/examine/parse-sample.js";
@@ -164,4 +164,19 @@ it("gives up a host that hangs", async () => {
   const host = hostWithDeadline({ name: "a", observe: never, act: never } as unknown as Host, 20);
   await expect(trial.observe(host)).rejects.toMatchObject({ code: "E_HOST_SILENT" });
   await expect(host.act([])).rejects.toMatchObject({ code: "E_HOST_SILENT" });
+});
+
+it("waits beyond the deadline for a host that keeps answering, but not for ever", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const act = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 4_000));
+  const host = hostWithDeadline({ name: "a", act } as unknown as Host);
+  let answers = 0;
+  async function askOnAndOn(): Promise<void> {
+    for (; answers < 99; answers += 1) await host.act([]);
+  }
+  const ended = askOnAndOn().catch((error: unknown) => error);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(await ended).toMatchObject({ code: "E_HOST_SILENT" });
+  expect(answers).toBe(7);
 });

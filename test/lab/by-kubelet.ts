@@ -42,7 +42,11 @@ GOFLAGS=-mod=mod go build -o kubelet k8s.io/kubernetes/cmd/kubelet`;
 export async function buildByKubelet(lab: Lab, files: TutorialFiles, etcd: string, program?: string): Promise<void> {
   const [ca, cert, key] = await Promise.all([files.ca, files.cert, files.key].map((path) => readFile(path, "utf8")));
   const pods = kubeadmPod({ ca, cert, key } as { ca: string; cert: string; key: string });
-  const binaries = [program ?? (await kubelet()), join(etcdFolder(etcd), "etcd"), join(project, "test", "lab", "kubelet-setup.sh")];
+  const binaries = [
+    program ?? (await kubelet()),
+    join(etcdFolder(etcd), "etcd"),
+    join(project, "test", "lab", "kubelet-setup.sh"),
+  ];
   await Promise.all(
     lab.hosts.map(async (host, index) => {
       for (const [path, text] of Object.entries(pods[index]?.files ?? {})) {

@@ -15,7 +15,11 @@ import type { LabHost } from "./host.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator } from "./operator.js";
 
-async function labWithoutFile(): Promise<{ lab: Lab; operator: Operator; members(): Promise<readonly MemberEvidence[]> }> {
+async function labWithoutFile(): Promise<{
+  lab: Lab;
+  operator: Operator;
+  members(): Promise<readonly MemberEvidence[]>;
+}> {
   const lab = await createLab({ containers: true });
   onTestFinished(() => lab.destroy());
   const operator = await Operator.of(lab);
@@ -82,7 +86,9 @@ test.runIf(hasKubelet)(
     const addresses = lab.hosts.map(({ address }) => address);
     await buildByKubelet(lab, await tutorialCertificates(operator.folder, addresses), "3.5.30", kubeletProgram);
     const [broken] = lab.hosts as [LabHost];
-    await broken.must("sed -i 's/^\\( *\\)- --data-dir=.*/&\\n\\1- --no-such-flag/' /etc/kubernetes/manifests/etcd.yaml");
+    await broken.must(
+      "sed -i 's/^\\( *\\)- --data-dir=.*/&\\n\\1- --no-such-flag/' /etc/kubernetes/manifests/etcd.yaml",
+    );
     const hasFailed = "journalctl -u kubelet | grep -q 'etcd.*CrashLoopBackOff'";
     await until("the pod to fail", 180_000, async () => (await broken.exec(hasFailed)).code === 0);
     const [down, ...others] = await members();

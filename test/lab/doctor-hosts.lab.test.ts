@@ -79,7 +79,10 @@ describe("one member paused, one killed and one cut off from it", () => {
       const evidence = await evidenceBy(operator, args);
       expect(evidence.members).toHaveLength(3);
       expect(memberOf(evidence, 0)?.host?.state).toBe("unreachable");
-      expect(memberOf(evidence, 1)?.host).toEqual({ state: "unreachable", why: "its host has not answered within 11 s" });
+      expect(memberOf(evidence, 1)?.host).toEqual({
+        state: "unreachable",
+        why: "its host has not answered within 11 s",
+      });
       expect(memberOf(evidence, 2)?.host).toMatchObject({ process: { state: "running" } });
       expect(evidence.sources).toContainEqual(expect.objectContaining({ kind: "host", state: "failed" }));
     }

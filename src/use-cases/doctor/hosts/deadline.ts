@@ -1,26 +1,43 @@
 /** Hosts for which nobody waits beyond a deadline. What they were asked goes on until they are closed. */
 import type { Host } from "../../../adapters/host/host.js";
 import { QuorateError } from "../../../base/errors/errors.js";
+import { within } from "../../../base/time/within.js";
 import type { HostSpec, Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
 
 /** With the start of quorate and the judging, the answer comes within 15 s. */
 export const hostDeadlineMs = 11_000;
 
-/** @param ms counted from now */
-export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, end: number = performance.now() + ms): Host {
+export interface Grace {
+  /** How long after its last answer the next one may come. */
+  readonly perAnswerMs: number;
+  readonly mostMs: number;
+}
+
+/** An overloaded host is slow, and has the evidence that is needed. A step may take 3 s of sampling and 4 s of dials. */
+const usualGrace: Grace = { perAnswerMs: 7_000, mostMs: 19_000 };
+
+export const noGrace: Grace = { perAnswerMs: 0, mostMs: 0 };
+
+const expired = Symbol("expired");
+
+/** @param ms counted from now @param grace the time after the deadline for a host that keeps answering */
+export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, grace: Grace = usualGrace): Host {
   const message = `${host.name}: its host has not answered within ${Math.round(ms / 1_000)} s`;
   const late = new QuorateError("E_HOST_SILENT", message, { where: host.name });
+  let end = performance.now() + ms;
+  const latestEnd = end + grace.mostMs;
   async function inTime<T>(ask: () => Promise<T>): Promise<T> {
-    if (performance.now() >= end) throw late;
-    let timer: NodeJS.Timeout | undefined;
-    const expiry = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => {
-        host.abandon?.();
-        reject(late);
-      }, end - performance.now());
-    });
-    return Promise.race([ask(), expiry]).finally(() => clearTimeout(timer));
+    let asking: Promise<T> | undefined;
+    // The answer to another request may have moved the end.
+    while (performance.now() < end) {
+      const answer = await within(end - performance.now(), (asking ??= ask()), expired);
+      if (answer === expired) continue;
+      end = Math.min(latestEnd, Math.max(end, performance.now() + grace.perAnswerMs));
+      return answer as T;
+    }
+    host.abandon?.();
+    throw late;
   }
   return {
     name: host.name,
@@ -47,12 +64,14 @@ const typingMs = 120_000;
 export const deadlineFor = (hosts: readonly HostSpec[], ms: number = hostDeadlineMs): number =>
   hosts.some((host) => host.kind === "ssh" && host.become === "sudo-password") ? ms + typingMs : ms;
 
-/** The same world, in which all hosts share one deadline that begins now. */
+/** The same world, in which the deadline of each host begins with its first use. */
 export function withHostDeadline(spec: Spec, world: World, deadlineMs: number = hostDeadlineMs): World {
-  const hosts = spec.members.map(({ host }) => host);
-  const ms = deadlineFor(hosts, deadlineMs);
-  const end = performance.now() + ms;
-  return Object.create(world, {
-    host: { value: (name: string) => hostWithDeadline(world.host(name), ms, end) },
-  }) as World;
+  const specs = spec.members.map(({ host }) => host);
+  const hosts = new Map<string, Host>();
+  function host(name: string): Host {
+    const bounded = hosts.get(name) ?? hostWithDeadline(world.host(name), deadlineFor(specs, deadlineMs));
+    hosts.set(name, bounded);
+    return bounded;
+  }
+  return Object.create(world, { host: { value: host } }) as World;
 }

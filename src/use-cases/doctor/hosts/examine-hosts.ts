@@ -14,7 +14,7 @@ import { whyOf } from "./why.js";
 
 /**
  * All hosts in parallel, with three round trips each, and more for the files of a member that is down. Changes nothing.
- * @returns one entry per member; never rejects because of a host, and waits for none beyond `hostDeadlineMs`
+ * @returns one entry per member; never rejects because of a host, and waits for no silent one beyond `hostDeadlineMs`
  */
 export function examineHosts(spec: Spec, world: World, options: HostOptions = {}): Promise<ExaminedHost[]> {
   const bounded = withHostDeadline(spec, world);

@@ -65,7 +65,11 @@ function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: An
 const listenersOf = ({ listeners }: Reachable): NonNullable<ReachedHost["listeners"]> =>
   listeners
     .filter((one, index) => listeners.findIndex(({ port, pid }) => port === one.port && pid === one.pid) === index)
-    .map(({ port, pid, command }) => ({ port, ...(pid !== undefined && { pid }), ...(command !== undefined && { command }) }));
+    .map(({ port, pid, command }) => ({
+      port,
+      ...(pid !== undefined && { pid }),
+      ...(command !== undefined && { command }),
+    }));
 
 /** A member that is down has no control group, but its unit has the limit. */
 const limitsOfUnit = (unit: string | undefined, memoryBytes: number | undefined): LimitEvidence | undefined =>

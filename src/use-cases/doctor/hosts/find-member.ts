@@ -65,7 +65,9 @@ function chooseAny(
   const { supervisor, process } = choose(host, observed, unit, usual);
   if (supervisor.kind === "static-pod")
     return { supervisor: { ...supervisor, path: manifest ?? supervisor.path }, process };
-  const fact = containers.find(({ id, pid }) => process !== undefined && (process.pid === pid || process.controlGroup.includes(id)));
+  const fact = containers.find(
+    ({ id, pid }) => process !== undefined && (process.pid === pid || process.controlGroup.includes(id)),
+  );
   return { supervisor: fact === undefined ? supervisor : { kind: "container", fact }, process };
 }
 

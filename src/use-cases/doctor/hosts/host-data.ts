@@ -8,6 +8,7 @@ import { MemberFiles } from "../../../data/salvage/member-files.js";
 import type { SourceReport } from "../../../engine/observe/evidence/cluster-evidence.js";
 import type { DataEvidence, FilesEvidence } from "../../../engine/observe/evidence/data-evidence.js";
 import { filesEvidence } from "../../../engine/recovery/files-evidence.js";
+import { hostWithDeadline, noGrace } from "./deadline.js";
 import type { ExaminedHost, HostSubject } from "./examine-host.js";
 import { whyOf } from "./why.js";
 
@@ -15,6 +16,7 @@ type HostData = Pick<ExaminedHost, "id" | "clusterId" | "data" | "sources">;
 
 /** The database of another machine is copied to this one, and that must fit into the time for hosts. */
 const mostBytes = 256 * 2 ** 20;
+const mostMs = 10_000;
 
 export async function readHostData(
   host: Host,
@@ -38,7 +40,7 @@ export async function readHostData(
     const sizes = await new MemberFiles(host, place).list();
     if ([...sizes.values()].some((bytes) => bytes > mostBytes))
       return { ...known, sources: report("skipped", "it is large; run quorate doctor --data-dir on its host") };
-    const files = await readSteadyFiles(host, place, found.memberId, version);
+    const files = await readSteadyFiles(hostWithDeadline(host, mostMs, noGrace), place, found.memberId, version);
     if (files === undefined) return { ...known, sources: report("skipped", "its files changed while they were read") };
     return { ...known, data: { ...data, files }, sources: report("read") };
   } catch (error) {
