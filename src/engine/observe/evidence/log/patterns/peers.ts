@@ -1,3 +1,66 @@
-import type { LogPattern } from "../pattern.js";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
+import { peerFailureIn, reasonOf, textOf } from "../peer-failure.js";
 
-export const peersPatterns: readonly LogPattern[] = [];
+function failedDial(line: LogLine): LineFacts | undefined {
+  const failure = peerFailureIn(line);
+  // A stream that breaks is no dial: every restart of a peer ends one.
+  if (failure?.kind !== "dial" || /^failed to (read|write|heartbeat) /.test(failure.error)) return undefined;
+  const { peerId: peer, error } = failure;
+  const reason = reasonOf(error) ?? "other";
+  return { subject: `${peer} ${reason}`, fields: { peer, reason, error } };
+}
+
+function rejection(line: LogLine): LineFacts | undefined {
+  const failure = peerFailureIn(line);
+  if (failure?.kind !== "rejected") return undefined;
+  const { port, source, error } = failure;
+  const reason = reasonOf(error) ?? "other";
+  return {
+    subject: `${port} ${source} ${reason}`,
+    fields: { port, source, reason, error, names: failure.names.join(" ") },
+  };
+}
+
+/** @param text finds the peer's ID in plain text, and its URL where the line has one */
+const aboutPeer =
+  (text: RegExp) =>
+  ({ message, fields }: LogLine): LineFacts | undefined => {
+    const [, id, textUrl = ""] = text.exec(message) ?? [];
+    const peer = id ?? textOf(fields["peer-id"] ?? fields["remote-peer-id"] ?? fields["removed-remote-peer-id"]);
+    const url = textOf([fields["remote-peer-urls"]].flat()[0]) || textUrl;
+    return peer === "" ? undefined : { subject: peer, fields: { peer, url } };
+  };
+
+export const peersPatterns: readonly LogPattern[] = [
+  {
+    kind: "dial-failed",
+    texts: [
+      "prober detected unhealthy status",
+      "peer became inactive",
+      "failed to get version",
+      "health check for peer",
+      "failed to dial",
+      "cannot get the version of member",
+    ],
+    label: "cannot connect to a peer",
+    read: failedDial,
+  },
+  { kind: "rejected", texts: ["rejected connection"], label: "rejected connection", read: rejection },
+  { kind: "peer-active", texts: ["became active"], read: aboutPeer(/^peer ([0-9a-f]+) became active/) },
+  {
+    kind: "peer-inactive",
+    texts: ["became inactive"],
+    label: "lost the connection to a peer",
+    read: aboutPeer(/^peer ([0-9a-f]+) became inactive/),
+  },
+  {
+    kind: "peer-added",
+    texts: ["added remote peer", "added member "],
+    read: aboutPeer(/^added member ([0-9a-f]+) \[([^\s\]]+)/),
+  },
+  {
+    kind: "peer-removed",
+    texts: ["removed remote peer", "removed member "],
+    read: aboutPeer(/^removed member ([0-9a-f]+) /),
+  },
+];
