@@ -1,0 +1,28 @@
+/** Members that run and are not connected, where no log and no host says why. */
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import type { Finding } from "../finding.js";
+import { isLinked, lastingLinks } from "../peers/failed-links.js";
+import { hasLeader } from "../peers/member-state.js";
+import { outageOf } from "../peers/outage.js";
+import { namesOf, rosterOf, type Peer } from "../peers/roster.js";
+import { errorsOf, type Reason } from "../../evidence/log/peer-failure.js";
+import { namesText } from "../symptoms.js";
+
+const reportsLinks = ({ seen: { api } }: Peer): boolean => api?.state === "serving" && api.connectedTo !== undefined;
+
+export function apart(evidence: ClusterEvidence): Omit<Finding, "id" | "what" | "next"> | undefined {
+  if (lastingLinks(evidence, ...(Object.keys(errorsOf) as Reason[])).length > 0) return undefined;
+  const asked = rosterOf(evidence).filter(reportsLinks);
+  const cut = asked.filter(
+    (peer) => hasLeader(peer.seen) === false && asked.some((other) => other !== peer && !isLinked(peer, other)),
+  );
+  const members = namesOf(cut);
+  if (members.length === 0 || new Set(asked.map(({ seen }) => seen.clusterId)).size > 1) return undefined;
+  return {
+    ...outageOf(evidence, members, []),
+    members,
+    certainty: "possible",
+    evidence: [`${namesText(members)} can be asked, but not every peer that runs is connected`],
+    test: "give doctor the logs, with --logs FILE: they tell a timeout from a refusal, and from a certificate",
+  };
+}

@@ -1,0 +1,47 @@
+import { adviceWord, withFlags } from "../../../../base/errors/advice.js";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import type { Judge } from "../finding.js";
+import { lackOfQuorum } from "../peers/outage.js";
+import { rosterOf, type Peer } from "../peers/roster.js";
+import { absentVoters, lastResort } from "./absent.js";
+import { isQuorumLost } from "./votes.js";
+
+export const voterNeverStarted: Judge = {
+  id: "voter-never-started",
+  texts: ["unstarted", "etcdserver: no leader", "etcdserver: unhealthy cluster"],
+  cause: "a member was added as a voter and never ran, and the quorum counts it all the same",
+  remedy: "start it; while there is a quorum, it can also be removed",
+  judge(evidence) {
+    const absent = absentVoters(evidence);
+    const isDown = isQuorumLost(evidence, absent);
+    const voters = rosterOf(evidence).filter(({ isLearner }) => !isLearner).length;
+    const running = `at most ${voters - absent.length} of ${voters} voters can vote`;
+    return absent
+      .filter(({ hasNeverStarted, peer }) => hasNeverStarted && (peer.seen.log ?? peer.seen.data) === undefined)
+      .map(({ peer, sign }) => ({
+        members: [peer.name],
+        symptom: isDown ? `there is no leader: ${running}` : `a voter is missing: ${running}`,
+        impact: isDown ? "down" : "member",
+        certainty: "certain",
+        what: `${peer.name} was added as a voter, at ${peer.url ?? "an unknown URL"}, and has never joined`,
+        evidence: [sign],
+        next: isDown ? `${startStep(evidence, peer)}; ${lastResort(evidence)}` : startOrRemove(evidence, peer),
+        prevent: "add members as learners, which do not count for the quorum",
+        restoreIsUseless: true,
+        explains: isDown ? lackOfQuorum : undefined,
+      }));
+  },
+};
+
+/** Only a member of the first start is listed with a name before it has run. */
+function startStep({ listed }: ClusterEvidence, { id, url }: Peer): string {
+  const state = listed?.find((entry) => entry.id === id)?.name === "" ? "existing" : "new";
+  return `start etcd at ${url ?? "its peer URL"}, with initial-cluster-state ${state} and all members in initial-cluster`;
+}
+
+function startOrRemove(evidence: ClusterEvidence, peer: Peer): string {
+  const { kind, flags, etcdctlFlags = "" } = evidence.access;
+  if (kind === "cluster-file") return `see ${withFlags("`quorate plan`", flags)}, which starts it or says how to remove it`;
+  const remove = withFlags(`\`etcdctl member remove ${adviceWord(peer.id ?? "")}\``, etcdctlFlags);
+  return `${startStep(evidence, peer)}; or remove it with ${remove}`;
+}

@@ -1,0 +1,78 @@
+/** The connections between members that fail, from their logs and from the dials of their hosts. */
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import type { DialEvidence } from "../../evidence/host-evidence.js";
+import type { LogEvent } from "../../evidence/log-evidence.js";
+import type { Reason } from "../../evidence/log/peer-failure.js";
+import { isRepeating } from "./member-state.js";
+import { rosterOf, type Peer } from "./roster.js";
+
+export interface FailedLink {
+  readonly from: Peer;
+  readonly to: Peer;
+  readonly reason: Reason | "other";
+  readonly error: string;
+  /** Absent for a dial of the host. */
+  readonly event?: LogEvent | undefined;
+  readonly isOver: boolean;
+}
+
+const reasonsOfDials: Partial<Record<DialEvidence["result"], Reason>> = {
+  refused: "refused",
+  timeout: "undelivered",
+  "no-route": "undelivered",
+};
+
+/** The last failure of each pair and reason. */
+export function failedLinks(evidence: ClusterEvidence, ...reasons: readonly Reason[]): FailedLink[] {
+  const roster = rosterOf(evidence);
+  return roster.flatMap((from) =>
+    roster
+      .filter((to) => to !== from)
+      .flatMap((to) => reasons.flatMap((reason) => ofHost(from, to, reason) ?? ofLog(evidence, from, to, reason) ?? [])),
+  );
+}
+
+export const lastingLinks = (evidence: ClusterEvidence, ...reasons: readonly Reason[]): FailedLink[] =>
+  failedLinks(evidence, ...reasons).filter(({ isOver }) => !isOver);
+
+function dialOf({ seen: { host } }: Peer, to: Peer): DialEvidence | undefined {
+  return host?.state === "reached" ? host.dials?.find((dial) => dial.to === to.name) : undefined;
+}
+
+function ofHost(from: Peer, to: Peer, reason: Reason): FailedLink | undefined {
+  const dial = dialOf(from, to);
+  if (dial === undefined || reasonsOfDials[dial.result] !== reason) return undefined;
+  return { from, to, reason, error: `${dial.address}:${dial.port}: ${dial.result}`, isOver: false };
+}
+
+function ofLog(evidence: ClusterEvidence, from: Peer, to: Peer, reason: Reason): FailedLink | undefined {
+  const events = from.seen.log?.events.filter(({ fields }) => fields["peer"] === to.id) ?? [];
+  const event = events.findLast(({ kind, fields }) => kind === "dial-failed" && fields["reason"] === reason);
+  if (event === undefined) return undefined;
+  const isAboutTcp = reason === "refused" || reason === "undelivered";
+  const isOver =
+    !isRepeating(evidence, from.seen, event) ||
+    isLinked(from, to) ||
+    (isAboutTcp && dialOf(from, to)?.result === "connected") ||
+    events.some((later) => later.kind === "dial-failed" && later.run > event.run);
+  return { from, to, reason, error: event.fields["error"] ?? "", event, isOver };
+}
+
+/** The prober repeats its last error for some seconds, so the state of the connection decides. */
+export function isLinked({ seen: { api, log } }: Peer, to: Peer): boolean {
+  if (api?.state === "serving" && api.connectedTo !== undefined) return api.connectedTo.includes(to.id ?? "");
+  const change = log?.events.findLast(
+    ({ kind, fields }) => (kind === "peer-active" || kind === "peer-inactive") && fields["peer"] === to.id,
+  );
+  return change?.kind === "peer-active" && change.run === log?.events.at(-1)?.run;
+}
+
+export const linkLine = ({ from, to, error, event }: FailedLink): string =>
+  `${event === undefined ? "host" : "log"} of ${from.name}, dialling ${to.name}: ${error}`;
+
+/** The member that is at one end of every link, where only one is. */
+export function oddOneOut(links: readonly FailedLink[]): Peer | undefined {
+  const ends = links.slice(0, 1).flatMap(({ from, to }) => [from, to]);
+  const common = ends.filter(({ name }) => links.every(({ from, to }) => from.name === name || to.name === name));
+  return common.length === 1 ? common[0] : undefined;
+}

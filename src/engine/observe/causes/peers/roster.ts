@@ -1,0 +1,69 @@
+/** The members of a cluster as their peers know them: from the member list, or else from the logs. */
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
+
+export interface Peer {
+  /** Its ID where no source has its name. */
+  readonly name: string;
+  readonly id: string | undefined;
+  readonly url: string | undefined;
+  readonly isLearner: boolean;
+  /** What was collected about it; nothing but its name, when it is only listed. */
+  readonly seen: MemberEvidence;
+}
+
+export function rosterOf(evidence: ClusterEvidence): Peer[] {
+  const entries = evidence.listed ?? entriesInLogs(evidence);
+  const listed = entries.map(({ id, name, isLearner, peerUrls: [url] }): Peer => {
+    const known = name || nameInSettings(evidence, url) || id;
+    const seen =
+      evidence.members.find((member) => member.id === id) ??
+      evidence.members.find((member) => member.id === undefined && member.name === known);
+    return { name: seen?.name ?? known, id, url, isLearner, seen: seen ?? { name: known } };
+  });
+  if (evidence.listed !== undefined) return listed;
+  const others = evidence.members.filter((member) => !listed.some(({ seen }) => seen === member));
+  // Without a cluster file, an endpoint that gives no answer may lead to any member, or to none.
+  const isMember = ({ id, log, host }: MemberEvidence): boolean =>
+    evidence.access.kind === "cluster-file" || (id ?? log ?? host) !== undefined;
+  return [...listed, ...others.filter(isMember).map(peerOf)];
+}
+
+const peerOf = (seen: MemberEvidence): Peer => ({
+  name: seen.name,
+  id: seen.id,
+  url: seen.settings?.["initial-advertise-peer-urls"]?.split(",")[0],
+  isLearner: seen.api?.state === "serving" && seen.api.isLearner,
+  seen,
+});
+
+interface Entry {
+  readonly id: string;
+  readonly name: string;
+  readonly isLearner: boolean;
+  readonly peerUrls: readonly string[];
+}
+
+/** A log that lacks the start of its process names a peer only when a dial fails. */
+function entriesInLogs({ members }: ClusterEvidence): Entry[] {
+  const urls = new Map<string, string>();
+  const events = members.flatMap(({ log }) => log?.events ?? []);
+  for (const { kind, fields } of events) {
+    const { peer = "", url = "" } = fields;
+    if (kind === "peer-added" || (kind === "dial-failed" && !urls.has(peer))) urls.set(peer, url);
+  }
+  for (const { kind, fields } of events) if (kind === "peer-removed") urls.delete(fields["peer"] ?? "");
+  return [...urls].map(([id, url]) => ({ id, name: "", isLearner: false, peerUrls: url === "" ? [] : [url] }));
+}
+
+function nameInSettings({ members }: ClusterEvidence, url: string | undefined): string | undefined {
+  const pairs = members.flatMap(({ settings }) => settings?.["initial-cluster"]?.split(",") ?? []);
+  return pairs.find((pair) => pair.endsWith(`=${url}`))?.split("=")[0];
+}
+
+/** The host and port of a URL; an IPv6 address has no brackets. */
+export function placeOf(url: string | undefined): { readonly host: string; readonly port: string } | undefined {
+  const [, host, port] = /^\w+:\/\/\[?([^/]*?)\]?:(\d+)\/?$/.exec(url ?? "") ?? [];
+  return host === undefined || port === undefined ? undefined : { host, port };
+}
+
+export const namesOf = (peers: readonly Peer[]): string[] => [...new Set(peers.map(({ name }) => name))];
