@@ -3,7 +3,8 @@ import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { DialEvidence } from "../../evidence/host-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Reason } from "../../evidence/log/peer-failure.js";
-import { isRepeating } from "./member-state.js";
+import { isOngoing, lastRun } from "../log-events.js";
+import { runs } from "./member-state.js";
 import { rosterOf, type Peer } from "./roster.js";
 
 export interface FailedLink {
@@ -51,20 +52,26 @@ function ofLog(evidence: ClusterEvidence, from: Peer, to: Peer, reason: Reason):
   if (event === undefined) return undefined;
   const isAboutTcp = reason === "refused" || reason === "undelivered";
   const isOver =
-    !isRepeating(evidence, from.seen, event) ||
+    !isOngoing(evidence, from.seen, event) ||
     isLinked(from, to) ||
     (isAboutTcp && dialOf(from, to)?.result === "connected") ||
-    events.some((later) => later.kind === "dial-failed" && later.run > event.run);
+    runs(from.seen) === false ||
+    events.some((other) => isLater(other, event));
   return { from, to, reason, error: event.fields["error"] ?? "", event, isOver };
 }
 
+/** Dials fail in another way now. One fault can show in two ways by turns, so the event must be clearly older. */
+const isLater = (other: LogEvent, { last = Infinity }: LogEvent): boolean =>
+  other.kind === "dial-failed" && (other.first ?? 0) > last && (other.last ?? 0) > last + 10_000;
+
 /** The prober repeats its last error for some seconds, so the state of the connection decides. */
-export function isLinked({ seen: { api, log } }: Peer, to: Peer): boolean {
+export function isLinked({ seen }: Peer, to: Peer): boolean {
+  const { api, log } = seen;
   if (api?.state === "serving" && api.connectedTo !== undefined) return api.connectedTo.includes(to.id ?? "");
   const change = log?.events.findLast(
     ({ kind, fields }) => (kind === "peer-active" || kind === "peer-inactive") && fields["peer"] === to.id,
   );
-  return change?.kind === "peer-active" && change.run === log?.events.at(-1)?.run;
+  return change?.kind === "peer-active" && change.run === lastRun(seen);
 }
 
 export const linkLine = ({ from, to, error, event }: FailedLink): string =>

@@ -1,0 +1,27 @@
+/** Whether a member runs, and knows a leader, by any source. undefined is unknown. */
+import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
+import type { LogEvent } from "../../evidence/log-evidence.js";
+import { eventsOfLastRun } from "../log-events.js";
+
+/** A peer's prober repeats its last error for this long, and a member that stops closes its ports first. */
+const marginMs = 5_000;
+
+/** @param during failed dials to it. A log shows that its process ran only by the lines that it wrote meanwhile. */
+export function runs(member: MemberEvidence, during?: LogEvent): boolean | undefined {
+  const { api, metrics, host, log } = member;
+  const process = host?.state === "reached" ? host.process.state : "unknown";
+  if (api?.state === "serving" || api?.state === "denied" || metrics?.second !== undefined) return true;
+  if (process !== "unknown") return process === "paused" ? undefined : process === "running";
+  if (eventsOfLastRun(member, "stop").length > 0) return false;
+  if (log?.to === undefined || during?.first === undefined || during.last === undefined) return undefined;
+  const startedAt = eventsOfLastRun(member, "start")[0]?.first ?? log.from ?? log.to;
+  const wroteMeanwhile = log.to > during.first + marginMs / 2 && during.last > startedAt + marginMs;
+  return (wroteMeanwhile && log.to > during.last - marginMs) || undefined;
+}
+
+export function hasLeader(member: MemberEvidence): boolean | undefined {
+  if (member.api?.state === "serving") return member.api.leaderId !== undefined;
+  if (runs(member) === false || (member.api?.state === "silent" && member.api.kind === "refused")) return undefined;
+  const last = eventsOfLastRun(member, "election", "leader-lost", "campaign").at(-1);
+  return last && last.kind === "election";
+}
