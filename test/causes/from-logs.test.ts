@@ -82,7 +82,8 @@ test("a certificate that only a peer's clock calls expired is not to be renewed"
 
 describe("a failed dial", () => {
   const after = (error: string, proxies: string[] = [], listeners = [{ port: 2380, pid: 1, command: "etcd" }]) => {
-    const line = JSON.stringify({ level: "warn", ts: new Date(writtenAt), "remote-peer-id": "b0", error });
+    const msg = "prober detected unhealthy status";
+    const line = JSON.stringify({ level: "warn", ts: new Date(writtenAt), msg, "remote-peer-id": "b0", error });
     const hosts = { a: hostWith("a0", { logTail: [line], proxies }), b: hostWith("b0", {}, { listeners }) };
     return named({ spec, observation: { at: writtenAt, hosts, etcd: { a: hanging, b: hanging } } });
   };

@@ -1,9 +1,12 @@
 import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
+import { errorsOf } from "../evidence/log/peer-failure.js";
 import { caExpired } from "./ca-expired.js";
 import type { CauseFinder, Evidence } from "./cause.js";
 import { endOf, hasExpired, howToReissue, leavesOf, servedBy } from "./certificates.js";
 import { dialLine, failedDials } from "./dials.js";
-import { namesText, silenceOf } from "./symptoms.js";
+import { silenceOf } from "./symptoms.js";
+import { expiredText } from "./tls/certificate-expired.js";
+import { dateIn } from "./tls/refusals.js";
 
 /** A member's own certificate has expired. With an expired CA this is no cause, since a new one would not help. */
 export const certificateExpired: CauseFinder<Connection> = (evidence) => {
@@ -14,15 +17,11 @@ export const certificateExpired: CauseFinder<Connection> = (evidence) => {
     .filter(({ signs }) => signs.length > 0);
   if (affected.length === 0) return [];
   const members = affected.map(({ name }) => name);
-  const what =
-    members.length === 1
-      ? `a certificate of ${namesText(members)} has expired`
-      : `certificates of ${namesText(members)} have expired`;
   return [
     {
       id: "certificate-expired",
       members,
-      what,
+      what: expiredText(members),
       evidence: affected.flatMap(({ signs }) => signs.slice(0, 1)),
       next: howToReissue(evidence, "quorate certs renew"),
     },
@@ -32,8 +31,6 @@ export const certificateExpired: CauseFinder<Connection> = (evidence) => {
 function signsOfExpiry(evidence: Evidence<Connection>, member: MemberEndpoint): string[] {
   const { at } = evidence.observation;
   const silence = silenceOf(evidence, member.name);
-  // A peer whose clock is ahead reports the same, so the date in its error must have passed here too.
-  const hasPassed = (error: string): boolean => Date.parse(/ is after ([\dT:-]+Z)/.exec(error)?.[1] ?? "") < at;
   return [
     ...leavesOf(evidence, member.name)
       .filter((leaf) => hasExpired(leaf, at))
@@ -42,8 +39,9 @@ function signsOfExpiry(evidence: Evidence<Connection>, member: MemberEndpoint): 
     ...servedBy(evidence, member.name)
       .filter((leaf) => hasExpired(leaf, at))
       .map((leaf) => `${member.name} presents one that was valid until ${endOf(leaf)}`),
-    ...failedDials(evidence, /x509: certificate has expired/)
-      .filter(({ to, error }) => to === member && hasPassed(error))
+    ...failedDials(evidence, errorsOf.expired)
+      // A peer whose clock is ahead reports the same, so the date in its error must have passed here too.
+      .filter(({ to, error }) => to === member && dateIn(error) < at)
       .map(dialLine),
   ];
 }

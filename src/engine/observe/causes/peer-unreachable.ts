@@ -1,15 +1,12 @@
+import { errorsOf } from "../evidence/log/peer-failure.js";
 import { reachableHost } from "../observation.js";
 import type { Cause, CauseFinder, Evidence } from "./cause.js";
 import { dialLine, failedDials, type Dial } from "./dials.js";
 import { namesText } from "./symptoms.js";
 
-/** Errors of the TCP connection itself. A timeout after that only shows a member that hangs. */
-const undelivered =
-  /(?<!proxyconnect tcp: )dial tcp \S+ (connect: )?(i\/o timeout|no route to host|network is unreach|invalid argument)/;
-
 /** A member listens, and its peers' packets do not arrive there. */
 export const peerUnreachable: CauseFinder = (evidence): Cause[] => {
-  const dials = failedDials(evidence, undelivered).filter((dial) => isListening(evidence, dial));
+  const dials = failedDials(evidence, errorsOf.undelivered).filter((dial) => isListening(evidence, dial));
   if (dials.length === 0) return [];
   const pairs = dials.map(({ from, to }) => `${from.name} to ${to.name}`);
   const ports = new Set(dials.map(({ to }) => String(to.peer.port)));

@@ -1,3 +1,4 @@
+import { errorsOf } from "../evidence/log/peer-failure.js";
 import { reachableHost } from "../observation.js";
 import type { Cause, CauseFinder } from "./cause.js";
 import { dialLine, failedDials } from "./dials.js";
@@ -5,7 +6,7 @@ import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js"
 
 /** A proxy in the environment is not enough, since NO_PROXY may exempt the peers: a dial must have failed at it. */
 export const proxy: CauseFinder = (evidence) => {
-  const dials = failedDials(evidence, /proxyconnect|Proxy Authentication Required|Forbidden|Bad Gateway/);
+  const dials = failedDials(evidence, errorsOf.proxy);
   return evidence.spec.members.flatMap((member): Cause[] => {
     const { name } = member;
     const variables = (reachableHost(evidence.observation, name)?.service.proxies ?? []).join(" and ");

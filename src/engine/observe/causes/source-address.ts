@@ -1,18 +1,13 @@
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceWord } from "../../../base/errors/advice.js";
+import { errorsOf, type Rejection } from "../evidence/log/peer-failure.js";
 import { reachableHost } from "../observation.js";
 import { restoreFacts } from "../restore-facts.js";
 import type { Cause, CauseFinder, Evidence } from "./cause.js";
 import { canIssue } from "./certificates.js";
 import { dialLine, failedDials, failuresOf } from "./dials.js";
-import type { Rejection } from "./peer-log.js";
 import { isLinked } from "./symptoms.js";
-
-/** Errors of checkCertSAN in etcd's transport package, for certificates without and with DNS names. */
-const unnamedSource = /^x509: certificate is valid for .*, not |^tls: ".*" does not match any of DNSNames/;
-
-/** What the dialling member logs: the other side closes the connection after the handshake, without a reason. */
-const closed = /\bEOF\b|connection reset by peer|broken pipe/;
+import { sourceText } from "./tls/source-address.js";
 
 /** A member dials from an address that its peer certificate lacks. Only the log of the other end says so. */
 export const sourceAddress: CauseFinder = (evidence) => {
@@ -20,10 +15,11 @@ export const sourceAddress: CauseFinder = (evidence) => {
   const rejections = members.flatMap((by) =>
     failuresOf(evidence, by.name)
       .filter((failure) => failure.kind === "rejected")
-      .filter(({ error }) => unnamedSource.test(error))
+      .filter(({ error }) => errorsOf.unnamed.test(error))
       .map((rejection) => ({ by, rejection })),
   );
-  const dials = failedDials(evidence, closed);
+  // The other side closes the connection after the handshake, without a reason.
+  const dials = failedDials(evidence, errorsOf.closed);
   return members.flatMap((member): Cause[] => {
     const dialTo = (by: MemberSpec): string[] =>
       dials.filter(({ from, to }) => from === member && to === by).map(dialLine);
@@ -43,7 +39,7 @@ export const sourceAddress: CauseFinder = (evidence) => {
       {
         id: "source-address",
         members: [member.name],
-        what: `${member.name} dials its peers from ${rejection.source}, which its peer certificate does not name`,
+        what: sourceText(member.name, rejection.source),
         evidence: [`log of ${by.name}, rejecting ${rejection.source}: ${rejection.error}`, ...dialTo(by)],
         next:
           `make its host dial from ${member.peer.address} (\`ip route get ${adviceWord(by.peer.address)}\` there ` +

@@ -13,7 +13,7 @@ export interface Filled {
 
 export async function smallEtcd(setting: Setting, args: readonly string[] = []): Promise<Filled> {
   const etcd = await plainEtcd(setting, { args: [`--quota-backend-bytes=${quotaBytes}`, ...args] });
-  const client = openClient(memberOf(etcd, "m1").clientUrl, { deadline: 30_000 });
+  const client = openClient(memberOf(etcd, "m1").clientUrl, { tls: async () => undefined, deadline: 30_000 });
   setting.atEnd(() => client.close());
   return { etcd, client };
 }

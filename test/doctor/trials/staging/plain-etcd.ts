@@ -4,6 +4,7 @@ import { until } from "../../../lab/execute.js";
 import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../../../support/real-etcd.js";
 import type { RealMember } from "../../../support/real-member.js";
 import type { Setting } from "../trial.js";
+import { httpText } from "./http-client.js";
 
 /** 3.4 writes plain text, as it does by default. */
 export async function plainEtcd(
@@ -22,10 +23,11 @@ export function memberOf(etcd: RealEtcd, name: string): RealMember {
   return member;
 }
 
+const loginOf = ({ authority, client }: RealEtcd): string[] =>
+  authority && client ? ["--cacert", authority.caFile, "--cert", client.certFile, "--key", client.keyFile] : [];
+
 export function endpointsOf(etcd: RealEtcd, members: readonly RealMember[] = etcd.members): string[] {
-  const { authority, client } = etcd;
-  const login = authority && client && ["--cacert", authority.caFile, "--cert", client.certFile, "--key", client.keyFile];
-  return ["--endpoints", members.map(({ clientUrl }) => clientUrl).join(","), ...(login ?? [])];
+  return ["--endpoints", members.map(({ clientUrl }) => clientUrl).join(","), ...loginOf(etcd)];
 }
 
 export const logsOf = (...members: readonly RealMember[]): string[] => [
@@ -52,6 +54,15 @@ export async function acceptWrites(etcd: RealEtcd, members: readonly RealMember[
   for (const { clientUrl } of members) {
     const { code } = await etcd.etcdctl(`--endpoints=${clientUrl}`, "--command-timeout=2s", "put", "/probe", "1");
     if (code !== 0) return false;
+  }
+  return true;
+}
+
+/** Whether the member's own metrics show an active connection to every other, in each of three readings. */
+export async function isConnected(etcd: RealEtcd, name: string): Promise<boolean> {
+  for (let reading = 0; reading < 3; reading += 1) {
+    const metrics = await httpText(`${memberOf(etcd, name).clientUrl}/metrics`, etcd.tls);
+    if (metrics.match(/^etcd_network_active_peers\{.*\} 1$/gm)?.length !== etcd.members.length - 1) return false;
   }
   return true;
 }

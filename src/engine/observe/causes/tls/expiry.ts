@@ -15,7 +15,7 @@ export interface Expiry {
 export const expiryTest = "`openssl x509 -noout -enddate -in FILE` prints the end of the certificate, and of the CA";
 
 /** A peer whose clock is ahead reports the same, so the date in its error must have passed here too. */
-export const hasPassed = (error: string, at: number): boolean => !(dateIn(error) > at);
+const hasPassed = (error: string, at: number): boolean => !(dateIn(error) > at);
 
 export function expiryOf(evidence: ClusterEvidence): Expiry | undefined {
   const links = refusals(evidence, "expired").filter(({ error }) => hasPassed(error, evidence.at));

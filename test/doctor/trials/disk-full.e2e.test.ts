@@ -1,0 +1,59 @@
+/** A full file system, and what only a log tells of a full database. */
+import { rmSync, statfsSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { until } from "../../lab/execute.js";
+import { smallDisk } from "../../support/small-disk.js";
+import { runTrials } from "./run-trials.js";
+import { localShell } from "./shell.js";
+import { compactAll, fill, smallEtcd } from "./staging/filling.js";
+import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl, plainEtcd } from "./staging/plain-etcd.js";
+
+runTrials("doctor/disk-full", [
+  {
+    name: "a member that has ended on a full file system",
+    causes: ["disk-full"],
+    lines: ["3.4", "3.5", "3.6"],
+    async stage(setting) {
+      // Two files of the log take 128 MB.
+      const disk = await smallDisk(136 << 20);
+      setting.atEnd(() => disk.unmount());
+      const etcd = await plainEtcd(setting, { args: [`--data-dir=${join(disk.path, "data")}`] });
+      const member = memberOf(etcd, "m1");
+      const filler = join(disk.path, "filler");
+      const { bavail, bsize } = statfsSync(disk.path);
+      writeFileSync(filler, Buffer.alloc(bavail * bsize));
+      await until("the member ends", 60_000, async () => {
+        await etcd.etcdctl("--command-timeout=1s", "put", "/large", "v".repeat(100_000));
+        return member.pid === undefined;
+      });
+      return {
+        looks: { log: logsOf(member), both: [...endpointsOf(etcd), ...logsOf(member)] },
+        shell: localShell(etcd.folder, etcd.version),
+        async follow() {
+          rmSync(filler);
+          member.start();
+        },
+        isRepaired: () => acceptWrites(etcd),
+      };
+    },
+  },
+  {
+    name: "an alarm NOSPACE that is over",
+    causes: [],
+    past: ["quota-reached"],
+    // 3.6 logs neither that the alarm was raised for a request, nor that it was disarmed.
+    lines: ["3.4", "3.5"],
+    async stage(setting) {
+      const small = await smallEtcd(setting);
+      const { etcd } = small;
+      await fill(small, () => "/jobs/hot", 900_000);
+      await compactAll(etcd);
+      await mustCtl(etcd, "defrag");
+      await mustCtl(etcd, "alarm", "disarm");
+      return {
+        looks: { log: logsOf(...etcd.members), endpoints: endpointsOf(etcd) },
+        shell: localShell(etcd.folder, etcd.version),
+      };
+    },
+  },
+]);

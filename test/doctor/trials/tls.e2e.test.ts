@@ -1,0 +1,93 @@
+/** `rejected connection` between members. */
+import { testAuthority } from "../../support/test-certificates.js";
+import { runTrials } from "./run-trials.js";
+import { localShell } from "./shell.js";
+import {
+  address,
+  bothAddresses,
+  failedProbe,
+  renewAuthority,
+  tlsCluster,
+  validFromTomorrow,
+  withPeerCertificate,
+} from "./staging/peer-certificates.js";
+import { acceptWrites, endpointsOf, isConnected, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.js";
+
+runTrials("doctor/tls", [
+  {
+    name: "an expired peer certificate",
+    causes: ["certificate-expired"],
+    lines: ["3.4", "3.5", "3.6"],
+    async stage(setting) {
+      const cluster = await tlsCluster(setting);
+      const scene = await withPeerCertificate(cluster, cluster.authority.issue("old", bothAddresses, -1));
+      return { ...scene, looks: { ...scene.looks, "one-log": logsOf(memberOf(cluster.etcd, "m1")) } };
+    },
+  },
+  {
+    name: "a peer certificate that is valid from tomorrow",
+    causes: ["certificate-not-yet-valid"],
+    async stage(setting) {
+      const cluster = await tlsCluster(setting);
+      return await withPeerCertificate(cluster, validFromTomorrow(cluster));
+    },
+  },
+  {
+    name: "a peer certificate of another CA",
+    causes: ["unknown-authority"],
+    async stage(setting) {
+      const cluster = await tlsCluster(setting);
+      const other = testAuthority(cluster.etcd.folder, "other-ca");
+      return await withPeerCertificate(cluster, other.issue("foreign", bothAddresses));
+    },
+  },
+  {
+    name: "a refused member, of which only its own log is there",
+    causes: ["refused-by-peer"],
+    async stage(setting) {
+      const cluster = await tlsCluster(setting);
+      const scene = await withPeerCertificate(cluster, cluster.authority.issue("old", bothAddresses, -1));
+      return { ...scene, looks: { log: logsOf(memberOf(cluster.etcd, "m3")) } };
+    },
+  },
+  {
+    name: "an expired CA",
+    causes: ["ca-expired"],
+    async stage(setting) {
+      const cluster = await tlsCluster(setting);
+      const { etcd } = cluster;
+      renewAuthority(cluster, -1);
+      for (const member of etcd.members) member.start();
+      for (const member of etcd.members) await untilLogged(member, failedProbe, 4);
+      return {
+        looks: { both: [...endpointsOf(etcd), ...logsOf(...etcd.members)], logs: logsOf(...etcd.members) },
+        shell: localShell(etcd.folder, etcd.version),
+        async follow() {
+          renewAuthority(cluster, 2);
+          for (const member of etcd.members) await member.kill();
+          for (const member of etcd.members) member.start();
+        },
+        isRepaired: () => acceptWrites(etcd),
+      };
+    },
+  },
+  {
+    name: "a peer certificate without the address of its peer URL",
+    causes: ["certificate-lacks-address"],
+    async stage(setting) {
+      const cluster = await tlsCluster(setting);
+      const scene = await withPeerCertificate(cluster, cluster.authority.issue("other", ["IP:127.0.0.1"]), ["m1", "m2"]);
+      return { ...scene, isRepaired: () => isConnected(cluster.etcd, "m1") };
+    },
+  },
+  {
+    name: "a peer certificate without the source address",
+    causes: ["source-address"],
+    lines: ["3.4", "3.5", "3.6"],
+    async stage(setting) {
+      const cluster = await tlsCluster(setting);
+      const scene = await withPeerCertificate(cluster, cluster.authority.issue("other", [`IP:${address}`]));
+      return { ...scene, isRepaired: () => isConnected(cluster.etcd, "m3") };
+    },
+  },
+]);
