@@ -1,6 +1,6 @@
 /** The voters that take no part in the cluster. */
 import { withFlags } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { isLinked, lastingLinks, linkLine } from "../peers/failed-links.js";
 import { runs } from "../peers/member-state.js";
 import { rosterOf, type Peer } from "../peers/roster.js";
@@ -31,6 +31,8 @@ function ownSign({ name, seen }: Peer): string | undefined {
   if (runs(seen) === false) return `${name} does not run`;
   return seen.api?.state === "silent" && seen.api.kind === "refused" ? `${name}: ${seen.api.why}` : undefined;
 }
+
+export const hasFiles = ({ log, data }: MemberEvidence): boolean => log !== undefined || data !== undefined;
 
 /** Other judges say why such a member is absent, or the verdict does. */
 export const isExamined = ({ verdict }: ClusterEvidence, { name, seen }: Peer): boolean =>

@@ -3,7 +3,7 @@ import { hasLeader } from "../peers/member-state.js";
 import { outageOf } from "../peers/outage.js";
 import { namesOf } from "../peers/roster.js";
 import { namesText } from "../symptoms.js";
-import { absentVoters, isExamined } from "./absent.js";
+import { absentVoters, hasFiles, isExamined } from "./absent.js";
 
 /** Only where nothing was read of the member itself: then the others are all that can tell. */
 export const peerDown: Judge = {
@@ -14,7 +14,7 @@ export const peerDown: Judge = {
   judge(evidence) {
     const absent = absentVoters(evidence).filter(
       ({ peer, hasNeverStarted }) =>
-        !hasNeverStarted && !isExamined(evidence, peer) && (peer.seen.log ?? peer.seen.data) === undefined,
+        !hasNeverStarted && !isExamined(evidence, peer) && !hasFiles(peer.seen),
     );
     if (absent.length === 0 || !evidence.members.some((member) => hasLeader(member) === true)) return [];
     const members = namesOf(absent.map(({ peer }) => peer));

@@ -3,7 +3,7 @@ import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Judge } from "../finding.js";
 import { lackOfQuorum } from "../peers/outage.js";
 import { rosterOf, type Peer } from "../peers/roster.js";
-import { absentVoters, lastResort } from "./absent.js";
+import { absentVoters, hasFiles, isExamined, lastResort } from "./absent.js";
 import { isQuorumLost } from "./votes.js";
 
 export const voterNeverStarted: Judge = {
@@ -17,12 +17,13 @@ export const voterNeverStarted: Judge = {
     const voters = rosterOf(evidence).filter(({ isLearner }) => !isLearner).length;
     const running = `at most ${voters - absent.length} of ${voters} voters can vote`;
     return absent
-      .filter(({ hasNeverStarted, peer }) => hasNeverStarted && (peer.seen.log ?? peer.seen.data) === undefined)
+      .filter(({ hasNeverStarted, peer }) => hasNeverStarted && !isExamined(evidence, peer) && !hasFiles(peer.seen))
       .map(({ peer, sign }) => ({
         members: [peer.name],
         symptom: isDown ? `there is no leader: ${running}` : `a voter is missing: ${running}`,
         impact: isDown ? "down" : "member",
-        certainty: "certain",
+        // Files without an ID may be its own, and show why it fails to start.
+        certainty: evidence.members.some((one) => one.id === undefined && hasFiles(one)) ? "likely" : "certain",
         what: `${peer.name} was added as a voter, at ${peer.url ?? "an unknown URL"}, and has never joined`,
         evidence: [sign],
         next: isDown ? `${startStep(evidence, peer)}; ${lastResort(evidence)}` : startOrRemove(evidence, peer),

@@ -17,7 +17,7 @@ export function rosterOf(evidence: ClusterEvidence): Peer[] {
     const known = name || nameInSettings(evidence, url) || id;
     const seen =
       evidence.members.find((member) => member.id === id) ??
-      evidence.members.find((member) => member.id === undefined && member.name === known);
+      evidence.members.find((member) => member.id === undefined && (member.name === known || isAt(member, url)));
     return { name: seen?.name ?? known, id, url, isLearner, seen: seen ?? { name: known } };
   });
   if (evidence.listed !== undefined) return listed;
@@ -28,10 +28,15 @@ export function rosterOf(evidence: ClusterEvidence): Peer[] {
   return [...listed, ...others.filter(isMember).map(peerOf)];
 }
 
+const urlOf = ({ settings }: MemberEvidence): string | undefined =>
+  settings?.["initial-advertise-peer-urls"]?.split(",")[0];
+
+const isAt = (member: MemberEvidence, url: string | undefined): boolean => url !== undefined && urlOf(member) === url;
+
 const peerOf = (seen: MemberEvidence): Peer => ({
   name: seen.name,
   id: seen.id,
-  url: seen.settings?.["initial-advertise-peer-urls"]?.split(",")[0],
+  url: urlOf(seen),
   isLearner: seen.api?.state === "serving" && seen.api.isLearner,
   seen,
 });
