@@ -107,7 +107,7 @@ runTrials("doctor/clients", [
     name: "a TCP probe of the client port",
     causes: [],
     notes: ["tcp-probe"],
-    lines: ["3.4", "3.5", "3.6"],
+    lines: ["3.4"],
     async stage(setting) {
       const etcd = await plainEtcd(setting, { tls: true });
       const member = memberOf(etcd, "m1");

@@ -1,10 +1,11 @@
 /** A full file system, and what only a log tells of a full database. */
 import { rmSync, statfsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Diagnosis } from "../../../src/engine/observe/causes/diagnosis.js";
 import { until } from "../../lab/execute.js";
 import { smallDisk } from "../../support/small-disk.js";
 import { runTrials } from "./run-trials.js";
-import { localShell } from "./shell.js";
+import { localShell, runAdvice } from "./shell.js";
 import { compactAll, fill, smallEtcd } from "./staging/filling.js";
 import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl, plainEtcd } from "./staging/plain-etcd.js";
 
@@ -32,6 +33,26 @@ runTrials("doctor/disk-full", [
         async follow() {
           rmSync(filler);
           member.start();
+        },
+        isRepaired: () => acceptWrites(etcd),
+      };
+    },
+  },
+  {
+    name: "an alarm NOSPACE, of which there is only a log",
+    causes: ["quota-reached"],
+    lines: ["3.5"],
+    async stage(setting) {
+      const small = await smallEtcd(setting);
+      const { etcd } = small;
+      await fill(small, () => "/jobs/hot", 900_000);
+      const shell = localShell(etcd.folder, etcd.version);
+      return {
+        looks: { log: logsOf(...etcd.members) },
+        shell,
+        async follow() {
+          const { stdout } = await shell(`quorate doctor --json ${endpointsOf(etcd).join(" ")}`);
+          await runAdvice(shell, (JSON.parse(stdout) as { diagnosis: Diagnosis }).diagnosis.findings[0]?.next ?? "");
         },
         isRepaired: () => acceptWrites(etcd),
       };

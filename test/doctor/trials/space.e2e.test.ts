@@ -5,14 +5,14 @@ import type { RealEtcd } from "../../support/real-etcd.js";
 import { runTrials } from "./run-trials.js";
 import { localShell, runAdvice } from "./shell.js";
 import { compactAll, fill, quotaBytes, smallEtcd, statusOf } from "./staging/filling.js";
-import { acceptWrites, endpointsOf, logsOf, mustCtl } from "./staging/plain-etcd.js";
+import { acceptWrites, endpointsOf, mustCtl } from "./staging/plain-etcd.js";
 import type { Scene } from "./trial.js";
 
 const hot = (): string => "/jobs/hot";
 const fresh = (index: number): string => `/events/all/${index}`;
 
 const sceneOf = (etcd: RealEtcd): Scene => ({
-  looks: { endpoints: endpointsOf(etcd), logs: logsOf(...etcd.members) },
+  looks: { endpoints: endpointsOf(etcd) },
   shell: localShell(etcd.folder, etcd.version),
   isRepaired: () => acceptWrites(etcd),
 });

@@ -21,7 +21,9 @@ runTrials("doctor/tls", [
     async stage(setting) {
       const cluster = await tlsCluster(setting);
       const scene = await withPeerCertificate(cluster, cluster.authority.issue("old", bothAddresses, -1));
-      return { ...scene, looks: { ...scene.looks, "one-log": logsOf(memberOf(cluster.etcd, "m1")) } };
+      const { etcd } = cluster;
+      const both = [...endpointsOf(etcd), ...logsOf(...etcd.members)];
+      return { ...scene, looks: { ...scene.looks, both, "one-log": logsOf(memberOf(etcd, "m1")) } };
     },
   },
   {

@@ -7,7 +7,7 @@ import type { RealEtcd } from "../../../support/real-etcd.js";
 import type { PemPair, TestAuthority } from "../../../support/test-certificates.js";
 import { localShell } from "../shell.js";
 import type { Scene, Setting } from "../trial.js";
-import { acceptWrites, endpointsOf, logsOf, memberOf, plainEtcd, untilLogged } from "./plain-etcd.js";
+import { acceptWrites, logsOf, memberOf, plainEtcd, untilLogged } from "./plain-etcd.js";
 
 /** The members dial it from 127.0.0.1. */
 export const address = "127.0.0.2";
@@ -43,10 +43,7 @@ export async function withPeerCertificate({ etcd, sound }: TlsCluster, faulty: P
   for (const name of failing) await untilLogged(memberOf(etcd, name), failedProbe, 2);
   await untilLogged(m1, /ready to serve client requests/);
   return {
-    looks: {
-      logs: logsOf(...etcd.members),
-      both: [...endpointsOf(etcd), ...logsOf(...etcd.members)],
-    },
+    looks: { logs: logsOf(...etcd.members) },
     shell: localShell(etcd.folder, etcd.version),
     atFault: ["m3"],
     async follow() {

@@ -26,8 +26,9 @@ export function memberOf(etcd: RealEtcd, name: string): RealMember {
 const loginOf = ({ authority, client }: RealEtcd): string[] =>
   authority && client ? ["--cacert", authority.caFile, "--cert", client.certFile, "--key", client.keyFile] : [];
 
+/** None of these faults shows in a rate, so the two readings of the metrics are close together. */
 export function endpointsOf(etcd: RealEtcd, members: readonly RealMember[] = etcd.members): string[] {
-  return ["--endpoints", members.map(({ clientUrl }) => clientUrl).join(","), ...loginOf(etcd)];
+  return ["--endpoints", members.map(({ clientUrl }) => clientUrl).join(","), ...loginOf(etcd), "--sample", "1"];
 }
 
 export const logsOf = (...members: readonly RealMember[]): string[] => [

@@ -12,7 +12,8 @@ export const v2Off: Judge = {
   remedy: "make the client use v3: in Patroni, the section `etcd3` in place of `etcd`",
   judge(evidence) {
     const members = answering(evidence, ({ v2, revision }) => v2?.status === 404 && revision <= 1);
-    if (members.length === 0 || evidence.access.kind === "cluster-file") return [];
+    if (members.length === 0 || evidence.verdict?.state !== "healthy" || evidence.access.kind === "cluster-file")
+      return [];
     return [
       {
         members,

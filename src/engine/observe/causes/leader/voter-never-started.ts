@@ -14,7 +14,10 @@ export const voterNeverStarted: Judge = {
   judge(evidence) {
     const absent = absentVoters(evidence);
     const isDown = isQuorumLost(evidence, absent);
-    const voters = rosterOf(evidence).filter(({ isLearner }) => !isLearner).length;
+    const roster = rosterOf(evidence);
+    // They may be its own, from a start that failed.
+    const hasStrayFiles = evidence.members.some((one) => hasFiles(one) && !roster.some(({ seen }) => seen === one));
+    const voters = roster.filter(({ isLearner }) => !isLearner).length;
     const running = `at most ${voters - absent.length} of ${voters} voters can vote`;
     return absent
       .filter(({ hasNeverStarted, peer }) => hasNeverStarted && !isExamined(evidence, peer) && !hasFiles(peer.seen))
@@ -22,8 +25,7 @@ export const voterNeverStarted: Judge = {
         members: [peer.name],
         symptom: isDown ? `there is no leader: ${running}` : `a voter is missing: ${running}`,
         impact: isDown ? "down" : "member",
-        // Files without an ID may be its own, and show why it fails to start.
-        certainty: evidence.members.some((one) => one.id === undefined && hasFiles(one)) ? "likely" : "certain",
+        certainty: hasStrayFiles ? "likely" : "certain",
         what: `${peer.name} was added as a voter, at ${peer.url ?? "an unknown URL"}, and has never joined`,
         evidence: [sign],
         next: isDown ? `${startStep(evidence, peer)}; ${lastResort(evidence)}` : startOrRemove(evidence, peer),

@@ -17,7 +17,8 @@ export function rosterOf(evidence: ClusterEvidence): Peer[] {
     const known = name || nameInSettings(evidence, url) || id;
     const seen =
       evidence.members.find((member) => member.id === id) ??
-      evidence.members.find((member) => member.id === undefined && (member.name === known || isAt(member, url)));
+      evidence.members.find((member) => member.id === undefined && member.name === known) ??
+      evidence.members.find((member) => isAt(member, url) && !entries.some((entry) => entry.id === member.id));
     return { name: seen?.name ?? known, id, url, isLearner, seen: seen ?? { name: known } };
   });
   if (evidence.listed !== undefined) return listed;
@@ -71,4 +72,4 @@ export function placeOf(url: string | undefined): { readonly host: string; reado
   return host === undefined || port === undefined ? undefined : { host, port };
 }
 
-export const namesOf = (peers: readonly Peer[]): string[] => [...new Set(peers.map(({ name }) => name))];
+export const namesOf = (peers: readonly Peer[]): string[] => [...new Set(peers.map(({ name }) => name))].sort();

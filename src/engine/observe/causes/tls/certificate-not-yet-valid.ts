@@ -14,7 +14,7 @@ export const certificateNotYetValid: Judge = {
     const [first] = links;
     if (first === undefined) return [];
     const members = namesOf(links.map(({ to }) => to));
-    const judges = namesText(namesOf(links.map(({ from }) => from)));
+    const refusers = namesText(namesOf(links.map(({ from }) => from)));
     const begins = dateIn(first.error);
     const from = Number.isNaN(begins) ? "later" : `from ${timeText(begins)}`;
     return [
@@ -22,7 +22,7 @@ export const certificateNotYetValid: Judge = {
         ...aboutRefusals(evidence, members, links),
         certainty: "likely",
         what: `the certificate of ${namesText(members)}, or its CA, is valid only ${from}`,
-        next: `check the clock of ${judges}; if it is right, issue the certificate again on a machine whose clock is`,
+        next: `check the clock of ${refusers}; if it is right, correct the issuer's and issue the certificate again`,
       },
     ];
   },

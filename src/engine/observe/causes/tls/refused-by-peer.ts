@@ -22,7 +22,7 @@ export const refusedByPeer: Judge = {
         certainty: "likely",
         what: `the peer certificate of ${namesText(members)} is refused by ${others}`,
         evidence: links.slice(0, 1).map(linkLine),
-        next: `give doctor the log of ${others} too, with --logs FILE: only that says why`,
+        next: `give doctor the log of ${others} too, with --logs FILE: it has the whole reason`,
         explains: [{ id: "waits-for-quorum" }, { id: "login-needs-quorum" }],
       },
     ];

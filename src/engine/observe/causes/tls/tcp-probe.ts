@@ -6,6 +6,7 @@ import { eventsOfLastRun, linesIn, ongoingEvents, spanOf } from "../log-events.j
 const leastLines = 6;
 const leastGapMs = 400;
 
+/** Later versions than 3.4 log these lines only at the level debug. */
 export const tcpProbe: Judge = {
   id: "tcp-probe",
   texts: ["rejected connection", 'error "EOF"'],
