@@ -1,11 +1,14 @@
-/** Firewalls between members, and a full disk, on real hosts. */
+/** Firewalls between members, their addresses, and a full disk, on real hosts. */
+import { join } from "node:path";
 import { expect } from "vitest";
 import { runTrials } from "../doctor/trials/run-trials.js";
-import { runAdvice } from "../doctor/trials/shell.js";
+import { labShell, runAdvice } from "../doctor/trials/shell.js";
 import { labCluster, type LabCluster } from "./doctor-scene.js";
 import { must, until } from "./execute.js";
 import { heal, partition } from "./faults.js";
+import { createLab } from "./lab.js";
 import { inside, namespaceOf } from "./network.js";
+import { Operator } from "./operator.js";
 
 const untilUnhealthy = (cluster: LabCluster): Promise<void> =>
   until("a member is unhealthy", 60_000, async () => !(await cluster.isHealthy()));
@@ -57,6 +60,24 @@ runTrials("lab/doctor-peers", [
         },
         isRepaired: cluster.isHealthy,
       };
+    },
+  },
+  {
+    name: "a member that advertises only loopback",
+    causes: [],
+    notes: ["advertised-url"],
+    async stage({ version, atEnd }) {
+      const lab = await createLab();
+      atEnd(() => lab.destroy());
+      const operator = await Operator.of(lab, { version });
+      const shell = labShell(operator, version);
+      // The operator's own address in the lab's network.
+      const endpoints = ["--endpoints", "http://10.64.3.1:2379"];
+      const urls = ["--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://127.0.0.1:2379"];
+      const etcd = lab.start([join(operator.etcd, "etcd"), "--log-level=error", ...urls], { cwd: operator.folder });
+      atEnd(() => etcd.kill("SIGKILL"));
+      await until("etcd serves", 60_000, async () => (await shell(`etcdctl ${endpoints.join(" ")} put a b`)).code === 0);
+      return { looks: { endpoints }, shell };
     },
   },
   {

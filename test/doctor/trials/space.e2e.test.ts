@@ -1,6 +1,7 @@
-/** `database space exceeded`, on a plain etcd. */
+/** `database space exceeded`. */
 import { expect } from "vitest";
 import { until } from "../../lab/execute.js";
+import { DatabaseCluster } from "../../maintenance/database-cluster.js";
 import type { RealEtcd } from "../../support/real-etcd.js";
 import { runTrials } from "./run-trials.js";
 import { localShell, runAdvice } from "./shell.js";
@@ -75,6 +76,23 @@ runTrials("doctor/space", [
       await compactAll(small.etcd);
       await mustCtl(small.etcd, "defrag");
       return sceneOf(small.etcd);
+    },
+  },
+  {
+    name: "a full cluster of three, with a cluster file",
+    causes: ["no-compaction"],
+    lines: ["3.5"],
+    async stage({ version, atEnd }) {
+      const cluster = new DatabaseCluster(version);
+      atEnd(() => cluster.leave());
+      await cluster.start({ "quota-backend-bytes": String(quotaBytes) });
+      await expect(cluster.fill(64, 100)).rejects.toThrow("database space exceeded");
+      const shell = localShell(cluster.folder, version);
+      return {
+        looks: { file: [] },
+        shell,
+        isRepaired: async () => (await shell('eval "$(quorate export etcdctl)" && etcdctl put /probe 1')).code === 0,
+      };
     },
   },
   {
