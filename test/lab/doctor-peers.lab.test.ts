@@ -98,7 +98,8 @@ runTrials("lab/doctor-peers", [
         ...scene,
         atFault: [host.name],
         async follow({ next }) {
-          await host.must("rm /var/lib/etcd/filler");
+          expect(next).toContain("have 512 MiB free in /var/lib/etcd");
+          await host.must("mount -o remount,size=750m /var/lib/etcd");
           await runAdvice(scene.shell, next);
         },
         isRepaired: cluster.isHealthy,

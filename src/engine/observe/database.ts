@@ -10,6 +10,9 @@ const defaultQuota = 2n << 30n;
 /** File size in bytes up to which defragmenting is not worth the pause, unless the quota is near. */
 const worthwhile = 100n << 20n;
 
+/** Bytes that must be free on the disk of its data before quorate starts a member. */
+export const dataRoom: number = 512 * 2 ** 20;
+
 type Sizes = Pick<MemberStatus, "dbSize" | "dbSizeInUse" | "dbSizeQuota">;
 type Asked = { readonly etcd: Pick<EtcdSpec, "settings"> } | Connection;
 

@@ -1,6 +1,7 @@
 /** A full file system, and what only a log tells of a full database. */
 import { rmSync, statfsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { expect } from "vitest";
 import type { Diagnosis } from "../../../src/engine/observe/causes/diagnosis.js";
 import { until } from "../../lab/execute.js";
 import { smallDisk } from "../../support/small-disk.js";
@@ -21,8 +22,8 @@ runTrials("doctor/disk-full", [
       const etcd = await plainEtcd(setting, { args: [`--data-dir=${join(disk.path, "data")}`] });
       const member = memberOf(etcd, "m1");
       const filler = join(disk.path, "filler");
-      const { bavail, bsize } = statfsSync(disk.path);
-      writeFileSync(filler, Buffer.alloc(bavail * bsize));
+      await until("etcd has allocated its next file", 60_000, () => statfsSync(disk.path).bavail < 4096);
+      expect(() => writeFileSync(filler, Buffer.alloc(17 << 20))).toThrow("ENOSPC");
       await until("the member ends", 60_000, async () => {
         await etcd.etcdctl("--command-timeout=1s", "put", "/large", "v".repeat(100_000));
         return member.pid === undefined;

@@ -6,7 +6,7 @@ import type { RealEtcd } from "../../support/real-etcd.js";
 import { runTrials } from "./run-trials.js";
 import { localShell } from "./shell.js";
 import { failedProbe } from "./staging/peer-certificates.js";
-import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl, plainEtcd, untilLogged } from "./staging/plain-etcd.js";
+import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl, namesFor, plainEtcd, untilLogged } from "./staging/plain-etcd.js";
 
 const untilNoLeader = (etcd: RealEtcd): Promise<void> =>
   until("m1 has no leader", 60_000, async () => {
@@ -27,7 +27,7 @@ runTrials("doctor/leader", [
       return {
         looks: { endpoints: endpointsOf(etcd), log: logsOf(memberOf(etcd, "m1")) },
         shell: localShell(etcd.folder, etcd.version),
-        atFault: ["m2", "m3"],
+        atFault: namesFor(...stopped),
         async follow({ next }) {
           expect(next).toMatch(/^start m[23] and m[23] again/);
           for (const member of stopped) member.start();
@@ -48,7 +48,7 @@ runTrials("doctor/leader", [
       return {
         looks: { endpoints: endpointsOf(etcd), logs: logsOf(...others) },
         shell: localShell(etcd.folder, etcd.version),
-        atFault: ["m3"],
+        atFault: namesFor(m3),
         follow: async () => m3.start(),
         isRepaired: () => acceptWrites(etcd),
       };

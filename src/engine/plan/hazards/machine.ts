@@ -1,5 +1,6 @@
 import { dirname } from "node:path";
 import type { Reachable } from "../../../adapters/host/host.js";
+import { dataRoom } from "../../observe/database.js";
 import { reachableHost, type Observation } from "../../observe/observation.js";
 import { dataFolders, trustRoot } from "../../observe/question.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
@@ -10,9 +11,8 @@ import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js"
 import { isLocalCluster } from "../../../cluster-file/local-cluster.js";
 
 const supportedArchs = ["amd64", "arm64", "ppc64le", "s390x"];
-/** Bytes: room for two releases, and for a first database. */
+/** Bytes: room for two releases. */
 const binariesRoom = 300 * 2 ** 20;
-const dataRoom = 512 * 2 ** 20;
 const littleMemory = 512 * 2 ** 20;
 /** Milliseconds beyond which leases and logs are hard to interpret. Certificates are back-dated by more. */
 const clockTolerance = 3_000;

@@ -7,7 +7,7 @@ import type { RealEtcd } from "../../../support/real-etcd.js";
 import type { PemPair, TestAuthority } from "../../../support/test-certificates.js";
 import { localShell } from "../shell.js";
 import type { Scene, Setting } from "../trial.js";
-import { acceptWrites, logsOf, memberOf, plainEtcd, untilLogged } from "./plain-etcd.js";
+import { acceptWrites, logsOf, memberOf, namesFor, plainEtcd, untilLogged } from "./plain-etcd.js";
 
 /** The members dial it from 127.0.0.1. */
 export const address = "127.0.0.2";
@@ -45,7 +45,7 @@ export async function withPeerCertificate({ etcd, sound }: TlsCluster, faulty: P
   return {
     looks: { logs: logsOf(...etcd.members) },
     shell: localShell(etcd.folder, etcd.version),
-    atFault: ["m3"],
+    atFault: namesFor(m3),
     async follow() {
       copyFileSync(sound.certFile, faulty.certFile);
       copyFileSync(sound.keyFile, faulty.keyFile);

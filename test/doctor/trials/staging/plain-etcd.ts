@@ -31,6 +31,10 @@ export function endpointsOf(etcd: RealEtcd, members: readonly RealMember[] = etc
   return ["--endpoints", members.map(({ clientUrl }) => clientUrl).join(","), ...loginOf(etcd), "--sample", "1"];
 }
 
+/** A log of 3.4 has its peers' addresses, and not their names. */
+export const namesFor = (...members: readonly RealMember[]): string[] =>
+  members.flatMap(({ name, peerUrl }) => [name, new URL(peerUrl).host]);
+
 export const logsOf = (...members: readonly RealMember[]): string[] => [
   "--logs",
   ...members.map(({ logFile }) => logFile),

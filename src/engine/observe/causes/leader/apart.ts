@@ -1,11 +1,11 @@
 /** Members that run and are not connected, where no log and no host says why. */
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import { errorsOf, type Reason } from "../../evidence/log/peer-failure.js";
 import type { Finding } from "../finding.js";
 import { isLinked, lastingLinks } from "../peers/failed-links.js";
 import { hasLeader } from "../peers/member-state.js";
 import { outageOf } from "../peers/outage.js";
 import { namesOf, rosterOf, type Peer } from "../peers/roster.js";
-import { errorsOf, type Reason } from "../../evidence/log/peer-failure.js";
 import { namesText } from "../symptoms.js";
 
 const reportsLinks = ({ seen: { api } }: Peer): boolean => api?.state === "serving" && api.connectedTo !== undefined;
@@ -22,7 +22,7 @@ export function apart(evidence: ClusterEvidence): Omit<Finding, "id" | "what" | 
     ...outageOf(evidence, members, []),
     members,
     certainty: "possible",
-    evidence: [`${namesText(members)} can be asked, but not every peer that runs is connected`],
+    evidence: [`${namesText(members)} can be asked, and ${members.length === 1 ? "hears" : "hear"} nothing from a peer that runs`],
     test: "give doctor the logs, with --logs FILE: they tell a timeout from a refusal, and from a certificate",
   };
 }

@@ -1,5 +1,5 @@
 import type { Judge } from "../finding.js";
-import { lastingLinks, linkLine, oddOneOut } from "../peers/failed-links.js";
+import { lastingLinks, linkLine, oddOneOut, type FailedLink } from "../peers/failed-links.js";
 import { runs } from "../peers/member-state.js";
 import { lackOfQuorum, outageOf } from "../peers/outage.js";
 import { namesOf, placeOf } from "../peers/roster.js";
@@ -20,7 +20,6 @@ export const peerUnreachable: Judge = {
     }
     const odd = oddOneOut(links);
     const members = odd === undefined ? namesOf(links.flatMap(({ from, to }) => [from, to])) : [odd.name];
-    const pairs = namesText(links.map(({ from, to }) => `${from.name} to ${to.name}`));
     const ports = [...new Set(links.flatMap(({ to }) => placeOf(to.url)?.port ?? []))];
     const port = ports.length === 0 ? "the peer port" : `TCP port ${namesText(ports)}`;
     return [
@@ -29,7 +28,7 @@ export const peerUnreachable: Judge = {
         members,
         // One dial that times out can be a busy host.
         certainty: links.length > 1 ? "certain" : "likely",
-        what: `no connection gets through from ${pairs}, although etcd runs there`,
+        what: `no connection gets through ${waysText(links)}, although etcd runs there`,
         evidence: links.slice(0, 2).map(linkLine),
         next: `check the firewalls and routes of ${odd === undefined ? "these hosts" : `the host of ${odd.name}`} for ${port}`,
         explains: [...lackOfQuorum, { id: "peer-unreachable" }],
@@ -37,3 +36,13 @@ export const peerUnreachable: Judge = {
     ];
   },
 };
+
+function waysText(links: readonly FailedLink[]): string {
+  const isMutual = ({ from, to }: FailedLink): boolean => links.some((back) => back.from === to && back.to === from);
+  const ways = links.flatMap((link) => {
+    const { from, to } = link;
+    if (!isMutual(link)) return [`from ${from.name} to ${to.name}`];
+    return from.name < to.name ? [`between ${from.name} and ${to.name}`] : [];
+  });
+  return ways.sort().join(", or ");
+}

@@ -3,7 +3,7 @@ import type { Judge } from "../finding.js";
 import { lackOfQuorum } from "../peers/outage.js";
 import { namesOf, rosterOf } from "../peers/roster.js";
 import { namesText } from "../symptoms.js";
-import { absentVoters, isExamined, lastResort } from "./absent.js";
+import { absentVoters, hasFiles, isExamined, lastResort } from "./absent.js";
 import { isQuorumLost } from "./votes.js";
 
 /** A refused connection does not tell a stopped member from a firewall, so this is never certain. */
@@ -23,7 +23,8 @@ export const quorumLost: Judge = {
       {
         members,
         symptom: `there is no leader: ${left} of ${voters} voters ${left === 1 ? "is" : "are"} left, and ${quorumOf(voters)} are needed`,
-        impact: "down",
+        // Why they have ended comes first, where their own files may tell.
+        impact: stopped.every(({ peer }) => hasFiles(peer.seen)) ? "member" : "down",
         certainty: "likely",
         what: `${namesText(members)} ${members.length === 1 ? "does" : "do"} not run, or cannot be reached`,
         evidence: stopped.slice(0, 2).map(({ sign }) => sign),

@@ -1,9 +1,10 @@
 /** The connections between members that fail, from their logs and from the dials of their hosts. */
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { DialEvidence } from "../../evidence/host-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Reason } from "../../evidence/log/peer-failure.js";
 import { isOngoing, lastRun } from "../log-events.js";
+import { increase, intervalMs } from "../metrics.js";
 import { runs } from "./member-state.js";
 import { rosterOf, type Peer } from "./roster.js";
 
@@ -67,11 +68,23 @@ const isLater = (other: LogEvent, { last = Infinity }: LogEvent): boolean =>
 /** The prober repeats its last error for some seconds, so the state of the connection decides. */
 export function isLinked({ seen }: Peer, to: Peer): boolean {
   const { api, log } = seen;
-  if (api?.state === "serving" && api.connectedTo !== undefined) return api.connectedTo.includes(to.id ?? "");
+  if (api?.state === "serving" && api.connectedTo !== undefined)
+    return api.connectedTo.includes(to.id ?? "") && !(api.leaderId === undefined && hearsNothing(seen, to));
   const change = log?.events.findLast(
     ({ kind, fields }) => (kind === "peer-active" || kind === "peer-inactive") && fields["peer"] === to.id,
   );
   return change?.kind === "peer-active" && change.run === lastRun(seen);
+}
+
+/**
+ * etcd calls a connection active for many seconds after its packets began to be dropped. But a leader sends heartbeats,
+ * and a member without one asks for votes within two election timeouts.
+ */
+function hearsNothing({ metrics, settings }: MemberEvidence, { id = "", seen: { api } }: Peer): boolean {
+  if (api?.state !== "serving" || api.isLearner) return false;
+  const electionMs = Number(settings?.["election-timeout"] ?? 1000);
+  const mustSend = api.leaderId === id || (api.leaderId === undefined && (intervalMs(metrics) ?? 0) > 2 * electionMs);
+  return mustSend && increase(metrics, "etcd_network_peer_received_bytes_total", { From: id }) === 0;
 }
 
 export const linkLine = ({ from, to, error, event }: FailedLink): string =>

@@ -2,7 +2,7 @@
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 
 export interface Peer {
-  /** Its ID where no source has its name. */
+  /** Its peer address, or else its ID, where no source has its name. */
   readonly name: string;
   readonly id: string | undefined;
   readonly url: string | undefined;
@@ -14,7 +14,7 @@ export interface Peer {
 export function rosterOf(evidence: ClusterEvidence): Peer[] {
   const entries = evidence.listed ?? entriesInLogs(evidence);
   const listed = entries.map(({ id, name, isLearner, peerUrls: [url] }): Peer => {
-    const known = name || nameInSettings(evidence, url) || id;
+    const known = name || nameInSettings(evidence, url) || url?.replace(/^\w+:\/\//, "") || id;
     const seen =
       evidence.members.find((member) => member.id === id) ??
       evidence.members.find((member) => member.id === undefined && member.name === known) ??

@@ -2,8 +2,9 @@ import { withFlags } from "../../../../base/errors/advice.js";
 import { size } from "../../../../base/files/size-text.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { DiskEvidence } from "../../evidence/host-evidence.js";
+import { dataRoom } from "../../database.js";
 import type { Finding, Judge } from "../finding.js";
-import { eventsOf, isFollowedBy, isOngoing, spanOf } from "../log-events.js";
+import { eventsOf, isFollowedBy, isOngoing, lastEvent, spanOf } from "../log-events.js";
 import { runs } from "../peers/member-state.js";
 
 /** etcd allocates the next file of its log in advance, and ends when it cannot. */
@@ -23,32 +24,47 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Omit<Fi
   const disk = fullDisk(member);
   const events = eventsOf(member, "no-space");
   const last = events.at(-1);
-  const isUp = runs(member) === true;
-  // A member that has ended writes no further line, so its last error does not age.
-  const lasts = last !== undefined && (isUp ? isOngoing(evidence, member, last) : !isFollowedBy(member, last, "ready"));
-  if (last === undefined && disk === undefined) return undefined;
-  const isPast = !lasts && disk === undefined;
-  // The log may be on the same disk, and then lacks the error.
-  const hasEnded = member.api?.state !== "serving" && (lasts || (!isUp && (disk?.freeBytes ?? Infinity) < nothingBytes));
-  const free = `free space or inodes ${disk === undefined ? "on its disk" : `in ${disk.mount}`}, but not in its data folder`;
-  const start = evidence.access.kind === "cluster-file" ? `run ${withFlags("`quorate up`", evidence.access.flags)}` : "start it";
+  const state = stateOf(evidence, member, disk);
+  if (state === undefined) return undefined;
+  const hasEnded = state === "ended";
+  const place = disk === undefined ? "on its disk" : `in ${disk.mount}`;
+  const free = `have ${size(dataRoom)} free ${place}, and inodes too, but delete none of etcd's files`;
+  const { kind, flags } = evidence.access;
+  const start = kind === "cluster-file" ? `run ${withFlags("`quorate up`", flags)}` : "start it";
   return {
     members: [name],
-    symptom: hasEnded || isPast ? `${name} could not write its files` : `${name} ends when its files must grow`,
-    impact: hasEnded || isPast ? "member" : "risk",
-    certainty: hasEnded && !lasts ? "likely" : "certain",
-    what: `the file system of ${name} ${isPast ? "was" : "is"} ${last === undefined && !hasEnded ? "nearly " : ""}full`,
+    symptom: state === "risk" ? `${name} ends when its files must grow` : `${name} could not write its files`,
+    impact: state === "risk" ? "risk" : "member",
+    certainty: hasEnded && last === undefined ? "likely" : "certain",
+    what: `the file system of ${name} ${disk === undefined ? "was full" : `has only ${size(disk.freeBytes)} free`}`,
     evidence: [
       ...(last === undefined ? [] : [`log of ${name}: ${last.fields["error"] ?? last.text}`]),
-      ...(disk === undefined ? [] : [`host of ${name}: ${size(disk.freeBytes)} are free in ${disk.mount}`]),
+      ...(disk === undefined ? [] : [`host of ${name}: the data is in ${disk.mount}`]),
     ],
     next: hasEnded ? `${free}; then ${start}` : free,
     prevent: "give etcd a file system of its own, with twice its quota and room for its log",
     restoreIsUseless: hasEnded || undefined,
-    isPast: isPast || undefined,
+    isPast: state === "past" || undefined,
     ...spanOf(events),
     explains: hasEnded ? ["killed", "process-failed", "not-running"].map((id) => ({ id, members: [name] })) : undefined,
   };
+}
+
+function stateOf(
+  evidence: ClusterEvidence,
+  member: MemberEvidence,
+  disk: DiskEvidence | undefined,
+): "ended" | "risk" | "past" | undefined {
+  const last = lastEvent(member, "no-space");
+  if (member.api?.state !== "serving") {
+    // A member that has ended writes no further line, so its last error does not age.
+    const isLastWord = last !== undefined && !isFollowedBy(member, last, "ready", "election", "compaction");
+    // The log may be on the same disk, and then lacks the error.
+    const isStuck = runs(member) === false && disk !== undefined && disk.freeBytes < nothingBytes;
+    if (isLastWord || isStuck) return "ended";
+  }
+  if (disk !== undefined || (last !== undefined && isOngoing(evidence, member, last))) return "risk";
+  return last === undefined ? undefined : "past";
 }
 
 function fullDisk({ host }: MemberEvidence): DiskEvidence | undefined {
