@@ -25,7 +25,10 @@ function named(values: Record<string, number>, isWhole: boolean): string[] {
   const total = { keys: 1000, bytes: 1_000_000, writes: 1000 };
   const usage: UsageEvidence = { total, isWhole, prefixes: [], largest: [], mostRewritten: [] };
   const members = [{ name: "a", id: "a1", api, metrics: { first: { at, values } } }];
-  const { findings } = diagnose({ at, access: { kind: "connection", flags: "" }, sources: [], members, usage }, spaceJudges);
+  const { findings } = diagnose(
+    { at, access: { kind: "connection", flags: "" }, sources: [], members, usage },
+    spaceJudges,
+  );
   return findings.map(({ id, certainty }) => `${id} ${certainty}`);
 }
 
@@ -49,5 +52,7 @@ test.each([
   [20_000, ["no-compaction likely"]],
   [800_000, ["no-compaction possible", "live-data possible"]],
 ])("a reading that stopped early does not show that live data is small, with %d keys", (keys, causes) => {
-  expect(named({ etcd_debugging_mvcc_compact_revision: -1, etcd_debugging_mvcc_keys_total: keys }, false)).toEqual(causes);
+  expect(named({ etcd_debugging_mvcc_compact_revision: -1, etcd_debugging_mvcc_keys_total: keys }, false)).toEqual(
+    causes,
+  );
 });

@@ -76,7 +76,11 @@ runTrials("lab/doctor-peers", [
       const urls = ["--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://127.0.0.1:2379"];
       const etcd = lab.start([join(operator.etcd, "etcd"), "--log-level=error", ...urls], { cwd: operator.folder });
       atEnd(() => etcd.kill("SIGKILL"));
-      await until("etcd serves", 60_000, async () => (await shell(`etcdctl ${endpoints.join(" ")} put a b`)).code === 0);
+      await until(
+        "etcd serves",
+        60_000,
+        async () => (await shell(`etcdctl ${endpoints.join(" ")} put a b`)).code === 0,
+      );
       return { looks: { endpoints }, shell };
     },
   },

@@ -18,7 +18,8 @@ const sceneOf = (etcd: RealEtcd, looks: Scene["looks"] = { endpoints: endpointsO
 
 const urlOf = (etcd: RealEtcd, path: string): string => `${memberOf(etcd, "m1").clientUrl}${path}`;
 
-const gatewayAnswer = (etcd: RealEtcd): Promise<string> => httpText(urlOf(etcd, "/v3/kv/range"), etcd.tls, '{"key":"YQ=="}');
+const gatewayAnswer = (etcd: RealEtcd): Promise<string> =>
+  httpText(urlOf(etcd, "/v3/kv/range"), etcd.tls, '{"key":"YQ=="}');
 
 function repeat({ atEnd }: Setting, everyMs: number, act: () => unknown): void {
   const timer = setInterval(act, everyMs);

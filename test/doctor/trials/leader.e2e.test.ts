@@ -6,7 +6,16 @@ import type { RealEtcd } from "../../support/real-etcd.js";
 import { runTrials } from "./run-trials.js";
 import { localShell } from "./shell.js";
 import { failedProbe } from "./staging/peer-certificates.js";
-import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl, namesFor, plainEtcd, untilLogged } from "./staging/plain-etcd.js";
+import {
+  acceptWrites,
+  endpointsOf,
+  logsOf,
+  memberOf,
+  mustCtl,
+  namesFor,
+  plainEtcd,
+  untilLogged,
+} from "./staging/plain-etcd.js";
 
 const untilNoLeader = (etcd: RealEtcd): Promise<void> =>
   until("m1 has no leader", 60_000, async () => {

@@ -78,7 +78,10 @@ runTrials("doctor/tls", [
     causes: ["certificate-lacks-address"],
     async stage(setting) {
       const cluster = await tlsCluster(setting);
-      const scene = await withPeerCertificate(cluster, cluster.authority.issue("other", ["IP:127.0.0.1"]), ["m1", "m2"]);
+      const scene = await withPeerCertificate(cluster, cluster.authority.issue("other", ["IP:127.0.0.1"]), [
+        "m1",
+        "m2",
+      ]);
       return { ...scene, isRepaired: () => isConnected(cluster.etcd, "m1") };
     },
   },

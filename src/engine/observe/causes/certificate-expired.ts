@@ -1,5 +1,5 @@
 import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
-import { errorsOf } from "../evidence/log/peer-failure.js";
+import { errorsOf } from "../evidence/log/patterns/peer-failure.js";
 import { caExpired } from "./ca-expired.js";
 import type { CauseFinder, Evidence } from "./cause.js";
 import { endOf, hasExpired, howToReissue, leavesOf, servedBy } from "./certificates.js";

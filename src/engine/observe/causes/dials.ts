@@ -1,7 +1,7 @@
 /** The failed connections in the members' logs, with the members at both ends. */
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { PeerFailure } from "../evidence/log/peer-failure.js";
+import type { PeerFailure } from "../evidence/log/patterns/peer-failure.js";
 import { reachableHost } from "../observation.js";
 import type { Evidence } from "./cause.js";
 import { peerFailuresIn } from "./peer-log.js";

@@ -1,6 +1,6 @@
 /** The recent failed connections between members, in the end of a member's log. */
 import { parseLine } from "../evidence/log/lines/parse-line.js";
-import { peerFailureIn, type PeerFailure } from "../evidence/log/peer-failure.js";
+import { peerFailureIn, type PeerFailure } from "../evidence/log/patterns/peer-failure.js";
 
 /** etcd repeats these lines every few seconds while the fault lasts, so older ones are about a fault that is over. */
 const recentMs = 30_000;

@@ -1,4 +1,4 @@
-import { errorsOf } from "../evidence/log/peer-failure.js";
+import { errorsOf } from "../evidence/log/patterns/peer-failure.js";
 import { reachableHost } from "../observation.js";
 import type { Cause, CauseFinder, Evidence } from "./cause.js";
 import { dialLine, failedDials, type Dial } from "./dials.js";

@@ -1,6 +1,6 @@
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceWord } from "../../../base/errors/advice.js";
-import { errorsOf, type Rejection } from "../evidence/log/peer-failure.js";
+import { errorsOf, type Rejection } from "../evidence/log/patterns/peer-failure.js";
 import { reachableHost } from "../observation.js";
 import { restoreFacts } from "../restore-facts.js";
 import type { Cause, CauseFinder, Evidence } from "./cause.js";

@@ -33,7 +33,11 @@ export async function tlsCluster(setting: Setting): Promise<TlsCluster> {
  * Starts m3 with this peer certificate. The repair puts a sound one in its place.
  * @param failing the members whose dials fail
  */
-export async function withPeerCertificate({ etcd, sound }: TlsCluster, faulty: PemPair, failing: readonly string[] = ["m3"]): Promise<Scene> {
+export async function withPeerCertificate(
+  { etcd, sound }: TlsCluster,
+  faulty: PemPair,
+  failing: readonly string[] = ["m3"],
+): Promise<Scene> {
   const m1 = memberOf(etcd, "m1");
   const m3 = memberOf(etcd, "m3");
   m1.start();
@@ -58,7 +62,10 @@ export async function withPeerCertificate({ etcd, sound }: TlsCluster, faulty: P
 export function validFromTomorrow({ etcd: { folder }, authority }: TlsCluster): PemPair {
   const pair = authority.issue("early", bothAddresses);
   const settings = ["database = index", "serial = serial", "new_certs_dir = .", "default_md = sha256", "policy = any"];
-  writeFileSync(join(folder, "ca.cnf"), ["[ca]", "default_ca = own", "[own]", ...settings, "[any]", "CN = supplied", ""].join("\n"));
+  writeFileSync(
+    join(folder, "ca.cnf"),
+    ["[ca]", "default_ca = own", "[own]", ...settings, "[any]", "CN = supplied", ""].join("\n"),
+  );
   writeFileSync(join(folder, "index"), "");
   writeFileSync(join(folder, "serial"), "01\n");
   const tomorrow = new Date(Date.now() + 86_400_000).toISOString().replaceAll(/[-:T]|\.\d+/g, "");

@@ -31,7 +31,8 @@ function signOf(evidence: ClusterEvidence, member: MemberEvidence): string | und
   const { name, metrics } = member;
   const compacted = latestValue(metrics, "etcd_debugging_mvcc_compact_revision") ?? 0;
   // A revision in the future has the same code.
-  const refused = increase(metrics, "grpc_server_handled_total", { grpc_code: "OutOfRange", grpc_method: "Range" }) ?? 0;
+  const refused =
+    increase(metrics, "grpc_server_handled_total", { grpc_code: "OutOfRange", grpc_method: "Range" }) ?? 0;
   if (compacted > 0 && refused > 1)
     return `${name} refused ${refused} reads for their revision while doctor ran; its history begins at ${compacted}`;
   const lines = linesIn(ongoingEvents(evidence, member, ["revision-compacted"]));

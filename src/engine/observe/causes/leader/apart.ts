@@ -1,6 +1,6 @@
 /** Members that run and are not connected, where no log and no host says why. */
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import { errorsOf, type Reason } from "../../evidence/log/peer-failure.js";
+import { errorsOf, type Reason } from "../../evidence/log/patterns/peer-failure.js";
 import type { Finding } from "../finding.js";
 import { isLinked, lastingLinks } from "../peers/failed-links.js";
 import { hasLeader } from "../peers/member-state.js";
@@ -22,7 +22,9 @@ export function apart(evidence: ClusterEvidence): Omit<Finding, "id" | "what" | 
     ...outageOf(evidence, members, []),
     members,
     certainty: "possible",
-    evidence: [`${namesText(members)} can be asked, and ${members.length === 1 ? "hears" : "hear"} nothing from a peer that runs`],
+    evidence: [
+      `${namesText(members)} can be asked, and ${members.length === 1 ? "hears" : "hear"} nothing from a peer that runs`,
+    ],
     test: "give doctor the logs, with --logs FILE: they tell a timeout from a refusal, and from a certificate",
   };
 }

@@ -13,8 +13,7 @@ export const peerDown: Judge = {
   remedy: "start it, or let doctor read its log",
   judge(evidence) {
     const absent = absentVoters(evidence).filter(
-      ({ peer, hasNeverStarted }) =>
-        !hasNeverStarted && !isExamined(evidence, peer) && !hasFiles(peer.seen),
+      ({ peer, hasNeverStarted }) => !hasNeverStarted && !isExamined(evidence, peer) && !hasFiles(peer.seen),
     );
     if (absent.length === 0 || !evidence.members.some((member) => hasLeader(member) === true)) return [];
     const members = namesOf(absent.map(({ peer }) => peer));

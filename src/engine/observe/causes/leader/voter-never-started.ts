@@ -44,7 +44,8 @@ function startStep({ listed }: ClusterEvidence, { id, url }: Peer): string {
 
 function startOrRemove(evidence: ClusterEvidence, peer: Peer): string {
   const { kind, flags, etcdctlFlags = "" } = evidence.access;
-  if (kind === "cluster-file") return `see ${withFlags("`quorate plan`", flags)}, which starts it or says how to remove it`;
+  if (kind === "cluster-file")
+    return `see ${withFlags("`quorate plan`", flags)}, which starts it or says how to remove it`;
   const remove = withFlags(`\`etcdctl member remove ${adviceWord(peer.id ?? "")}\``, etcdctlFlags);
   return `${startStep(evidence, peer)}; or remove it with ${remove}`;
 }

@@ -2,7 +2,7 @@
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { DialEvidence } from "../../evidence/host-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Reason } from "../../evidence/log/peer-failure.js";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import { isOngoing, lastRun } from "../log-events.js";
 import { increase, intervalMs } from "../metrics.js";
 import { runs } from "./member-state.js";
@@ -30,7 +30,9 @@ export function failedLinks(evidence: ClusterEvidence, ...reasons: readonly Reas
   return roster.flatMap((from) =>
     roster
       .filter((to) => to !== from)
-      .flatMap((to) => reasons.flatMap((reason) => ofHost(from, to, reason) ?? ofLog(evidence, from, to, reason) ?? [])),
+      .flatMap((to) =>
+        reasons.flatMap((reason) => ofHost(from, to, reason) ?? ofLog(evidence, from, to, reason) ?? []),
+      ),
   );
 }
 

@@ -30,5 +30,7 @@ export const liveData: Judge = {
 function largestPrefix({ usage }: ClusterEvidence): string[] {
   const [largest] = usage?.prefixes.toSorted((a, b) => b.bytes - a.bytes) ?? [];
   if (largest === undefined || largest.keys < 2) return [];
-  return [`${largest.name} has ${usage?.isWhole === true ? "" : "at least "}${largest.keys} keys, ${size(largest.bytes)}`];
+  return [
+    `${largest.name} has ${usage?.isWhole === true ? "" : "at least "}${largest.keys} keys, ${size(largest.bytes)}`,
+  ];
 }

@@ -19,7 +19,8 @@ export const noCompaction: Judge = {
       {
         ...common,
         certainty: isOpen ? "possible" : common.certainty,
-        test: common.test ?? (isOpen ? "see whether the log has `finished scheduled compaction` every hour" : undefined),
+        test:
+          common.test ?? (isOpen ? "see whether the log has `finished scheduled compaction` every hour" : undefined),
         what: compaction === "never" ? "history is never compacted" : "history is no longer compacted",
         evidence: [liveSign(evidence, content), ...historySigns(evidence, content)],
         next: shrinkStep(evidence, content),

@@ -23,7 +23,8 @@ export const rewrittenKeys: Judge = {
         ...common,
         // Which key has written the history is only estimated.
         certainty: isOpen || common.certainty === "possible" ? "possible" : "likely",
-        test: common.test ?? (isOpen ? "see whether the log has `finished scheduled compaction` every hour" : undefined),
+        test:
+          common.test ?? (isOpen ? "see whether the log has `finished scheduled compaction` every hour" : undefined),
         what: `${key === undefined ? "keys are" : `${key.name} is`} rewritten faster than history is compacted`,
         evidence: [liveSign(evidence, content), ...historySigns(evidence, content)],
         next: shrinkStep(evidence, content),

@@ -20,7 +20,8 @@ export function aboutQuota({ access }: ClusterEvidence, content: Content): Commo
       : `the database is near its quota (${fillText(content)}), at which writes are refused`,
     impact: isAlarmed ? "down" : "risk",
     certainty,
-    test: certainty === "possible" ? `compare the total of ${du} with the ${size(content.inUseBytes)} in use` : undefined,
+    test:
+      certainty === "possible" ? `compare the total of ${du} with the ${size(content.inUseBytes)} in use` : undefined,
     restoreIsUseless: isAlarmed || undefined,
   };
 }

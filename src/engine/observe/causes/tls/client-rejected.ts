@@ -1,6 +1,6 @@
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Reason } from "../../evidence/log/peer-failure.js";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import type { Judge } from "../finding.js";
 import { ongoingEvents, spanOf } from "../log-events.js";
 
@@ -15,7 +15,10 @@ const faults: Partial<Record<Reason, Fault>> = {
     "give the client a certificate of the CA in trusted-ca-file",
   ],
   plaintext: ["connects without TLS", "give the client endpoints with https://"],
-  remote: ["refuses the member's certificate", "read the client's log, and check its CA and the names in its endpoints"],
+  remote: [
+    "refuses the member's certificate",
+    "read the client's log, and check its CA and the names in its endpoints",
+  ],
 };
 
 const recentMs = 300_000;

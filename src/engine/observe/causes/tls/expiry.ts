@@ -33,7 +33,9 @@ function whose(evidence: ClusterEvidence, links: readonly FailedLink[]): Expiry[
   // Under an expired CA a member accepts nobody.
   const roster = rosterOf(evidence);
   const isSpared = links.some(({ from }) =>
-    roster.some((other) => other.name !== from.name && !links.some(({ to }) => to.name === other.name) && isLinked(from, other)),
+    roster.some(
+      (other) => other.name !== from.name && !links.some(({ to }) => to.name === other.name) && isLinked(from, other),
+    ),
   );
   const hasAccepted = lasts && refusals(evidence, "remote").some(({ isOver }) => !isOver);
   return (lasts && isSpared) || hasAccepted ? "certificate" : "either";

@@ -1,7 +1,7 @@
 /** Members that refuse each other's certificates. The one that dials checks first, and logs why. */
 import { withFlags } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Reason } from "../../evidence/log/peer-failure.js";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import type { Finding } from "../finding.js";
 import { failedLinks, linkLine, type FailedLink } from "../peers/failed-links.js";
 import { lackOfQuorum, outageOf, type Outage } from "../peers/outage.js";

@@ -16,7 +16,9 @@ export const tcpProbe: Judge = {
     evidence.members.flatMap((member) => {
       const isProbe = ({ fields }: LogEvent): boolean => fields["error"] === "EOF";
       const source = ongoingEvents(evidence, member, ["rejected"], 90_000).findLast(isProbe)?.fields["source"];
-      const events = eventsOfLastRun(member, "rejected").filter((one) => isProbe(one) && one.fields["source"] === source);
+      const events = eventsOfLastRun(member, "rejected").filter(
+        (one) => isProbe(one) && one.fields["source"] === source,
+      );
       const { since = 0, until = 0 } = spanOf(events);
       const count = linesIn(events);
       const gapMs = (until - since) / (count - 1);

@@ -1,5 +1,5 @@
 import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { peerFailureIn, reasonOf, textOf } from "../peer-failure.js";
+import { peerFailureIn, reasonOf, textOf } from "./peer-failure.js";
 
 function failedDial(line: LogLine): LineFacts | undefined {
   const failure = peerFailureIn(line);
