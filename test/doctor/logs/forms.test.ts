@@ -50,6 +50,8 @@ describe.each(samples)("the log of $version", async ({ version, id, restart }) =
     ["with a BOM and CRLF", Buffer.from(windows)],
     ["in UTF-16, as PowerShell writes it", Buffer.from(windows, "utf16le")],
     ["in big-endian UTF-16, gzipped", gzipSync(Buffer.from(windows, "utf16le").swap16())],
+    ["with spaces at the ends of its lines", Buffer.from(text.replaceAll("\n", "  \r\r\n"))],
+    ["as copied from a web page", Buffer.from(text.replaceAll(" ", "\u00a0"))],
     ["without its last line feed", Buffer.from(text.trimEnd())],
   ])("is read %s", async (_, bytes) => {
     expect((await readLogs([inputOf(bytes, "etcd.log", 101)])).members).toEqual(members);
@@ -77,10 +79,10 @@ describe.each(samples)("the log of $version", async ({ version, id, restart }) =
 
   test("has its cut, huge and binary lines counted and skipped", async () => {
     const json = '{"level":"warn","ts":"2026-12-26T05:52:30Z","msg":"apply request took too long","request":"key:a"}';
-    const bad = [json.slice(0, 70), json.slice(30), "x".repeat(300_000), "\0\0\0\u0001\u0002"].join("\n");
+    const bad = [json.slice(0, 70), json.slice(30), json.slice(0, 70) + json, "x".repeat(300_000), "\0\0\0\u0001\u0002"].join("\n");
     const damaged = await read([...lines.slice(0, 50), `${bad}\n`, ...lines.slice(50)].join(""));
-    expect(damaged.sources[0]?.why).toBe("skipped 4 lines (cut, huge or binary)");
-    expect(damaged.members[0]?.log).toMatchObject({ lines: lines.length + 4, skipped: 4 });
+    expect(damaged.sources[0]?.why).toBe("skipped 5 lines (cut, huge or binary)");
+    expect(damaged.members[0]?.log).toMatchObject({ lines: lines.length + 5, skipped: 5 });
     expect(damaged.members.map(storyOf)).toEqual(stories);
   });
 

@@ -56,7 +56,7 @@ function fromRecord(line: string): Envelope | undefined {
   const body = journalMessage(record["MESSAGE"]);
   if (body === undefined) return { body: "", origin: "", isLost: true };
   return {
-    body: body.trimEnd(),
+    body,
     origin: (text("CONTAINER_NAME") ?? text("_HOSTNAME") ?? "").slice(0, 255),
     program: (text("SYSLOG_IDENTIFIER") ?? text("_COMM"))?.slice(0, 255),
     pid: text("_PID")?.slice(0, 10),

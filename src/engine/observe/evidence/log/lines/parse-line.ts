@@ -26,7 +26,7 @@ const indentedJson = /^\s{1,20}"[^"]{1,80}" ?: |^\}$/;
 const stackLine =
   /^(?:\s|$|goroutine \d+ |created by |runtime stack:|PC=0x|[a-z]\w{1,5} +0x[\da-f]+$|[\w./%@-]+(?:\.\(\*?[\w.[\]]+\)[\w.-]*)?(?:\[\.\.\.\][\w.]*)?\([^()]*\)$|[\w.-]+\/[\w./%@-]+\.[\w.()*]+$)/;
 // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
-const binary = /[\0-\x08\x0e-\x1a\x1c-\x1f]|\ufffd[^\ufffd]{0,8}\ufffd/;
+const binary = /[\0-\x08\r-\x1a\x1c-\x1f]|\ufffd[^\ufffd]{0,8}\ufffd/;
 // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
 const colour = /\x1b\[[\d;]{0,20}[A-Za-z]/g;
 
@@ -44,11 +44,17 @@ const levels: Readonly<Record<string, string>> = {
 export const parseLine = (line: string): ParsedLine => parseBody(envelopeOf(line));
 
 export function envelopeOf(line: string): Envelope {
-  const text = line.includes("\x1b") ? line.replace(colour, "") : line;
-  return unwrap(text.endsWith("\r") ? text.slice(0, -1) : text);
+  let text = line.endsWith("\r") ? line.slice(0, -1) : line;
+  if (text.includes("\x1b")) text = text.replace(colour, "");
+  // What is copied from a web page has spaces that do not break.
+  if (text.includes("\u00a0")) text = text.replaceAll("\u00a0", " ");
+  return unwrap(text);
 }
 
-export function parseBody(envelope: Envelope): ParsedLine {
+/** @param whole the envelope of a line whose parts are joined */
+export function parseBody(whole: Envelope): ParsedLine {
+  const trimmed = whole.body.trimEnd();
+  const envelope = trimmed.length === whole.body.length ? whole : { ...whole, body: trimmed };
   const { body } = envelope;
   if (body.startsWith("{")) return jsonLine(envelope, body);
   if (envelope.isLost === true || binary.test(body)) return unformatted(envelope, "broken");
@@ -76,11 +82,7 @@ function behindPrefix(envelope: Envelope, length: number): Envelope {
 
 function jsonLine(envelope: Envelope, text: string): ParsedLine {
   const fields = jsonIn(text) as LogLine["fields"] | undefined;
-  if (fields === undefined) {
-    // A process that is killed leaves half a line, to which the next one appends.
-    const start = text.lastIndexOf('{"level"');
-    return start > 0 ? jsonLine(envelope, text.slice(start)) : unformatted(envelope, "broken");
-  }
+  if (fields === undefined) return unformatted(envelope, "broken");
   const { level, ts, msg, logger } = fields;
   if (typeof msg !== "string") return unformatted(envelope, "foreign");
   const stamp = typeof ts === "string" ? stampOf(ts) : typeof ts === "number" ? epochStamp(ts * 1000) : undefined;
