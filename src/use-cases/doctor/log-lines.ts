@@ -6,7 +6,7 @@ import { mostLineLength } from "../../engine/observe/evidence/log/digest/line-re
 export interface LineSink {
   add(line: string): void;
   /** A line was too long. */
-  skip(): void;
+  addSkipped(): void;
 }
 
 type Chunks = AsyncIterable<Buffer>;
@@ -27,7 +27,7 @@ export async function splitLines(bytes: Chunks, sink: LineSink): Promise<void> {
   let begun: Buffer[] = [];
   let length = 0;
   const end = (): void => {
-    if (length > mostLineLength) sink.skip();
+    if (length > mostLineLength) sink.addSkipped();
     else sink.add(Buffer.concat(begun).toString());
     begun = [];
     length = 0;

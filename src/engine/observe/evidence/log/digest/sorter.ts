@@ -68,7 +68,7 @@ export class Sorter {
   add(text: string): void {
     if (this.lines === 0) this.isIndented = /^[{[]\s*$/.test(text);
     const line = this.reader.read(text);
-    if (line === "skipped") this.skip();
+    if (line === "skipped") this.addSkipped();
     if (typeof line !== "object") return;
     this.lines += 1;
     const strand = this.strandOf(line);
@@ -85,14 +85,14 @@ export class Sorter {
   }
 
   /** Counts a line that cannot be read. */
-  skip(): void {
+  addSkipped(): void {
     this.lines += 1;
     this.skipped += 1;
     if (this.last !== undefined) this.last.skipped += 1;
   }
 
   finish(): Sorted {
-    for (let left = this.reader.unfinished; left > 0; left -= 1) this.skip();
+    for (let left = this.reader.unfinished; left > 0; left -= 1) this.addSkipped();
     for (const key of this.strands.keys()) this.closeStrand(key);
     if (this.closed.length > mostMembers) this.fold();
     const pieces = this.closed;
