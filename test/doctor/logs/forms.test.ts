@@ -79,7 +79,13 @@ describe.each(samples)("the log of $version", async ({ version, id, restart }) =
 
   test("has its cut, huge and binary lines counted and skipped", async () => {
     const json = '{"level":"warn","ts":"2026-12-26T05:52:30Z","msg":"apply request took too long","request":"key:a"}';
-    const bad = [json.slice(0, 70), json.slice(30), json.slice(0, 70) + json, "x".repeat(300_000), "\0\0\0\u0001\u0002"].join("\n");
+    const bad = [
+      json.slice(0, 70),
+      json.slice(30),
+      json.slice(0, 70) + json,
+      "x".repeat(300_000),
+      "\0\0\0\u0001\u0002",
+    ].join("\n");
     const damaged = await read([...lines.slice(0, 50), `${bad}\n`, ...lines.slice(50)].join(""));
     expect(damaged.sources[0]?.why).toBe("skipped 5 lines (cut, huge or binary)");
     expect(damaged.members[0]?.log).toMatchObject({ lines: lines.length + 5, skipped: 5 });

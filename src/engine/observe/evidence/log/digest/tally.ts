@@ -22,6 +22,7 @@ export interface Counted {
 
 /** Lines that are further apart are separate events. */
 const closeMs = 10_000;
+const longestPauseMs = 1e12;
 const newestKept = 32;
 const olderKept = 32;
 const mostOfKind = 2 * (newestKept + olderKept);
@@ -79,7 +80,9 @@ function coarsened(events: readonly Counted[]): Counted[] {
   let older = events.slice(0, -newestKept);
   // The last run stays apart from those before it, since judges ask about it.
   const bySubject = (event: Counted): string => `${event.run === lastRun} ${event.subject}`;
-  for (let withinMs = 4 * closeMs; older.length > olderKept && withinMs < 1e12; withinMs *= 4) {
+  // With too many subjects, no pause is long enough.
+  const leastMs = new Set(older.map(bySubject)).size > olderKept ? longestPauseMs : 4 * closeMs;
+  for (let withinMs = leastMs; older.length > olderKept && withinMs <= longestPauseMs; withinMs *= 4) {
     older = joined(older, bySubject, withinMs);
   }
   if (older.length > olderKept) {
