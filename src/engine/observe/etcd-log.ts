@@ -1,4 +1,5 @@
 /** Turns etcd's JSON log lines into readable text. */
+import { parseLine } from "./evidence/log/lines/parse-line.js";
 
 /** Maximum number of lines shown; `quorate logs` prints the others. */
 const most = 5;
@@ -24,13 +25,10 @@ export const seriousLines = (log: readonly string[]): string[] =>
     .map(({ text }) => text);
 
 function readable(line: string): { readonly level: string; readonly text: string } {
-  if (!line.startsWith("{")) return { level: "", text: line };
-  try {
-    const { level, ts, msg, ...more } = JSON.parse(line) as Record<string, string | undefined>;
-    const text = [ts, level, msg].filter((part) => part !== undefined).join(" ");
-    const about = more["error"] ?? more["environment-variable"];
-    return { level: level ?? "", text: about === undefined ? text : `${text}: ${about}` };
-  } catch {
-    return { level: "", text: line };
-  }
+  const { format, level, message, fields } = parseLine(line);
+  // Plain text is readable as it is, and each of its lines may say why etcd ended.
+  if (format !== "json") return { level: "", text: line };
+  const text = [fields["ts"], level, message].filter((part) => typeof part === "string" && part !== "").join(" ");
+  const about = fields["error"] ?? fields["environment-variable"];
+  return { level, text: typeof about === "string" ? `${text}: ${about}` : text };
 }
