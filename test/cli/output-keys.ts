@@ -38,6 +38,14 @@ const keyAmounts = z.array(z.strictObject({ ...key, ...amounts }));
 
 export const fileEvents = [
   line({
+    type: z.literal("namespace-object"),
+    key: text,
+    ...objectKey,
+    action: z.enum(["restore", "exists", "leave-out"]),
+    notes: z.array(text),
+    changedFields: z.array(text),
+  }),
+  line({
     type: z.literal("snapshot-verified"),
     source: text,
     revision: text,

@@ -2,7 +2,8 @@
 import { Option } from "commander";
 import { declareConnection } from "../connection/flags.js";
 import { restoreCluster } from "../restore-cluster.js";
-import { choosesKeys, declareIntoLiving, intoLiving, type IntoLivingOptions } from "../restore-into-living.js";
+import { choosesKeys, declareIntoLiving, intoLiving } from "../restore-into-living.js";
+import { choosesNamespace, declareNamespace, intoNamespace, type NamespaceOptions } from "../restore-namespace.js";
 import { choosesFolder, declareToFolder, toFolder, type ToFolderOptions } from "../restore-to-folder.js";
 import { undoRestore } from "../restore-undo.js";
 import { declareMoment } from "../moment-options.js";
@@ -43,6 +44,7 @@ export const verb: Verb = {
       );
     declareMoment(command);
     declareIntoLiving(command);
+    declareNamespace(command);
     declareToFolder(command);
     declareChange(command);
     declareVault(command, { vault: false });
@@ -56,12 +58,14 @@ export const verb: Verb = {
       ["quorate restore --undo", "back to the old data, if the new cluster fails"],
       ["quorate restore --from /mnt/vault", "on a new machine, with --signing-key"],
       ["quorate restore --snapshot a.db --into-living --prefix /app/", "only these keys; nothing restarts"],
+      ["quorate restore --namespace shop --dry-run", "the missing objects of one namespace of Kubernetes"],
       ["quorate restore --to-folder new --initial-cluster a=https://a:2380", "to start etcd yourself"],
     ]);
   },
 
-  async run(session, [name], flags: ToFolderOptions & IntoLivingOptions) {
+  async run(session, [name], flags: ToFolderOptions & NamespaceOptions) {
     const options = { ...flags, vault: flags.from === undefined ? undefined : [flags.from] };
+    if (choosesNamespace(options)) return intoNamespace(session, name, options);
     if (choosesFolder(options)) return toFolder(session, name, options);
     if (options.undo === true) return undoRestore(session, name, options);
     if (choosesKeys(options)) return intoLiving(session, name, options);

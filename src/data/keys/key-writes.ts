@@ -17,14 +17,28 @@ export interface KeyWrites {
   readonly differences: readonly KeyDifference[];
 }
 
+/** What a commit needs of `KeyWrites`. */
+export interface KeyCommit extends Pick<KeyWrites, "differences"> {
+  readonly source: Pick<KeySet, "ttlOf"> & { get(key: Uint8Array): Promise<KeyValue | undefined> };
+}
+
+/** Parts of the differences that share no transaction. */
+export interface Waves {
+  /** The number of keys in each. */
+  readonly sizes: readonly number[];
+  /** Awaited after each. */
+  after?(): Promise<void>;
+}
+
 /** Within etcd's default limits. A transaction that exceeds lower limits is halved. */
 const [mostOperations, mostBytes] = [128, 1 << 20];
 
 /** @throws QuorateError E_KEYS_CHANGED, E_KEYS_WRITE; both report how many keys were written before */
 export async function commitKeys(
   member: Member,
-  { source, differences }: KeyWrites,
+  { source, differences }: KeyCommit,
   progress: (bytes: number, total: number) => void,
+  waves: Waves = { sizes: [differences.length] },
 ): Promise<void> {
   const client = await member.keys();
   const total = differences.reduce((sum, one) => sum + sizeOf(one), 0);
@@ -55,11 +69,14 @@ export async function commitKeys(
     sent = batch.reduce((sum, one) => sum + sizeOf(one), sent);
     return progress(sent, total);
   };
-  for (const batch of batchesOf(differences))
-    await commit(batch).catch((error: unknown) => {
-      const found = `the transaction that begins with ${keyText(differences[done]?.key ?? Buffer.of())}`;
-      throw new QuorateError("E_KEYS_WRITE", `${asEtcdError(error).message}; ${soFar()}`, { found });
-    });
+  for (const size of waves.sizes) {
+    for (const batch of batchesOf(differences.slice(done, done + size)))
+      await commit(batch).catch((error: unknown) => {
+        const found = `the transaction that begins with ${keyText(differences[done]?.key ?? Buffer.of())}`;
+        throw new QuorateError("E_KEYS_WRITE", `${asEtcdError(error).message}; ${soFar()}`, { found });
+      });
+    await waves.after?.();
+  }
 }
 
 /** Reads the cluster again. @returns the planned keys that differ from the source @throws QuorateError E_KEYS_READ */
@@ -87,7 +104,7 @@ function* batchesOf(differences: readonly KeyDifference[]): Generator<KeyDiffere
 }
 
 /** A lease keeps its ID, so that its owner can keep it alive. */
-async function grant(client: KeyClient, source: KeySet, { lease }: KeyValue): Promise<bigint> {
+async function grant(client: KeyClient, source: Pick<KeySet, "ttlOf">, { lease }: KeyValue): Promise<bigint> {
   await client.lease.grant(await source.ttlOf(lease), lease).catch((error: unknown) => {
     if (etcdErrorName(asEtcdError(error)) !== "LeaseExist") throw error;
   });

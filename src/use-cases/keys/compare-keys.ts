@@ -41,7 +41,6 @@ export async function compareKeys(
     throw new QuorateError("E_NO_KEY", `${source.source} has no key that begins with "${keyText(prefix)}"`);
   const { scope = Buffer.of() } = source;
   const differences: KeyDifference[] = [];
-  const hash = createHash("sha256");
   let extra = 0;
   for await (const one of keyDifferences(await clusterKeys(connection, world), source, prefix)) {
     // An export of one prefix says nothing about other keys.
@@ -49,11 +48,19 @@ export async function compareKeys(
     if (one.change === "removed" && choice.deleteExtra !== true) extra += 1;
     else differences.push(one);
   }
+  return { writes: { source, prefix, differences }, summary: summaryOf(source.source, prefix, differences), extra };
+}
+
+export function summaryOf(
+  source: string,
+  prefix: Uint8Array,
+  differences: readonly KeyDifference[],
+): KeyComparison["summary"] {
+  const hash = createHash("sha256");
   for (const { key, change, before } of differences) hash.update(`${keyText(key)} ${change} ${before?.modRevision}\n`);
   const count = (...changes: string[]): number => differences.filter(({ change }) => changes.includes(change)).length;
   const counts = { created: count("added"), overwritten: count("value", "lease"), deleted: count("removed") };
-  const summary = { source: source.source, prefix: keyText(prefix), ...counts, digest: hash.digest("hex") };
-  return { writes: { source, prefix, differences }, summary, extra };
+  return { source, prefix: keyText(prefix), ...counts, digest: hash.digest("hex") };
 }
 
 const withoutLeases = (keys: KeySet): KeySet => ({

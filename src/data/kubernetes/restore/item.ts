@@ -1,0 +1,69 @@
+/** An object while its restore is planned. */
+import type { KeyValue } from "../../../adapters/etcd/keys/api.js";
+import type { KeySet } from "../../keys/key-set.js";
+import { decodeObject } from "../decode/decode-object.js";
+import type { Edit } from "../decode/edit-value.js";
+import type { Encryption } from "../decode/stored-form.js";
+import { textAt, type JsonObject } from "../json.js";
+import { parseObjectKey, type ObjectKey } from "../object-key.js";
+import type { RestoredObject } from "./restored-object.js";
+
+export interface Item extends ObjectKey {
+  readonly key: string;
+  readonly kv: KeyValue;
+  /** undefined for a value that is encrypted or has a `problem`. */
+  readonly json: JsonObject | undefined;
+  readonly encryption: Encryption | undefined;
+  readonly problem: string | undefined;
+  action: RestoredObject["action"];
+  readonly edits: Edit[];
+  readonly notes: string[];
+}
+
+/** The two sides of a restore. */
+export interface Sides {
+  readonly root: string;
+  readonly source: KeySet;
+  readonly living: KeySet;
+}
+
+export function itemOf(root: string, kv: KeyValue): Item {
+  const key = Buffer.from(kv.key).toString();
+  const place = parseObjectKey(root, key) ?? { resource: "", namespace: undefined, name: key };
+  const { object: json, encryption, problem } = decodeObject(kv.value);
+  return { ...place, key, kv, json, encryption, problem, action: "restore", edits: [], notes: [] };
+}
+
+/** The objects below a prefix that `isWanted` accepts. */
+export async function readItems(
+  keys: KeySet,
+  root: string,
+  prefix: string,
+  isWanted?: (object: ObjectKey) => boolean,
+): Promise<Item[]> {
+  const only = (key: string): boolean => {
+    const object = parseObjectKey(root, key);
+    return object !== undefined && isWanted?.(object) !== false;
+  };
+  const items: Item[] = [];
+  for await (const kv of keys.list(prefix, isWanted && only))
+    if (only(Buffer.from(kv.key).toString("latin1"))) items.push(itemOf(root, kv));
+  return items;
+}
+
+export async function readItem(keys: KeySet, root: string, key: string): Promise<Item | undefined> {
+  const kv = await keys.get(key);
+  return kv && itemOf(root, kv);
+}
+
+export const isRestored = ({ action }: Item): boolean => action === "restore";
+
+export const uidOf = ({ json }: Item): string => textAt(json, "metadata", "uid");
+
+/** When its deletion began; "" when it has not. */
+export const deletionOf = ({ json }: Item): string => textAt(json, "metadata", "deletionTimestamp");
+
+export function leaveOut(item: Item, reason: string): void {
+  item.action = "leave-out";
+  item.notes.push(reason);
+}

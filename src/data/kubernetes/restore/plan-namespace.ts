@@ -1,0 +1,90 @@
+/** What it takes to bring the missing objects of one namespace back. Only reads. */
+import { KeyValue } from "../../../adapters/etcd/proto/kv.js";
+import type { KeySet } from "../../keys/key-set.js";
+import { editedValue } from "../decode/edit-value.js";
+import { pathText, textAt } from "../json.js";
+import { rootOf } from "../object-key.js";
+import { missingDefinitions } from "./definitions.js";
+import { demandKeysInUse } from "./encryption-keys.js";
+import { isRestored, leaveOut, type Item, type Sides } from "./item.js";
+import { leaveOutOrphans, ownersOf, referencesOf } from "./ownership.js";
+import type { PlannedKey } from "./planned-key.js";
+import { outerOwners, readNamespace } from "./read-namespace.js";
+import type { RestoredObject } from "./restored-object.js";
+import { fitServices } from "./services.js";
+import { editOwnership, uidChangesOf } from "./uids.js";
+import { isDerived, whyUnwanted } from "./unwanted.js";
+import { wavesOf } from "./waves.js";
+import { fitWorkloads } from "./workloads.js";
+
+export interface NamespaceChoice {
+  readonly namespace: string;
+  /** kube-apiserver's `--etcd-prefix`; "/registry" by default. */
+  readonly etcdPrefix?: string | undefined;
+  /** Give no owner a new UID. That is so anyway in a namespace with encrypted values, whose owners cannot be read. */
+  readonly keepUids?: boolean | undefined;
+  /** Keys that the API servers have although no value of the cluster shows it: "aescbc:key1", or "identity". */
+  readonly acceptKeys?: readonly string[] | undefined;
+}
+
+export interface NamespacePlan {
+  /** All objects of the namespace except events, and the definitions that are restored for them. */
+  readonly objects: readonly RestoredObject[];
+  /** The keys to write. Kubernetes needs time to see one wave before the next. */
+  readonly waves: readonly (readonly PlannedKey[])[];
+  readonly keepsUids: boolean;
+}
+
+/** @param now milliseconds since the epoch @throws QuorateError E_NO_KEY, E_NAMESPACE; the errors of the keys */
+export async function planNamespace(
+  source: KeySet,
+  living: KeySet,
+  choice: NamespaceChoice,
+  now: number,
+): Promise<NamespacePlan> {
+  const root = rootOf(choice.etcdPrefix);
+  const sides: Sides = { root, source, living };
+  const { items, present } = await readNamespace(sides, choice.namespace);
+  const isOpen =
+    present.some(({ resource }) => resource === "namespaces") ||
+    items
+      .flatMap(referencesOf)
+      .some((owner) => textAt(owner, "kind") === "Namespace" && textAt(owner, "name") === choice.namespace);
+  for (const item of items.filter(isRestored)) {
+    const reason = whyUnwanted(item, { items, isOpen, now });
+    if (reason !== undefined) leaveOut(item, reason);
+  }
+  const all = [...(await missingDefinitions(items, sides)), ...items];
+  await fitWorkloads(items, sides);
+
+  const stored = [...all, ...(await outerOwners(source, root, all))];
+  const owners = ownersOf(all, stored, [...present, ...(await outerOwners(living, root, all))]);
+  leaveOutOrphans(owners);
+  const reservations = await fitServices(items, sides, now);
+  // A Service may have been left out, and be an owner too.
+  leaveOutOrphans(owners);
+  await demandKeysInUse(all.filter(isRestored), sides, choice.acceptKeys ?? []);
+
+  const keepsUids = choice.keepUids === true || items.some(({ encryption }) => encryption !== undefined);
+  const dependents = keepsUids ? [] : items.filter((item) => !isDerived(item, items));
+  const changes = uidChangesOf(owners, dependents, present);
+  editOwnership(owners, changes);
+  const waves = wavesOf(owners, changes, isOpen).map((wave, index) => [
+    ...(index === 0 ? reservations : []),
+    ...wave.map(writeOf),
+  ]);
+  return { objects: all.map(reportOf), waves, keepsUids };
+}
+
+const writeOf = ({ kv, edits }: Item): PlannedKey => ({
+  kv: KeyValue.create({ key: kv.key, value: editedValue(kv.value, edits) }),
+  before: undefined,
+});
+
+function reportOf(item: Item): RestoredObject {
+  const { key, resource, namespace, name, action, encryption } = item;
+  if (!isRestored(item))
+    return { key, resource, namespace, name, action, notes: item.notes.slice(-1), changedFields: [] };
+  const notes = encryption === undefined ? item.notes : [...item.notes, `encrypted with the key ${encryption.keyName}`];
+  return { key, resource, namespace, name, action, notes, changedFields: item.edits.map(({ path }) => pathText(path)) };
+}

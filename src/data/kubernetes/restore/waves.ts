@@ -1,0 +1,61 @@
+/**
+ * The order of the writes. The garbage collector examines an owner that it first learns of from a dependent, and deletes
+ * it if it remembers that owner's own owner as absent. Where UIDs stay, such dependents wait for a later wave.
+ * The Namespace comes last: until then the API server lets no controller create what is about to be written.
+ */
+import { isRestored, type Item } from "./item.js";
+import { isGone, restoredOwner, type Owners } from "./ownership.js";
+import type { UidChanges } from "./uids.js";
+
+interface Place {
+  readonly wave: number;
+  /** Within a wave, owners come first. */
+  readonly depth: number;
+}
+
+const last = 1_000;
+
+/** The owners of an encrypted object are unknown, so its kind has to tell how deep it usually is. */
+function depthOfEncrypted({ resource }: Item): number {
+  if (resource.includes(".")) return 1;
+  if (["deployments", "statefulsets", "daemonsets", "cronjobs"].includes(resource)) return 2;
+  return ["replicasets", "jobs"].includes(resource) ? 3 : last;
+}
+
+/** Controllers create these as soon as the Namespace is there. */
+const isCreatedAtOnce = ({ resource, name }: Item): boolean =>
+  ["serviceaccounts default", "configmaps kube-root-ca.crt"].includes(`${resource} ${name}`);
+
+/** @param isOpen the Namespace cannot wait, since it owns objects */
+export function wavesOf(owners: Owners, changes: UidChanges, isOpen: boolean): Item[][] {
+  const restored = [...owners.keys()].filter(isRestored);
+  const isExposed = (item: Item): boolean =>
+    item.encryption === undefined
+      ? (owners.get(item) ?? []).some((owner) => !isGone(owner, owners) && !changes.has(owner.uid))
+      : depthOfEncrypted(item) < last;
+  const needsWaves = restored.some(isExposed);
+  const places = new Map<Item, Place>();
+  function placeOf(item: Item): Place {
+    const known = places.get(item);
+    if (known !== undefined) return known;
+    // Objects can own each other.
+    places.set(item, { wave: 0, depth: 0 });
+    const place = findPlace(item);
+    places.set(item, place);
+    return place;
+  }
+  function findPlace(item: Item): Place {
+    if (item.resource === "namespaces") return { wave: isOpen ? 0 : Infinity, depth: -2 };
+    if (item.namespace === undefined) return { wave: 0, depth: -3 };
+    if (item.encryption !== undefined)
+      return { wave: needsWaves ? depthOfEncrypted(item) : 0, depth: depthOfEncrypted(item) };
+    const above = (owners.get(item) ?? []).flatMap((owner) => restoredOwner(owner, owners) ?? []);
+    return {
+      wave: Math.max(0, ...above.map((owner) => placeOf(owner).wave + Number(isExposed(owner)))),
+      depth: Math.max(isCreatedAtOnce(item) ? -1 : 0, ...above.map((owner) => placeOf(owner).depth + 1)),
+    };
+  }
+  const waves = [...new Set(restored.map((item) => placeOf(item).wave))].sort((one, other) => one - other);
+  restored.sort((one, other) => placeOf(one).depth - placeOf(other).depth);
+  return waves.map((wave) => restored.filter((item) => placeOf(item).wave === wave));
+}

@@ -1,0 +1,46 @@
+import { invariant } from "../../base/errors/errors.js";
+import type { NamespaceChoice } from "../../data/kubernetes/restore/plan-namespace.js";
+import type { RestoredObject } from "../../data/kubernetes/restore/restored-object.js";
+import { demandNamespace } from "../../data/kubernetes/selection.js";
+import { surveyNamespace } from "../../use-cases/keys/restore-namespace.js";
+import type { KeyWriter } from "../../world/world.js";
+import { maintain } from "../change/maintain.js";
+import type { ChangeOptions } from "../change/options.js";
+import type { ChangeResult } from "../change/result.js";
+import type { Context } from "../context.js";
+import type { ReadingChoice } from "../files/snapshot-file.js";
+import { readKeysToRestore } from "./restore-keys.js";
+
+/** By default from the latest proven backup. */
+export interface RestoreNamespaceOptions extends NamespaceChoice, ChangeOptions, Omit<ReadingChoice, "onEvent"> {}
+
+export interface RestoreNamespaceResult extends ChangeResult {
+  /** What the plan does about each object. */
+  readonly objects: readonly RestoredObject[];
+}
+
+/** Put the missing objects of one namespace of Kubernetes back into the running cluster. Nothing restarts. */
+export function restoreNamespace(context: Context, options: RestoreNamespaceOptions): Promise<RestoreNamespaceResult> {
+  const { namespace } = options;
+  demandNamespace(namespace ?? "");
+  return readKeysToRestore(context, options, async (keys) => {
+    let objects: readonly RestoredObject[] = [];
+    let writer: KeyWriter | undefined;
+    const result = await maintain(context, options, {
+      planning: { goal: "keys-written" },
+      question: (cluster) => `Write these objects of the namespace ${namespace} to ${cluster}?`,
+      async closer(surveyed, world) {
+        const { survey, plan, keyWriter } = await surveyNamespace(surveyed, world, keys, options);
+        objects = plan.objects;
+        writer = keyWriter;
+        options.onEvent?.({ type: "namespace-compared", objects, keepsUids: plan.keepsUids });
+        return survey;
+      },
+      keyWriter() {
+        invariant(writer !== undefined, "objects are compared before they are written");
+        return writer;
+      },
+    });
+    return { ...result, objects };
+  });
+}

@@ -1,0 +1,76 @@
+/** Brings a namespace of Kubernetes back with a plan for "keys-written". */
+import { nameOf } from "../../adapters/etcd/database/key-index.js";
+import type { Clock } from "../../base/time/clock.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { stateOf, type KeyDifference } from "../../data/keys/differences.js";
+import type { KeySet } from "../../data/keys/key-set.js";
+import { keyText } from "../../data/keys/key-text.js";
+import { commitKeys, type KeyCommit } from "../../data/keys/key-writes.js";
+import { livingKeys } from "../../data/keys/living-keys.js";
+import { rootOf } from "../../data/kubernetes/object-key.js";
+import {
+  planNamespace,
+  type NamespaceChoice,
+  type NamespacePlan,
+} from "../../data/kubernetes/restore/plan-namespace.js";
+import { noUpkeep } from "../../engine/plan/upkeep.js";
+import type { KeyWriter, World } from "../../world/world.js";
+import type { Survey } from "../change/survey.js";
+import { clusterKeys } from "./cluster-keys.js";
+import { summaryOf } from "./compare-keys.js";
+
+export interface NamespaceSurvey<C extends Connection> {
+  readonly survey: Survey<C>;
+  readonly plan: NamespacePlan;
+  readonly keyWriter: KeyWriter;
+}
+
+/** For the controllers to see a wave. Nothing in etcd tells when they have; an idle one needs some milliseconds. */
+const pauseMs = 3_000;
+
+/** @throws QuorateError E_NO_KEY, E_NAMESPACE, E_KEYS_READ, E_NO_QUORUM */
+export async function surveyNamespace<C extends Connection>(
+  surveyed: Survey<C>,
+  world: Pick<World, "cluster" | "clock">,
+  from: KeySet,
+  choice: NamespaceChoice,
+): Promise<NamespaceSurvey<C>> {
+  const root = rootOf(choice.etcdPrefix);
+  const living = await clusterKeys(surveyed.spec, world, undefined, root);
+  const plan = await planNamespace(from, living, choice, world.clock.now());
+  const planned = plan.waves.flat();
+  const values = new Map(planned.map(({ kv }) => [nameOf(kv.key), kv]));
+  const differences = planned.map(({ kv, before }): KeyDifference => ({
+    key: kv.key,
+    change: before === undefined ? "added" : "value",
+    before: before && stateOf(before),
+    after: stateOf(kv),
+  }));
+  const source = { get: async (key: Uint8Array) => values.get(nameOf(key)), ttlOf: from.ttlOf };
+  const keys = summaryOf(from.source, Buffer.from(root), differences);
+  const upkeep = differences.length === 0 ? noUpkeep : { ...noUpkeep, keys };
+  return {
+    survey: { ...surveyed, upkeep },
+    plan,
+    keyWriter: writerOf({ source, differences }, plan, root, world.clock),
+  };
+}
+
+function writerOf(writes: KeyCommit, { waves }: NamespacePlan, root: string, clock: Clock): KeyWriter {
+  return {
+    // The pause after the last wave lets the check see what the garbage collector does.
+    write: (member, progress) =>
+      commitKeys(member, writes, progress, {
+        sizes: waves.map(({ length }) => length),
+        after: () => clock.sleep(pauseMs),
+      }),
+    // Controllers write the status of objects at once, so only their presence counts.
+    async unwritten(member) {
+      const absent = new Map(writes.differences.map(({ key }) => [nameOf(key), keyText(key)]));
+      const planned = new Set(absent.keys());
+      const living = await livingKeys(member, "the cluster", undefined, root);
+      for await (const { key } of living.list(root, (name) => planned.has(name))) absent.delete(nameOf(key));
+      return [...absent.values()].map((key) => `${key} (deleted again)`);
+    },
+  };
+}
