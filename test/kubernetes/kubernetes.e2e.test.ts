@@ -19,7 +19,7 @@ let plane: ControlPlane;
 async function run(line: string, code = 0): Promise<Said> {
   const env = { XDG_STATE_HOME: plane.folder, HOME: plane.folder, PATH: etcdFolder(plane.etcd.version) };
   const said = await quorate(line.split(" "), { cwd: plane.folder, env });
-  expect(said.code, said.out + said.err).toBe(code);
+  expect(said.code, said.out.slice(-1_000) + said.err).toBe(code);
   if (line.includes("--json")) demandDescribed(line.split(" "), said.out);
   return said;
 }
@@ -73,7 +73,8 @@ beforeAll(async () => {
   await eventually(
     async () => (await Promise.all(["shop", "safe", "partial", "other"].map(podsIn))).join() === "14,4,1,1",
   );
-  await eventually(async () => (await get("/api/v1/persistentvolumes/disk")).status.phase === "Bound");
+  // The phase of an unbound claim is a default, which the server adds while it reads.
+  await eventually(async () => (await get("/api/v1/namespaces/shop/persistentvolumeclaims/data")).status.phase === "Bound");
   expect((await plane.etcd.etcdctl("snapshot", "save", join(plane.folder, "a.db"))).code).toBe(0);
 }, 600_000);
 afterAll(() => plane?.remove());

@@ -4,7 +4,7 @@
  * The Namespace comes last: until then the API server lets no controller create what is about to be written.
  */
 import { isRestored, type Item } from "./item.js";
-import { isGone, restoredOwner, type Owners } from "./ownership.js";
+import { isGone, restoredOwner, type Owner, type Owners } from "./ownership.js";
 import type { UidChanges } from "./uids.js";
 
 interface Place {
@@ -29,9 +29,10 @@ const isCreatedAtOnce = ({ resource, name }: Item): boolean =>
 /** @param isOpen the Namespace cannot wait, since it owns objects */
 export function wavesOf(owners: Owners, changes: UidChanges, isOpen: boolean): Item[][] {
   const restored = [...owners.keys()].filter(isRestored);
+  const isRenewed = (owner: Owner): boolean => restoredOwner(owner, owners) !== undefined && changes.has(owner.uid);
   const isExposed = (item: Item): boolean =>
     item.encryption === undefined
-      ? (owners.get(item) ?? []).some((owner) => !isGone(owner, owners) && !changes.has(owner.uid))
+      ? (owners.get(item) ?? []).some((owner) => !isGone(owner, owners) && !isRenewed(owner))
       : depthOfEncrypted(item) < last;
   const needsWaves = restored.some(isExposed);
   const places = new Map<Item, Place>();
@@ -46,7 +47,8 @@ export function wavesOf(owners: Owners, changes: UidChanges, isOpen: boolean): I
   }
   function findPlace(item: Item): Place {
     if (item.resource === "namespaces") return { wave: isOpen ? 0 : Infinity, depth: -2 };
-    if (item.namespace === undefined) return { wave: 0, depth: -3 };
+    // Until the API server serves a definition, it answers "not found" for the owners of that kind.
+    if (item.namespace === undefined) return { wave: -1, depth: 0 };
     if (item.encryption !== undefined)
       return { wave: needsWaves ? depthOfEncrypted(item) : 0, depth: depthOfEncrypted(item) };
     const above = (owners.get(item) ?? []).flatMap((owner) => restoredOwner(owner, owners) ?? []);
