@@ -7,6 +7,7 @@ import { doctorHosts } from "./cases/doctor-hosts.js";
 import { archive } from "./cases/archive.js";
 import { archiveMonth } from "./cases/archive-month.js";
 import { cat, du } from "./cases/files.js";
+import { namespace } from "./cases/namespace.js";
 import { doctorLogs } from "./cases/doctor-logs.js";
 import { formation } from "./cases/formation.js";
 import { health } from "./cases/health.js";
@@ -51,6 +52,7 @@ export const cases: readonly Case[] = [
   restore,
   du,
   cat,
+  namespace,
   doctorLogs,
   hosts,
   scaling,

@@ -57,8 +57,8 @@ export async function intoNamespace(
       onEvent(event) {
         printSnapshotNotes(session, event);
         if (event.type !== "namespace-compared") return chosen.onEvent?.(event);
-        for (const object of event.objects) session.event(restoredObjectJson(object));
-        return session.print(...namespaceLines(event.objects, event.keepsUids, session.layout));
+        for (const object of event.report.objects) session.event(restoredObjectJson(object));
+        return session.print(...namespaceLines(event.report, session.layout));
       },
     }),
   );

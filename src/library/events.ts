@@ -2,7 +2,7 @@
 import type { Spec } from "../cluster-file/spec.js";
 import type { Reached } from "../data/archive/events.js";
 import type { KeyDifference } from "../data/keys/differences.js";
-import type { RestoredObject } from "../data/kubernetes/restore/restored-object.js";
+import type { NamespaceReport } from "../data/kubernetes/restore/restored-object.js";
 import type { RunEvent } from "../engine/apply/events.js";
 import type { Plan } from "../engine/plan/plan.js";
 import type { PreparedRestore } from "../engine/plan/restoration.js";
@@ -48,8 +48,8 @@ export type JobEvent =
   | { readonly type: "restore-chosen"; readonly spec: Spec; readonly restore: PreparedRestore }
   /** extra: the number of keys that only the cluster has, and that stay. */
   | { readonly type: "keys-compared"; readonly differences: readonly KeyDifference[]; readonly extra: number }
-  /** restoreNamespace: what the next plan does about each object. keepsUids: no owner gets a new UID. */
-  | { readonly type: "namespace-compared"; readonly objects: readonly RestoredObject[]; readonly keepsUids: boolean }
+  /** restoreNamespace: what the next plan does about each object. */
+  | { readonly type: "namespace-compared"; readonly report: NamespaceReport }
   /** recover: one case. repairs: the number of cases that this call has repaired before. */
   | { readonly type: "diagnosed"; readonly recovery: PlannedRecovery; readonly repairs: number }
   /** A restore needs this key, so a copy belongs on another machine. */

@@ -1,6 +1,6 @@
 /** What the restore of a namespace does about each object. */
 import { keyText } from "../data/keys/key-text.js";
-import type { RestoredObject } from "../data/kubernetes/restore/restored-object.js";
+import type { NamespaceReport, RestoredObject } from "../data/kubernetes/restore/restored-object.js";
 import type { TextLayout } from "./error-text.js";
 import { objectKeyJson } from "./object-lines.js";
 import { count } from "./plan-text.js";
@@ -8,7 +8,7 @@ import { widthOf } from "./width.js";
 import { hanging, wrap } from "./wrap.js";
 
 /** Objects that exist are only counted, unless there is more to say. */
-export function namespaceLines(objects: readonly RestoredObject[], keepsUids: boolean, layout: TextLayout): string[] {
+export function namespaceLines({ objects, allocations, keepsUids }: NamespaceReport, layout: TextLayout): string[] {
   const { style, width } = layout;
   const withAction = (wanted: RestoredObject["action"]): RestoredObject[] =>
     objects.filter(({ action }) => action === wanted);
@@ -17,6 +17,9 @@ export function namespaceLines(objects: readonly RestoredObject[], keepsUids: bo
   const existing = withAction("exists");
   const summary = [
     `${count(restored.length, "object")} to restore (+), ${leftOut.length} left out (!), ${existing.length} in the cluster already, which stay as they are. Events are not restored.`,
+    ...(allocations.length > 0
+      ? [`The addresses and node ports of Services are recorded in ${count(allocations.length, "more key")}.`]
+      : []),
     ...(keepsUids && restored.length > 0 ? ["All objects keep their UIDs."] : []),
   ];
   return [

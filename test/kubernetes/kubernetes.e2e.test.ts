@@ -74,7 +74,9 @@ beforeAll(async () => {
     async () => (await Promise.all(["shop", "safe", "partial", "other"].map(podsIn))).join() === "14,4,1,1",
   );
   // The phase of an unbound claim is a default, which the server adds while it reads.
-  await eventually(async () => (await get("/api/v1/namespaces/shop/persistentvolumeclaims/data")).status.phase === "Bound");
+  await eventually(
+    async () => (await get("/api/v1/namespaces/shop/persistentvolumeclaims/data")).status.phase === "Bound",
+  );
   expect((await plane.etcd.etcdctl("snapshot", "save", join(plane.folder, "a.db"))).code).toBe(0);
 }, 600_000);
 afterAll(() => plane?.remove());
@@ -123,7 +125,7 @@ describe("after deletions", () => {
   let vault: string;
   let untouched: Record<string, number>;
   let safeUid: string;
-  const others = /\/(other|default|kube-public)(\/|$)/;
+  const others = /\/(other|default|kube-public)\/|\/namespaces\/(?!shop|safe)/;
   const widgets = "/apis/example.com/v1/namespaces/safe/widgets/operator";
 
   beforeAll(async () => {

@@ -47,9 +47,9 @@ async function plan(source: Values, living: Values, choice: Partial<NamespaceCho
   const find = (part: string): string => [...written.keys()].find((key) => key.includes(part)) ?? "";
   return {
     written,
-    objects: planned.objects,
+    objects: planned.report.objects,
     object: (part: string) => decodeObject(written.get(find(part)) ?? Buffer.of()).object,
-    row: (part: string) => planned.objects.find(({ key }) => key.includes(part)),
+    row: (part: string) => planned.report.objects.find(({ key }) => key.includes(part)),
     waveOf: (part: string) => planned.waves.findIndex((wave) => wave.some(({ kv }) => String(kv.key).includes(part))),
   };
 }
@@ -102,10 +102,13 @@ test("a Namespace that owns objects is written before them", async () => {
 
 test("an object follows its owner's successor, outlives an owner outside, and goes with one inside", async () => {
   const tenant = withUid(manifest("example.com/v1 Tenant", "sales"), "old");
-  const source = plus(edited(shop, "deployments/shop/web", { path: ["metadata", "deletionTimestamp", "seconds"], value: 9 }), {
-    "example.com/tenants/sales": tenant,
-    "configmaps/shop/a": manifest("v1 ConfigMap", "shop/a", {}, tenant),
-  });
+  const source = plus(
+    edited(shop, "deployments/shop/web", { path: ["metadata", "deletionTimestamp", "seconds"], value: 9 }),
+    {
+      "example.com/tenants/sales": tenant,
+      "configmaps/shop/a": manifest("v1 ConfigMap", "shop/a", {}, tenant),
+    },
+  );
   const without = await plan(source, emptied);
   expect(listAt(without.object("configmaps/shop/a"), "metadata", "ownerReferences")).toEqual([]);
   expect(without.row("configmaps/shop/a")).toMatchObject({ notes: ["without its owner Tenant sales, which is gone"] });
@@ -129,12 +132,18 @@ test("a pod that ran loses its address, and one of a node that is gone is left t
 });
 
 test("a claim is told to have lost its volume", async () => {
-  const { row } = await plan(shop, only(emptied, (key) => !key.includes("/persistentvolumes/")));
+  const { row } = await plan(
+    shop,
+    only(emptied, (key) => !key.includes("/persistentvolumes/")),
+  );
   expect(row("/persistentvolumeclaims/")?.notes).toEqual(["its volume disk is gone, and etcd has none of its data"]);
 });
 
 test("a missing definition is written in a wave before its objects", async () => {
-  const { waveOf } = await plan(shop, only(emptied, (key) => !key.includes("/customresourcedefinitions/")));
+  const { waveOf } = await plan(
+    shop,
+    only(emptied, (key) => !key.includes("/customresourcedefinitions/")),
+  );
   expect(["definitions/widgets", "definitions/vaults", "/widgets/shop"].map(waveOf)).toEqual([0, -1, 1]);
 });
 
@@ -145,9 +154,12 @@ test("a custom resource of a version that its definition has dropped is left out
 });
 
 test("before IPAddress objects, addresses are marked in the bitmap", async () => {
-  const older = plus(only(emptied, (key) => !/ipaddresses|servicecidrs/.test(key)), {
-    "ranges/serviceips": { apiVersion: "v1", kind: "RangeAllocation", range: "10.96.0.0/16", data: "AQ==" },
-  });
+  const older = plus(
+    only(emptied, (key) => !/ipaddresses|servicecidrs/.test(key)),
+    {
+      "ranges/serviceips": { apiVersion: "v1", kind: "RangeAllocation", range: "10.96.0.0/16", data: "AQ==" },
+    },
+  );
   const { object, waveOf } = await plan(shop, older);
   expect(Buffer.from(textAt(object("ranges/serviceips"), "data"), "base64").toString("hex")).toBe("06000000000001");
   expect(waveOf("/ipaddresses/")).toBe(-1);

@@ -2,6 +2,7 @@
 import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
 import type { HistoryEntry } from "./history-entry.js";
+import type { OpenDatabase } from "./open-database.js";
 
 /**
  * @param after the last revision that the caller knows
@@ -24,4 +25,13 @@ export function storedHistory(file: BoltFile, key: Uint8Array, after = 0n, exist
   if (compactRevision <= after) return later;
   if (existed && !isKept) kept.push({ type: "gone", revision: compactRevision });
   return [...kept, { type: "compacted", revision: compactRevision }, ...later];
+}
+
+/** @throws DamagedDatabase; like `confirm` */
+export async function* historyOfDatabase(database: OpenDatabase, key: Uint8Array): AsyncGenerator<HistoryEntry, void> {
+  const entries = storedHistory(database.file, key);
+  const { revision } = storeState(database.file);
+  await database.confirm();
+  yield* entries;
+  yield { type: "end", revision };
 }

@@ -25,6 +25,7 @@ export class NameTable {
   #slots = new Int32Array(2 * 1_024);
   readonly #words: Float64Array[] = [];
   readonly #bytes: DataView[] = [];
+  readonly #buffers: Buffer[] = [];
   /** The words in use, by block. */
   readonly #used: number[] = [];
 
@@ -72,6 +73,13 @@ export class NameTable {
 
   nameOf(row: number): Buffer {
     return bytesIn(this.bytesOf(row), this.nameAt(row), this.nameEnd(row));
+  }
+
+  /** One character per byte. For every row of a large table, it is faster than `nameOf`. */
+  textOf(row: number): string {
+    const view = this.bytesOf(row);
+    const block = (this.#buffers[row >>> blockBits] ??= bytesIn(view, 0, view.byteLength));
+    return block.toString("latin1", this.nameAt(row), this.nameEnd(row));
   }
 
   /** The name of a row is in these bytes, from `nameAt` to before `nameEnd`. */

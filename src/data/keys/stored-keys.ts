@@ -60,7 +60,7 @@ function sortedNames(table: NameTable, prefix: Uint8Array, only?: (key: string) 
   const start = Buffer.from(prefix).toString("latin1");
   const names: string[] = [];
   table.forEach((row) => {
-    const name = table.nameOf(row).toString("latin1");
+    const name = table.textOf(row);
     if (name.startsWith(start) && only?.(name) !== false) names.push(name);
   });
   return names.sort();

@@ -1,8 +1,7 @@
-import { storeState } from "../../adapters/etcd/database/mvcc.js";
 import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.js";
 import { archivedHistory } from "../../data/archive/key-history.js";
 import type { HistoryEntry } from "../../data/keys/history-entry.js";
-import { storedHistory } from "../../data/keys/key-history.js";
+import { historyOfDatabase } from "../../data/keys/key-history.js";
 import type { Context } from "../context.js";
 import { demandOneSource, withSnapshotFile, type ReadingChoice } from "../files/snapshot-file.js";
 import type { JobOptions } from "../job.js";
@@ -23,14 +22,5 @@ export async function readHistory<T>(
   demandOneSource(options);
   if (snapshot === undefined)
     return context.inVaults(async (world) => work(archivedHistory(await world.backups(), key, backup, { signal })));
-  return withSnapshotFile(context.cwd, snapshot, options, (database) => {
-    async function* history(): AsyncGenerator<HistoryEntry, void> {
-      const entries = storedHistory(database.file, key);
-      const { revision } = storeState(database.file);
-      await database.confirm();
-      yield* entries;
-      yield { type: "end", revision };
-    }
-    return work(history());
-  });
+  return withSnapshotFile(context.cwd, snapshot, options, (database) => work(historyOfDatabase(database, key)));
 }

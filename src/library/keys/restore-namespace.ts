@@ -31,9 +31,9 @@ export function restoreNamespace(context: Context, options: RestoreNamespaceOpti
       question: (cluster) => `Write these objects of the namespace ${namespace} to ${cluster}?`,
       async closer(surveyed, world) {
         const { survey, plan, keyWriter } = await surveyNamespace(surveyed, world, keys, options);
-        objects = plan.objects;
+        objects = plan.report.objects;
         writer = keyWriter;
-        options.onEvent?.({ type: "namespace-compared", objects, keepsUids: plan.keepsUids });
+        options.onEvent?.({ type: "namespace-compared", report: plan.report });
         return survey;
       },
       keyWriter() {

@@ -1,5 +1,4 @@
 /** Brings a namespace of Kubernetes back with a plan for "keys-written". */
-import { nameOf } from "../../adapters/etcd/database/key-index.js";
 import type { Clock } from "../../base/time/clock.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { stateOf, type KeyDifference } from "../../data/keys/differences.js";
@@ -13,6 +12,7 @@ import {
   type NamespaceChoice,
   type NamespacePlan,
 } from "../../data/kubernetes/restore/plan-namespace.js";
+import { nameOfKey } from "../../data/kubernetes/selection.js";
 import { noUpkeep } from "../../engine/plan/upkeep.js";
 import type { KeyWriter, World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
@@ -39,14 +39,14 @@ export async function surveyNamespace<C extends Connection>(
   const living = await clusterKeys(surveyed.spec, world, undefined, root);
   const plan = await planNamespace(from, living, choice, world.clock.now());
   const planned = plan.waves.flat();
-  const values = new Map(planned.map(({ kv }) => [nameOf(kv.key), kv]));
+  const values = new Map(planned.map(({ kv }) => [nameOfKey(kv.key), kv]));
   const differences = planned.map(({ kv, before }): KeyDifference => ({
     key: kv.key,
     change: before === undefined ? "added" : "value",
     before: before && stateOf(before),
     after: stateOf(kv),
   }));
-  const source = { get: async (key: Uint8Array) => values.get(nameOf(key)), ttlOf: from.ttlOf };
+  const source = { get: async (key: Uint8Array) => values.get(nameOfKey(key)), ttlOf: from.ttlOf };
   const keys = summaryOf(from.source, Buffer.from(root), differences);
   const upkeep = differences.length === 0 ? noUpkeep : { ...noUpkeep, keys };
   return {
@@ -66,10 +66,10 @@ function writerOf(writes: KeyCommit, { waves }: NamespacePlan, root: string, clo
       }),
     // Controllers write the status of objects at once, so only their presence counts.
     async unwritten(member) {
-      const absent = new Map(writes.differences.map(({ key }) => [nameOf(key), keyText(key)]));
+      const absent = new Map(writes.differences.map(({ key }) => [nameOfKey(key), keyText(key)]));
       const planned = new Set(absent.keys());
       const living = await livingKeys(member, "the cluster", undefined, root);
-      for await (const { key } of living.list(root, (name) => planned.has(name))) absent.delete(nameOf(key));
+      for await (const { key } of living.list(root, (name) => planned.has(name))) absent.delete(nameOfKey(key));
       return [...absent.values()].map((key) => `${key} (deleted again)`);
     },
   };

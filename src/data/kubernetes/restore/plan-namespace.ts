@@ -10,7 +10,7 @@ import { isRestored, leaveOut, type Item, type Sides } from "./item.js";
 import { leaveOutOrphans, ownersOf, referencesOf } from "./ownership.js";
 import type { PlannedKey } from "./planned-key.js";
 import { outerOwners, readNamespace } from "./read-namespace.js";
-import type { RestoredObject } from "./restored-object.js";
+import type { NamespaceReport, RestoredObject } from "./restored-object.js";
 import { fitServices } from "./services.js";
 import { editOwnership, uidChangesOf } from "./uids.js";
 import { isDerived, whyUnwanted } from "./unwanted.js";
@@ -28,11 +28,9 @@ export interface NamespaceChoice {
 }
 
 export interface NamespacePlan {
-  /** All objects of the namespace except events, and the definitions that are restored for them. */
-  readonly objects: readonly RestoredObject[];
+  readonly report: NamespaceReport;
   /** The keys to write. Kubernetes needs time to see one wave before the next. */
   readonly waves: readonly (readonly PlannedKey[])[];
-  readonly keepsUids: boolean;
 }
 
 /** @param now milliseconds since the epoch @throws QuorateError E_NO_KEY, E_NAMESPACE; the errors of the keys */
@@ -73,7 +71,8 @@ export async function planNamespace(
     ...(index === 0 ? reservations : []),
     ...wave.map(writeOf),
   ]);
-  return { objects: all.map(reportOf), waves, keepsUids };
+  const allocations = reservations.map(({ kv }) => Buffer.from(kv.key).toString());
+  return { report: { objects: all.map(reportOf), allocations, keepsUids }, waves };
 }
 
 const writeOf = ({ kv, edits }: Item): PlannedKey => ({

@@ -10,3 +10,12 @@ export interface RestoredObject extends ObjectKey {
   /** The fields in which the written object differs from the stored one. */
   readonly changedFields: readonly string[];
 }
+
+export interface NamespaceReport {
+  /** All objects of the namespace except events, and the definitions that are restored for them. */
+  readonly objects: readonly RestoredObject[];
+  /** The keys that are written to record the addresses and node ports of Services. */
+  readonly allocations: readonly string[];
+  /** No owner gets a new UID. */
+  readonly keepsUids: boolean;
+}
