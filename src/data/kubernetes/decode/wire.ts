@@ -13,11 +13,20 @@ export function wireFields(message: Uint8Array): WireField[] {
   const fields: WireField[] = [];
   for (const reader = new BinaryReader(message); reader.pos < reader.len;) {
     const [number, wireType] = reader.tag();
-    if (wireType === WireType.StartGroup) throw new Error("it has a group");
-    const bytes = wireType === WireType.LengthDelimited ? reader.bytes() : reader.skip(wireType);
+    const bytes = wireType === WireType.LengthDelimited ? reader.bytes() : numberBytes(message, reader, wireType);
     fields.push({ number, wireType, bytes });
   }
   return fields;
+}
+
+function numberBytes(message: Uint8Array, reader: BinaryReader, wireType: WireType): Uint8Array {
+  const start = reader.pos;
+  if (wireType === WireType.Varint) reader.bool();
+  else if (wireType === WireType.Bit64) reader.double();
+  else if (wireType === WireType.Bit32) reader.float();
+  else throw new Error("it has a group");
+  if (reader.pos > message.length) throw new Error("it is cut");
+  return message.subarray(start, reader.pos);
 }
 
 export function wireMessage(fields: readonly WireField[]): Uint8Array {
