@@ -39,5 +39,6 @@ function clauseOf(sources: readonly SourceReport[]): string {
   const kinds = namesText([...new Set(sources.map(({ kind }) => plural(nouns[kind] ?? kind)))]);
   const [first] = sources;
   const subject = owners.length === 0 ? kinds : `${kinds} of ${namesText(owners)}`;
-  return `${first?.state === "read" ? "part of the " : ""}${subject}${first?.why === undefined ? "" : ` (${first.why})`}`;
+  const what = first?.state === "read" ? `part of the ${subject}` : subject;
+  return first?.why === undefined ? what : `${what} (${first.why})`;
 }

@@ -1,4 +1,4 @@
-/** docs/reference/causes.md is generated from the judges: `npx vitest run --project unit test/doctor/causes-page.test.ts -u`. */
+/** `npx vitest run --project unit test/doctor/causes-page.test.ts -u` generates docs/reference/causes.md. */
 import { expect, it } from "vitest";
 import { everyJudge, judgesBySymptom } from "../../src/engine/observe/causes/every-judge.js";
 import type { Judge } from "../../src/engine/observe/causes/finding.js";
@@ -6,9 +6,9 @@ import { verdictCauses } from "../../src/engine/observe/causes/verdict-causes.js
 
 const preface = `# Causes
 
-The causes that [\`quorate doctor\`](../guides/doctor.md) names, by the text that etcd or its clients print. Search this
-page for a part of your error. One text often has several causes, and doctor tells them apart. The ID is the field \`id\`
-of its JSON.
+The causes that [\`quorate doctor\`](../guides/doctor.md) names, by the text that etcd or its clients print. Search
+this page for a part of your error. One text often has several causes, and doctor tells them apart. The ID is the field
+\`id\` of its JSON.
 `;
 
 const cell = (text: string): string => text.replaceAll("|", String.raw`\|`);

@@ -4,7 +4,7 @@ import type { Advice } from "./advice.js";
 
 const ofSpace = ["no-compaction", "rewritten-keys", "live-data", "free-pages", "alarm-armed"];
 
-/** The IDs of the judges, by the ID of the advice. That on members which do not serve has its cause from the verdict. */
+/** The IDs of the judges, by the ID of the advice. A member that is down has its cause from the verdict. */
 const causesOf: Readonly<Record<string, readonly string[]>> = {
   "alarm-nospace": ofSpace,
   "quota-near": ofSpace,

@@ -11,8 +11,8 @@ const unwritable = (path: string, why: string, cause?: unknown): QuorateError =>
   new QuorateError("E_BUNDLE", `${path} cannot be written: ${why}`, { where: path, next: "name another file", cause });
 
 /**
- * Called before anything is collected. Only a file of the same kind is replaced, since a log or a cluster file is easily
- * named by mistake.
+ * Called before anything is collected. Only a file of the same kind is replaced, since a log or a cluster file is
+ * easily named by mistake.
  * @throws QuorateError E_BUNDLE
  */
 export async function demandWritable(path: string, kind: keyof typeof beginnings): Promise<void> {

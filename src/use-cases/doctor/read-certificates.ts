@@ -1,6 +1,7 @@
 /** The certificates of a member: those that its listeners present, or else those in its files. */
 import type { X509Certificate } from "node:crypto";
 import type { Reachable } from "../../adapters/host/host.js";
+import { within } from "../../base/time/within.js";
 import type { MemberEndpoint } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { certificatesInPem } from "../../engine/observe/causes/certificates.js";
@@ -19,7 +20,9 @@ export async function presentedCertificates(
   const [ofClient, ofPeer] = await Promise.all(
     [client, peer].map(async (listener) => {
       if (listener === undefined || !URL.canParse(listener.url)) return undefined;
-      const pem = await readServedCertificates({ name, client: listener }, identity, through, deadlineMs);
+      // A tunnel to a host that is gone takes longer to fail.
+      const reading = readServedCertificates({ name, client: listener }, identity, through, deadlineMs);
+      const pem = await within(deadlineMs, reading, "");
       return certificatesInPem(pem)[0];
     }),
   );

@@ -41,7 +41,9 @@ const isAiling = (verdict: ClusterVerdict | undefined): verdict is ClusterVerdic
 function signOfEnd(member: MemberEvidence): string | undefined {
   const [fatal] = eventsOfLastRun(member, "fatal");
   if (fatal !== undefined) return `its log ends with: ${fatal.text}`;
-  const { host } = member;
+  const { host, data } = member;
+  // It may not have been created yet.
+  if (data?.content === "absent" || data?.content === "empty") return undefined;
   return host?.state === "reached" && host.process.state === "absent" ? "its host runs no process of it" : undefined;
 }
 
@@ -70,13 +72,15 @@ function signsOfSlowness({ name, api }: MemberEvidence): string[] {
   return [`${name}: ${slow} of ${times.length} reads took over ${slowReadMs / 1000} s`];
 }
 
+const withLogs = "run doctor again with the members' logs (--logs) or hosts (--ssh)";
+
 export function stepToKnowMore({ access, members, verdict }: ClusterEvidence): string {
-  if (verdict?.state === "unknown" && verdict.next !== undefined) return verdict.next;
+  if (verdict?.state === "unknown" && verdict.causes.length === 0 && verdict.next !== undefined) return verdict.next;
   if (members.length === 0) return "name etcd's log with --logs, or the cluster with --endpoints";
   if (verdict === undefined) return "run doctor with the logs of all members, and with their --endpoints";
   const check = verdict.causes.find(({ id }) => verdictCauseNamed(id)?.isOnlySign === true)?.next;
   if (access.kind !== "cluster-file" && members.some(({ log }) => log === undefined))
-    return `${check === undefined ? "" : `${check}; then `}run doctor again with the members' logs (--logs) or hosts (--ssh)`;
+    return check === undefined ? withLogs : `${check}; then ${withLogs}`;
   const hasLiveLog = access.kind === "cluster-file";
   const timeline = hasLiveLog ? `run ${withFlags("`quorate doctor --since 1h`", access.flags)}` : "add --since 1h";
   return `${timeline} to see what happened when, and read the members' logs there`;
