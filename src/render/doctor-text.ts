@@ -4,6 +4,7 @@ import type { Finding } from "../engine/observe/causes/finding.js";
 import type { ClusterEvidence } from "../engine/observe/evidence/cluster-evidence.js";
 import type { TextLayout } from "./error-text.js";
 import { notSeenClauses } from "./not-seen-text.js";
+import { widthOf } from "./width.js";
 import { cut, hanging } from "./wrap.js";
 
 /** How much of each part is printed. */
@@ -31,26 +32,33 @@ const labelWidth = 10;
 
 export function doctorLines(diagnosis: Diagnosis, evidence: ClusterEvidence, layout: TextLayout): string[] {
   const all = linesIn(whole, diagnosis, evidence, layout);
-  if (layout.brief !== true || all.length <= screenLines) return all;
+  if (layout.brief !== true || heightOf(all, layout) <= screenLines) return all;
   let lines = all;
   for (const room of rooms) {
     lines = linesIn(room, diagnosis, evidence, layout);
-    if (lines.length < screenLines) break;
+    if (heightOf(lines, layout) < screenLines) break;
   }
   return [...lines, layout.style.dim("  --verbose shows all of it.")];
 }
+
+/** A long command stays in one line, which the terminal wraps. */
+const heightOf = (lines: readonly string[], { width }: TextLayout): number =>
+  lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / width)), 0);
 
 function linesIn(room: Room, diagnosis: Diagnosis, evidence: ClusterEvidence, layout: TextLayout): string[] {
   const { findings, obstacles, unexplained, past, notes, next } = diagnosis;
   const list = (label: string, texts: readonly string[], most = room.others): string[] =>
     listed(label, texts, { most, lines: room.lines }, layout);
   const leads = diagnosis.state === "findings";
-  const blocks = findings
-    .slice(0, room.findings)
-    .map((finding, index) => [
-      ...(leads && index === 0 ? [] : labelled("also", finding.symptom, layout)),
-      ...findingLines(finding, room, layout),
-    ]);
+  const blocks = findings.slice(0, room.findings).map((finding, index) => {
+    const earlier = findings.slice(0, index);
+    const isSaid = index === 0 ? leads : earlier.at(-1)?.symptom === finding.symptom;
+    const label = isSaid && index > 0 && finding.certainty === "possible" ? "or" : undefined;
+    return [
+      ...(isSaid ? [] : labelled("also", finding.symptom, layout)),
+      ...findingLines(withoutRepeats(finding, earlier), room, layout, label),
+    ];
+  });
   const unknown = [
     ...(diagnosis.state === "not-known" ? labelled("cause", "not known", layout) : []),
     ...list(leads ? "not known" : "evidence", unexplained, Math.max(room.evidence, room.others)),
@@ -86,6 +94,14 @@ function headline({ state, summary }: Diagnosis, { cluster, members }: ClusterEv
   );
   return `${isName ? clause : clause.replace(/^[a-z]/, (letter) => letter.toUpperCase())}.`;
 }
+
+/** Causes that look alike share their evidence and their test. */
+const withoutRepeats = (finding: Finding, earlier: readonly Finding[]): Finding => ({
+  ...finding,
+  evidence: finding.evidence.filter((sign) => !earlier.some(({ evidence }) => evidence.includes(sign))),
+  test: earlier.some(({ test }) => test === finding.test) ? undefined : finding.test,
+  restoreIsUseless: earlier.some(({ restoreIsUseless }) => restoreIsUseless) ? undefined : finding.restoreIsUseless,
+});
 
 function findingLines(finding: Finding, room: Room, layout: TextLayout, label?: string): string[] {
   const { what, certainty, evidence, test, next, prevent, restoreIsUseless } = finding;

@@ -29,6 +29,19 @@ it("has the symptom, then cause, evidence and repair, then what was not seen", (
   ]);
 });
 
+it("prints what two possible causes share only once", () => {
+  const shared = { symptom: "it is slow", certainty: "possible", evidence: ["late"], test: "look" } as const;
+  expect(linesOf(healthy, [finds("disk", shared), finds("cpu", shared)]).slice(2, 9)).toEqual([
+    "  possibly  what of disk",
+    "  evidence  late",
+    "  test      look",
+    "  do        mend disk",
+    "",
+    "  or        what of cpu",
+    "  do        mend cpu",
+  ]);
+});
+
 it("says that the cause is not known, and how to learn more", () => {
   expect(linesOf(withSilent(["b"]), []).slice(0, 5)).toEqual([
     "No answer from b.",

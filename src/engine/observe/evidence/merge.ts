@@ -30,7 +30,10 @@ function sameAs(
   members: readonly MemberEvidence[],
   listed: ClusterEvidence["listed"] = [],
 ): MemberEvidence | undefined {
-  const id = added.id ?? listed.find(({ name }) => name === added.name)?.id;
+  const ownUrls = added.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
+  // A member that was added has no name in the list until it has started.
+  const unstarted = listed.find(({ name, peerUrls }) => name === "" && peerUrls.some((url) => ownUrls.includes(url)));
+  const id = added.id ?? (listed.find(({ name }) => name === added.name) ?? unstarted)?.id;
   const byId = members.filter((member) => id !== undefined && member.id === id);
   const hasName = ({ name }: MemberEvidence): boolean => name === added.name;
   // Of a host that does not answer, only its address is known.
@@ -67,7 +70,7 @@ function unusedName(name: string, members: readonly MemberEvidence[], count = 1)
 }
 
 function withMerged(evidence: ClusterEvidence, known: MemberEvidence, added: MemberEvidence): ClusterEvidence {
-  const isUnnamed = known.api === undefined ? known.id === undefined || known.name === known.id : isEndpoint(known);
+  const isUnnamed = known.name === known.id || (known.api === undefined ? known.id === undefined : isEndpoint(known));
   const isNamed = added.id !== undefined || added.settings !== undefined;
   const others = evidence.members.filter((member) => member !== known);
   const name = isUnnamed && isNamed ? unusedName(added.name, others) : known.name;
