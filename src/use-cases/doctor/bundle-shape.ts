@@ -97,6 +97,7 @@ const member = object({
   clusterId: text.optional(),
   version: text.optional(),
   settings: z.record(text, text).optional(),
+  service: object({ user: text, group: text, folders: texts, showCommand: text }).optional(),
   api: api.optional(),
   metrics: object({ first: reading, second: reading.optional() }).optional(),
   served: optional({ client: certificate, peer: certificate, authorities: z.array(certificate) }).optional(),

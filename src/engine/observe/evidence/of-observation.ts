@@ -10,6 +10,7 @@ import { accessTo } from "./access.js";
 import type { ApiEvidence, StatusEvidence } from "./api-evidence.js";
 import type { ClusterEvidence, MemberEvidence } from "./cluster-evidence.js";
 import type { DataEvidence } from "./data-evidence.js";
+import { serviceOf } from "./service-evidence.js";
 
 /** `Answers` and the `Evidence` of a verdict's causes are such. */
 export interface Observed {
@@ -21,6 +22,7 @@ export interface Observed {
 export function evidenceOf({ spec, observation, reads = {} }: Observed, verdict?: ClusterVerdict): ClusterEvidence {
   const whole: Observation = { ...observation, trust: {} };
   const { entries, unexpectedMembers } = readListing(spec, whole);
+  const file = specBehind(spec);
   const names = [...spec.members.map(({ name }) => name), ...unexpectedMembers.keys()];
   const members = names.map((name): MemberEvidence => {
     const endpoint = observation.etcd[name];
@@ -30,12 +32,13 @@ export function evidenceOf({ spec, observation, reads = {} }: Observed, verdict?
     const url = servingUrl(observation, member ?? { name, client: { url: entry?.clientUrls[0] ?? "" } });
     const host = reachableHost(observation, name);
     const stored = host?.data.kind === "member" ? host.data : undefined;
-    const folder = specBehind(spec)?.members.find((one) => one.name === name)?.paths.data;
+    const desired = file?.members.find((one) => one.name === name);
     return {
       name,
       id: status?.memberId ?? stored?.memberId ?? entry?.id,
       clusterId: status?.clusterId ?? stored?.clusterId,
-      data: host && folder !== undefined ? dataOf(host, folder) : undefined,
+      data: host && desired && dataOf(host, desired.paths.data),
+      service: file && desired && serviceOf(file, desired),
       version: status?.version,
       api: apiOf(observation, name, url, reads[name]),
     };
