@@ -60,6 +60,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   restore: ["restoreSurveyor", "backupSource"],
   "backup ls": ["withBackupKeys"],
   "backup cat": ["withBackupKeys"],
+  "backup history": ["open"],
   "backup diff": ["keyDifferences"],
   archive: ["runArchive"],
   "archive follow": ["runArchive"],

@@ -15,7 +15,10 @@ async function replayed(outcome: Outcome): Promise<Outcome> {
     const evidence = await readBundle(bundlePath(outcome.trial, outcome.version, name));
     return { name, ...grade(diagnose(evidence), outcome.truth) };
   });
-  return { ...outcome, looks: await Promise.all(looks) };
+  return Promise.all(looks).then(
+    (judged) => ({ ...outcome, looks: judged }),
+    (error: unknown) => ({ ...outcome, looks: [], error: String(error) }),
+  );
 }
 
 const markOf = ({ looks }: Outcome): string =>

@@ -1,0 +1,16 @@
+import { expect, it, onTestFinished } from "vitest";
+import { connect } from "../../src/index.js";
+import { realEtcd } from "../support/real-etcd.js";
+
+it("advise names the cause of a full database in doctor's words", async () => {
+  const etcd = await realEtcd({ version: "3.5.30", tls: false, args: ["--quota-backend-bytes=1048576"] });
+  onTestFinished(() => etcd.remove());
+  let put = await etcd.etcdctl("put", "/jobs/hot", "");
+  while (put.code === 0) put = await etcd.etcdctl("put", "/jobs/hot", "x".repeat(100_000));
+  expect(put.stderr).toContain("database space exceeded");
+  const cluster = await connect({ endpoints: etcd.members.map(({ clientUrl }) => clientUrl) });
+  onTestFinished(() => cluster.close());
+  const [finding] = (await cluster.doctor({ sampleMs: 100 })).diagnosis.findings;
+  expect(finding?.id).toBe("no-compaction");
+  expect((await cluster.advise()).find(({ id }) => id === "alarm-nospace")?.what).toContain(finding?.what);
+});
