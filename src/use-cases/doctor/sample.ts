@@ -50,7 +50,8 @@ async function sampleOf(member: Member, clock: Clock, { sampleMs = 3_500, signal
   const first = await readMetrics(member, status?.memberId, clock);
   const id = status?.memberId ?? first?.id;
   if (first === undefined && status === undefined) return {};
-  const canRead = status === undefined ? isVoterWithLeader(first?.reading) : status.leaderId !== "0" && !status.isLearner;
+  const canRead =
+    status === undefined ? isVoterWithLeader(first?.reading) : status.leaderId !== "0" && !status.isLearner;
   const timing = canRead ? timeRequests(member, clock, sampleMs, signal) : undefined;
   const [timings] = await Promise.all([timing, clock.sleep(sampleMs, signal)]);
   if (first === undefined) return { id, timings };
