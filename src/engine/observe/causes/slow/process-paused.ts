@@ -2,7 +2,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evi
 import type { Finding, Judge } from "../finding.js";
 import { namesText } from "../symptoms.js";
 import { waiting } from "./consequences.js";
-import { eventsOf } from "../log-events.js";
+import { eventsOf, eventsOfLastRun } from "../log-events.js";
 import { latestEpisode, type Episode } from "./episodes.js";
 import { hostOf, othersOf, statusOf } from "./roles.js";
 
@@ -31,7 +31,7 @@ export const processPaused: Judge = {
 
 type Signs = Pick<Finding, "what" | "certainty" | "evidence"> & Partial<Omit<Finding, "id">>;
 
-const test = "on its host, see whether the process has the state T or is frozen; if it runs, test the network to it";
+const test = "see whether its process has the state T or is frozen; if it runs, read its log and test the way to it";
 
 function onHost(member: MemberEvidence): Signs | undefined {
   const process = hostOf(member)?.process;
@@ -96,14 +96,18 @@ function hasLogged({ log }: MemberEvidence, from: number, to: number): boolean {
   );
 }
 
+/** A member accepts connections before it has joined its peers, and answers only then. */
+const isStarting = (member: MemberEvidence): boolean =>
+  eventsOfLastRun(member, "start").length > 0 && eventsOfLastRun(member, "ready").length === 0;
+
 function atEndpoint(evidence: ClusterEvidence, member: MemberEvidence): Signs | undefined {
   const { name, api, metrics } = member;
   if (api?.state !== "silent" || api.kind !== "deadline" || metrics !== undefined) return undefined;
   const isHostKnown = (hostOf(member)?.process.state ?? "unknown") !== "unknown";
   const serving = othersOf(evidence, member).flatMap((other) => statusOf(other) ?? []);
-  if (isHostKnown || serving.length === 0) return undefined;
+  if (isHostKnown || serving.length === 0 || isStarting(member)) return undefined;
   return {
-    what: `the process or the machine of ${name} may be paused`,
+    what: `${name} may be paused, still starting, or cut off`,
     certainty: "possible",
     evidence: [api.why],
     test,

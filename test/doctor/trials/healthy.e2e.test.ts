@@ -1,0 +1,68 @@
+/** Nothing is wrong, so no fault may be named, however busy the machine is. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { until } from "../../lab/execute.js";
+import { runTrials } from "./run-trials.js";
+import { runAdvice } from "./shell.js";
+import { isQuick, repeat } from "./slow/load.js";
+import { builtCluster, plainEtcd, started, type Staged } from "./slow/staged.js";
+import type { Scene, Setting } from "./trial.js";
+
+const builtScene = ({ endpoints, logs, shell }: Staged): Scene => ({ looks: { file: [], endpoints, logs }, shell });
+
+const plainScene = ({ endpoints, logs, shell }: Staged): Scene => ({
+  looks: { endpoints, logs, both: [...endpoints, ...logs] },
+  shell,
+});
+
+/** About 200 requests a second. */
+function steadyLoad(setting: Setting, { members }: Staged): void {
+  for (const { name, client } of members) {
+    repeat(setting, { clients: 4, pauseMs: 80 }, () => client.kv.put(`/app/${name}`, Buffer.alloc(1024)));
+    repeat(setting, { clients: 2, pauseMs: 80 }, () => client.kv.range("/app/", { rangeEnd: "/app0" }));
+  }
+}
+
+async function untilServing({ members }: Staged): Promise<void> {
+  for (const member of members) await until(`${member.name} to serve`, 60_000, () => isQuick(member, 5000));
+}
+
+runTrials("doctor/healthy", [
+  {
+    name: "a healthy cluster is idle",
+    causes: [],
+    stage: async (setting) => builtScene(await builtCluster(setting)),
+  },
+  {
+    name: "a healthy cluster is loaded",
+    causes: [],
+    async stage(setting) {
+      const cluster = await builtCluster(setting);
+      steadyLoad(setting, cluster);
+      await sleep(3000);
+      return builtScene(cluster);
+    },
+  },
+  {
+    name: "a healthy cluster was rolled under load",
+    causes: [],
+    async stage(setting) {
+      const cluster = await builtCluster(setting);
+      steadyLoad(setting, cluster);
+      await runAdvice(cluster.shell, "`quorate restart etcd-0 etcd-1 etcd-2 --yes`");
+      return builtScene(cluster);
+    },
+  },
+  {
+    name: "all members of a healthy cluster have just been restarted",
+    causes: [],
+    lines: ["3.4", "3.5", "3.6"],
+    async stage(setting) {
+      const etcd = await plainEtcd(setting);
+      await untilServing(await started(setting, etcd));
+      await Promise.all(etcd.members.map((member) => member.stop()));
+      const cluster = await started(setting, etcd);
+      await untilServing(cluster);
+      return plainScene(cluster);
+    },
+  },
+]);

@@ -1,0 +1,114 @@
+/** Clients that make a sound member slow, or will. */
+import { execFileSync } from "node:child_process";
+import { setTimeout as sleep } from "node:timers/promises";
+import { until } from "../../lab/execute.js";
+import { needProgram } from "../../support/programs.js";
+import { runTrials } from "./run-trials.js";
+import { flood, leakConnections, leakWatches, listAll } from "./slow/clients.js";
+import { fill, isQuick, repeat } from "./slow/load.js";
+import { metricOf, must, plainCluster, untilLogged, type Staged, type StagedMember } from "./slow/staged.js";
+
+const prlimit = needProgram("prlimit");
+const watchers = "etcd_debugging_mvcc_watcher_total";
+const pending = "etcd_server_proposals_pending";
+
+const firstOf = ({ members }: Staged): StagedMember => must(members[0], "there is a member");
+
+runTrials("doctor/slow-clients", [
+  {
+    name: "a client lists 100,000 keys again and again",
+    causes: ["large-reads"],
+    lines: ["3.4", "3.5", "3.6"],
+    async stage(setting) {
+      const cluster = await plainCluster(setting, { size: 1, flags: ["--max-txn-ops=5000"] });
+      const member = firstOf(cluster);
+      await fill(member, 100_000, 50);
+      const stop = listAll(setting, member, "/pods/");
+      await untilLogged(member, /range_response_count:100000/, 5);
+      const sent = (): Promise<number> => metricOf(member, "etcd_network_client_grpc_sent_bytes_total");
+      return {
+        looks: { logs: cluster.logs, endpoints: cluster.endpoints },
+        shell: cluster.shell,
+        follow: stop,
+        async isRepaired() {
+          const before = await sent();
+          await sleep(3000);
+          return (await sent()) - before < 1 << 20;
+        },
+      };
+    },
+  },
+  {
+    name: "2,000 clients write without a pause",
+    causes: ["too-many-writes"],
+    needsQuietMachine: true,
+    async stage(setting) {
+      const cluster = await plainCluster(setting, { size: 1 });
+      const member = firstOf(cluster);
+      const stop = flood(setting, member, 2000);
+      await until("writes to queue", 60_000, async () => (await metricOf(member, pending)) > 500);
+      return {
+        looks: { endpoints: cluster.endpoints },
+        shell: cluster.shell,
+        follow: stop,
+        async isRepaired() {
+          const before = await metricOf(member, "etcd_server_proposals_committed_total");
+          await sleep(1000);
+          return (await metricOf(member, "etcd_server_proposals_committed_total")) === before && isQuick(member, 500);
+        },
+      };
+    },
+  },
+  {
+    name: "a client opens watches and cancels none",
+    causes: ["leaked-watches"],
+    async stage(setting) {
+      const cluster = await plainCluster(setting);
+      const member = firstOf(cluster);
+      const stop = leakWatches(setting, member, 12_000);
+      await until("the watches", 60_000, async () => (await metricOf(member, watchers)) > 12_000);
+      return {
+        looks: { endpoints: cluster.endpoints, logs: cluster.logs },
+        shell: cluster.shell,
+        atFault: [member.name],
+        follow: stop,
+        isRepaired: async () => (await metricOf(member, watchers)) < 100,
+      };
+    },
+  },
+  {
+    name: "a client opens connections and closes none",
+    causes: ["leaked-connections"],
+    async stage(setting) {
+      const cluster = await plainCluster(setting);
+      const member = firstOf(cluster);
+      execFileSync(prlimit, ["--pid", String(member.pid()), "--nofile=512"]);
+      const close = await leakConnections(setting, member, 420);
+      return {
+        looks: { endpoints: cluster.endpoints, logs: cluster.logs },
+        shell: cluster.shell,
+        atFault: [member.name],
+        follow: close,
+        isRepaired: async () => (await metricOf(member, "process_open_fds")) < 100,
+      };
+    },
+  },
+  {
+    name: "one compaction drops a long history in a single batch",
+    causes: [],
+    past: ["long-compaction"],
+    needsQuietMachine: true,
+    async stage(setting) {
+      const batch = `--${setting.version.startsWith("3.5.") ? "experimental-" : ""}compaction-batch-limit=1000000`;
+      const cluster = await plainCluster(setting, { size: 1, flags: ["--max-txn-ops=5000", batch] });
+      const member = firstOf(cluster);
+      for (let round = 0; round < 60; round += 1) await fill(member, 5000, 1);
+      const { header } = await member.client.maintenance.status();
+      repeat(setting, { clients: 2, pauseMs: 20 }, () => member.client.kv.put("/app", "value"));
+      await member.client.kv.compact(must(header, "there is a header").revision, { physical: true });
+      await untilLogged(member, /finished scheduled compaction/, 1);
+      await until("quick writes", 60_000, () => isQuick(member, 200));
+      return { looks: { logs: cluster.logs, both: [...cluster.endpoints, ...cluster.logs] }, shell: cluster.shell };
+    },
+  },
+]);
