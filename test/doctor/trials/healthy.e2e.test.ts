@@ -3,8 +3,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../lab/execute.js";
 import { runTrials } from "./run-trials.js";
 import { runAdvice } from "./shell.js";
+import { pause } from "./slow/faults.js";
 import { isQuick, repeat } from "./slow/load.js";
-import { builtCluster, plainEtcd, started, type Staged } from "./slow/staged.js";
+import { builtCluster, plainCluster, plainEtcd, rolesIn, started, untilLogged, type Staged } from "./slow/staged.js";
 import type { Scene, Setting } from "./trial.js";
 
 const builtScene = ({ endpoints, logs, shell }: Staged): Scene => ({ looks: { file: [], endpoints, logs }, shell });
@@ -63,6 +64,22 @@ runTrials("doctor/healthy", [
       const cluster = await started(setting, etcd);
       await untilServing(cluster);
       return plainScene(cluster);
+    },
+  },
+  {
+    name: "the leader of a healthy cluster was paused for four seconds",
+    causes: [],
+    past: ["process-paused"],
+    async stage(setting) {
+      // It stays the leader, and so notices that its heartbeats are late.
+      const cluster = await plainCluster(setting, { flags: ["--election-timeout=6000"] });
+      const { leader } = await rolesIn(cluster);
+      await sleep(500);
+      const resume = pause(setting, leader);
+      await sleep(4000);
+      await resume();
+      await untilLogged(leader, /failed to send out heartbeat on time/, 1);
+      return { looks: { logs: cluster.logs }, shell: cluster.shell };
     },
   },
 ]);

@@ -5,7 +5,7 @@ import { countAbove, histogramSinceStart } from "../metrics.js";
 import { overlaps, timesOf, type Episode } from "./episodes.js";
 import { countText } from "./figures.js";
 import { othersOf } from "./roles.js";
-import { hasQuickSyncs, hasSlowSyncs, hasVerySlowSyncs, stallsOf, stallsText } from "./syncs.js";
+import { hasQuickSyncs, hasSlowSyncs, hasVerySlowSyncs, recurs, stallsOf, stallsText } from "./syncs.js";
 import { syncMetric, syncsOf, syncsText } from "./syncs.js";
 
 export interface SlowDisk extends Pick<Finding, "since" | "until" | "isPast" | "evidence"> {
@@ -36,7 +36,8 @@ function logged(evidence: ClusterEvidence, member: MemberEvidence): SlowDisk | u
   const stalls = stallsOf(member);
   if (stalls === undefined) return undefined;
   const times = timesOf(evidence, member, stalls, hasQuickSyncs(member));
-  return { member, when: stalls, evidence: [stallsText(member, stalls)], ...times };
+  const isPast = times.isPast === true || !recurs(stalls);
+  return { member, when: stalls, evidence: [stallsText(member, stalls)], ...times, isPast };
 }
 
 /** etcd's own alert: one sync in a hundred takes over half a second. The histogram does not say when. */

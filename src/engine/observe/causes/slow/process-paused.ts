@@ -1,9 +1,10 @@
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding, Judge } from "../finding.js";
 import { namesText } from "../symptoms.js";
-import { waiting } from "./consequences.js";
+import { someWaiting } from "./consequences.js";
 import { eventsOf, eventsOfLastRun } from "../log-events.js";
 import { latestEpisode, type Episode } from "./episodes.js";
+import { msText } from "./figures.js";
 import { hostOf, othersOf, statusOf } from "./roles.js";
 
 export const processPaused: Judge = {
@@ -13,7 +14,7 @@ export const processPaused: Judge = {
   remedy: "let it continue; take no snapshots of its virtual machine or container",
   judge: (evidence) =>
     evidence.members.flatMap((member) => {
-      const signs = onHost(member) ?? inLogs(evidence, member) ?? atEndpoint(evidence, member);
+      const signs = onHost(member) ?? inLogs(evidence, member) ?? atEndpoint(evidence, member) ?? inHeartbeats(member);
       if (signs === undefined) return [];
       const { name } = member;
       return {
@@ -23,7 +24,7 @@ export const processPaused: Judge = {
         next: `let ${name} continue: send it SIGCONT, or resume its container or virtual machine`,
         prevent: "do not pause etcd for snapshots or backups",
         restoreIsUseless: true,
-        explains: waiting,
+        explains: someWaiting,
         ...signs,
       };
     }),
@@ -111,5 +112,27 @@ function atEndpoint(evidence: ClusterEvidence, member: MemberEvidence): Signs | 
     certainty: "possible",
     evidence: [api.why],
     test,
+  };
+}
+
+/** A leader sent nothing for seconds, and neither a sync nor maintenance accounts for that time. */
+function inHeartbeats(member: MemberEvidence): Signs | undefined {
+  const gap = eventsOf(member, "late-heartbeat").findLast(({ longestMs = 0 }) => longestMs >= 3000);
+  const { longestMs = 0, first, last } = gap ?? {};
+  if (first === undefined || last === undefined) return undefined;
+  const isExplained = eventsOf(member, "slow-sync", "defragmentation", "compaction").some(
+    (other) =>
+      (other.longestMs ?? 0) >= longestMs / 4 && (other.first ?? 0) <= last + 1000 && (other.last ?? 0) >= first - 1000,
+  );
+  if (isExplained) return undefined;
+  return {
+    what: `${member.name} may have been paused for ${msText(longestMs)}`,
+    certainty: "possible",
+    evidence: ["as the leader it sent no heartbeat for that long, and logged no slow sync"],
+    test: "a paused machine has a gap in all its logs at that time; otherwise etcd alone got no CPU or memory",
+    next: `find what paused ${member.name} at that time, such as a snapshot or a backup`,
+    isPast: true,
+    since: Math.round(first - longestMs),
+    until: last,
   };
 }

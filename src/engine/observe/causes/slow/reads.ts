@@ -4,7 +4,9 @@ import { othersOf, statusOf } from "./roles.js";
 
 export interface Reads {
   readonly count: number;
-  /** The median of requests that need neither the disk nor a peer, without the way to the member. */
+  /** The median of requests that need neither the disk nor a peer. */
+  readonly usualMs: number;
+  /** The same without the way to the member. */
   readonly delayMs: number;
   /** What linearizable reads took beyond those; undefined when too few were answered. */
   readonly raft: { readonly leastMs: number; readonly medianMs: number } | undefined;
@@ -19,6 +21,7 @@ export function readsOf(member: MemberEvidence): Reads | undefined {
   const isSampled = linearizableMs.length >= 3 || (linearizableMs.length === 2 && raft.leastMs >= 400);
   return {
     count: localMs.length,
+    usualMs,
     delayMs: isEven(localMs) ? usualMs - Math.min(...localMs) : usualMs,
     raft: isSampled && status.leaderId !== undefined ? raft : undefined,
   };

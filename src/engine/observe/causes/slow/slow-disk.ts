@@ -1,6 +1,6 @@
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding, Judge } from "../finding.js";
-import { waiting } from "./consequences.js";
+import { someWaiting, waiting } from "./consequences.js";
 import { isShared, slowDisks, type SlowDisk } from "./disks.js";
 import { percentText } from "./figures.js";
 import { lateLeader } from "./late-leader.js";
@@ -30,7 +30,6 @@ const remedyFor = ({ name }: MemberEvidence): string =>
 
 function findingOf(evidence: ClusterEvidence, { member, when, ...signs }: SlowDisk): Omit<Finding, "id"> {
   const { name } = member;
-  const isCompared = syncsOf(member)?.areRecent === true && readsOf(member) !== undefined;
   const quickest = othersOf(evidence, member).toSorted((a, b) => meanMsOf(a) - meanMsOf(b))[0];
   const comparison = when === "now" && quickest !== undefined ? syncsText(quickest) : [];
   return {
@@ -39,13 +38,24 @@ function findingOf(evidence: ClusterEvidence, { member, when, ...signs }: SlowDi
     symptom: when === "now" ? slowRequestsAt(member) : `writes on ${name} stall`,
     what: `the disk of ${name} ${signs.isPast === true ? "was" : "is"} slow`,
     impact: when === "earlier" ? "risk" : "slow",
-    certainty: when === "now" && isCompared ? "certain" : "likely",
+    ...certaintyOf(member, when),
     evidence: [...signs.evidence, ...comparison, ...hostLines(member)],
     next: when === "now" ? afterTransfer(evidence, member, remedyFor(member)) : remedyFor(member),
     prevent: "give etcd an SSD that nothing else writes to",
     restoreIsUseless: true,
-    explains: waiting,
+    explains: when === "earlier" ? [] : waiting,
   };
+}
+
+function certaintyOf(member: MemberEvidence, when: SlowDisk["when"]): Pick<Finding, "certainty" | "test"> {
+  if (typeof when !== "string" && when.count === 1)
+    return {
+      certainty: "possible",
+      test: "a pause of the machine looks the same; then all logs of its host have a gap",
+    };
+  const syncs = syncsOf(member);
+  const isOnlyDisk = syncs?.areRecent === true && syncs.meanMs >= 5 * (readsOf(member)?.usualMs ?? Infinity);
+  return { certainty: when === "now" && isOnlyDisk ? "certain" : "likely" };
 }
 
 const meanMsOf = (member: MemberEvidence): number => syncsOf(member)?.meanMs ?? Number.MAX_VALUE;
@@ -60,5 +70,7 @@ function hostLines(member: MemberEvidence): string[] {
 function suspected(evidence: ClusterEvidence, member: MemberEvidence): Omit<Finding, "id">[] {
   const suspicion = lateLeader(evidence, member);
   if (suspicion === undefined || lacksCpu(evidence, member)) return [];
-  return [{ ...suspicion, what: `the disk of ${member.name} may be slow`, next: remedyFor(member), explains: waiting }];
+  return [
+    { ...suspicion, what: `the disk of ${member.name} may be slow`, next: remedyFor(member), explains: someWaiting },
+  ];
 }

@@ -1,7 +1,9 @@
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding, Judge } from "../finding.js";
 import { namesText } from "../symptoms.js";
+import { someWaiting } from "./consequences.js";
 import { msText } from "./figures.js";
+import { lateLeader } from "./late-leader.js";
 import { readsOf } from "./reads.js";
 import { isLeader } from "./roles.js";
 import { roundTripMs } from "./round-trips.js";
@@ -43,7 +45,7 @@ function measured(evidence: ClusterEvidence): Omit<Finding, "id">[] | undefined 
       ],
       next: `measure delay and loss between ${ends}, with ping or mtr; repair that path, or move the members closer`,
       restoreIsUseless: true,
-      explains: [{ id: "waiting-for-others" }],
+      explains: someWaiting,
     },
   ];
 }
@@ -58,11 +60,12 @@ function waitsForPeers({ members }: ClusterEvidence, member: MemberEvidence): bo
   return raftMs >= slowMs && isEven && members.every((one) => 4 * ownMs(one) < raftMs);
 }
 
-/** From logs alone. A slow leader would have logged late heartbeats, and the findings about those explain this one. */
+/** From logs alone. A slow leader would have logged late heartbeats. */
 function suspected(evidence: ClusterEvidence): Omit<Finding, "id">[] {
   if (evidence.members.filter(({ log }) => log !== undefined).length < 2) return [];
   const waits = waitsOf(evidence);
-  if (waits === undefined) return [];
+  const isLeaderLate = evidence.members.some((member) => lateLeader(evidence, member) !== undefined);
+  if (waits === undefined || isLeaderLate) return [];
   const next = "measure delay and loss between the members, with ping or mtr";
   return [{ ...waits, what: "the network between the members may be slow", next }];
 }

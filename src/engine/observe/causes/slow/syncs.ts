@@ -5,6 +5,7 @@ import { eventsOf } from "../log-events.js";
 import { latestEpisode, type Episode } from "./episodes.js";
 import { msText } from "./figures.js";
 import { readsOf } from "./reads.js";
+import { hostOf } from "./roles.js";
 
 export interface Syncs {
   readonly histogram: Histogram;
@@ -30,10 +31,16 @@ export function syncsOf({ metrics }: MemberEvidence): Syncs | undefined {
  */
 export function hasSlowSyncs(member: MemberEvidence, limit: number): boolean {
   const syncs = syncsOf(member);
-  if (syncs === undefined || syncs.meanMs < 3 * (readsOf(member)?.delayMs ?? 0)) return false;
+  if (syncs === undefined || syncs.meanMs < 3 * waitForCpuMs(member)) return false;
   const { histogram } = syncs;
   const slow = countAbove(histogram, limit);
   return slow > histogram.count / 2 && histogram.sum >= 1 && (slow >= 5 || countAbove(histogram, 0.512) >= 2);
+}
+
+function waitForCpuMs(member: MemberEvidence): number {
+  const reads = readsOf(member);
+  const isThrottled = (hostOf(member)?.limits?.throttled ?? 0) >= 0.5;
+  return isThrottled ? (reads?.usualMs ?? 250) : (reads?.delayMs ?? 0);
 }
 
 /** Bad enough without a quicker member to compare with. */
@@ -53,7 +60,9 @@ export function syncsText(member: MemberEvidence): string[] {
 
 /** etcd logs the syncs that take over a second. */
 export const stallsOf = (member: MemberEvidence): Episode | undefined =>
-  latestEpisode(eventsOf(member, "slow-sync"), ({ count }) => count >= 4);
+  latestEpisode(eventsOf(member, "slow-sync"), (stalls) => recurs(stalls) || stalls.longestMs >= 3000);
+
+export const recurs = ({ count }: Episode): boolean => count >= 4;
 
 export const stallsText = ({ name }: MemberEvidence, { count, longestMs }: Episode): string =>
   `${name} logged ${count} ${count === 1 ? "sync" : "syncs"} of over 1 s, the longest ${msText(longestMs)}`;

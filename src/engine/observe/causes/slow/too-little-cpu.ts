@@ -1,7 +1,7 @@
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding, Judge } from "../finding.js";
 import { ratePerSecond } from "../metrics.js";
-import { waiting } from "./consequences.js";
+import { someWaiting, waiting } from "./consequences.js";
 import { slowDisks } from "./disks.js";
 import { msText, percentText } from "./figures.js";
 import { lateLeader } from "./late-leader.js";
@@ -48,7 +48,7 @@ function measured(evidence: ClusterEvidence, member: MemberEvidence): Omit<Findi
 function isHarmed(evidence: ClusterEvidence, member: MemberEvidence, { certainty }: Reason): boolean {
   const reads = readsOf(member);
   if (reads === undefined) return isAwaited(member) || lateLeader(evidence, member)?.isPast === false;
-  if (certainty === "certain") return reads.delayMs >= 40 || (reads.raft?.medianMs ?? 0) >= 100;
+  if (certainty === "certain") return reads.usualMs >= 40 || (reads.raft?.medianMs ?? 0) >= 100;
   return reads.delayMs >= 250 && reads.count >= 3;
 }
 
@@ -103,5 +103,5 @@ function suspected(evidence: ClusterEvidence, member: MemberEvidence): Omit<Find
   const suspicion = lateLeader(evidence, member);
   if (suspicion === undefined || slowDisks(evidence).some((disk) => disk.member === member)) return undefined;
   const { name } = member;
-  return { ...suspicion, what: `${name} may have too little CPU`, next: anyRemedy(name), explains: waiting };
+  return { ...suspicion, what: `${name} may have too little CPU`, next: anyRemedy(name), explains: someWaiting };
 }
