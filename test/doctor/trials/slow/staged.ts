@@ -62,7 +62,7 @@ function stagedOf(setting: Setting, etcd: RealEtcd): Staged {
   const { tls, authority, client: pair } = etcd;
   const login = pair && authority ? ["--cacert", authority.caFile, "--cert", pair.certFile, "--key", pair.keyFile] : [];
   const members = etcd.members.map((member): StagedMember => {
-    const client = openClient(member.clientUrl, { tls: tls && (async () => tls), deadline });
+    const client = openClient(member.clientUrl, { tls: async () => tls, deadline });
     setting.atEnd(() => client.close());
     return { name: member.name, logFile: member.logFile, client, pid: () => must(member.pid, `${member.name} runs`) };
   });

@@ -106,7 +106,9 @@ function atEndpoint(evidence: ClusterEvidence, member: MemberEvidence): Signs | 
   if (api?.state !== "silent" || api.kind !== "deadline" || metrics !== undefined) return undefined;
   const isHostKnown = (hostOf(member)?.process.state ?? "unknown") !== "unknown";
   const serving = othersOf(evidence, member).flatMap((other) => statusOf(other) ?? []);
-  if (isHostKnown || serving.length === 0 || isStarting(member)) return undefined;
+  // An endpoint that has never answered may lead to any member.
+  const behind = member.id === undefined ? evidence.members : [member];
+  if (isHostKnown || serving.length === 0 || behind.some(isStarting)) return undefined;
   return {
     what: `${name} may be paused, still starting, or cut off`,
     certainty: "possible",
