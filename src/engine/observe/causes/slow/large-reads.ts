@@ -52,7 +52,7 @@ function logged(evidence: ClusterEvidence, member: MemberEvidence): Signs | unde
   return {
     what: `${client} reads ${countText(Number(keys))} keys (${size(Number(bytes))}) in one request`,
     evidence: [
-      `${member.name} logged ${reads.count} such reads; the longest, at the key ${key}, took ${msText(reads.longestMs)}`,
+      `${member.name} logged ${reads.count} such reads, up to ${msText(reads.longestMs)} long, at the key ${key}`,
     ],
     ...timesOf(evidence, member, reads, isWellNow),
   };

@@ -14,6 +14,7 @@ export const leakedWatches: Judge = {
       const count = latestValue(metrics, watchers) ?? 0;
       const gained = increase(metrics, watchers) ?? 0;
       if (count < 10_000 || gained < 30) return [];
+      const interval = msText(intervalMs(metrics) ?? 0);
       const streams = latestValue(metrics, "etcd_debugging_mvcc_watch_stream_total");
       return {
         members: [name],
@@ -22,7 +23,7 @@ export const leakedWatches: Judge = {
         impact: "risk",
         certainty: "possible",
         evidence: [
-          `${name} has ${countText(count)} watches, ${countText(gained)} more than ${msText(intervalMs(metrics) ?? 0)} before`,
+          `${name} has ${countText(count)} watches, ${countText(gained)} more than ${interval} before`,
           ...(streams === undefined ? [] : [`streams that hold them: ${countText(streams)}`]),
         ],
         test: "look again in ten minutes: a leak only rises, and clients that are starting level off",

@@ -14,13 +14,14 @@ export const sharedStorage: Judge = {
     if (disks.length === 0) return [];
     const members = disks.map(({ member }) => member.name);
     const isPast = disks.every((disk) => disk.isPast === true);
+    const are = isPast ? "were" : "are";
     const starts = disks.flatMap(({ since }) => since ?? []);
     const ends = disks.flatMap(({ until }) => until ?? []);
     return [
       {
         members,
         symptom: "writes are slow on several members at once",
-        what: `the disks of ${namesText(members)} ${isPast ? "were" : "are"} slow together: they share storage, or have the same slow kind`,
+        what: `the disks of ${namesText(members)} ${are} slow together, as on shared storage`,
         impact: "slow",
         certainty: "likely",
         evidence: disks.flatMap((disk) => disk.evidence).slice(0, 3),

@@ -30,11 +30,12 @@ function findingAt(evidence: ClusterEvidence, member: MemberEvidence): Omit<Find
   // The probes may show too little, so a short round trip acquits no timeout that is far below the default.
   const tripMs = 4 * median(trips) >= timeoutMs ? median(trips) : undefined;
   if (tripMs === undefined && timeoutMs >= defaults.election / 2) return undefined;
+  const is = tripMs === undefined ? "may be" : "is";
   const hasLeader = evidence.members.some((one) => statusOf(one)?.leaderId !== undefined);
   return {
     members: [],
     symptom: "the members keep no leader: they start one election after the other",
-    what: `the election timeout of ${msText(timeoutMs)} ${tripMs === undefined ? "may be" : "is"} too short for the network`,
+    what: `the election timeout of ${msText(timeoutMs)} ${is} too short for the network`,
     impact: hasLeader ? "slow" : "down",
     certainty: tripMs === undefined ? "possible" : "likely",
     evidence: [
@@ -58,6 +59,6 @@ function stepFor({ access }: ClusterEvidence, tripMs: number): string {
   const heartbeat = Math.min(5000, Math.max(defaults.heartbeat, 50 * Math.ceil(tripMs / 50)));
   const election = 10 * heartbeat;
   if (access.kind === "cluster-file")
-    return `set heartbeat-interval: ${heartbeat}ms and election-timeout: ${election}ms in the cluster file, and apply it`;
+    return `set heartbeat-interval: ${heartbeat}ms and election-timeout: ${election}ms in the cluster file`;
   return `start every member with --heartbeat-interval=${heartbeat} --election-timeout=${election}`;
 }

@@ -21,6 +21,7 @@ export const tooManyWrites: Judge = {
     const rate = ratePerSecond(member.metrics, "etcd_server_proposals_applied_total") ?? 0;
     if (rate < 100) return [];
     const [hottest] = evidence.usage?.mostRewritten ?? [];
+    const du = withFlags("`quorate du`", evidence.access.flags);
     const finding: Omit<Finding, "id"> = {
       members: [],
       symptom: "writes queue, and all requests wait behind them",
@@ -28,10 +29,10 @@ export const tooManyWrites: Judge = {
       impact: "slow",
       certainty: "likely",
       evidence: [
-        `${countText(queueOf(member))} or more writes wait at ${member.name}, which applies ${countText(rate)} a second`,
+        `${countText(queueOf(member))} writes wait at ${member.name}, which applies ${countText(rate)} a second`,
         ...(hottest === undefined ? [] : [`${hottest.name} was written ${countText(hottest.writes)} times`]),
       ],
-      next: `find the prefix with the most writes with ${withFlags("`quorate du`", evidence.access.flags)}, and slow its client down`,
+      next: `find the prefix with the most writes with ${du}, and slow its client down`,
       restoreIsUseless: true,
       explains: waiting,
     };
