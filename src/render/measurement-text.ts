@@ -35,8 +35,11 @@ const inMs = (ms: number): string => ms.toFixed(ms < 10 ? 2 : ms < 100 ? 1 : 0);
 const verdicts: Readonly<Record<DiskMeasurement["verdict"], string>> = {
   good: "good",
   slow: "too slow",
+  unclear: "unclear",
   volatile: "in memory",
 };
+
+const overloaded = "Unclear: the host is overloaded, so the disk may be faster; measure again when it is idle.";
 
 function diskLines({ disks, writeBytes }: Measurement, layout: TextLayout): string[] {
   if (disks.length === 0) return [];
@@ -55,6 +58,7 @@ function diskLines({ disks, writeBytes }: Measurement, layout: TextLayout): stri
     `Each time is one write of ${writeBytes} bytes and its fdatasync, as dd reports it, with any wait for a CPU.`,
     "etcd needs a P99 below 10 ms.",
     ...(sparse.length === 0 ? [] : [`On ${sparse.join(", ")} the file could not be allocated before.`]),
+    ...(disks.some(({ verdict }) => verdict === "unclear") ? [overloaded] : []),
     ...(disks.some(({ verdict }) => verdict === "volatile") ? ["A folder in memory loses its data at a reboot."] : []),
   ];
   return [

@@ -49,7 +49,7 @@ describe("one member paused, one killed and one cut off from it", () => {
     expect(killed).toMatchObject({
       settings: { name: "etcd-host1" },
       served: { peer: { names: expect.arrayContaining(["10.64.3.8"]) } },
-      data: { content: "member", files: { database: { voters: [{}, {}, {}] } } },
+      data: { content: "member", files: { database: { clusterVersion: "3.5.0", alarms: [] } } },
       host: {
         process: { state: "absent", lastPid: killedPid },
         supervisor: {

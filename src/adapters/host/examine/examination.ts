@@ -67,6 +67,8 @@ export interface DiskTimes {
   readonly fileSystem: string;
   /** The file's blocks were allocated before; otherwise only its size was set. */
   readonly isAllocated: boolean;
+  /** The load average of the last minute was above the number of cores. */
+  readonly isOverloaded: boolean;
   /** Of each write with its sync. Empty when the host's dd reports no times. */
   readonly tookMs: readonly number[];
 }

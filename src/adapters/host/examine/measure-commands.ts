@@ -14,10 +14,12 @@ export function measureDisk({ path, writes, bytes, seconds, answer }: ActionOf<"
 function diskTimesIn(sections: Sections): DiskTimes {
   // The end of dd's report, such as " 0.00123 s, 1.9 MB/s" or " 4.5e-05 s, 51 MB/s".
   const seconds = sections.lines("times").flatMap((line) => /^ (\d[\d.e+-]*) s/.exec(line)?.[1] ?? []);
+  const [load, cores] = sections.all("load")[0]?.words ?? [];
   return {
     folder: sections.lines("folder")[0] ?? "",
     fileSystem: sections.all("type")[0]?.words[0] ?? "",
     isAllocated: sections.all("allocation")[0]?.words[0] === "fallocate",
+    isOverloaded: Number(load) > Number(cores),
     tookMs: seconds.map((text) => Number(text) * 1_000).filter(Number.isFinite),
   };
 }

@@ -8,7 +8,7 @@
 # Arguments: FOLDER WRITES BYTES SECONDS
 #   FOLDER   it is not created: its nearest existing parent takes its place
 #   SECONDS  it ends earlier than WRITES after this time
-# Output: the sections folder, type, allocation, and times with the reports of dd
+# Output: the sections folder, type, allocation, load, and times with the reports of dd
 # Exit codes: 0; 84 untrusted link; 85 no permission; 1 other failure
 
 . ../scripts/lib/enter-folder.sh
@@ -50,12 +50,18 @@ else
 fi
 dd if=/dev/null conv=fsync status=none >&3 || exit 1
 
+read -r load _ </proc/loadavg
+section load "$load" "$(nproc)"
+# The time that dd reports includes its wait for a CPU, which a high priority shortens.
+set -- dd
+if [ "$(nice -n -20 nice 2>/dev/null)" = -20 ]; then set -- nice -n -20 dd; fi
+
 section times
 read -r uptime _ </proc/uptime
 end=$((${uptime%.*} + seconds))
 while [ "$writes" -gt 0 ] && [ "${uptime%.*}" -le "$end" ]; do
   # Storage may skip zeros. All processes share the descriptor, and so each writes behind the last.
-  report=$(dd if=/dev/urandom bs="$bytes" count=1 conv=fdatasync 2>&1 >&3) || fail "$(echo "$report" | head -n 1)"
+  report=$("$@" if=/dev/urandom bs="$bytes" count=1 conv=fdatasync 2>&1 >&3) || fail "$(echo "$report" | head -n 1)"
   echo "${report##*copied,}"
   writes=$((writes - 1))
   read -r uptime _ </proc/uptime

@@ -33,7 +33,8 @@ export async function measureDisk(host: Host, path: string): Promise<DiskMeasure
   if (times === undefined || percentiles === undefined)
     return { of: host.name, why: failure ?? "its dd reports no times; that of coreutils does" };
   const { folder, fileSystem, isAllocated } = times;
-  const bySpeed = percentiles.p99Ms < goodSyncMs ? "good" : "slow";
+  const aboveLimit = times.isOverloaded ? "unclear" : "slow";
+  const bySpeed = percentiles.p99Ms < goodSyncMs ? "good" : aboveLimit;
   const verdict = ["tmpfs", "ramfs"].includes(fileSystem) ? "volatile" : bySpeed;
   return { name: host.name, folder, fileSystem, isAllocated, verdict, ...percentiles };
 }

@@ -31,8 +31,11 @@ export interface DiskMeasurement extends Percentiles {
   readonly fileSystem: string;
   /** false: the host could only set the size of the file before. */
   readonly isAllocated: boolean;
-  /** slow: above etcd's limit for the 99th percentile. volatile: the file system is in memory. */
-  readonly verdict: "good" | "slow" | "volatile";
+  /**
+   * slow: above etcd's limit for the 99th percentile. unclear: the same on an overloaded host, where the waits for a CPU
+   * may be the reason. volatile: the file system is in memory.
+   */
+  readonly verdict: "good" | "slow" | "unclear" | "volatile";
 }
 
 export interface RoundTripMeasurement extends Percentiles {
