@@ -77,7 +77,7 @@ export const measurement = z.strictObject({
       folder: text,
       fileSystem: text,
       isAllocated: z.boolean(),
-      verdict: z.enum(["good", "slow", "volatile"]),
+      verdict: z.enum(["good", "slow", "unclear", "volatile"]),
       ...percentiles,
     }),
   ),
