@@ -83,3 +83,22 @@ it("finds no cause in warnings and unknown errors", () => {
   const log = [line("warn", "x", { error: "open /y: permission denied" }), line("fatal", "discovery failed")];
   expect(failureIn(log, sampleSpec(), "b")).toBeUndefined();
 });
+
+const started = line("info", "starting an etcd server");
+const portTaken = line("fatal", "discovery failed", { error: "listen tcp 10.0.0.2:2380: bind: address already in use" });
+const damaged = line("fatal", "discovery failed", { error: "walpb: crc mismatch" });
+
+it("names the cause of the last failure, also while the next start has not failed yet", () => {
+  const found = failureIn([started, damaged, started, portTaken, started], sampleSpec(), "b");
+  expect(found?.cause).toBe("another process listens at 10.0.0.2:2380");
+});
+
+it("does not name a failure after which etcd has served", () => {
+  const log = [started, damaged, started, line("info", "ready to serve client requests"), "panic: something new"];
+  expect(failureIn(log, sampleSpec(), "b")).toBeUndefined();
+});
+
+it("does not take the errors of k3s's other parts for etcd's", () => {
+  const log = ['E1218 21:28:03.100000     811 file.go:104] "Unable to read" err="open /x: permission denied"'];
+  expect(failureIn(log, sampleSpec(), "b")).toBeUndefined();
+});

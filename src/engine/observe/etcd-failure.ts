@@ -1,85 +1,55 @@
-/** Finds in etcd's last log lines why it ended, and how to resolve that. The exit status does not show the cause. */
-import { adviceWord } from "../../base/errors/advice.js";
+/** Asks the judges why etcd ended, for messages about one member. The exit status does not show the cause. */
 import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { seriousLines } from "./etcd-log.js";
-import { dataFolders } from "./question.js";
-import { quorumOf } from "./quorum.js";
-import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
+import { everyEnding } from "./causes/ending/judges.js";
+import { deniedTo } from "./causes/ending/permission-denied.js";
+import { lastingEnd } from "./causes/ending/runs.js";
+import { eventsOfLastRun } from "./causes/log-events.js";
+import type { MemberEvidence } from "./evidence/cluster-evidence.js";
+import { digestLines } from "./evidence/log/digest/digest-lines.js";
+import { evidenceOf, type Observed } from "./evidence/of-observation.js";
+import { serviceOf } from "./evidence/service-evidence.js";
 
 export interface EtcdFailure {
   /** A clause that continues a message about the member, such as "its disk is full". */
   readonly cause: string;
   readonly next: string;
-  /** The member needs the data of the others. */
-  readonly needsData?: true;
 }
 
-type Explain = (spec: Spec, member: MemberSpec, found: string) => EtcdFailure;
+export interface FailureContext {
+  /** Tells whether the other members have a quorum. */
+  readonly observation?: Observed["observation"];
+  /** The step that starts the member once the cause is gone. */
+  readonly start?: string;
+}
 
-const again = "and run the same command again";
+const again = "run the same command again";
+const nothingObserved: Observed["observation"] = { at: 0, hosts: {}, etcd: {} };
 
-/** Log texts of etcd 3.4 to 3.7 and their causes. The first pattern that matches is used. */
-const causes: readonly (readonly [RegExp, Explain])[] = [
-  [/(\/[\w./@:+-]+): permission denied/, denied],
-  [
-    /crc mismatch|invalid database|illegal wireType|cannot use none as id/,
-    (spec, member) => ({ cause: "its data is damaged", next: replaceData(spec, member), needsData: true }),
-  ],
-  [
-    /found data inconsistency with peers/,
-    (spec, member) => ({
-      cause: "its data differs from that of the others",
-      next: replaceData(spec, member),
-      needsData: true,
-    }),
-  ],
-  [
-    /conflicting environment variable.*\b(ETCD_[A-Z_]+)/,
-    (spec, member, name) => ({
-      cause: `${name} is set in its environment and also on its command line`,
-      next: `\`${supervisorOf(spec).advice.show(member)}\` shows where the environment comes from: remove ${name} there, ${again}`,
-    }),
-  ],
-  [
-    /invalid downgrade|cannot be downgraded|version "[\d.]+" is not supported/,
-    () => ({
-      cause: "the cluster runs a newer version of etcd than its host has",
-      next: `install on this host the version that \`quorate status\` shows for the other members, ${again}`,
-    }),
-  ],
-  [
-    /no space left on device/,
-    (_spec, { paths }) => ({ cause: "its disk is full", next: `free some space in ${paths.data}, ${again}` }),
-  ],
-];
-
-/** @returns undefined when no log line matches a known cause */
-export function failureIn(log: readonly string[], spec: Spec, name: string): EtcdFailure | undefined {
-  const member = everyone(spec).find((one) => one.name === name);
-  if (member === undefined) return undefined;
-  const lines = seriousLines(log);
-  for (const [pattern, explain] of causes) {
-    const match = lines.map((line) => pattern.exec(line)).find((found) => found !== null);
-    if (match !== undefined) return explain(spec, member, match?.[1] ?? "");
+/** @param lines the end of the member's log @returns undefined when they show no known cause */
+export function failureIn(
+  lines: readonly string[],
+  spec: Spec,
+  name: string,
+  { observation = nothingObserved, start = again }: FailureContext = {},
+): EtcdFailure | undefined {
+  const specified = everyone(spec).find((one) => one.name === name);
+  if (specified === undefined) return undefined;
+  const { log, settings } = digestLines(lines, { isLive: false });
+  const member: MemberEvidence = { name, log, settings, service: serviceOf(spec, specified) };
+  const event = lastingEnd(member);
+  const ending = everyEnding.find(({ id }) => id === event?.kind);
+  if (ending === undefined) {
+    const isFull = eventsOfLastRun(member, "no-space").length > 0;
+    return isFull ? { cause: "its disk is full", next: `free some space in ${specified.paths.data}, and ${start}` } : undefined;
   }
-  return undefined;
+  const observed = evidenceOf({ spec, observation });
+  const evidence = { ...observed, members: observed.members.map((one) => (one.name === name ? member : one)) };
+  const { clause, next } = ending.explain({ evidence, member, event, start });
+  return { cause: clause, next };
 }
 
 /** @param path file or folder that the service user may not read or write */
-export function denied({ service }: Spec, member: MemberSpec, path: string): EtcdFailure {
-  const folder = dataFolders(member).find((one) => path === one || path.startsWith(`${one}/`));
-  const { user, group } = service;
-  return {
-    cause: `the user ${user} has no permission for ${path}`,
-    next:
-      folder === undefined
-        ? `give ${user} access to it, ${again}`
-        : `run on its host, as root: chown -R ${user}:${group} ${adviceWord(folder)}; then run the same command again`,
-  };
+export function denied(spec: Spec, member: MemberSpec, path: string): EtcdFailure {
+  const { clause, next } = deniedTo(serviceOf(spec, member), path, again);
+  return { cause: clause, next };
 }
-
-/** Data can be replaced only when the other members are a quorum. The file shows only whether they could be one. */
-const replaceData = ({ members }: Spec, { name }: MemberSpec): string =>
-  members.length > quorumOf(members.length)
-    ? `run \`quorate rebuild ${name}\`, which copies the data of the others; if they have no quorum, run \`quorate recover\``
-    : "run `quorate recover`, which shows what can be saved before it changes anything";

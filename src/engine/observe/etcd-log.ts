@@ -17,13 +17,6 @@ export function worstLines(log: readonly string[]): string[] {
   return (worst.find((found) => found.length > 0) ?? lines).slice(-most).map(({ text }) => text);
 }
 
-/** Every line that may say why etcd ended. */
-export const seriousLines = (log: readonly string[]): string[] =>
-  log
-    .map(readable)
-    .filter(({ level }) => !["debug", "info", "warn"].includes(level))
-    .map(({ text }) => text);
-
 function readable(line: string): { readonly level: string; readonly text: string } {
   const { format, level, message, fields } = parseLine(line);
   // Plain text is readable as it is, and each of its lines may say why etcd ended.
