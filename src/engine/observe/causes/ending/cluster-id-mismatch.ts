@@ -80,7 +80,7 @@ function stepFor(evidence: ClusterEvidence, odd: readonly MemberEvidence[]): str
   const { name } = member;
   const replace =
     evidence.access.kind === "cluster-file"
-      ? `run \`quorate up --replace-data ${adviceWord(name)} --move-aside ${adviceWord(name)}\``
+      ? `stop it if it runs, and run \`quorate up --move-aside ${adviceWord(name)}\``
       : replaceData(evidence, member);
   return `save what clients have written only to ${name}; then ${replace}`;
 }

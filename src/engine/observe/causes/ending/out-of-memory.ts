@@ -60,7 +60,7 @@ function onHost(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
       ...(isPast && { isPast, symptom: `${member.name} did not serve` }),
       certainty: "certain",
       until: kill.at,
-      evidence: [`host of ${member.name}: ${kill.text.slice(0, 160)}`],
+      evidence: [`host of ${member.name}: ${kill.text.replace(/ total-vm:.*/, "").slice(0, 160)}`],
     },
   ];
 }
