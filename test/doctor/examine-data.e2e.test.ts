@@ -46,7 +46,10 @@ test.each(["", "member", "member/snap"])("reads a sound folder by its part %j, a
   const before = digests();
   const { member, source } = await examineData(join(data, part));
   expect(source.state).toBe("read");
-  expect(member).toMatchObject({ name: "m1", data: { path: data, files: { database: { revision: header.revision } } } });
+  expect(member).toMatchObject({
+    name: "m1",
+    data: { path: data, files: { database: { revision: header.revision } } },
+  });
   expect(member.data.files?.damage).toBeUndefined();
   expect(digests()).toBe(before);
 });

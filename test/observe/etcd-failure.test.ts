@@ -85,7 +85,9 @@ it("finds no cause in warnings and unknown errors", () => {
 });
 
 const started = line("info", "starting an etcd server");
-const portTaken = line("fatal", "discovery failed", { error: "listen tcp 10.0.0.2:2380: bind: address already in use" });
+const portTaken = line("fatal", "discovery failed", {
+  error: "listen tcp 10.0.0.2:2380: bind: address already in use",
+});
 const damaged = line("fatal", "discovery failed", { error: "walpb: crc mismatch" });
 
 it("names the cause of the last failure, also while the next start has not failed yet", () => {

@@ -40,7 +40,9 @@ export function failureIn(
   const ending = everyEnding.find(({ id }) => id === event?.kind);
   if (ending === undefined) {
     const isFull = eventsOfLastRun(member, "no-space").length > 0;
-    return isFull ? { cause: "its disk is full", next: `free some space in ${specified.paths.data}, and ${start}` } : undefined;
+    return isFull
+      ? { cause: "its disk is full", next: `free some space in ${specified.paths.data}, and ${start}` }
+      : undefined;
   }
   const observed = evidenceOf({ spec, observation });
   const evidence = { ...observed, members: observed.members.map((one) => (one.name === name ? member : one)) };

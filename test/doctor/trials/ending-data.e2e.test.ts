@@ -4,7 +4,16 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import type { Finding } from "../../../src/engine/observe/causes/finding.js";
 import { damageLog, databaseIn, losePages } from "./ending/damage.js";
-import { everyLine, failsUnder, failsWith, moveAside, putKeys, startUnder, withKeys, type Staged } from "./ending/members.js";
+import {
+  everyLine,
+  failsUnder,
+  failsWith,
+  moveAside,
+  putKeys,
+  startUnder,
+  withKeys,
+  type Staged,
+} from "./ending/members.js";
 import { runTrials } from "./run-trials.js";
 import { commandsIn, localShell, runAdvice } from "./shell.js";
 import { fill, smallEtcd } from "./staging/filling.js";

@@ -1,8 +1,19 @@
 /** One of three members ends or differs, while the others have a quorum. There is no cluster file. */
 import { cpSync, renameSync, rmSync } from "node:fs";
+import { expect } from "vitest";
 import { until } from "../../lab/execute.js";
 import { changeValues } from "./ending/damage.js";
-import { changeMembers, everyLine, failsWith, idOf, putKeys, rejoin, withKeys, type Staged } from "./ending/members.js";
+import {
+  changeMembers,
+  everyLine,
+  failsWith,
+  idOf,
+  moveAside,
+  putKeys,
+  rejoin,
+  withKeys,
+  type Staged,
+} from "./ending/members.js";
 import { runTrials } from "./run-trials.js";
 import { endpointsOf, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.js";
 import type { Scene, Setting } from "./trial.js";
@@ -53,7 +64,6 @@ runTrials("doctor/ending-members", [
   {
     name: "a member that was removed",
     causes: ["member-removed"],
-    lines: everyLine,
     async stage(setting) {
       const staged = await withKeys(setting, 3);
       const { etcd, member } = staged;
@@ -63,13 +73,23 @@ runTrials("doctor/ending-members", [
       await until("it has ended", 60_000, () => member.pid === undefined);
       await etcd.ready();
       // The folder of a removed member no longer has its name.
-      return { ...rejoining(staged, { folder: ["--data-dir", member.dataDir] }), atFault: [member.name, id] };
+      const scene = { ...rejoining(staged, { folder: ["--data-dir", member.dataDir] }), atFault: [member.name, id] };
+      if (!setting.version.startsWith("3.4.")) return scene;
+      // 3.4 does not log its peer URL, so no command can be advised.
+      return {
+        ...scene,
+        async follow({ next }) {
+          expect(next).toContain("move its data aside, and add it as a new member");
+          moveAside(member.dataDir);
+          await changeMembers(etcd, "add", member.name, `--peer-urls=${member.peerUrl}`);
+          member.start(["--initial-cluster-state=existing"]);
+        },
+      };
     },
   },
   {
     name: "a new member whose initial-cluster lacks another",
     causes: ["member-count-unequal"],
-    lines: everyLine,
     async stage(setting) {
       const { etcd, member, scene } = await withoutThird(setting);
       await changeMembers(etcd, "remove", await idOf(etcd, member.name));
@@ -97,7 +117,11 @@ runTrials("doctor/ending-members", [
       await etcd.ready();
       await untilLogged(member, /cluster ID mismatch/);
       const others = etcd.members.slice(0, 2);
-      return rejoining(staged, { logs: logsOf(...etcd.members), others: logsOf(...others), endpoints: endpointsOf(etcd) });
+      return rejoining(staged, {
+        logs: logsOf(...etcd.members),
+        others: logsOf(...others),
+        endpoints: endpointsOf(etcd),
+      });
     },
   },
   {

@@ -83,7 +83,10 @@ runTrials("doctor/ending-start", [
       const other = member.peerUrl.replace("127.0.0.1", "127.0.0.2");
       await failsWith(member, /resolved urls/, [`--initial-cluster=m1=${other}`]);
       const isRepaired = async (): Promise<boolean> => member.pid !== undefined && (await acceptWrites(etcd));
-      return mendedByHand({ etcd, member, scene: { shell: localShell(etcd.folder, setting.version), isRepaired } }, other);
+      return mendedByHand(
+        { etcd, member, scene: { shell: localShell(etcd.folder, setting.version), isRepaired } },
+        other,
+      );
     },
   },
   {

@@ -31,7 +31,8 @@ export async function fileCluster({ version, atEnd }: Setting): Promise<FileClus
   const etcdctl: FileCluster["etcdctl"] = (args) => shell(`${variables}\netcdctl ${args}`);
   expect((await etcdctl(`put key-0 ${value}`)).code).toBe(0);
   const folderOf = (name: string): string => join(operator.folder, ".quorate", "trial", "members", name);
-  const pidOf = (name: string): number => Number.parseInt(readFileSync(join(folderOf(name), "state", "etcd.pid"), "utf8"));
+  const pidOf = (name: string): number =>
+    Number.parseInt(readFileSync(join(folderOf(name), "state", "etcd.pid"), "utf8"));
   const each = `all=$ETCDCTL_ENDPOINTS; for one in $(echo "$all" | tr , ' '); do
     ETCDCTL_ENDPOINTS=$one etcdctl --command-timeout=2s get key-0 --print-value-only; done`;
   return {

@@ -65,7 +65,12 @@ export function startUnder(member: RealMember, { version, env = {}, user }: Othe
   const urls = [`--listen-peer-urls=${peerUrl}`, `--listen-client-urls=${clientUrl}`];
   const args = [`--name=${name}`, `--data-dir=${dataDir}`, ...urls, `--advertise-client-urls=${clientUrl}`];
   const log = openSync(logFile, "a");
-  const child = spawn(join(etcdFolder(version), "etcd"), args, { env, stdio: ["ignore", log, log], timeout: 120_000, ...user });
+  const child = spawn(join(etcdFolder(version), "etcd"), args, {
+    env,
+    stdio: ["ignore", log, log],
+    timeout: 120_000,
+    ...user,
+  });
   closeSync(log);
   return child;
 }

@@ -6,9 +6,13 @@ import type { Ended } from "./ending.js";
 export function listedSetting({ member, event }: Ended): string | undefined {
   const listed = event?.fields["listed"] ?? "";
   const entries = listed.split(",").map((entry) => (entry.startsWith("=") ? `${member.name}${entry}` : entry));
-  const own = member.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
+  const own = member.settings?.["initial-advertise-peer-urls"]?.split(",");
   const named = entries.filter((entry) => entry.startsWith(`${member.name}=`));
-  const isOwn = named.join() === own.map((url) => `${member.name}=${url}`).join();
+  // The plain text of 3.4 does not have its peer URLs.
+  const isOwn =
+    own === undefined
+      ? named.length === 1 && member.settings?.["name"] === member.name
+      : named.join() === own.map((url) => `${member.name}=${url}`).join();
   return listed === "" || listed.endsWith("…") || !isOwn
     ? undefined
     : `--initial-cluster=${adviceWord(entries.join())}`;
