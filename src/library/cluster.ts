@@ -1,6 +1,7 @@
 /** The calls of a cluster that `open` and `connect` return. */
 import type { IssuedClient } from "../adapters/pki/issue-client.js";
 import type { DrillReport } from "../adapters/records/drill-report.js";
+import type { HistoryEntry } from "../data/keys/history-entry.js";
 import type { KeySet } from "../data/keys/key-set.js";
 import type { Advice } from "../diagnosis/advise/advise.js";
 import type { ConnectionHealth } from "../engine/observe/endpoint-health.js";
@@ -82,6 +83,13 @@ export interface Cluster {
   restoreKeys(options: job.RestoreKeysOptions): Promise<job.ChangeResult>;
   /** Call `work` with the keys of a backup or of the running cluster. They can be read only until it ends. */
   readKeys<T>(options: job.ReadKeysOptions, work: (keys: KeySet) => Promise<T>): Promise<T>;
+  /** Call `work` with the changes of one key, the oldest first. They can be read only until it ends. */
+  readHistory<T>(
+    options: job.KeyHistoryOptions,
+    work: (history: AsyncIterable<HistoryEntry>) => Promise<T>,
+  ): Promise<T>;
+  /** Put the missing objects of one namespace of Kubernetes back into the running cluster. */
+  restoreNamespace(options: job.RestoreNamespaceOptions): Promise<job.RestoreNamespaceResult>;
   /** Bytes, keys and revisions by prefix: of the running cluster, a backup or a file. */
   du(options?: job.DuOptions): Promise<job.Usage>;
   /** Write a data folder for each member of a new cluster. Nothing is started. */

@@ -39,8 +39,10 @@ import { journals, logs } from "./inspect/logs.js";
 import { measure } from "./inspect/measure.js";
 import { status } from "./inspect/status.js";
 import type { JobOptions } from "./job.js";
+import { readHistory } from "./keys/key-history.js";
 import { readKeys } from "./keys/read-keys.js";
 import { restoreKeys } from "./keys/restore-keys.js";
+import { restoreNamespace } from "./keys/restore-namespace.js";
 import { writeKeys } from "./keys/write-keys.js";
 import { restore } from "./restore/restore.js";
 import { undoRestore } from "./restore/undo-restore.js";
@@ -126,6 +128,9 @@ export function clusterOf(calls: Calls): Cluster {
     undoRestore: bindChange("undoRestore", undoRestore),
     restoreKeys: bindChange("restoreKeys", restoreKeys),
     readKeys: (options, work) => calls.run("readKeys", undefined, (context) => readKeys(context, options, work)),
+    readHistory: (options, work) =>
+      calls.run("readHistory", options.signal, (context, signal) => readHistory(context, { ...options, signal }, work)),
+    restoreNamespace: bindChange("restoreNamespace", restoreNamespace),
     du: bind("du", du),
     restoreToFolder: bind("restoreToFolder", restoreToFolder),
     writeKeys: bindChange("writeKeys", writeKeys),

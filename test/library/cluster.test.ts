@@ -77,6 +77,11 @@ it("keeps the records in a dry run of destroy", async () => {
   expect(await fake.operator.ledger.formed()).toBeDefined();
 });
 
+it("does not restore the whole cluster for a request that names a namespace", async () => {
+  const options = { backup: "latest", namespace: "shop" };
+  await expect(cluster.restore(options)).rejects.toMatchObject({ code: "E_USAGE", next: "use `restoreNamespace`" });
+});
+
 it("does not restore the whole cluster for a request that names a prefix", async () => {
   const options = { backup: "latest", prefix: "/a" };
   await expect(cluster.restore(options)).rejects.toMatchObject({ code: "E_USAGE", next: "use `restoreKeys`" });

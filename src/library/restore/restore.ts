@@ -35,6 +35,10 @@ export async function restore(context: Context, options: RestoreOptions = {}): P
     throw new QuorateError("E_USAGE", "`restore` replaces all keys, so it takes no prefix", {
       next: "use `restoreKeys`",
     });
+  if ("namespace" in options && options.namespace !== undefined)
+    throw new QuorateError("E_USAGE", "`restore` replaces all keys, so it takes no namespace", {
+      next: "use `restoreNamespace`",
+    });
   if (context.options.vaults?.from !== undefined) await inheritRecords(context, options);
   const attempt = (fence: boolean | undefined): Promise<RestoreResult> =>
     inWorkFolder((folder) =>
