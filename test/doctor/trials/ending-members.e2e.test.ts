@@ -64,6 +64,7 @@ runTrials("doctor/ending-members", [
   {
     name: "a member that was removed",
     causes: ["member-removed"],
+    lines: everyLine,
     async stage(setting) {
       const staged = await withKeys(setting, 3);
       const { etcd, member } = staged;
@@ -90,6 +91,7 @@ runTrials("doctor/ending-members", [
   {
     name: "a new member whose initial-cluster lacks another",
     causes: ["member-count-unequal"],
+    lines: everyLine,
     async stage(setting) {
       const { etcd, member, scene } = await withoutThird(setting);
       await changeMembers(etcd, "remove", await idOf(etcd, member.name));
