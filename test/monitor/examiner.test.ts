@@ -1,5 +1,6 @@
 /** When `quorate serve` collects more than it observes anyway, and how long that counts. */
 import { expect, test } from "vitest";
+import { diagnose } from "../../src/engine/observe/causes/diagnose.js";
 import type { ClusterEvidence } from "../../src/engine/observe/evidence/cluster-evidence.js";
 import { Examiner } from "../../src/serve/monitor/examiner.js";
 import type { ApiState } from "../../src/serve/monitor/observe/api.js";
@@ -79,4 +80,16 @@ test("a finding ends with the state in which it was found, and with a run", asyn
   expect(examiner.examination.diagnosis?.findings).toHaveLength(1);
   scene.observed = stateWith("b");
   expect([examiner.diagnosis, examiner.examination.diagnosis]).toEqual([undefined, undefined]);
+});
+
+test("a guess of the frequent observation that comes and goes does not displace what an examination found", async () => {
+  const { scene, examiner, until } = examining();
+  const found = diagnose(evidence);
+  const guess = { ...found, findings: found.findings.map((finding) => ({ ...finding, id: "process-paused" })) };
+  const shown = new Set<string | undefined>();
+  await until(130, () => {
+    scene.observed = { ...stateWith("a"), diagnosis: scene.seconds % 8 < 4 ? guess : undefined };
+    if (scene.seconds > 5) shown.add(examiner.diagnosis?.findings[0]?.id);
+  });
+  expect([[...shown], scene.startedAt]).toEqual([["not-running"], [5, 35, 95]]);
 });

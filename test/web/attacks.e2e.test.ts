@@ -29,6 +29,27 @@ describe("roles", () => {
   });
 });
 
+describe("logs and names of keys", () => {
+  it("are sent only to an operator, and read only at an operator's request", async () => {
+    const site = await startSite();
+    const asked: string[] = [];
+    site.monitor.examination = () => ({ isRunning: false, logs: { a: ["a line of the log"] } });
+    site.monitor.examine = (id) => void asked.push(id);
+    const answers = [];
+    for (const token of [undefined, site.viewer, site.operator]) {
+      const { text } = await site.ask("/api/events/prod", { token });
+      const { status } = await site.ask("/api/clusters/prod/examine", { token, body: {} });
+      answers.push([text.includes("a line of the log"), status]);
+    }
+    expect(answers).toEqual([
+      [false, 401],
+      [false, 403],
+      [true, 202],
+    ]);
+    expect(asked).toEqual(["prod"]);
+  });
+});
+
 describe("no run starts, even with an operator's token,", () => {
   it.each([
     ["by GET", { body: undefined }, 404],

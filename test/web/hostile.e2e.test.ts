@@ -40,6 +40,34 @@ it("shows markup from hosts as text", async () => {
   }
 });
 
+it("shows markup in findings, logs, keys and past alerts as text", async () => {
+  const { site, page, open } = await signedIn();
+  const bad = '"></pre><img src=x onerror=alert(1)>';
+  const cause = { id: "a", what: bad, evidence: [bad], next: bad, test: bad, certainty: "possible" } as const;
+  const findings = [{ ...cause, members: [bad], symptom: bad, impact: "member" }] as const;
+  const nothingElse = { past: [], notes: [], unexplained: [], obstacles: [], notSeen: [] };
+  const amount = { name: bad, keys: 1, bytes: 1, writes: 1 };
+  const usage = { total: amount, isWhole: true, prefixes: [amount], largest: [], mostRewritten: [] };
+  const values = [1, null, 2];
+  site.monitor.examination = () => ({ isRunning: false, at: 0, logs: { [bad]: [bad] }, usage });
+  site.monitor.history = () => ({
+    at: [0, 1000, 2000],
+    leaderChanges: values,
+    members: { [bad]: { latencyMs: values, dbBytes: values, lag: values } },
+  });
+  site.states[0] = {
+    ...unobserved,
+    health: "degraded",
+    verdict: { summary: bad, causes: [] },
+    diagnosis: { state: "findings", summary: bad, findings, ...nothingElse },
+    members: [{ name: bad, url: "", role: "silent", desired: true }],
+    pastAlerts: [{ kind: "alarm", subject: "", severity: "warning", message: "over", since: 0, until: 1, cause }],
+  };
+  await open("overview");
+  for (const place of [".finding", ".log", "td code", "td p", ".u-label"]) await expectText(page, bad, place);
+  expect(await page.locator("main img").count()).toBe(0);
+});
+
 it("shows what is unknown as unknown, never as good", async () => {
   const { page, open } = await signedIn();
   await open("overview");

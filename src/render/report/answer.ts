@@ -22,17 +22,18 @@ export function answer(diagnosis: Diagnosis): Markup {
   return html`<section class="notice ${tone}">
     <h2>
       <span class="${tone}" aria-hidden="true">${signs[tone]}</span>
-      ${summary.charAt(0).toUpperCase()}${summary.slice(1)}.
+      ${summary}
     </h2>
-    ${[...findings, ...obstacles].map(findingFacts)} ${(unexplained.length > 0 || next !== undefined) && open}
+    ${[...findings, ...obstacles].map((one) => findingFacts(one, summary))}
+    ${(unexplained.length > 0 || next !== undefined) && open}
   </section>`;
 }
 
-function findingFacts(finding: Finding): Markup {
+function findingFacts(finding: Finding, heading?: string): Markup {
   const { what, certainty, symptom, evidence, test, next, prevent, restoreIsUseless, isPast } = finding;
   return facts({
     Cause: html`<b>${message(what)}</b> <span class="tag">${certainty}</span>`,
-    Symptom: symptom,
+    Symptom: symptom === heading ? undefined : symptom,
     When: periodOf(finding),
     Evidence: evidence.length > 0 ? lines(evidence) : undefined,
     "To tell": test && message(test),
@@ -43,11 +44,12 @@ function findingFacts(finding: Finding): Markup {
 
 function periodOf({ since, until, isPast }: Finding): string | undefined {
   if (since === undefined) return undefined;
+  if (isPast && timeText(until ?? since) === timeText(since)) return timeText(since);
   return isPast && until !== undefined ? `${timeText(since)} to ${timeText(until)}` : `since ${timeText(since)}`;
 }
 
 export const findingsCard = (title: string, findings: readonly Finding[]): Content =>
-  findings.length === 0 ? undefined : card(title, ...findings.map(findingFacts));
+  findings.length === 0 ? undefined : card(title, ...findings.map((one) => findingFacts(one)));
 
 export function notSeenCard({ notSeen }: Diagnosis): Content {
   if (notSeen.length === 0) return undefined;

@@ -35,7 +35,7 @@ export function eventCharts({ members }: ClusterEvidence): Markup[] {
       const own = events.filter((event) => event.member === name && event.label === label);
       return own.length === 0 ? [] : [{ name, values: countsOf(own, from, periodMs), look: "bars", colour }];
     });
-    return chart(label, "(lines in the log)", { unit: "count", x, series });
+    return chart(label, "(log lines)", { unit: "count", x, series });
   });
 }
 

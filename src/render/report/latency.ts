@@ -62,7 +62,7 @@ function distribution(title: string, measure: Measure, members: readonly MemberE
     return { name, values: bounds.map((bound) => counts[colour]?.get(bound) ?? null), look: "bars", colour };
   });
   const names = bounds.map((bound) => (bound === Infinity ? "longer" : secondsText(bound)));
-  return chart(title, "calls that took up to this long", { unit: "count", x: { names }, series });
+  return chart(title, "calls, by upper bound", { unit: "count", x: { names }, series });
 }
 
 /** etcd's buckets are cumulative; these are not. */

@@ -3,11 +3,11 @@
  * its own loop, so no observation and no alert waits for it.
  */
 import { milliseconds } from "../../base/time/monotonic.js";
-import { diagnose } from "../../engine/observe/causes/diagnose.js";
 import type { ClusterEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
 import { withMaskedKeys } from "../../engine/observe/evidence/mask-keys.js";
 import { withoutSecrets } from "../../engine/observe/evidence/without-secrets.js";
 import type { ApiState } from "./observe/api.js";
+import { diagnosisOf } from "./observe/diagnosis.js";
 import { messageOf } from "./problems.js";
 import type { Diagnosis, Examination } from "./state.js";
 
@@ -31,22 +31,35 @@ interface Result extends Omit<Examination, "isRunning" | "error"> {
 
 const mostDoublings = 3;
 
-/** An examination is outdated when this changes. */
-const troubleOf = ({ health, members, alarms, verdict, diagnosis }: ApiState): string =>
-  JSON.stringify([
-    health,
-    members.map(({ name, role, healthy }) => [name, role === "silent", healthy]),
-    alarms,
-    verdict?.causes.map(({ id }) => id),
-    diagnosis?.findings.map(({ id }) => id),
-  ]);
+/** An examination is outdated when this changes. Findings are no part of it: uncertain ones come and go. */
+const troubleOf = ({ health, members, alarms }: ApiState): string =>
+  JSON.stringify([health, alarms, members.map(({ name, role, healthy }) => [name, role === "silent", healthy])]);
+
+/** A time in which `troubleOf` stays the same. */
+interface Episode {
+  readonly trouble: string;
+  readonly since: number;
+  /** The findings of the frequent observation in it. */
+  readonly ids: Set<string>;
+  /** Examinations since the last news. */
+  attempts: number;
+}
+
+const episodeOf = (trouble: string, since: number): Episode => ({ trouble, since, ids: new Set(), attempts: 0 });
+
+/** 2: something fails or waits. 1: there are only risks. */
+function weightOf(diagnosis: Diagnosis | undefined): number {
+  const findings = diagnosis?.findings ?? [];
+  if (diagnosis?.state === "not-known" || findings.some(({ impact }) => impact !== "risk")) return 2;
+  return findings.length > 0 ? 1 : 0;
+}
 
 export class Examiner {
   #result: Result | undefined;
   #error: string | undefined;
   #isRunning = false;
   #isRequested = false;
-  #current = { trouble: "", since: 0, attempts: 0 };
+  #current = episodeOf("", 0);
   #endedAt = -Infinity;
 
   constructor(private readonly options: ExaminerOptions) {}
@@ -69,7 +82,7 @@ export class Examiner {
 
   /** After a run, the same symptoms may have another cause. */
   outdate(): void {
-    this.#current = { trouble: "", since: 0, attempts: 0 };
+    this.#current = episodeOf("", 0);
     this.#result &&= { ...this.#result, trouble: "" };
   }
 
@@ -79,10 +92,14 @@ export class Examiner {
     const trouble = observed === undefined ? "" : troubleOf(observed);
     if (trouble !== this.#current.trouble) {
       this.outdate();
-      this.#current = { trouble, since: this.#now(), attempts: 0 };
+      this.#current = episodeOf(trouble, this.#now());
+    }
+    const current = this.#current;
+    for (const { id } of observed?.diagnosis?.findings ?? []) {
+      if (!current.ids.has(id)) current.attempts = 0;
+      current.ids.add(id);
     }
     if (!this.#isDue(observed)) return;
-    const current = this.#current;
     current.attempts += 1;
     this.#isRequested = false;
     this.#isRunning = true;
@@ -106,29 +123,28 @@ export class Examiner {
     if (this.#isRequested) return pausedMs >= settleMs;
     if (observed === undefined || this.#now() - since < settleMs) return false;
     const isAiling = observed.health === "down" || observed.health === "degraded";
-    const isWrong = isAiling || this.diagnosis?.state === "findings" || this.diagnosis?.state === "not-known";
-    return isWrong && pausedMs >= pauseMs * 2 ** Math.min(Math.max(0, attempts - 1), mostDoublings);
+    if (!isAiling && weightOf(this.diagnosis) === 0) return false;
+    // Nothing else shows when a fault is over that only an examination has found.
+    const isUnconfirmed = !isAiling && weightOf(this.diagnosis) === 2 && weightOf(observed.diagnosis) < 2;
+    return pausedMs >= pauseMs * 2 ** Math.min(Math.max(0, attempts - 1), isUnconfirmed ? 1 : mostDoublings);
   }
 
-  /** One that has found nothing hides nothing that the frequent observation finds. */
+  /** It samples other seconds than the frequent observation, and must not hide a fault that it has missed. */
   #applying(): Result | undefined {
     const observed = this.options.observed();
     const result = this.#result;
     if (observed === undefined || result?.trouble !== troubleOf(observed)) return undefined;
-    const hasFound = result.masked.findings.length > 0;
-    return hasFound || (result.masked.state === "not-known" && observed.diagnosis?.state === "not-known")
-      ? result
-      : undefined;
+    return weightOf(result.masked) >= Math.max(1, weightOf(observed.diagnosis)) ? result : undefined;
   }
 
   #resultOf(evidence: ClusterEvidence, trouble: string): Result {
-    const diagnosis = diagnose(evidence);
+    const diagnosis = diagnosisOf(evidence);
     const logs = evidence.members.flatMap(({ name, log }) => (log === undefined ? [] : [[name, log.tail] as const]));
     return {
       trouble,
       at: evidence.at,
       diagnosis,
-      masked: diagnose(withMaskedKeys(evidence)),
+      masked: diagnosisOf(withMaskedKeys(evidence)),
       logs: Object.fromEntries(logs),
       usage: evidence.usage,
       notSeen: diagnosis.notSeen,

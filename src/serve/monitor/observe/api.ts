@@ -1,6 +1,5 @@
 /** The frequent observation: status, member list and one linearizable read of each member. It needs no host. */
 import type { Connection } from "../../../cluster-file/connection.js";
-import { diagnose } from "../../../engine/observe/causes/diagnose.js";
 import type { ClusterEvidence } from "../../../engine/observe/evidence/cluster-evidence.js";
 import { evidenceOf } from "../../../engine/observe/evidence/of-observation.js";
 import type { SeenMembers } from "../../../engine/observe/identify-members.js";
@@ -13,6 +12,7 @@ import { observeAnswers } from "../../../engine/observe/verdict/observe-answers.
 import type { Answers } from "../../../engine/observe/verdict/answers.js";
 import type { ConnectionWorld } from "../../../world/world.js";
 import type { ClusterState, MemberState } from "../state.js";
+import { diagnosisOf } from "./diagnosis.js";
 import { memberState } from "./member.js";
 
 export type ApiState = Pick<
@@ -29,7 +29,7 @@ export type Diagnosing = (evidence: ClusterEvidence) => ApiState["diagnosis"];
 export async function observeApi(
   connection: Connection,
   world: ConnectionWorld,
-  diagnosing: Diagnosing = diagnose,
+  diagnosing: Diagnosing = diagnosisOf,
   clues?: Clues,
 ): Promise<ApiState> {
   const etcd = await observeEndpoints(connection, world);

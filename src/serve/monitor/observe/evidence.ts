@@ -1,10 +1,10 @@
 /** The evidence that the judges get from `quorate serve`: what it observes anyway, and what it collects in trouble. */
-import { diagnose } from "../../../engine/observe/causes/diagnose.js";
 import type { ClusterEvidence } from "../../../engine/observe/evidence/cluster-evidence.js";
 import { examineCluster, examineConnection } from "../../../use-cases/doctor/examine-cluster.js";
 import type { ExamineOptions } from "../../../use-cases/doctor/examine-members.js";
 import type { OpenCluster } from "../open-cluster.js";
 import type { Diagnosis } from "../state.js";
+import { diagnosisOf } from "./diagnosis.js";
 import { lastTwo, type MetricsState } from "./metrics.js";
 
 /** @param since readings from before this time are left out */
@@ -13,7 +13,7 @@ export function diagnoseObserved(evidence: ClusterEvidence, read: MetricsState |
     const readings = read?.members.get(member.name)?.readings ?? [];
     return { ...member, metrics: lastTwo(readings.filter(({ at }) => at >= since)) };
   });
-  return diagnose({ ...evidence, members });
+  return diagnosisOf({ ...evidence, members });
 }
 
 /** What `quorate doctor` collects. */

@@ -36,7 +36,7 @@ export function axesOf(current: () => ChartData): uPlot.Axis[] {
   };
   const names: uPlot.Axis = { incrs: units.count.steps, grid: { show: false }, space: 52 };
   return [
-    { ...style, size: 26, space: 64, values: marks, ...("names" in x && names) },
+    { ...style, size: 30, gap: 9, space: 64, values: marks, ...("names" in x && names) },
     {
       ...style,
       size: 62,

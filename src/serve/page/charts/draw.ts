@@ -29,7 +29,7 @@ export function drawChart(holder: HTMLElement, label: string, first: ChartData):
     width: holder.clientWidth,
     height,
     ms: 1,
-    padding: [8, 22, 0, 0],
+    padding: [8, 28, 0, 0],
     scales: scalesOf(current),
     axes: axesOf(current),
     series: seriesOf(current),

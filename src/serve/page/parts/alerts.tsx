@@ -8,21 +8,24 @@ import { Notice, Status } from "./status.js";
 
 const shownAtFirst = 5;
 
-const causeLine = (cause: PastAlert["cause"]) =>
-  cause && (
+/** The message of an alert may name the cause already. */
+const causeLine = (message: string, cause: PastAlert["cause"]) =>
+  cause &&
+  !message.includes(cause.what) && (
     <p>
       <span class="dim">{t("Cause")}:</span> <CauseText {...cause} />
     </p>
   );
 
+/** The repair of a cause is above them, with the verdict. */
 export const Alerts = ({ cluster }: { cluster: ClusterState }) => (
   <>
     {cluster.alerts.map(({ kind, severity, message, next, since, cause }) => (
-      <Notice is={severity} message={message} next={cause?.next ?? `\`${next}\``}>
+      <Notice is={severity} message={message} next={cause ? undefined : `\`${next}\``}>
         <p class="dim">
           {t(kind as Word)} · {t("since {0}", date(since))}
         </p>
-        {causeLine(cause)}
+        {causeLine(message, cause)}
       </Notice>
     ))}
   </>
@@ -53,7 +56,7 @@ const table = (rows: readonly PastAlert[]) => (
       Alert: ({ message, cause }) => (
         <>
           <Message text={message} />
-          {causeLine(cause)}
+          {causeLine(message, cause)}
         </>
       ),
     }}

@@ -43,7 +43,12 @@ export const Status = ({ is }: { is: Word }) => (
   </span>
 );
 
-export const Notice = (props: { is: Word; message: string; next?: string; children?: ComponentChildren }) => (
+export const Notice = (props: {
+  is: Word;
+  message: string;
+  next?: string | undefined;
+  children?: ComponentChildren;
+}) => (
   <div class={`notice ${toneOf(props.is)}`}>
     <p>
       <Status is={props.is} /> <Message text={props.message} />

@@ -25,14 +25,16 @@ export function Verdict({ cluster, live }: Omit<ViewProps, "item">) {
       <Remainder
         diagnosis={diagnosis}
         lacksCause={causes.length === 0 && isAiling}
-        next={causes.length === 0 ? verdict.next : diagnosis?.next}
+        next={causes.length === 0 || diagnosis?.unexplained.length ? verdict.next : undefined}
       />
     </Notice>
   );
 }
 
 function Remainder(props: { diagnosis: Diagnosis | undefined; lacksCause: boolean; next: string | undefined }) {
-  const { unexplained = [], notSeen = [] } = props.diagnosis ?? {};
+  const unexplained = props.diagnosis?.unexplained ?? [];
+  // The verdict names the members that do not answer.
+  const notSeen = props.diagnosis?.notSeen.filter(({ kind }) => kind !== "api") ?? [];
   const facts = {
     ...(props.lacksCause && { Cause: t("not known") }),
     ...(unexplained.length > 0 && { Unexplained: <Lines of={unexplained} /> }),
