@@ -26,7 +26,7 @@ function repeat({ atEnd }: Setting, everyMs: number, act: () => unknown): void {
   atEnd(() => clearInterval(timer));
 }
 
-runTrials("doctor/clients", [
+runTrials("doctor/trials/clients", [
   {
     name: "a client of the v2 API",
     causes: [],
@@ -50,7 +50,7 @@ runTrials("doctor/clients", [
   {
     name: "a certificate with a CN at the gateway",
     causes: [],
-    notes: ["gateway-common-name"],
+    notes: ["gateway-refuses-cn"],
     async stage(setting) {
       const etcd = await plainEtcd(setting, { tls: true });
       for (const user of ["root", "client"]) await mustCtl(etcd, "user", "add", user, "--no-password");

@@ -2,8 +2,8 @@ import type { Judge } from "../finding.js";
 import { answering } from "./answers.js";
 
 /** With a cluster file the certificate is quorate's own, which says nothing about any client's. */
-export const gatewayCommonName: Judge = {
-  id: "gateway-common-name",
+export const gatewayRefusesCn: Judge = {
+  id: "gateway-refuses-cn",
   texts: ["CommonName of client sending a request against gateway will be ignored"],
   cause: "with authentication, the HTTP gateway refuses every client certificate that has a CN",
   remedy: "give that client a certificate without a CN, and a user with a password",
