@@ -22,7 +22,7 @@ function starve(setting: Setting, member: StagedMember): End {
   return throttle(setting, member, 3, 100);
 }
 
-runTrials("doctor/slow", [
+runTrials("lab/doctor-slow", [
   {
     name: "the disk of the leader is slow",
     causes: ["slow-disk"],

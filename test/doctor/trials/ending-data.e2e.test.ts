@@ -32,7 +32,7 @@ async function replayLog({ member }: Staged, { next }: Finding): Promise<void> {
   member.start();
 }
 
-runTrials("doctor/ending-data", [
+runTrials("doctor/trials/ending-data", [
   {
     name: "a damaged log of the only member",
     causes: ["damaged-log"],

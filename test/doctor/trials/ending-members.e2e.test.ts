@@ -31,7 +31,7 @@ const rejoining = (staged: Staged, more: Scene["looks"] = {}): Scene => ({
   follow: (finding) => rejoin(staged, finding),
 });
 
-runTrials("doctor/ending-members", [
+runTrials("doctor/trials/ending-members", [
   {
     name: "a known member without data",
     causes: ["data-missing"],

@@ -27,7 +27,7 @@ const mendedByHand = ({ member, scene }: Staged, named: string, mend?: () => unk
   },
 });
 
-runTrials("doctor/ending-start", [
+runTrials("doctor/trials/ending-start", [
   {
     name: "a variable that conflicts with a flag",
     causes: ["conflicting-variable"],

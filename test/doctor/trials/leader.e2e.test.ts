@@ -23,7 +23,7 @@ const untilNoLeader = (etcd: RealEtcd): Promise<void> =>
     return stdout.includes("no leader");
   });
 
-runTrials("doctor/leader", [
+runTrials("doctor/trials/leader", [
   {
     name: "two of three voters are stopped",
     causes: ["quorum-lost"],

@@ -11,7 +11,7 @@ import type { Line, Scene, Trial, Truth } from "./trial.js";
 
 const versions: Readonly<Record<Line, string>> = { "3.4": "3.4.23", "3.5": "3.5.30", "3.6": "3.6.16" };
 
-/** @param matrix the name of the test file, such as "doctor/space"; a sampled run takes one of its cells */
+/** @param matrix the name of the test file, such as "doctor/trials/space"; a sampled run takes one of its cells */
 export function runTrials(matrix: string, trials: readonly Trial[]): void {
   const cells = trials.flatMap((trial) =>
     (trial.lines ?? (["3.5", "3.6"] as const)).map((line) => ({ trial, version: versions[line] })),

@@ -14,7 +14,7 @@ const pending = "etcd_server_proposals_pending";
 
 const firstOf = ({ members }: Staged): StagedMember => must(members[0], "there is a member");
 
-runTrials("doctor/slow-clients", [
+runTrials("doctor/trials/slow-clients", [
   {
     name: "a client lists 100,000 keys again and again",
     causes: ["large-reads"],

@@ -25,7 +25,7 @@ async function probedMs({ client }: StagedMember): Promise<number> {
 
 const terms = async ({ client }: StagedMember): Promise<bigint> => (await client.maintenance.status()).raftTerm;
 
-runTrials("doctor/slow-peers", [
+runTrials("doctor/trials/slow-peers", [
   {
     name: "the process of a follower is paused",
     causes: ["process-paused"],

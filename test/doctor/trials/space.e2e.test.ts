@@ -18,7 +18,7 @@ const sceneOf = (etcd: RealEtcd): Scene => ({
   isRepaired: () => acceptWrites(etcd),
 });
 
-runTrials("doctor/space", [
+runTrials("doctor/trials/space", [
   {
     name: "a full database that was never compacted",
     causes: ["no-compaction"],

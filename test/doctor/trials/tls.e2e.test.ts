@@ -13,7 +13,7 @@ import {
 } from "./staging/peer-certificates.js";
 import { acceptWrites, endpointsOf, isConnected, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.js";
 
-runTrials("doctor/tls", [
+runTrials("doctor/trials/tls", [
   {
     name: "an expired peer certificate",
     causes: ["certificate-expired"],
