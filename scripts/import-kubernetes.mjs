@@ -63,7 +63,7 @@ const kinds = new Map();
 
 function readPackage(folder) {
   const proto = withoutComments(readFileSync(join(folder, "generated.proto"), "utf8"));
-  const sources = readdirSync(folder).filter((name) => /\.go$/.test(name) && !/_test|generated/.test(name));
+  const sources = readdirSync(folder).filter((name) => name.endsWith(".go") && !/_test|generated/.test(name));
   const source = withoutComments(sources.map((name) => readFileSync(join(folder, name), "utf8")).join("\n"));
   const structs = structsIn(source);
   const prefix = /^package (.*);/m.exec(proto)[1];
@@ -102,7 +102,7 @@ for (const type of kinds.values()) use(type);
 
 const linesOf = (map) =>
   [...map.keys()]
-    .sort()
+    .sort((one, other) => (one < other ? -1 : 1))
     .map((name) => `${JSON.stringify(name)}:${JSON.stringify(map.get(name))}`)
     .join(",\n");
 const release = version.replace(/^v0\.(\d+).*/, "1.$1");

@@ -122,7 +122,7 @@ test("measures the folder of a member's log before there is a cluster, and creat
   expect(failures).toEqual([]);
   expect(disks).toMatchObject([{ name: "a", folder: join(cwd, "fast") }]);
   expect(proposals).toBeDefined();
-  expect(readdirSync(cwd, { recursive: true }).sort()).toEqual(["cluster.yaml", "fast"]);
+  expect(readdirSync(cwd, { recursive: true, encoding: "utf8" }).sort()).toEqual(["cluster.yaml", "fast"]);
   expect(readFileSync(join(cwd, "cluster.yaml"), "utf8")).toBe(text);
 });
 

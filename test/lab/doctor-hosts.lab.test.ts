@@ -99,7 +99,7 @@ test("measures disks and round trips before there is a cluster, and names a port
   expect(ended.code, said(ended)).toBe(3);
   const { measurement } = JSON.parse(ended.stdout) as { measurement: Measurement };
   expect(measurement.disks.map(({ folder }) => folder)).toEqual(Array(3).fill("/var/lib"));
-  expect(measurement.roundTrips).toMatchObject(Array(4).fill({ method: "tcp", samples: 9 }));
+  expect(measurement.roundTrips).toMatchObject(Array.from({ length: 4 }, () => ({ method: "tcp", samples: 9 })));
   expect(measurement.failures.map(({ of }) => of)).toEqual(["etcd-host0 to etcd-host2", "etcd-host2 to etcd-host0"]);
   expect(await lab.host("etcd-host1").must("ls -A /var/lib")).toBe(before);
 });

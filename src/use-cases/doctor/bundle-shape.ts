@@ -8,7 +8,7 @@ const flag = z.boolean();
 /** Within the range of a Date, with room for a clock's skew. */
 const time = number.min(-1e15).max(1e15);
 const object = z.looseObject;
-const optional = <Shape extends z.ZodRawShape>(shape: Shape): z.ZodType => object(shape).partial();
+const optional = (shape: z.ZodRawShape): z.ZodType => object(shape).partial();
 
 const mostMembers = 256;
 const mostEvents = 20_000;

@@ -29,6 +29,6 @@ function groupOf(folder: string, read: (name: string) => readonly string[] | und
     memoryUsedBytes: numberIn(first("memory.current") ?? first("memory.usage_in_bytes")),
     outOfMemoryKills: numberAfter(read("memory.events") ?? read("memory.oom_control"), "oom_kill"),
     hasIoLimit: ioLimitFiles.some((name) => read(name) !== undefined) || /=\d/.test(read("io.max")?.join(" ") ?? ""),
-    isFrozen: numberAfter(read("cgroup.events"), "frozen") === 1 || /^FR/.test(first("freezer.state") ?? ""),
+    isFrozen: numberAfter(read("cgroup.events"), "frozen") === 1 || (first("freezer.state") ?? "").startsWith("FR"),
   };
 }

@@ -34,7 +34,7 @@ export function hostWithDeadline(host: Host, ms: number = hostDeadlineMs, grace:
       const answer = await within(end - performance.now(), (asking ??= ask()), expired);
       if (answer === expired) continue;
       end = Math.min(latestEnd, Math.max(end, performance.now() + grace.perAnswerMs));
-      return answer as T;
+      return answer;
     }
     host.abandon?.();
     throw late;
