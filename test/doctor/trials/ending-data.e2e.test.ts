@@ -63,7 +63,8 @@ runTrials("doctor/trials/ending-data", [
       const staged = await withKeys(setting, 1);
       await staged.member.stop();
       losePages(staged.member.dataDir);
-      await failsWith(staged.member, /^panic: /);
+      // One goroutine of bbolt reports the page while another follows it.
+      await failsWith(staged.member, /^panic: |^fatal error: fault/);
       return { ...staged.scene, looks: folderFirst(staged), follow: (finding) => replayLog(staged, finding) };
     },
   },
@@ -153,7 +154,7 @@ runTrials("doctor/trials/ending-data", [
           await runAdvice(shell, next);
           member.start();
           await mustCtl(etcd, "--command-timeout=30s", "get", "/none");
-          await runAdvice(shell, `\`quorate recover-space ${endpointsOf(etcd).join(" ")}\``);
+          await runAdvice(shell, `\`quorate recover-space --endpoints ${member.clientUrl}\``);
         },
         isRepaired: async () => member.pid !== undefined && (await acceptWrites(etcd)),
       };

@@ -22,7 +22,7 @@ export const spaceAlarm: Judge = {
         certainty: "likely",
         what: "the alarm NOSPACE is stored in the database, and outlasts restarts",
         evidence: [`files of ${member.name}: alarm NOSPACE${file}`],
-        next: `see what fills it with \`quorate du --snapshot ${adviceWord(path)}\`; once etcd runs, use quorate recover-space`,
+        next: `see what fills it with \`quorate du --snapshot ${adviceWord(path)}\`; once etcd runs, use recover-space with its --endpoints`,
         restoreIsUseless: true,
         explains: [{ id: "quota-reached" }],
       },
