@@ -26,6 +26,7 @@ runTrials("lab/doctor-slow", [
   {
     name: "the disk of the leader is slow",
     causes: ["slow-disk"],
+    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await plainCluster(setting);
       const { leader, follower } = await rolesIn(cluster);
@@ -62,6 +63,7 @@ runTrials("lab/doctor-slow", [
   {
     name: "the disks of all members are slow at once",
     causes: ["shared-storage"],
+    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await plainCluster(setting);
       const { leader } = await rolesIn(cluster);
@@ -79,6 +81,7 @@ runTrials("lab/doctor-slow", [
   {
     name: "the leader is throttled to 3 % of a core",
     causes: ["too-little-cpu"],
+    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await builtCluster(setting);
       const { leader } = await rolesIn(cluster);

@@ -1,7 +1,9 @@
 /** A member with sound data that does not start, or is stopped, judged from its log alone. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
+import { join } from "node:path";
 import { expect } from "vitest";
 import { databaseIn } from "./ending/damage.js";
 import { everyLine, failsUnder, failsWith, putKeys, withKeys, type Staged } from "./ending/members.js";
@@ -26,6 +28,25 @@ const mendedByHand = ({ member, scene }: Staged, named: string, mend?: () => unk
     member.start();
   },
 });
+
+/** @param isKept which lines of the member's log doctor gets */
+async function withoutPeers(setting: Setting, isKept: (line: string) => boolean): Promise<Scene> {
+  const etcd = await plainEtcd(setting, { size: 3, start: false });
+  const member = memberOf(etcd, "m1");
+  member.start();
+  await untilLogged(member, /failed to publish local member|publish error/);
+  await untilLogged(member, /dial tcp/);
+  const log = join(etcd.folder, "given.log");
+  writeFileSync(log, readFileSync(member.logFile, "utf8").split("\n").filter(isKept).join("\n"));
+  return {
+    shell: localShell(etcd.folder, setting.version),
+    looks: { log: ["--logs", log] },
+    // The text of 3.4 has no names of peers.
+    atFault: ["m2", "m3"].flatMap((name) => [name, new URL(memberOf(etcd, name).peerUrl).host]),
+    follow: async () => memberOf(etcd, "m2").start(),
+    isRepaired: () => acceptWrites(etcd, [member]),
+  };
+}
 
 runTrials("doctor/trials/ending-start", [
   {
@@ -130,20 +151,14 @@ runTrials("doctor/trials/ending-start", [
   },
   {
     name: "a member whose peers do not run",
+    causes: ["quorum-lost"],
+    lines: everyLine,
+    stage: (setting) => withoutPeers(setting, () => true),
+  },
+  {
+    name: "a member whose peers do not run, in an excerpt without its dials",
     causes: ["waits-for-quorum"],
     lines: everyLine,
-    async stage(setting) {
-      const etcd = await plainEtcd(setting, { size: 3, start: false });
-      const member = memberOf(etcd, "m1");
-      member.start();
-      await untilLogged(member, /failed to publish local member|publish error/);
-      return {
-        shell: localShell(etcd.folder, setting.version),
-        looks: { log: logsOf(member) },
-        atFault: ["m2", "m3"],
-        follow: async () => memberOf(etcd, "m2").start(),
-        isRepaired: () => acceptWrites(etcd, [member]),
-      };
-    },
+    stage: (setting) => withoutPeers(setting, (line) => !/dial tcp|prober|health check/.test(line)),
   },
 ]);

@@ -18,6 +18,7 @@ runTrials("doctor/trials/slow-clients", [
   {
     name: "a client lists 100,000 keys again and again",
     causes: ["large-reads"],
+    needsQuietMachine: true,
     lines: ["3.4", "3.5", "3.6"],
     async stage(setting) {
       const cluster = await plainCluster(setting, { size: 1, flags: ["--max-txn-ops=5000"] });

@@ -77,6 +77,7 @@ runTrials("doctor/trials/slow-peers", [
   {
     name: "the network to one follower is slow",
     causes: ["slow-network"],
+    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await farPeers(setting);
       const { follower } = await rolesIn(cluster);
@@ -95,6 +96,7 @@ runTrials("doctor/trials/slow-peers", [
   {
     name: "the network between all members is slow",
     causes: ["slow-network"],
+    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await farPeers(setting);
       const { leader, follower } = await rolesIn(cluster);
