@@ -40,6 +40,13 @@ export function grantText({ kind, key, end }: Grant): string {
   return end === prefixEnd(key) ? `${kind} ${textOf(key)}*` : `${kind} ${textOf(key)} .. ${textOf(end)}`;
 }
 
+/** Whether `grant` applies to every key that `wanted` applies to. Their kinds are not compared. */
+export function spans(grant: Grant, wanted: Grant): boolean {
+  const endOf = ({ key, end }: Grant): string => (end === "" ? `${key}\0` : end);
+  if (grant.key > wanted.key) return false;
+  return grant.end === everything || (wanted.end !== everything && endOf(grant) >= endOf(wanted));
+}
+
 /** The first key after all keys with this prefix; "\0" when there is none. */
 function prefixEnd(prefix: string): string {
   const kept = prefix.replace(/\u00ff+$/, "");

@@ -45,7 +45,8 @@ export async function makeLeaf(request: Request & { profile: Profile; issuer: Is
   const { profile, issuer } = request;
   const publicKey = spkiOf(request.publicKey);
   const signer = new library.X509Certificate(issuer.certificate);
-  const subject = distinguishedName(library, request.subject, profile.commonName, profile.organizations);
+  const fields = profile.unit === undefined ? request.subject : { ...request.subject, OU: profile.unit };
+  const subject = distinguishedName(library, fields, profile.commonName, profile.organizations);
   return signed(library, issuer.key, {
     ...{ subject, issuer: signer.subjectName, publicKey, ...request.validity },
     extensions: [

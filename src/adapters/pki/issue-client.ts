@@ -14,6 +14,8 @@ import { demandWithin } from "./validity.js";
 export interface ClientRequest {
   /** CN, which etcd uses as the user name. Default: the certificate's name. */
   readonly commonName?: string | undefined;
+  /** Leave out the CN: under authentication, the HTTP gateway refuses one. The certificate's name is its OU then. */
+  readonly withoutCommonName?: boolean | undefined;
   /** Lifetime in days. Default: the cluster file's, limited to the CA's remaining lifetime. */
   readonly days?: number | undefined;
   /** O, for example system:masters. Default: the cluster file's. */
@@ -42,13 +44,14 @@ export async function issueClient(
 ): Promise<IssuedClient> {
   const { tls } = spec;
   invariant(tls !== undefined, `${spec.name} has TLS`);
-  const commonName = request.commonName ?? name;
-  demandName(spec, name, commonName);
+  demandName(spec, name, request.commonName ?? name);
+  const commonName = request.withoutCommonName === true ? "" : (request.commonName ?? name);
   const ca = successionOf(spec, tls, options).signing();
   if (request.days !== undefined)
     demandWithin((await ca.signer()).validity, request.days, nowOf(options), `--days ${String(request.days)}`);
   const { out, organizations } = request;
-  const profile = { commonName, organizations, usages: ["clientAuth"] as const, names: [] };
+  const unit = commonName === "" ? name : undefined;
+  const profile = { commonName, organizations, unit, usages: ["clientAuth"] as const, names: [] };
   const called = out === undefined ? "client" : name;
   const issued = await issueSet({ [called]: profile }, { spec, tls, ca, options }, request.days);
   const { "ca.pem": trusted = "", [`${called}.pem`]: cert = "" } = issued;

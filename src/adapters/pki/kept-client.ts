@@ -13,7 +13,9 @@ import { revokedSerials } from "./revocation-record.js";
 import { readLive, type SetFiles } from "./sets.js";
 
 /**
- * The stored certificate of this name, or a new one if that is due, revoked, or not of the CA that signs now.
+ * The stored certificate of this name, or a new one if that is due, revoked, for another user, or not of the CA that
+ * signs now.
+ * @param commonName "" for none
  * @returns `ca.pem`, `client.pem` and `client-key.pem` @throws the errors of `issueClient`
  */
 export async function keptClient(
@@ -21,17 +23,21 @@ export async function keptClient(
   authority: Authority,
   name: string,
   options: AuthorityOptions,
+  commonName: string = name,
 ): Promise<SetFiles> {
   const stored = (): Promise<SetFiles | undefined> =>
     readLive(join(clientsFolder(spec), name), ["ca.pem", "client.pem", "client-key.pem"]);
   const pem = (await stored())?.["client.pem"];
+  const subject = commonName === "" ? { withoutCommonName: true } : { commonName };
   // No organization: the one in the cluster file may grant rights in Kubernetes.
-  if (pem === undefined || !(await isFit(pem, spec, authority, nowOf(options))))
-    await issueClient(spec, name, { organizations: [] }, options);
+  if (pem === undefined || userOf(pem) !== commonName || !(await isFit(pem, spec, authority, nowOf(options))))
+    await issueClient(spec, name, { ...subject, organizations: [] }, options);
   const [files, trusted] = [await stored(), await authority.trusted()];
   invariant(files !== undefined && trusted !== undefined, `${name} has a certificate`);
   return { ...files, "ca.pem": trusted };
 }
+
+const userOf = (pem: string): string => String(certificatesIn(pem, "client.pem")[0]?.toLegacyObject().subject.CN ?? "");
 
 async function isFit(pem: string, spec: Spec, authority: Authority, now: number): Promise<boolean> {
   const [leaf, ...between] = certificatesIn(pem, "client.pem");

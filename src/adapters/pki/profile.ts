@@ -15,6 +15,8 @@ export interface Profile {
   readonly commonName: string;
   /** O of a client certificate, instead of the cluster file's. */
   readonly organizations?: readonly string[] | undefined;
+  /** OU of a client certificate, instead of the cluster file's. */
+  readonly unit?: string | undefined;
   readonly usages: readonly Usage[];
   /** Subject alternative names: IP addresses and host names. */
   readonly names: readonly string[];

@@ -1,17 +1,14 @@
 /** Writes the files that Prometheus and Grafana read. */
-import { mkdir, readFile } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Spec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
 import { grafanaBoard } from "./formats/grafana/board.js";
 import { ruleTests } from "./formats/prometheus/rule-tests.js";
 import { ruleFile } from "./formats/prometheus/rules.js";
 import { scrapeConfig, type ServeTarget } from "./formats/prometheus/scrape.js";
 import { replaceFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
 import { exportScraper, type ScraperOptions, type ScraperWorld } from "./export-scraper.js";
-
-const notice = "Written by quorate export, which replaces this file while it has this line.";
+import { demandOwn, hasNotice, notice, withExportErrors } from "./own-files.js";
 
 /**
  * Write `prometheus.yml`, `rules.yml`, `rules.test.yml`, and a client certificate for Prometheus if it needs one.
@@ -44,15 +41,11 @@ export const exportGrafana = (folder: string): Promise<string[]> =>
 /** @param textsOf called only if none of the files is the operator's own */
 async function writeOwn(folder: string, names: readonly string[], textsOf: () => Promise<string[]>): Promise<string[]> {
   const paths = names.map((name) => join(folder, name));
-  try {
-    for (const path of paths)
-      if ((await ifThere(readFile(path, "utf8")))?.includes(notice) === false)
-        throw new QuorateError("E_EXPORT", `${path} exists, and quorate did not write it; nothing was written`);
+  return withExportErrors(async () => {
+    for (const path of paths) await demandOwn(path, hasNotice);
     const texts = await textsOf();
     await mkdir(folder, { recursive: true });
     for (const [index, path] of paths.entries()) await replaceFile(path, texts[index] ?? "", 0o644);
     return paths;
-  } catch (error) {
-    throw error instanceof Error && "syscall" in error ? new QuorateError("E_EXPORT", error.message) : error;
-  }
+  });
 }

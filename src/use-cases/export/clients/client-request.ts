@@ -1,0 +1,46 @@
+/** What is asked of the export for a client, and what it returns. */
+import { QuorateError } from "../../../base/errors/errors.js";
+import type { ClientKind, ClientName } from "./client-kind.js";
+import { flannel } from "./flannel.js";
+import { kubeadm, kubeApiServer } from "./kubernetes.js";
+import { patroni } from "./patroni.js";
+
+export interface ClientExport {
+  readonly client: ClientName;
+  /** The folder to write; created if it does not exist. */
+  readonly out: string;
+  /** Where that folder will be on the client's hosts; absolute. The settings name the certificates there. */
+  readonly hostDir?: string | undefined;
+  /** The client's user in etcd. Default: kube-apiserver-etcd-client, flannel or patroni. */
+  readonly etcdUser?: string | undefined;
+  /** The name of Patroni's cluster. Its user then needs only the keys of this cluster. */
+  readonly scope?: string | undefined;
+}
+
+export interface ExportedClient {
+  /** Absolute paths; the settings are the first. */
+  readonly files: readonly string[];
+  readonly hostDir: string;
+  /** Its name in `certs`; undefined without TLS, and without the CA's key. */
+  readonly certificate: string | undefined;
+  /** What the cluster file needs for this client before `auth.enabled` becomes true. */
+  readonly authLines: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+const kinds: Readonly<Record<ClientName, ClientKind>> = { kubeadm, "kube-apiserver": kubeApiServer, flannel, patroni };
+
+/** @throws QuorateError E_USAGE for a request that is not valid */
+export function kindOf({ client, hostDir, etcdUser, scope }: ClientExport): ClientKind {
+  if (!Object.hasOwn(kinds, client)) throw invalid("the client", client, Object.keys(kinds).join(", "));
+  // These values are written for a shell, systemd and a role's grant, which quote in different ways.
+  if (hostDir !== undefined && !/^\/[\w./@+-]*$/.test(hostDir))
+    throw invalid("--host-dir", hostDir, "an absolute path of letters, digits and . _ - + @");
+  if (scope !== undefined && !/^\w[\w.-]*$/.test(scope)) throw invalid("--scope", scope, "letters, digits and . _ -");
+  if (etcdUser !== undefined && !/^[^\s\p{Cc}]{1,128}$/u.test(etcdUser))
+    throw invalid("--etcd-user", etcdUser, "1 to 128 characters, without spaces");
+  return kinds[client];
+}
+
+const invalid = (what: string, found: string, expected: string): QuorateError =>
+  new QuorateError("E_USAGE", `${what} is not valid; nothing was written`, { expected, found: JSON.stringify(found) });

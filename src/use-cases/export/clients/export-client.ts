@@ -1,0 +1,92 @@
+/** Writes the settings of a program that uses the cluster, and a client certificate of its own. */
+import { join, posix } from "node:path";
+import { keptClient } from "../../../adapters/pki/kept-client.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import type { World } from "../../../world/world.js";
+import { demandClient } from "../../inspect/health.js";
+import { notice, withExportErrors } from "../own-files.js";
+import { demandOwnFolder, writeFolder, type FolderFile, type TlsFiles } from "./client-folder.js";
+import type { ClientKind } from "./client-kind.js";
+import { checkLogin } from "./client-login.js";
+import { kindOf, type ClientExport, type ExportedClient } from "./client-request.js";
+
+type ExportWorld = Pick<World, "authority" | "passwords">;
+type Signing = Pick<AuthorityOptions, "passphrase" | "warn">;
+
+/**
+ * @param request with an absolute `out`
+ * @throws QuorateError E_USAGE, E_EXPORT, E_SPEC_AUTH, E_AUTH_PASSWORD, and the errors of issuing a certificate
+ */
+export async function exportClientFiles(
+  spec: Spec,
+  world: ExportWorld,
+  request: ClientExport,
+  signing: Signing,
+): Promise<ExportedClient> {
+  const kind = kindOf(request);
+  const { client, out, scope, hostDir = kind.hostDir, etcdUser = kind.user } = request;
+  // Also keeps a machine without the cluster's records from creating a CA of its own.
+  await demandClient(spec, world);
+  const needed = { name: etcdUser, role: client, prefix: kind.prefix(spec, scope), needsPassword: kind.usesGateway };
+  const { authLines, login, warnings } = await checkLogin(spec, world, needed, request.etcdUser !== undefined);
+  const trusted = spec.tls && (await world.authority.trusted());
+  const names: TlsFiles = { ca: "etcd-ca.pem", cert: `${client}.pem`, key: `${client}-key.pem` };
+  const commonName = kind.usesGateway ? "" : etcdUser;
+  const certificate = `export-${client}`;
+  return withExportErrors(async () => {
+    const settings = join(out, kind.file);
+    const paths = below(out, names);
+    await demandOwnFolder(spec, { settings, ...(spec.tls && { ca: paths.ca }) }, trusted);
+    const pair = spec.tls && (await keptClient(spec, world.authority, certificate, signing, commonName).catch(noKey));
+    if (pair !== undefined) await demandOwnFolder(spec, { settings, ...paths }, trusted);
+    const endpoints = spec.members.map((member) => member.client.url);
+    const text = kind.text({ spec, endpoints, tls: spec.tls && below(hostDir, names), login, scope });
+    // In this order, a run that is killed leaves nothing that the next one takes for the operator's.
+    const files: FolderFile[] = [{ name: kind.file, text: `# ${notice}\n${text}`, isSecret: login !== undefined }];
+    if (trusted !== undefined) files.push({ name: names.ca, text: trusted, isSecret: false });
+    if (pair !== undefined)
+      files.push(
+        { name: names.cert, text: pair["client.pem"] ?? "", isSecret: false },
+        { name: names.key, text: pair["client-key.pem"] ?? "", isSecret: true },
+      );
+    const lacksPair = spec.tls !== undefined && pair === undefined;
+    return {
+      files: await writeFolder(out, files),
+      hostDir,
+      certificate: pair && certificate,
+      authLines,
+      warnings: [...(lacksPair ? [pairToSupply(names, commonName)] : []), ...warnings, ...warningsOf(spec, kind)],
+    };
+  });
+}
+
+const below = (folder: string, { ca, cert, key }: TlsFiles): TlsFiles => ({
+  ca: posix.join(folder, ca),
+  cert: posix.join(folder, cert),
+  key: posix.join(folder, key),
+});
+
+function noKey(error: unknown): undefined {
+  if (error instanceof QuorateError && error.code === "E_CA_KEY_ABSENT") return undefined;
+  throw error;
+}
+
+function pairToSupply({ cert, key }: TlsFiles, commonName: string): string {
+  const subject = commonName === "" ? "without a CN" : `with the CN ${commonName}`;
+  return (
+    `without the CA's key, no certificate was issued; have the CA's owner issue one for clientAuth ${subject}, ` +
+    `and put it into the folder as ${cert} and ${key}`
+  );
+}
+
+function warningsOf({ tls, auth, etcd }: Spec, { usesGateway }: ClientKind): string[] {
+  const warnings: string[] = [];
+  if (tls === undefined) warnings.push("the cluster has no TLS: whoever reaches it can read and write all keys");
+  else if (auth?.enabled !== true)
+    warnings.push("unless etcd's authentication is enabled, this client can read and write all keys");
+  if (usesGateway && etcd.settings["enable-grpc-gateway"] === "false")
+    warnings.push("this client needs the HTTP gateway; remove `enable-grpc-gateway`, and run `quorate up`");
+  return warnings;
+}

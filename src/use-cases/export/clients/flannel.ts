@@ -1,0 +1,23 @@
+/** flanneld with etcd as its store. It reads each of its flags from a variable too. */
+import type { ClientKind } from "./client-kind.js";
+
+export const flannel: ClientKind = {
+  file: "flanneld.env",
+  hostDir: "/etc/flannel/etcd",
+  user: "flannel",
+  usesGateway: false,
+  prefix: ({ consumers }) => `${consumers.flannelPrefix}/`,
+  text({ spec: { consumers }, endpoints, tls }) {
+    const variables = {
+      FLANNELD_ETCD_ENDPOINTS: endpoints.join(","),
+      FLANNELD_ETCD_PREFIX: consumers.flannelPrefix,
+      ...(tls && { FLANNELD_ETCD_CAFILE: tls.ca, FLANNELD_ETCD_CERTFILE: tls.cert, FLANNELD_ETCD_KEYFILE: tls.key }),
+      // The tutorial's names, for units that follow it.
+      FLANNEL_ETCD_PREFIX: consumers.flannelPrefix,
+      CLUSTER_CIDR: consumers.clusterCidr,
+    };
+    return Object.entries(variables)
+      .map(([name, value]) => `${name}="${value}"\n`)
+      .join("");
+  },
+};
