@@ -125,6 +125,11 @@ export interface Cluster {
   /** Write the CA and the members' certificates into the folder `out`, under cfssl's names. @returns their paths */
   exportCertificates(options: { readonly out: string }): Promise<readonly string[]>;
 
+  /** Write the settings of kubeadm, kube-apiserver, flannel or Patroni, and a client certificate of its own. */
+  exportClient(options: job.ClientExport): Promise<job.ExportedClient>;
+  /** Write flannel's network configuration to etcd. A different one is overwritten only with `replace`. */
+  writeFlannelNetwork(options?: job.FlannelNetworkOptions): Promise<job.ChangeResult>;
+
   /** Abort the calls that are going on, as their signals would, and wait for them. Later calls throw E_USAGE. */
   close(): Promise<void>;
 }

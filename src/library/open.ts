@@ -25,6 +25,8 @@ import { undo } from "./change/undo.js";
 import { lockHolders, unlock } from "./change/unlock.js";
 import { up } from "./change/up.js";
 import { upgrade } from "./change/upgrade.js";
+import { exportClient } from "./clients/export-client.js";
+import { writeFlannelNetwork } from "./clients/write-flannel-network.js";
 import type { Access } from "./cluster-source.js";
 import type { Cluster } from "./cluster.js";
 import type { ClusterOptions, Context } from "./context.js";
@@ -147,6 +149,8 @@ export function clusterOf(calls: Calls): Cluster {
     revokeCertificate: bindChange("revokeCertificate", revokeCertificate),
     rotateCa: bindChange("rotateCa", rotateCa),
     exportCertificates: bind("exportCertificates", exportCertificates),
+    exportClient: bind("exportClient", exportClient),
+    writeFlannelNetwork: bindChange("writeFlannelNetwork", writeFlannelNetwork),
     close: () => calls.close(),
   };
 }

@@ -2,6 +2,8 @@
 export type { Replayed } from "../data/archive/snapshot-at.js";
 export type { Amounts, NamedAmounts, Usage, UsageChoice } from "../data/keys/usage/usage.js";
 export type { Measurement } from "../use-cases/doctor/measure/measurement.js";
+export type { ClientName } from "../use-cases/export/clients/client-kind.js";
+export type { ClientExport, ExportedClient } from "../use-cases/export/clients/client-request.js";
 export type { FolderChoice } from "../use-cases/files/restore-to-folder.js";
 export type { RestoredFolders } from "../use-cases/files/restored-folders.js";
 export type { VerifiedSnapshot } from "../use-cases/files/verify-snapshot.js";
@@ -25,6 +27,7 @@ export type { UndoOptions } from "./change/undo.js";
 export type { UnlockOptions } from "./change/unlock.js";
 export type { UpOptions } from "./change/up.js";
 export type { UpgradeOptions } from "./change/upgrade.js";
+export type { FlannelNetworkOptions } from "./clients/write-flannel-network.js";
 export type { Question } from "./consent.js";
 export type { ClusterOptions } from "./context.js";
 export type { JobEvent } from "./events.js";

@@ -71,6 +71,8 @@ const drill = {
   ...{ retried: z.number(), failed: z.number(), lost: z.number() },
 };
 
+const exportedClient = { files: texts, hostDir: text, certificate: text.optional(), authLines: texts, warnings: texts };
+
 /** Each verb that changes nothing prints one such value. */
 export const answers = {
   ...keyAnswers,
@@ -145,6 +147,10 @@ export const answers = {
   }),
   "export prometheus": answer({ files: texts }),
   "export grafana": answer({ files: texts }),
+  "export kubeadm": answer(exportedClient),
+  "export kube-apiserver": answer(exportedClient),
+  "export flannel": answer(exportedClient),
+  "export patroni": answer(exportedClient),
   "certs export": answer({ files: texts }),
   log: answer({
     runs: z.array(
@@ -235,6 +241,7 @@ export const events = [
   answers.health.extend({ type: z.literal("health") }),
   answers["hash-check"].extend({ type: z.literal("hashes") }),
   answer({ type: z.literal("drill"), ...drill }),
+  answer({ type: z.literal("exported"), ...exportedClient }),
   keyDifference,
   ...fileEvents,
   answer({

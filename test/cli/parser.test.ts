@@ -41,7 +41,10 @@ describe("a subcommand", () => {
     ["backup ls a b", "too many arguments"],
     ["backup cat", "missing required argument 'key'"],
     ["certs export", "required option '--out <folder>'"],
-    ["export", "`export` needs one of: etcdctl, env, prometheus, grafana, keys"],
+    [
+      "export",
+      "`export` needs one of: etcdctl, env, prometheus, grafana, kubeadm, kube-apiserver, flannel, patroni, keys",
+    ],
   ])("is refused in `%s`", async (line, cause) => {
     await expect(parse(line.split(" "))).rejects.toThrow(cause);
   });

@@ -1,5 +1,6 @@
 /** `quorate export WHAT`: settings for other programs, as text to source or as files. */
 import type { Command } from "commander";
+import type { ClientName } from "../../use-cases/export/clients/client-kind.js";
 import { declareConnection } from "../connection/flags.js";
 import { exportEtcdctl, exportTutorial } from "../export-environment.js";
 import { declareMonitoring, exportMonitoring } from "../export-monitoring.js";
@@ -7,7 +8,7 @@ import { declareSnapshot } from "../keys/snapshot-options.js";
 import { declareMoment } from "../moment-options.js";
 import { declareSecrets } from "../secrets.js";
 import { declareVault } from "../vault-options.js";
-import { examples, type Subcommand, type VerbGroup } from "../verb.js";
+import { declareChange, examples, type Subcommand, type VerbGroup } from "../verb.js";
 
 const declareFolder = (command: Command): Command => command.option("--out <path>", "the folder; default: monitoring");
 
@@ -66,10 +67,60 @@ const keys: Subcommand = {
   run: async (session, _, options) => (await import("../keys/export.js")).run(session, options),
 };
 
+function declareClient(command: Command, client: ClientName): Command {
+  command
+    .option("--out <path>", `the folder; default: ${client}`)
+    .option("--host-dir <path>", "where that folder will be on the client's hosts")
+    .option("--etcd-user <name>", "the client's user in etcd");
+  declareSecrets(command, { ca: "use" });
+  return command;
+}
+
+const runClient =
+  (client: ClientName): Subcommand["run"] =>
+  async (session, _, options) =>
+    (await import("../export-client.js")).run(session, client, options);
+
+const kubeadm: Subcommand = {
+  summary: "a ClusterConfiguration with external etcd, and a certificate",
+  declare(command) {
+    examples(declareClient(command, "kubeadm"), [["quorate export kubeadm --out kubeadm", ""]]);
+  },
+  run: runClient("kubeadm"),
+};
+
+const kubeApiServer: Subcommand = {
+  summary: "its flags for etcd, and a certificate",
+  declare(command) {
+    examples(declareClient(command, "kube-apiserver"), [["quorate export kube-apiserver --out apiserver", ""]]);
+  },
+  run: runClient("kube-apiserver"),
+};
+
+const flannel: Subcommand = {
+  summary: "variables for flanneld, and a certificate",
+  declare(command) {
+    declareClient(command, "flannel")
+      .option("--write-network", "also write the network's configuration to etcd")
+      .option("--replace-network", "write it even if etcd has a different one");
+    examples(declareChange(command), [["quorate export flannel --write-network", ""]]);
+  },
+  run: runClient("flannel"),
+};
+
+const patroni: Subcommand = {
+  summary: "its section etcd3, and a certificate",
+  declare(command) {
+    declareClient(command, "patroni").option("--scope <name>", "the name of Patroni's cluster");
+    examples(command, [["quorate export patroni --scope orders", ""]]);
+  },
+  run: runClient("patroni"),
+};
+
 export const verb: VerbGroup = {
   declare(command) {
     examples(command, [["quorate export keys --help", "the options of a subcommand"]]);
   },
-  subcommands: { etcdctl, env, prometheus, grafana, keys },
+  subcommands: { etcdctl, env, prometheus, grafana, kubeadm, "kube-apiserver": kubeApiServer, flannel, patroni, keys },
   ignoresOptionsOfSiblings: true,
 };

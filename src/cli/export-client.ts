@@ -1,0 +1,61 @@
+/** `quorate export kubeadm`, `kube-apiserver`, `flannel` and `patroni`. */
+import { basename, join, posix } from "node:path";
+import { exportClient } from "../library/clients/export-client.js";
+import { writeFlannelNetwork } from "../library/clients/write-flannel-network.js";
+import type { Context } from "../library/context.js";
+import { hanging } from "../render/wrap.js";
+import type { ClientName } from "../use-cases/export/clients/client-kind.js";
+import type { ClientExport, ExportedClient } from "../use-cases/export/clients/client-request.js";
+import { flannelNetwork } from "../use-cases/export/clients/flannel-network.js";
+import { followChange } from "./follow-change.js";
+import { codeOf } from "./print-result.js";
+import type { SecretOptions } from "./secrets.js";
+import { exit, type Session } from "./session.js";
+import type { ChangeOptions } from "./verb.js";
+import { contextOf } from "./world.js";
+
+interface ClientOptions extends SecretOptions, ChangeOptions, Partial<Omit<ClientExport, "client">> {
+  readonly writeNetwork?: boolean;
+  readonly replaceNetwork?: boolean;
+}
+
+const uses: Readonly<Record<ClientName, (file: string) => string>> = {
+  kubeadm: (file) => `Merge ${basename(file)} into the file for kubeadm's --config.`,
+  "kube-apiserver": (file) => `In the unit, set EnvironmentFile=${file}, and add $KUBE_ETCD_ARGS to ExecStart.`,
+  flannel: (file) => `In flanneld's unit, set EnvironmentFile=${file}.`,
+  patroni: (file) => `Merge ${basename(file)} into Patroni's configuration. Patroni's user must own the folder.`,
+};
+
+export async function run(session: Session, client: ClientName, options: ClientOptions): Promise<number> {
+  const context = contextOf(session, options);
+  const { out = client, hostDir, etcdUser, scope } = options;
+  const writes = client === "flannel" && (options.writeNetwork === true || options.replaceNetwork === true);
+  const exported = await exportClient(context, { client, out, hostDir, etcdUser, scope });
+  if (writes) session.event({ type: "exported", ...exported });
+  else session.answer(exported);
+  session.print(...exported.files.map((path) => join(out, basename(path))));
+  printAdvice(session, client, exported);
+  if (writes) return writeNetwork(session, context, options);
+  if (client === "flannel") session.note("flanneld waits for its network in etcd; --write-network writes it.");
+  return exit.done;
+}
+
+function printAdvice(session: Session, client: ClientName, exported: ExportedClient): void {
+  const { files, hostDir, authLines, warnings } = exported;
+  const { width } = session.layout;
+  for (const warning of warnings) session.warn(...hanging("! ", warning, width));
+  if (authLines.length > 0)
+    session.warn(
+      "! before authentication is enabled, write these lines, and export again:",
+      ...authLines.map((line) => `  ${line}`),
+    );
+  const use = uses[client](posix.join(hostDir, basename(files[0] ?? "")));
+  session.note("", ...hanging("", `Copy the folder to ${hostDir} on each host of this client. ${use}`, width));
+}
+
+async function writeNetwork(session: Session, context: Context, options: ClientOptions): Promise<number> {
+  const { key, value } = flannelNetwork(await context.readSpec());
+  session.print("", key, `  ${value}`, "");
+  const following = followChange(session, context, options);
+  return codeOf(await writeFlannelNetwork(context, { ...following, replace: options.replaceNetwork }));
+}
