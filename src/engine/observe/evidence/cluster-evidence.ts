@@ -8,7 +8,6 @@ import type { ApiEvidence, ListedEvidence, MetricsEvidence, ServedEvidence, Usag
 import type { DataEvidence } from "./data-evidence.js";
 import type { HostEvidence } from "./host-evidence.js";
 import type { LogEvidence } from "./log-evidence.js";
-import type { ServiceEvidence } from "./service-evidence.js";
 
 export interface ClusterEvidence {
   /** When the collection ended. */
@@ -68,4 +67,14 @@ export interface MemberEvidence {
   readonly host?: HostEvidence | undefined;
   /** From the cluster file. */
   readonly service?: ServiceEvidence | undefined;
+}
+
+/** How a member is installed. It is here because the page compiles these types without those of Node. */
+export interface ServiceEvidence {
+  readonly user: string;
+  readonly group: string;
+  /** The data folder, then that of the log where it has its own. */
+  readonly folders: readonly string[];
+  /** The command that prints its unit on its host. */
+  readonly showCommand: string;
 }

@@ -2,15 +2,9 @@
 import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { dataFolders } from "../question.js";
+import type { ServiceEvidence } from "./cluster-evidence.js";
 
-export interface ServiceEvidence {
-  readonly user: string;
-  readonly group: string;
-  /** The data folder, then that of the log where it has its own. */
-  readonly folders: readonly string[];
-  /** The command that prints its unit on its host. */
-  readonly showCommand: string;
-}
+export type { ServiceEvidence };
 
 export const serviceOf = (spec: Spec, member: MemberSpec): ServiceEvidence => ({
   user: spec.service.user,
