@@ -1,11 +1,15 @@
 /** The page, the metrics and the command line agree during real faults. The tests build on each other. */
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { alertmanagerAlert, slackMessage } from "../../src/serve/monitor/notify/formats.js";
+import { mailText } from "../../src/serve/monitor/notify/mail.js";
 import type { ClusterState } from "../../src/serve/monitor/state.js";
+import type { Update } from "../../src/serve/web/protocol.js";
 import type { ClusterVerdict } from "../../src/engine/observe/verdict/verdict.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { startReceiver } from "../monitor/receiver.js";
 import { freePorts } from "../support/free-ports.js";
 import { needProgram } from "../support/programs.js";
 import { expectText, expectUsable, newPage } from "./browser.js";
@@ -16,12 +20,14 @@ const cluster = new DatabaseCluster("3.5.30");
 const file = join(cluster.folder, "cluster.yaml");
 const [port] = await freePorts(1);
 const url = `http://127.0.0.1:${port}`;
+const receiver = await startReceiver();
 let browser: Browser;
 let serving: ReturnType<typeof startServe>;
 
 beforeAll(async () => {
   await cluster.start({ "quota-backend-bytes": String(16 << 20) });
-  writeFileSync(join(cluster.folder, "serve.yaml"), `listen: ${port}\npace: { api: 1s }\nnotify: { after: 1s }\n`);
+  const notify = `notify: { after: 1s, webhooks: ["${receiver.url}"] }`;
+  writeFileSync(join(cluster.folder, "serve.yaml"), `listen: ${port}\npace: { api: 1s }\n${notify}\n`);
   serving = startServe(cluster, []);
   browser = await launch(needProgram("chromium"));
   await serving.printed(url);
@@ -29,23 +35,30 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await Promise.all([browser?.close(), serving?.end()]);
+  receiver.close();
   await cluster.leave();
 });
 
 const eventually = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 120_000, interval: 300 });
 const summary = async () => (await cluster.json<{ verdict: ClusterVerdict }>("status")).verdict.summary;
 
-async function state(): Promise<ClusterState> {
+async function update(): Promise<Update> {
   const { text } = await ask(`${url}/api/events/trial`, { token: tokenIn(cluster.folder, "viewer") });
-  return (JSON.parse(text) as { cluster: ClusterState }).cluster;
+  return JSON.parse(text) as Update;
 }
 
-async function visit(): Promise<Page> {
-  const page = await newPage(browser, url);
-  await signIn(page, url, tokenIn(cluster.folder, "viewer"));
+const state = async (): Promise<ClusterState> => (await update()).cluster!;
+
+async function visit(user = "viewer", options?: BrowserContextOptions): Promise<Page> {
+  const page = await newPage(browser, url, options);
+  await signIn(page, url, tokenIn(cluster.folder, user));
   await page.getByRole("link", { name: "trial" }).press("Enter");
   return page;
 }
+
+/** All but the past alerts, which tell of earlier states. */
+const presentText = async (page: Page): Promise<string> =>
+  (await page.locator("main > :not(:has(h2:text('Past alerts')))").allInnerTexts()).join("\n");
 
 it("does not miss a backup in its advice while it lists a proven one", async () => {
   await eventually(state).toMatchObject({ hashes: { verdict: "equal" }, advice: expect.any(Array) });
@@ -62,18 +75,49 @@ it("drops the hashes of the former cluster after a restore", async () => {
   await eventually(state).toMatchObject({ health: "healthy", hashes: { verdict: "equal" } });
 });
 
+it("shows the cause and the log of a member that was stopped, a gap in its charts, and then a past alert", async () => {
+  await cluster.stopMember("etcd-1");
+  const page = await visit("operator");
+  await expectText(
+    page,
+    /Cause\s+etcd-1 did not fail[^]*Evidence\s+.*received signal[^]*Next\s+.*quorate up/,
+    ".finding",
+  );
+  await expectText(page, "closed etcd server", ".log");
+  await eventually(async () => (await state()).alerts).toContainEqual(
+    expect.objectContaining({ subject: "etcd-1", cause: expect.objectContaining({ id: "stopped-by-signal" }) }),
+  );
+  await eventually(async () => (await update()).history?.members["etcd-0"]?.requestRate?.at(-1)).toBeGreaterThan(0);
+  expect((await update()).history?.members["etcd-1"]?.requestRate?.at(-1)).toBeNull();
+  await expectUsable(page, "stopped");
+  await cluster.must("up", "--yes");
+  await expectText(page, /etcd-1 is not healthy[^]*Cause: etcd-1 did not fail/, "section:has(h2:text('Past alerts'))");
+});
+
 it("calls no member healthy under NOSPACE", async () => {
   await expect(cluster.fill(64, 64)).rejects.toThrow(/database space exceeded/);
   const page = await visit();
   await expectText(page, /rejects writes under the alarm NOSPACE[^]*quorate recover-space/);
   // On a busy machine, members may miss the deadline of a single observation.
   await eventually(summary).toBe("the cluster rejects writes under the alarm NOSPACE");
-  await eventually(() => page.locator("main").innerText()).not.toContain("healthy");
+  await eventually(() => presentText(page)).not.toContain("healthy");
   expect((await cluster.quorate("health")).stderr).toContain("0 of 3 members healthy");
   expect((await ask(`${url}/metrics`)).text).toContain('quorate_member_healthy{cluster="trial",member="etcd-0"} 0');
   await eventually(async () => (await state()).alerts.map(({ kind }) => kind)).toContain("alarm");
   await eventually(async () => (await state()).alerts.map(({ kind }) => kind)).not.toContain("member-down");
   await expectUsable(page, "nospace");
+});
+
+it("names what fills the database, and the keys only to an operator", async () => {
+  const page = await visit("operator", { colorScheme: "dark", locale: "ja-JP", viewport: { width: 360, height: 740 } });
+  await expectText(page, /原因[^]*根拠\s+live keys and values are[^]*対処\s+.*quorate recover-space/, ".finding");
+  await expectText(page, /^fill\/$/m, "td code");
+  await page.getByLabel("期間").selectOption("3600000");
+  await expectUsable(page, "nospace-phone-ja");
+  const alarm = receiver.accepted.find(({ kind }) => kind === "alarm")!;
+  for (const body of [mailText(alarm, ["ops"], undefined), slackMessage(alarm), alertmanagerAlert(alarm, 0)])
+    expect(JSON.stringify(body)).toMatch(/Cause \(\w+\): .*Evidence: .*Repair: .*quorate recover-space/);
+  expect(JSON.stringify([await update(), receiver.accepted])).not.toContain("fill/");
 });
 
 it("counts one survivor in one way, also after a restart with an invalid file", async () => {
@@ -86,9 +130,10 @@ it("counts one survivor in one way, also after a restart with an invalid file", 
     serving = startServe(cluster, []);
     await serving.printed(url);
     const page = await visit();
-    await expectText(page, /no quorum: 1 of 3 voters answers[^]*Cause: etcd does not run on etcd-1 and etcd-2/);
+    await expectText(page, /no quorum: 1 of 3 voters answers[^]*Cause\s+etcd-[12] did not fail/);
+    await expectText(page, /critical no quorum.*etcd does not run on etcd-1 and etcd-2/);
     await expectText(page, /observed with the last valid file[^]*critical/);
-    expect(await page.locator("main").innerText()).not.toContain("0 of 3");
+    expect(await presentText(page)).not.toContain("0 of 3");
     await expectUsable(page, "survivor");
     await page.getByRole("link", { name: "Plan" }).click();
     await expectText(page, "There is no plan while the cluster file is invalid.");
