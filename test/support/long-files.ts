@@ -18,7 +18,7 @@ export const groups = {
       "doctor/trials/disk-full",
     ],
     ["auth/auth", "recovery/killed", "archive/writer", "backup/v2", "doctor/trials/ending-members"],
-    ["changes/killed", "trust/rotation", "trust/renewal", "doctor/trials/slow-clock"],
+    ["changes/killed", "trust/rotation", "trust/renewal", "doctor/trials/slow-clock", "export/clients"],
     ["recovery/quorum", "trust/shared", "backup/versions", "backup/old-etcd", "doctor/trials/ending-file"],
     ["changes/restore", "trust/revoked", "metrics/prometheus", "monitor/alertmanager", "doctor/trials/slow-clients"],
     ["archive/replay", "trust/killed", "trust/expired", "kubernetes/kubernetes"],
