@@ -47,13 +47,22 @@ function measured(evidence: ClusterEvidence, member: MemberEvidence): Omit<Findi
 /** A busy host is no fault while etcd keeps up. */
 function isHarmed(evidence: ClusterEvidence, member: MemberEvidence, { certainty }: Reason): boolean {
   const reads = readsOf(member);
-  if (reads === undefined) return isAwaited(member) || lateLeader(evidence, member)?.isPast === false;
+  if (reads === undefined) {
+    const isLate = certainty === "certain" && hasSlowRead(member);
+    return isLate || isAwaited(member) || lateLeader(evidence, member)?.isPast === false;
+  }
   if (certainty === "certain") return reads.usualMs >= 40 || (reads.raft?.medianMs ?? 0) >= 100;
   return reads.delayMs >= 250 && reads.count >= 3;
 }
 
 /** It is too slow to be measured. */
 const isAwaited = ({ api }: MemberEvidence): boolean => api?.state === "silent" && api.kind === "deadline";
+
+/** The one read of the verdict, which has more time than the timed ones. */
+function hasSlowRead({ api }: MemberEvidence): boolean {
+  const read = api?.state === "serving" ? api.read : undefined;
+  return read !== undefined && ("error" in read || read.tookMs >= 250);
+}
 
 function reasonOnHost(member: MemberEvidence): Reason | undefined {
   const { name } = member;
