@@ -52,5 +52,7 @@ export async function ask(url: string, { token, body, headers, ...rest }: Asking
   const isStream = response.headers["content-type"] === "text/event-stream";
   let answer = isStream ? "" : await text(response);
   if (isStream) for await (const part of response) if ((answer += part).includes("\n\n")) break;
+  // A reader that is late gets several events at once.
+  if (isStream) answer = answer.slice(0, answer.indexOf("\n\n") + 2);
   return { status: response.statusCode, headers: response.headers, text: answer.replace(/^data: /, "") };
 }

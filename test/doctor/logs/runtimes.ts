@@ -22,7 +22,7 @@ export function writtenBy(host: string, log: string, firstPid = 100): Written[] 
   let pid = firstPid - 1;
   let hasStarted = true;
   return lines.map((text) => {
-    if (hasStarted && /^\[WARNING\]|Running http and grpc|etcd Version: /.test(text)) {
+    if (hasStarted && /^\[WARNING\]|recognized and used|Running http and grpc|etcd Version: /.test(text)) {
       pid += 1;
       hasStarted = false;
     }
