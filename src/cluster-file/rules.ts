@@ -7,6 +7,7 @@ import { backup } from "./rules/backup.js";
 import { consumers } from "./rules/consumers.js";
 import { drill } from "./rules/drill.js";
 import { hosts } from "./rules/hosts.js";
+import { kubeadm } from "./rules/kubeadm.js";
 import { quota, snapshots, times } from "./rules/limits.js";
 import { listenUrls } from "./rules/listen.js";
 import { distinctMembers, memberCount, sharedMachine } from "./rules/members.js";
@@ -31,6 +32,7 @@ const rules: readonly Rule[] = [
   listenUrls,
   ports,
   hosts,
+  kubeadm,
   paths,
   sharedMachine,
   version,

@@ -146,7 +146,7 @@ export interface PathsSpec {
   readonly certificates: string;
   /** Contains one folder per release, such as etcd-v3.5.30, and the link `current` to the one in use. */
   readonly binaries: string;
-  /** The unit file (ssh hosts) or the run script (local). */
+  /** The unit file (ssh hosts), the run script (local) or the manifest of the static pod (kubeadm). */
   readonly unit: string;
   /** quorate's own records on the host: the lock, the journal, the member marker. */
   readonly state: string;
@@ -233,7 +233,7 @@ export interface TrustPhase {
 }
 
 export interface ServiceSpec {
-  readonly kind: "systemd" | "process";
+  readonly kind: "systemd" | "process" | "static-pod";
   readonly user: string;
   readonly group: string;
   /** LimitNOFILE. */

@@ -6,7 +6,7 @@ const remarks: Readonly<Record<keyof Draft, string>> = {
   name: "",
   "allow-single": "",
   "allow-even": "",
-  hosts: "Where the members live: Linux hosts reached by ssh, or processes on this machine.",
+  hosts: "Where the members live: Linux hosts reached by ssh, processes on this machine, or nodes of kubeadm.",
   members: "Every member's name, and the address that the others dial.",
   ssh: "SSH options for the hosts. Your own OpenSSH configuration decides everything that is not set here.",
   etcd: "Version and settings of etcd. Without a version: the newest that the rules allow.",

@@ -28,7 +28,7 @@ export interface ClusterOptions extends Pick<
 
 export interface WorldNeeds extends Pick<
   OpenOptions,
-  "observing" | "connectSeconds" | "renew" | "behindFence" | "newPasswords"
+  "observing" | "connectSeconds" | "renew" | "behindFence" | "newPasswords" | "rereadLogin"
 > {
   /** Replaces the spec of the cluster file. */
   readonly spec?: Spec | undefined;

@@ -5,6 +5,7 @@ import { openSeenClusters } from "../adapters/records/seen-clusters.js";
 import { demandLinux, demandProc } from "../base/files/demand-linux.js";
 import { clusterFolder } from "../base/files/user-state-folder.js";
 import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
+import { withReportedQuota } from "../adapters/etcd/reported-quota.js";
 import { openCluster } from "../adapters/etcd/grpc-cluster.js";
 import type { Timeouts } from "../adapters/etcd/transport/session.js";
 import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
@@ -12,10 +13,13 @@ import { fencedOrOpen } from "../adapters/etcd/fenced-or-open.js";
 import { checkFence, openFenceTunnels } from "../adapters/host/ssh/fence-tunnels.js";
 import { openTunnels } from "../adapters/host/ssh/tunnel.js";
 import type { Host } from "../adapters/host/host.js";
+import type { Authority } from "../adapters/pki/authority.js";
 import { x509 } from "../adapters/pki/library.js";
+import { thisArch } from "../adapters/release/arch.js";
 import { openAuthority } from "../adapters/pki/open-authority.js";
 import type { AskPassphrase, Secret } from "../adapters/pki/secret.js";
 import { withFormer, withPlaces } from "../cluster-file/former-members.js";
+import { isKubeadm } from "../cluster-file/kubeadm.js";
 import { plainListeners } from "../cluster-file/plaintext.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
@@ -25,6 +29,7 @@ import { chosenRelease } from "../cluster-file/connection-backup.js";
 import type { ReleaseSpec } from "../cluster-file/release-spec.js";
 import { followingStore } from "../data/backup/following-store.js";
 import { clusterIdOf } from "./cluster-id.js";
+import { readNodeLogins } from "./node-logins.js";
 import type { BackupWorld, ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
@@ -46,6 +51,8 @@ export interface OpenOptions {
   readonly newPasswords?: readonly string[];
   /** Renew certificates of these members that were issued before this time (milliseconds since the epoch). */
   readonly renew?: { readonly members: readonly string[]; readonly before: number };
+  /** For a cluster of kubeadm: read the client certificate from the nodes, although the copy is not due. */
+  readonly rereadLogin?: boolean;
   /** Called with one line for each deviation from the request, such as certificates that end early with their CA. */
   readonly warn?: (line: string) => void;
   /** Called with a line of progress when a release source is queried over the network. */
@@ -70,7 +77,7 @@ export type ConnectionApi = ConnectionWorld & Pick<World, "close">;
 
 /**
  * Open only the API of the cluster's members, with the existing client certificate. Nothing is issued or renewed, and
- * no host is connected to, except to forward ports through ssh.
+ * no host is connected to, except to forward ports through ssh, or to read kubeadm's client certificate.
  * @throws QuorateError E_TLS_FILE, E_PEM, E_KEY_ENCRYPTED, E_KEY_MISMATCH for the files of `connection.login`
  */
 export function openClusterApi(spec: Spec): Promise<ClusterApi>;
@@ -168,7 +175,12 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     },
     async salvage(member, order) {
       const { salvage } = await import("../data/salvage/salvage.js");
-      return salvage(world.release, world.host(member.name), member, order);
+      const { etcdForProof } = await import("../adapters/release/for-proof.js");
+      // The version of an image may be one that no source has. Its line reads the same files.
+      const programs = isKubeadm(spec)
+        ? await etcdForProof(releaseForTrials(spec), order.version, process.env)
+        : await world.release.fetch(order.version, thisArch());
+      return salvage(programs.path, world.host(member.name), member, order);
     },
     release: openRelease(spec.release, process.env, options.notice),
     ledger,
@@ -187,7 +199,7 @@ export function openBackups(options: StoreOptions, spec?: Spec): BackupWorld & P
   return {
     clock,
     backups: () => (store ??= import("../data/backup/open-store.js").then(({ storeOf }) => storeOf(options, spec))),
-    scratchEtcd: scratchEtcdFrom(spec?.release, spec === undefined ? options.env : undefined),
+    scratchEtcd: scratchEtcdFrom(spec && releaseForTrials(spec), spec === undefined ? options.env : undefined),
     close: async () => (await store?.catch(() => undefined))?.close(),
   };
 }
@@ -211,6 +223,10 @@ function openBackupsOfEndpoints(
   };
 }
 
+/** Nothing is installed on kubeadm's nodes, so any etcd of this machine will do, unless the file chooses sources. */
+const releaseForTrials = (spec: Spec): ReleaseSpec | undefined =>
+  isKubeadm(spec) ? chosenRelease(spec) : spec.release;
+
 /** @param release undefined: the etcd on PATH, and the usual sources */
 function scratchEtcdFrom(release: ReleaseSpec | undefined, env = process.env): World["scratchEtcd"] {
   return async (snapshot, version, ...more) => {
@@ -229,7 +245,8 @@ async function clusterApi(
 ): Promise<Omit<ClusterApi, "ledger">> {
   const tunnels = openTunnels(everyone(withFormer(spec, knownMembers)));
   const through = tunnels && { through: tunnels.through };
-  const authority = openAuthority(spec, { ...options, ...through });
+  const usual = openAuthority(spec, { ...options, ...through });
+  const authority = isKubeadm(spec) ? await openKubeadmAuthority(spec, usual, options) : usual;
   const asClient = { tls: () => authority[identity](), userLogin: spec.login?.user, timeouts: transportTimeouts(spec) };
   const open = openCluster({
     ...through,
@@ -241,7 +258,8 @@ async function clusterApi(
   });
   const fence = options.behindFence === true ? openFenceTunnels(spec.members) : undefined;
   const behind = fence && openCluster({ ...asClient, through: fence.through });
-  const cluster = behind === undefined ? open : fencedOrOpen(open, behind);
+  const reached = behind === undefined ? open : fencedOrOpen(open, behind);
+  const cluster = isKubeadm(spec) ? withReportedQuota(reached, milliseconds) : reached;
   await tunnels?.begin(options.connectSeconds === undefined ? tunnelTimeoutMs : options.connectSeconds * 1000);
   return {
     ...through,
@@ -254,6 +272,20 @@ async function clusterApi(
       fence?.close();
     },
   };
+}
+
+async function openKubeadmAuthority(spec: Spec, supplied: Authority, options: OpenOptions): Promise<Authority> {
+  const [{ kubeadmAuthority }, { refreshNodeLogin }] = await Promise.all([
+    import("../adapters/pki/kubeadm-authority.js"),
+    import("../adapters/pki/node-login.js"),
+  ]);
+  const read = (): ReturnType<typeof readNodeLogins> =>
+    readNodeLogins(spec, async ({ name, host }) => {
+      const { openBareHost } = await import("./open-hosts.js");
+      return openBareHost(name, host, options.sudoPassword);
+    });
+  if (options.rereadLogin === true) await refreshNodeLogin(spec, read, clock.now(), true);
+  return kubeadmAuthority(spec, supplied, read, () => clock.now());
 }
 
 const clock: Clock = {

@@ -39,6 +39,8 @@ type Perform<K extends HostAction["do"]> = (
 ) => void;
 
 const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
+  "stop-control-plane": () => undefined,
+  "start-control-plane": () => undefined,
   "make-user": ({ users }, { name }) => {
     users.add(name);
   },
@@ -182,6 +184,8 @@ export function describeAction(action: HostAction): string {
       return `restore a snapshot in ${action.data}`;
     case "receive-file":
       return `write ${action.name} in ${action.staged}`;
+    case "stop-control-plane":
+    case "start-control-plane":
     case "probe-routes":
     case "resolve":
     case "find-etcd":

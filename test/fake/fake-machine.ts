@@ -85,7 +85,7 @@ export class FakeMachine {
     const { kind, user, group } = spec.service;
     if (kind === "process") this.users.add(user);
     this.supervisor = new FakeSupervisor(
-      { kind, name: member.unit, path: member.paths.unit, user, group },
+      { kind: kind === "process" ? kind : "systemd", name: member.unit, path: member.paths.unit, user, group },
       { files: () => this.files, now, addresses: () => this.addresses },
     );
   }

@@ -114,6 +114,10 @@ export type HostAction =
   | { readonly do: "stop"; readonly unit: string; readonly graceSeconds: number }
   /** SIGKILL, and a start after that time at the latest. The host does both, even if the connection ends meanwhile. */
   | { readonly do: "kill"; readonly unit: string; readonly downSeconds: number }
+  /** Stop the API server, the controller manager and the scheduler of a node, also beyond a reboot. */
+  | { readonly do: "stop-control-plane" }
+  /** Start those of them that are stopped or keep failing, without waiting for readiness. */
+  | { readonly do: "start-control-plane" }
   | { readonly do: "append"; readonly path: string; readonly text: string }
   /**
    * Take or renew the lease of `quorate serve` in quorate's folder; 0 seconds release it. It is independent of the

@@ -6,9 +6,11 @@
 import type { QuorateError } from "../../base/errors/errors.js";
 import type { ServiceSpec } from "../../cluster-file/spec.js";
 import type { HostAction, Route } from "./action.js";
+import type { NodeFact } from "./node.js";
 
 export type { HostAction, Route };
 export type * from "./examine/examination.js";
+export type * from "./node.js";
 
 export interface Host {
   readonly name: string;
@@ -131,6 +133,8 @@ export interface Reachable {
   readonly foreignStart?: { readonly running: EtcdStart | undefined; readonly next: EtcdStart | undefined };
   /** Manifests of static pods that name etcd, by path; left out when there are none. */
   readonly staticPods?: Readonly<Record<string, string>>;
+  /** Only for a member that is a static pod. */
+  readonly node?: NodeFact;
   /** Listening sockets on the ports in the question. */
   readonly listeners: readonly {
     readonly port: number;

@@ -76,6 +76,8 @@ export interface InstalledSet {
   readonly peer: string;
   /** Only where peers have a CA of their own. */
   readonly peerCa?: string | undefined;
+  /** Only on a node of kubeadm: the certificates of etcd's clients there, by name. */
+  readonly clients?: Readonly<Record<string, string>> | undefined;
   /** SHA-256 of the key files, as far as they are known. */
   readonly keyDigests?: readonly string[];
 }

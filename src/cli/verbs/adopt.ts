@@ -57,6 +57,7 @@ export const verb: Verb = {
     examples(command, [
       ["quorate adopt 10.64.3.7 --cacert ca.pem --cert etcd.pem --key etcd-key.pem", "finds the other members itself"],
       ["quorate adopt root@a root@b root@c --cacert ca.pem --ca-key ca-key.pem", "with the CA's key"],
+      ["quorate adopt root@node1", "kubeadm's static pods need no certificates"],
       ["quorate adopt a --look", "changes nothing, writes nothing"],
       ["quorate adopt a --gone b --gone c", "without a quorum; then run `quorate recover`"],
       ["quorate -f prod.yaml adopt a b c --name prod", "with another file and name"],

@@ -3,6 +3,7 @@ import { basename, join } from "node:path";
 import { tidy, type HostSpec, type MemberSpec, type PathsSpec } from "../spec.js";
 import type { ClusterFile } from "../shape/schema.js";
 import { operatorPath, type FileContext } from "../file-context.js";
+import { kubeadmPaths } from "../kubeadm.js";
 import { canonical, resolveEndpoint } from "./endpoint.js";
 import type { MemberEntry } from "./entries.js";
 
@@ -40,7 +41,7 @@ export function resolveMember(
     peer: resolveEndpoint(entry.peer, { scheme, address, port: client + 1, kind: "peer" }),
     ...(metrics.length > 0 && { metrics }),
     host: local ? { kind: "local" } : resolveSsh({ ...file.ssh, ...entry.ssh }, address, context),
-    unit: local ? "etcd" : basename(paths.unit, ".service"),
+    unit: local || file.hosts === "kubeadm" ? "etcd" : basename(paths.unit, ".service"),
     paths,
   };
 }
@@ -67,12 +68,18 @@ function pathsOf(file: ClusterFile, entry: MemberEntry, stateDir: string, contex
   const written = { ...file.paths, ...entry.paths };
   const at = (name: "data" | "certificates" | "binaries" | "unit" | "state", local: string, remote: string): string =>
     written[name] === undefined ? (isLocal ? local : remote) : resolved(written[name]);
+  const isKubeadm = file.hosts === "kubeadm";
+  const unit = isKubeadm ? kubeadmPaths.manifest : `/etc/systemd/system/${file.service?.unit ?? "etcd"}.service`;
   return {
     data: at("data", join(own, "data"), "/var/lib/etcd"),
     ...logPaths(written, resolved),
-    certificates: at("certificates", join(own, "certificates"), "/etc/etcd/ssl"),
+    certificates: at(
+      "certificates",
+      join(own, "certificates"),
+      isKubeadm ? kubeadmPaths.certificates : "/etc/etcd/ssl",
+    ),
     binaries: at("binaries", join(stateDir, "bin"), "/opt/etcd"),
-    unit: at("unit", join(own, "run"), `/etc/systemd/system/${file.service?.unit ?? "etcd"}.service`),
+    unit: at("unit", join(own, "run"), unit),
     state: at("state", join(own, "state"), `/var/lib/quorate/${file.name}`),
   };
 }

@@ -11,7 +11,7 @@ import { resolveAuth } from "./auth.js";
 import { resolveDrill } from "./drill.js";
 import { resolveBackup } from "./backup.js";
 import { localSlots, resolveMember } from "./member.js";
-import { resolveTls, writtenTls } from "./tls.js";
+import { nodeLoginTls, resolveTls, writtenTls } from "./tls.js";
 
 /** What the rules check: the spec, and the file that it was made from. */
 export interface Candidate {
@@ -62,7 +62,7 @@ export function resolveSpec(
     },
     members: entries.map((entry, index) => resolveMember(file, entry, slots[index] ?? index, stateDir, context)),
     former: [],
-    tls: tls && resolveTls(tls, names, context),
+    tls: file.hosts === "kubeadm" ? nodeLoginTls(stateDir, context) : tls && resolveTls(tls, names, context),
     service: resolveService(file, context),
     ...(file.auth !== undefined && { auth: resolveAuth(file.auth, context) }),
     ...(file.backup !== undefined && { backup: resolveBackup(file.backup, stateDir, context) }),
@@ -74,12 +74,14 @@ export function resolveSpec(
   return { spec, file, entries, context, partial: left.partial };
 }
 
+const supervisorKinds = { ssh: "systemd", local: "process", kubeadm: "static-pod" } as const;
+
 function resolveService(file: ClusterFile, context: FileContext): ServiceSpec {
-  const { user = "etcd", group = user } = file.service ?? {};
+  const { user = file.hosts === "kubeadm" ? "root" : "etcd", group = user } = file.service ?? {};
   const memory = file.service?.["memory-max"];
   const local = file.hosts === "local";
   return {
-    kind: local ? "process" : "systemd",
+    kind: supervisorKinds[file.hosts ?? "ssh"],
     user: local ? context.user : user,
     group: local ? context.group : group,
     openFiles: Number(file.service?.["open-files"] ?? "65536"),

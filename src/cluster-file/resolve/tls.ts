@@ -1,4 +1,6 @@
 /** The TLS part, with every default filled in. */
+import { join } from "node:path";
+import { nodeLoginFiles, nodeLoginFolder } from "../kubeadm.js";
 import { parseDuration } from "../quantities.js";
 import type { ClusterFile } from "../shape/schema.js";
 import type { SuppliedPair, TlsSpec } from "../spec.js";
@@ -44,6 +46,13 @@ export function resolveTls(written: WrittenTls, members: readonly string[], cont
     ...(written.revocation !== undefined && { revocation: written.revocation === "true" }),
     ...(written.revocation === "true" && { revokes: true }),
   };
+}
+
+/** For kubeadm's nodes: the copy of their CA and client certificate in the operator's records. */
+export function nodeLoginTls(stateDir: string, context: FileContext): TlsSpec {
+  const { ca, cert, key } = nodeLoginFiles;
+  const at = (name: string): string => join(nodeLoginFolder(stateDir), "live", name);
+  return resolveTls({ ca: { cert: at(ca) }, client: { cert: at(cert), key: at(key) }, peers: "any" }, [], context);
 }
 
 function byMember(

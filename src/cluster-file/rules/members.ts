@@ -20,7 +20,8 @@ export function memberCount({ spec, file, partial }: Candidate): Problem | undef
       expected: "at most 7 members",
       next: "use 5: two may fail",
     };
-  if (partial || count === 0) return undefined;
+  // kubeadm decides how many nodes there are.
+  if (partial || count === 0 || file.hosts === "kubeadm") return undefined;
   if (count === 1 && file["allow-single"] !== "true") {
     return {
       ...base,

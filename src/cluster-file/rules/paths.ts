@@ -107,7 +107,7 @@ function nested(candidate: Candidate, member: MemberSpec, index: number): Proble
 function unitFile(candidate: Candidate, index: number): Problem[] {
   const path = writtenPath(candidate, index, "unit");
   const { service, hosts } = candidate.file;
-  if (path === undefined || hosts === "local") return [];
+  if (path === undefined || hosts === "local" || hosts === "kubeadm") return [];
   const named = service?.unit ?? posix.basename(path, ".service");
   if (posix.basename(path) === `${named}.service`) return [];
   const why = service?.unit === undefined ? "" : ", as service.unit says";

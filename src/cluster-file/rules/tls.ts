@@ -7,7 +7,7 @@ import type { Candidate } from "../resolve/resolve.js";
 const day = 86_400_000;
 
 export function tls(candidate: Candidate): (Problem | undefined)[] {
-  return candidate.spec.tls === undefined
+  return candidate.spec.tls === undefined || candidate.file.hosts === "kubeadm"
     ? []
     : [...lifetimes(candidate), subject(candidate), ...given(candidate), revocation(candidate)];
 }

@@ -73,9 +73,15 @@ export const paths = (description: string) =>
         "path",
         "--wal-dir itself, for an existing cluster that has one; use this or `wal`, not both. etcd's user needs write access to the parent folder.",
       ),
-      certificates: text("path", "Certificates and keys. Default: /etc/etcd/ssl."),
+      certificates: text(
+        "path",
+        "Certificates and keys. Default: /etc/etcd/ssl; with kubeadm, /etc/kubernetes/pki/etcd.",
+      ),
       binaries: text("path", "One folder per release. Default: /opt/etcd."),
-      unit: text("path", "Unit file. Default: /etc/systemd/system/UNIT.service."),
+      unit: text(
+        "path",
+        "Unit file. Default: /etc/systemd/system/UNIT.service; with kubeadm, the manifest /etc/kubernetes/manifests/etcd.yaml.",
+      ),
       state: text("path", "quorate's own records on the host. Default: /var/lib/quorate/NAME."),
     }),
     description,
@@ -85,7 +91,10 @@ export const service = (description: string) =>
   optional(
     z.strictObject({
       unit: text("name", "systemd unit, without .service. Default: etcd."),
-      user: text("name", "User that etcd runs as; made when it does not exist. Default: etcd."),
+      user: text(
+        "name",
+        "User that etcd runs as; made when it does not exist. Default: etcd. With kubeadm, the owner of the data; default: root.",
+      ),
       group: text("name", "Group. Default: as the user."),
       "open-files": text("count", "LimitNOFILE. Default: 65536."),
       "memory-max": text("size", "MemoryMax. Default: none."),

@@ -49,8 +49,8 @@ export const clusterFileSchema = z
       .union([z.array(named), short])
       .check(z.describe("The members: a list, or the short form `name: address`. Three or five of them.")),
     hosts: optional(
-      z.enum(["ssh", "local"]),
-      "`ssh`: Linux hosts with systemd (default). `local`: processes on this machine.",
+      z.enum(["ssh", "local", "kubeadm"]),
+      "`ssh`: Linux hosts with systemd (default). `local`: processes on this machine. `kubeadm`: the static pods of nodes that kubeadm has set up, reached by SSH.",
     ),
     ssh: ssh("How the hosts are reached, through the operator's own OpenSSH and its configuration."),
     tls: optional(

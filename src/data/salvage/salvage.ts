@@ -21,8 +21,6 @@ import {
 } from "../../adapters/etcd/wal/v2-store.js";
 import { workFolder } from "../../base/files/work-folder.js";
 import type { Host } from "../../adapters/host/host.js";
-import { thisArch } from "../../adapters/release/arch.js";
-import type { Release } from "../../adapters/release/release.js";
 import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
 import { contentOf, gatherDatabase, gatherV2Store, type Gathering } from "./gather.js";
 import { MemberFiles } from "./member-files.js";
@@ -33,15 +31,15 @@ import { runUntil } from "./throw-away.js";
 const skippedV2Indexes = 1_000_000_000;
 const deadline = 30_000;
 
-/** See `World.salvage`. */
+/** See `World.salvage`. @param programs the folder with etcd */
 export async function salvage(
-  release: Release,
+  programs: string,
   host: Host,
   member: MemberSpec,
   order: SalvageOrder,
 ): Promise<Salvaged> {
   const { version } = order;
-  const program = { etcd: join((await release.fetch(version, thisArch())).path, "etcd"), version };
+  const program = { etcd: join(programs, "etcd"), version };
   const folder = await workFolder();
   const gathering: Gathering = { files: new MemberFiles(host, member), order, program, folder: folder.path };
   const data = join(folder.path, "new");
@@ -91,7 +89,8 @@ async function makeAlone(data: string, member: MemberSpec, order: SalvageOrder, 
   return bumpTo ?? content.revision;
 }
 
-async function filesOf(data: string, areSent: boolean): Promise<SalvagedFile[]> {
+/** The files of a data folder. @param areSent to another machine, which checks their digests */
+export async function filesOf(data: string, areSent: boolean): Promise<SalvagedFile[]> {
   const files: SalvagedFile[] = [];
   for (const folder of ["snap", "wal"] as const) {
     for (const name of await readdir(partOf(data, folder))) {

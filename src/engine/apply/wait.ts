@@ -17,8 +17,8 @@ import { reachableHost } from "../observe/observation.js";
 const networkPause = (waited: number): number => Math.min(1_000, Math.max(5, waited / 50));
 /** Milliseconds between two observations of a host, each of which needs a round trip. */
 const hostPause = 1_000;
-/** The same when only the host can show the effect. */
-const hostAlonePause = 100;
+/** The same when only the host can show the effect: 5 per cent of the time waited so far, within 100 and 1,000. */
+const hostAlonePause = (waited: number): number => Math.min(hostPause, Math.max(100, waited / 20));
 /** Milliseconds between two searches for a reason why the members that a step waits for will never serve. */
 const hopelessPause = 20_000;
 
@@ -98,7 +98,9 @@ export async function waitForEffect(step: Step, sources: readonly FactSource[], 
     await connecting.look(network);
     // The network is checked first: while the member is silent, the host can only show whether the process has failed.
     const hostIsDue =
-      network.length === 0 ? now - hostSeenAt >= hostAlonePause : affectsMember(risk) && now - hostSeenAt >= hostPause;
+      network.length === 0
+        ? now - hostSeenAt >= hostAlonePause(now - started)
+        : affectsMember(risk) && now - hostSeenAt >= hostPause;
     if (hostIsDue) {
       hostSeenAt = now;
       await watcher.look(step.member, "host");
@@ -143,6 +145,8 @@ function noEffect(step: Step, watcher: Watcher, waited: number): QuorateError {
   const host = watcher.host(step.member);
   if (host?.reach === "unreachable")
     return new QuorateError(host.error.code, host.error.message, { ...host.error.details, where: step.member });
+  const explained = kindOf(step).explainNoEffect?.(step, host);
+  if (explained !== undefined) return explained;
   const facts = watcher.facts();
   const [now, expected] = [facts.members[step.member], effectOf(step, facts).members[step.member]];
   const differing = Object.keys(expected ?? {}).filter((key) => {

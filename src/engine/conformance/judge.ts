@@ -5,6 +5,7 @@
  */
 import { connectionAdvice } from "../../cluster-file/connection-advice.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { needsHosts } from "../../cluster-file/needs-hosts.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { remainderDeviations, processDeviations, formerDeviations } from "./absent.js";
@@ -14,6 +15,7 @@ import type { Goal } from "../plan/plan.js";
 import type { Evidence, Expectation } from "./expectation.js";
 import { markerDeviations } from "./marked.js";
 import { membershipDeviations } from "./membership.js";
+import { apiServerDeviations, givenBackDeviations, podDeviations } from "./nodes.js";
 import { serviceDeviations } from "./members-serve.js";
 import {
   compactionDeviations,
@@ -76,10 +78,29 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   rebuilt: [service, membership, alarms, (_expected, evidence) => dataDeviations(evidence)],
 };
 
+/** A member that was removed on request waits for `kubeadm join`. */
+const ofStaying =
+  (check: Check): Check =>
+  (expected, evidence) => {
+    const members = expected.spec.members.filter(({ name }) => expected.givenUp?.includes(name) !== true);
+    return check({ ...expected, spec: { ...expected.spec, members } }, evidence);
+  };
+
+/** For a cluster of kubeadm, where they differ. */
+const kubeadmJudges: Readonly<Partial<Record<Goal, readonly Check[]>>> = {
+  running: [service, membership, alarms, podDeviations, apiServerDeviations].map(ofStaying),
+  absent: [givenBackDeviations],
+  rebuilt: [...judges.rebuilt, apiServerDeviations],
+  recovered: [...judges.recovered, apiServerDeviations],
+};
+
+const judgesOf = ({ spec, goal }: Expectation): readonly Check[] =>
+  (isKubeadm(spec) ? kubeadmJudges[goal] : undefined) ?? judges[goal];
+
 /** @returns every difference, and everything that could not be observed; empty in the desired state */
 export function deviationsFrom(expected: Expectation<Connection>, evidence: Evidence): Deviation[] {
   if (isOfFile(expected)) {
-    const withHosts = expected.marked === undefined ? judges[expected.goal] : [markerDeviations];
+    const withHosts = expected.marked === undefined ? judgesOf(expected) : [markerDeviations];
     return withHosts.flatMap((check) => check(expected, evidence));
   }
   const withoutHosts: Partial<Record<Goal, readonly Check<Connection>[]>> = upkeepJudges;

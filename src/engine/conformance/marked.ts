@@ -10,7 +10,8 @@ export function markerDeviations({ marked = [], clusterId }: Expectation, { obse
     const host = reachableHost(observation, name);
     if (host === undefined) return [notSeen(name, expected, "its host cannot be reached")];
     const marker = readMarker(host.marker);
-    const isWritten = marker?.adopted !== undefined && marker.clusterId === clusterId;
+    // Of a static pod, nothing has to be accepted.
+    const isWritten = marker?.clusterId === clusterId && (marker?.adopted ?? host.node) !== undefined;
     return isWritten ? [] : [deviates(name, expected, marker === undefined ? "none" : "another marker")];
   });
 }

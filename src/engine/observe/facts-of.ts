@@ -2,14 +2,17 @@
 import type { Connection } from "../../cluster-file/connection.js";
 import type { HostObservation, Reachable } from "../../adapters/host/host.js";
 import type { Formed } from "../../adapters/records/ledger.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import { digestOf } from "../../base/files/digest.js";
 import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.js";
 import type { Facts, MemberFacts, silent, TriState } from "./facts.js";
+import { isFounder } from "./founded-anew.js";
 import { directoriesOn, mountPointsOn, placeFacts, releasesOf, unknownHost } from "./host-facts.js";
 import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js";
 import { isOccupied, otherUsers } from "./leftovers.js";
 import { awaitedMembers, listFacts, readListing, type Listing } from "./member-list.js";
+import { nodeFacts } from "./node-facts.js";
 import { reachableHost, type EndpointObservation, type Observation, servingIn, highest } from "./observation.js";
 import { includesAll, joinCas } from "./trusted-cas.js";
 import { acceptedIn, readMarker } from "./member-marker.js";
@@ -76,6 +79,8 @@ interface FactsContext {
  */
 function stillMatters({ spec, observation, listing, clusterId }: FactsContext, member: MemberSpec): boolean {
   const host = observation.hosts[member.name];
+  // What is left on a node is for `kubeadm reset`.
+  if (isKubeadm(spec) && listing.known) return listing.entries.has(member.name);
   if (listing.entries.has(member.name) || host?.reach !== "reachable") return true;
   if (isUsedByOther(spec, member, host, observation)) return false;
   if (host.data.kind === "member") return host.data.clusterId === clusterId;
@@ -140,7 +145,7 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
   const host: HostObservation | undefined = observation.hosts[member.name];
   const hostFacts =
     host?.reach === "reachable"
-      ? { reachable: "yes" as const, ...reachableFacts(context, member, host) }
+      ? { reachable: "yes" as const, ...reachableFacts(context, member, host), ...nodeFacts(host, context.clusterId) }
       : { reachable: "no" as const, ...unknownHost };
   return {
     membership: spec.members.includes(member) ? "desired" : "former",
@@ -191,7 +196,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     process: up ? "up" : host.service.state === "failed" ? "failed" : "stopped",
     ...configFacts(context, member, host, up),
     setAside: readMarker(host.marker)?.adopted?.dropIns,
-    data: dataFact(host, up, clusterId, listing),
+    data: isFounder(observation.etcd[member.name]) ? "foreign" : dataFact(host, up, clusterId, listing),
     ...(isOccupied(member, host, clusterId, isFormed) && { occupied: true }),
     mount: host.disks[member.paths.data]?.mount,
     ...mountPointsOn(member, host),

@@ -154,6 +154,10 @@ export interface MemberFacts {
   readonly recoveryNoted?: number | undefined;
   /** Its data or its process is that of a member that a recovery has removed. */
   readonly old?: true | undefined;
+  /** The pods of Kubernetes' control plane on its node; absent where there are none. Started pods may still fail. */
+  readonly controlPlane?: "started" | "stopped" | "partly-stopped" | undefined;
+  /** The API server on its node is ready. unknown: it cannot be asked. Absent with `controlPlane`. */
+  readonly apiServer?: TriState | undefined;
   /** The peer listener answers /members. */
   readonly peer: TriState;
   /** The client API serves. */

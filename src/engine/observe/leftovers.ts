@@ -49,7 +49,7 @@ export function isOccupied(
   const { data, service, texts } = host;
   const { unit, state } = member.paths;
   const marker = readMarker(host.marker);
-  if (member.host.kind === "local") return false;
+  if (member.host.kind === "local" || host.node !== undefined) return false;
   if (marker !== undefined) return marker.clusterId !== clusterId;
   if (data.kind === "member" && data.clusterId === clusterId) return false;
   const hasOwnUnit = texts[unit]?.includes(`${state}/`) === true;

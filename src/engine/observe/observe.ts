@@ -1,7 +1,8 @@
 /** Observes all hosts and members in parallel: one round trip per host, one burst of requests per member. */
+import { basename } from "node:path";
 import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import type { HostQuestion } from "../../adapters/host/host.js";
-import type { CrlCheck, CertificateCheck } from "../../adapters/pki/authority.js";
+import type { HostQuestion, Reachable } from "../../adapters/host/host.js";
+import type { CrlCheck, CertificateCheck, InstalledSet } from "../../adapters/pki/authority.js";
 import {
   needsRecordedClient,
   specBehind,
@@ -13,6 +14,7 @@ import type { ConnectionWorld, World } from "../../world/world.js";
 import { mentionsAlarm, deadlineOf, healthDeadline } from "./health.js";
 import { observeAuth } from "./auth.js";
 import { endpointAfter } from "./failed-request.js";
+import { withoutFounders } from "./founded-anew.js";
 import { refuseNewerHostRecords } from "./host-records.js";
 import { readListing } from "./member-list.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
@@ -86,10 +88,10 @@ export async function withPublished(
   world: Pick<World, "cluster">,
   answered: Observation,
 ): Promise<Observation> {
-  const observation = {
+  const observation = withoutFounders(connection, {
     ...answered,
     etcd: { ...answered.etcd, ...(await askWhereStarted(connection, world, answered)) },
-  };
+  });
   const { entries, unexpectedMembers } = readListing(connection, observation);
   const elsewhere = [...entries, ...unexpectedMembers].filter(
     ([name, { id }]) => !speaksFor(observation.etcd[name], id),
@@ -225,9 +227,24 @@ export function judgeAll(
     if (ca === undefined || server === undefined || peer === undefined) continue;
     const keyDigests = keys.flatMap((path) => host.digests[path] ?? []);
     const peerCa = texts.peerCa === undefined ? {} : { peerCa: host.texts[texts.peerCa] };
-    verdicts[member.name] = world.authority.judge(member.name, { ca, server, peer, keyDigests, ...peerCa }, now);
+    verdicts[member.name] = world.authority.judge(
+      member.name,
+      { ca, server, peer, keyDigests, ...peerCa, ...clientsOn(host, texts) },
+      now,
+    );
   }
   return verdicts;
+}
+
+function clientsOn(
+  { texts }: Reachable,
+  { healthcheck, apiServer }: ReturnType<typeof trustPaths>["texts"],
+): Pick<InstalledSet, "clients"> {
+  const paths = [healthcheck, apiServer].filter((path) => path !== undefined);
+  const found = paths.flatMap((path) =>
+    texts[path] === undefined ? [] : [[basename(path, ".crt"), texts[path]] as const],
+  );
+  return found.length === 0 ? {} : { clients: Object.fromEntries(found) };
 }
 
 /** Observes all members in parallel. @returns the results by member name */

@@ -26,9 +26,11 @@ export function ownershipOf(spec: Spec, member: MemberSpec, host: Reachable): Ow
   const { service, texts } = host;
   // The main process of a unit may be a script that has started etcd.
   const user = host.dataUsers?.find(({ controlGroup }) => !supervisorOf(spec).contains(member, controlGroup));
-  const manifest = podsOn(host).find((pod) => usesData(pod, member, host))?.manifest;
+  const manifest = otherPodsOn(member, host).find((pod) => usesData(pod, member, host))?.manifest;
   if (manifest !== undefined) return { by: "static-pod", manifest, user };
   if (user !== undefined) return { by: "process", user };
+  // quorate only moves kubeadm's manifest, and the hazards of its goals decide about the data.
+  if (host.node !== undefined) return { by: "quorate" };
   // The folders of a local member are below the operator's records.
   if (member.host.kind === "local" || hasOwnUnit(member, host) || hasOwnMarker(host)) return { by: "quorate" };
   // The unit of a package that never ran has nothing to lose: it stays, and quorate's unit overrides it.
@@ -59,8 +61,10 @@ interface Pod {
   readonly listenUrls: readonly string[];
 }
 
-function podsOn({ staticPods = {} }: Reachable): Pod[] {
-  return Object.entries(staticPods).map(([manifest, text]) => {
+/** The static pods of etcd besides the member's own. */
+function otherPodsOn({ paths }: MemberSpec, { staticPods = {} }: Reachable): Pod[] {
+  const others = Object.entries(staticPods).filter(([manifest]) => manifest !== paths.unit);
+  return others.map(([manifest, text]) => {
     const pod = staticPodOf(text);
     if (pod === undefined) return { manifest, text, folders: undefined, listenUrls: [] };
     const flags = flagsInForce(pod.arguments, pod.environment, () => undefined);
@@ -85,7 +89,7 @@ function usesData({ folders, text }: Pod, member: MemberSpec, { disks, stats }: 
 /** A static pod whose etcd listens where the member is to listen. Whichever starts second fails, at every boot. */
 export function podOnPorts(member: MemberSpec, host: Reachable): { manifest: string; url: string } | undefined {
   const own = [...member.client.listen, ...member.peer.listen];
-  return podsOn(host)
+  return otherPodsOn(member, host)
     .flatMap(({ manifest, listenUrls }) => listenUrls.map((url) => ({ manifest, url })))
     .find(({ url }) => own.some((other) => collide(url, other)));
 }

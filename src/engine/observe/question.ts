@@ -1,6 +1,7 @@
 /** Derives from the spec what to observe on one host. */
 import { dirname, join } from "node:path";
 import type { HostObservation, HostQuestion } from "../../adapters/host/host.js";
+import { isKubeadm, nodeCertificates } from "../../cluster-file/kubeadm.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { restoreRecordPath, stagedPath } from "./restore-record.js";
 import { recoveryPath } from "./recovery-record.js";
@@ -18,11 +19,23 @@ export function trustPaths(
   member: MemberSpec,
 ): {
   live: string;
-  texts: Record<"ca" | "server" | "peer", string> & { peerCa?: string };
+  texts: Record<"ca" | "server" | "peer", string> & { peerCa?: string; healthcheck?: string; apiServer?: string };
   keys: string[];
   list: string;
 } {
   const live = liveSet(trustRoot(spec, member));
+  // Outside the sets, since all of them use the same CRL.
+  const list = join(trustRoot(spec, member), "revoked.crl");
+  if (isKubeadm(spec)) {
+    const { ca, server, peer, healthcheck, apiServer } = nodeCertificates(member);
+    const clients = { healthcheck: healthcheck.cert, apiServer: apiServer.cert };
+    return {
+      live,
+      texts: { ca, server: server.cert, peer: peer.cert, ...clients },
+      keys: [server.key, peer.key],
+      list,
+    };
+  }
   return {
     live,
     texts: {
@@ -32,8 +45,7 @@ export function trustPaths(
       ...(spec.tls?.peerCa !== undefined && { peerCa: join(live, "peer-ca.pem") }),
     },
     keys: [join(live, "server-key.pem"), join(live, "peer-key.pem")],
-    // Outside the sets, since all of them use the same CRL.
-    list: join(trustRoot(spec, member), "revoked.crl"),
+    list,
   };
 }
 

@@ -1,12 +1,13 @@
 /** The manifest of a static pod → etcd's command line, and the host's paths for those in the container. */
 import { yamlIn } from "../../base/files/yaml.js";
+import { flagsInForce, type Flags } from "./flags.js";
 
 export interface StaticPod {
   /** The first word is the executable. */
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   /** Path in the container → path on the host. */
-  hostPath(path: string): string;
+  readonly hostPath: (path: string) => string;
 }
 
 /** @returns undefined when no container of the pod runs etcd */
@@ -24,6 +25,40 @@ export function staticPodOf(text: string): StaticPod | undefined {
     };
   }
   return undefined;
+}
+
+const pathFlag = /(^data-dir|^wal-dir|-file|^config-file)$/;
+
+/** The same flags, with the host's paths for those in the container. */
+export const withHostPaths = (flags: Flags, { hostPath }: Pick<StaticPod, "hostPath">): Flags =>
+  Object.fromEntries(
+    Object.entries(flags).map(([name, flag]) => [
+      name,
+      pathFlag.test(name) ? { ...flag, value: hostPath(flag.value) } : flag,
+    ]),
+  );
+
+/** The flags on the command line and in the variables of a manifest, with the host's paths. */
+export function staticPodFlags(text: string): Flags | undefined {
+  const pod = staticPodOf(text);
+  return (
+    pod &&
+    withHostPaths(
+      flagsInForce(pod.arguments, pod.environment, () => undefined),
+      pod,
+    )
+  );
+}
+
+/** The files besides `manifest` that describe a pod of the same name. @param others by path */
+export function manifestCopies(
+  manifest: string,
+  text: string | undefined,
+  others: Readonly<Record<string, string>> = {},
+): string[] {
+  const nameIn = (one: string): unknown => at(at(yamlIn(one), "metadata"), "name");
+  const own = nameIn(text ?? "") ?? "etcd";
+  return Object.keys(others).filter((path) => path !== manifest && nameIn(others[path] ?? "") === own);
 }
 
 interface Mount {

@@ -7,7 +7,7 @@ import { invariant } from "../../base/errors/errors.js";
 import { quorum, formatQuorum } from "../observe/quorum.js";
 import type { Facts } from "../observe/facts.js";
 import { effectOf } from "../steps/kinds.js";
-import { goals } from "./goals/goals.js";
+import { goalFor } from "./goals/goals.js";
 import { refused, type Plan, type Problem, type Stage } from "./plan.js";
 import { inPhase } from "./trust-phase.js";
 import type { Rule, PlanRequest } from "./request.js";
@@ -20,13 +20,13 @@ export function converge(
   request: PlanRequest,
   before: Facts,
   problems: readonly Problem[],
-  inOrder: readonly Rule[] = goals[request.goal].rules,
+  inOrder: readonly Rule[] = goalFor(request.spec, request.goal).rules,
 ): Plan {
   const phased = (now: Facts): PlanRequest => inPhase(request, now);
   const plan = simulate(request, before, problems, inOrder, phased);
   if (refused(plan)) return plan;
   const { after, stages } = plan;
-  const unmet = goals[request.goal].unmetGoals?.(phased(after), after, stages.length > 0, before) ?? [];
+  const unmet = goalFor(request.spec, request.goal).unmetGoals?.(phased(after), after, stages.length > 0, before) ?? [];
   const blocked = problems.filter(({ code }) => code === "E_DATA_FOREIGN").map(({ member }) => member);
   // E_DATA_FOREIGN already explains why such a member has not joined.
   const short = unmet.filter(({ code, member }) => code !== "E_NOT_JOINED" || !blocked.includes(member));

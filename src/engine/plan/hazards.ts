@@ -3,7 +3,7 @@ import type { Connection } from "../../cluster-file/connection.js";
 import type { Observation } from "../observe/observation.js";
 import type { Facts } from "../observe/facts.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import { goals } from "./goals/goals.js";
+import { goalFor } from "./goals/goals.js";
 import { expiryHazards } from "./hazards/expiry.js";
 import { otherFilesHazards, ownershipHazards } from "./hazards/ownership.js";
 import { unfinishedHazards } from "./hazards/unfinished.js";
@@ -28,8 +28,10 @@ export interface HazardContext<C extends Connection = Spec> {
 export type HazardCheck<C extends Connection = Spec> = (context: HazardContext<C>) => Problem[];
 
 export function hazards(context: HazardContext): Problem[] {
-  const goal = goals[context.goal];
+  const goal = goalFor(context.spec, context.goal);
   const changesHosts = goal.changesNoHost !== true;
+  const unusable = goal.preconditions?.flatMap((check) => check(context)) ?? [];
+  if (unusable.length > 0) return unusable;
   const foreign = changesHosts ? ownershipHazards(context, goal) : [];
   // The other checks would advise changes to what is not quorate's.
   if (foreign.length > 0) return foreign;

@@ -3,6 +3,7 @@ import { fenced } from "../../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { invariant } from "../../base/errors/errors.js";
 import type { Reachable, RaftSnapshotFile } from "../../adapters/host/host.js";
+import type { SalvagedFile } from "../../data/salvage/order.js";
 import type { Facts } from "../observe/facts.js";
 import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
 import type { RecordFile } from "../steps/note-restore.js";
@@ -18,6 +19,8 @@ export interface Restoration {
         readonly length: number;
         readonly bump: string;
         readonly raftSnapshot?: RaftSnapshotFile | undefined;
+        /** By member: the files of its new data, where that is made on this machine. */
+        readonly made?: Readonly<Record<string, readonly SalvagedFile[]>> | undefined;
       }
     | undefined;
   /** Some host records that the members may serve: clients may have written since, so no data is replaced. */

@@ -1,11 +1,13 @@
 /** Surveys one member, and finds damage in its data. Changes nothing. */
 import type { MemberSpec } from "../../cluster-file/spec.js";
+import { isFoundedAnew, isFounder } from "../observe/founded-anew.js";
 import { reachableHost, servingUrl } from "../observe/observation.js";
 import { removedBy } from "../observe/recovery-record.js";
 import { logFolder } from "../../data/salvage/folders.js";
 import { MemberFiles } from "../../data/salvage/member-files.js";
 import type { World } from "../../world/world.js";
 import { logEndOn } from "./host-log.js";
+import { membersOf } from "./rank.js";
 import { readFiles } from "./read-files.js";
 import { storeByApi } from "./read-store.js";
 import { isRunning, versionOf, type Situation } from "./situation.js";
@@ -29,6 +31,8 @@ export async function readSurvivor(
   return { ...found, id, damage: { kind: "removed", detail: "its data is from before a recovery" } };
 }
 
+const keptAside = "what its API server has written there is kept on its node, and not merged";
+
 async function readMember(situation: Situation, world: World, member: MemberSpec, copy: string): Promise<OpenSurvivor> {
   const { observation, facts, hasQuorum, options } = situation;
   const { name, paths } = member;
@@ -40,6 +44,7 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   if (data?.kind === "absent" || data?.kind === "empty") return damaged("lost-disk", `nothing is in ${paths.data}`);
   if (options.replaceData?.includes(name) === true && serving === undefined)
     return damaged("lost-disk", "it is given up with --replace-data");
+  if (isFounder(endpoint)) return damaged("founded-anew", keptAside);
   const api = world.cluster.member(servingUrl(observation, member));
   const served = serving?.listing === undefined ? undefined : storeByApi(api, serving);
   // With a quorum, the files of a running member change while they are read.
@@ -51,6 +56,8 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   const before = await lastIndex();
   const files = new MemberFiles(host, member);
   const found = await readFiles({ files, version: versionOf(situation, name), served, copy, isStopped });
+  const listed = found.log && membersOf({ ...found, name, id: known.id ?? "", log: found.log });
+  if (isFoundedAnew(situation.spec, observation, member, listed)) return damaged("founded-anew", keptAside);
   // Files that change while they are read look damaged, and a working cluster would look lost.
   return (await lastIndex()) === before ? { ...known, ...found } : { ...known, writing: true };
 }

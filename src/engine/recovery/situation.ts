@@ -1,4 +1,6 @@
 /** The input of a diagnosis. */
+import { podConfig } from "../../adapters/host/supervisors/supervisors.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { Facts } from "../observe/facts.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
@@ -48,4 +50,5 @@ export const versionOf = (situation: Situation, name: string): string | undefine
 
 /** Digest of the configuration that its unit starts. */
 export const configOf = (situation: Situation, name: string): string | undefined =>
-  configIn(unitOf(situation, name)) ?? situation.facts.members[name]?.adopted?.config;
+  (isKubeadm(situation.spec) ? podConfig : configIn(unitOf(situation, name))) ??
+  situation.facts.members[name]?.adopted?.config;

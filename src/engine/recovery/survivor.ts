@@ -56,6 +56,7 @@ export const damages = {
   "differing-data": "has other data than the majority",
   suspected: "is suspected by etcd",
   "stuck-learner": "is a stuck learner",
+  "founded-anew": "has lost its data, and founded an empty cluster of its own",
   removed: "was removed from the cluster",
 } as const;
 

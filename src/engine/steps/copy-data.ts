@@ -1,11 +1,11 @@
 import { memberNamed } from "../../cluster-file/spec.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
-import type { HostAction } from "../../adapters/host/host.js";
 import { quotaOf } from "../observe/database.js";
 import { withMember } from "../observe/facts.js";
-import type { Salvaged, SalvagedFile, SalvageOrder } from "../../data/salvage/order.js";
+import type { Salvaged, SalvageOrder } from "../../data/salvage/order.js";
 import { putText, type TextFile } from "./put-text.js";
+import { receiving } from "./send-data.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 
 /** Put a changed copy of a member's data beside it, as a cluster of one, and try it. The member is not touched. */
@@ -50,25 +50,13 @@ async function sendAndTry(step: CopyData, context: StepContext, salvaged: Salvag
   const total = files.reduce((sum, { length }) => sum + length, 0);
   if (total >= (quotaOf(context.spec, { dbSizeQuota: 0n }) ?? Infinity))
     context.warn("the database fills its quota, so etcd will reject writes: run `quorate recover-space` afterwards");
-  const actions = files.map((file) => receiving(step, file));
+  const staged = step.copies.map(({ to }) => to);
+  const actions = files.map((file) => receiving(staged, file, { owner: step.user, group: step.group }));
   const sent = context.world
     .host(step.member)
     .act(actions, (done) => context.progress(Math.min(done, total), total, "data"));
   for (const outcome of await Promise.allSettled([salvaged.tryOut(), sent]))
     if (outcome.status === "rejected") throw outcome.reason;
-}
-
-function receiving(
-  { copies, user, group }: CopyData,
-  { folder, name, file, length, sha256 }: SalvagedFile,
-): HostAction {
-  const [data, log] = copies;
-  invariant(data !== undefined, "a member has a data folder");
-  const place =
-    folder === "wal" && log !== undefined
-      ? { staged: log.to, name }
-      : { staged: data.to, name: `member/${folder}/${name}` };
-  return { do: "receive-file", ...place, source: { file, length }, sha256, owner: user, group };
 }
 
 function withAlternative(member: string, error: unknown): unknown {

@@ -51,3 +51,7 @@ export { removeOthers } from "./remove-others.js";
 export { checkSurvivor } from "./check-survivor.js";
 export { bumpRevision } from "./bump-revision.js";
 export { compareData } from "./compare-data.js";
+export { stopControlPlane } from "./stop-control-plane.js";
+export { startControlPlane } from "./start-control-plane.js";
+export { sendData } from "./send-data.js";
+export { giveBack } from "./give-back.js";

@@ -11,6 +11,8 @@ export interface ExchangeData extends StepBase<"exchange-data">, RecordFile {
   readonly folders: readonly Omit<Extract<HostAction, { do: "exchange-data" }>, "do">[];
   readonly unit: string;
   readonly file: UnitFile;
+  /** The member keeps the unit that it has, and `file` is not written. */
+  readonly keepsUnit?: true;
   readonly state: string;
   readonly mount: string | undefined;
   readonly hasData: boolean;
@@ -24,7 +26,7 @@ export const exchangeData: StepKind<ExchangeData> = {
   actsOn: "host",
   guardedBy: ["host"],
   timeoutMs: 30_000,
-  writes: ({ file }) => [file],
+  writes: ({ file, keepsUnit }) => (keepsUnit === true ? [] : [file]),
   title: ({ folders, hasData }) =>
     `move the new data in${hasData ? `, and the old to ${folders.map(({ aside }) => aside).join(" and ")}` : ""}`,
   guard({ member, record }, now) {
@@ -49,7 +51,7 @@ export const exchangeData: StepKind<ExchangeData> = {
       .act([
         ...step.remove.map((path) => ({ do: "remove" as const, path })),
         ...step.folders.map((folder) => ({ do: "exchange-data" as const, ...folder })),
-        ...installing(step.unit, step.file),
+        ...(step.keepsUnit === true ? [] : installing(step.unit, step.file)),
         putText({ ...step, path: markerPath(step.state), mode: "0644", text: marker }),
         putRecord(step),
       ]);

@@ -3,9 +3,12 @@ import { restartMember, type RestartMember } from "./restart-member.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /** The fault of a drill: SIGKILL for a member, which its host then starts again with the unit that it has. */
-export interface KillMember extends StepBase<"kill-member">, Pick<RestartMember, "unit" | "config" | "version"> {
+export interface KillMember
+  extends StepBase<"kill-member">, Pick<RestartMember, "unit" | "config" | "version" | "awaitsApiServer"> {
   /** The role in which the operator has agreed to kill it. */
   readonly role: "leader" | "follower";
+  /** kubelet decides when it starts again. */
+  readonly isPod?: true | undefined;
 }
 
 /** Longer than the `RestartSec` of quorate's units, so that systemd's own restart is part of the drill. */
@@ -21,7 +24,10 @@ export const killMember: StepKind<KillMember> = {
   guardedBy: ["cluster"],
   process: "restarts",
   timeoutMs: restartMember.timeoutMs,
-  title: () => `kill etcd; its host starts it again after ${downSeconds} s`,
+  title: ({ isPod }) =>
+    isPod === true
+      ? "kill etcd; kubelet starts it again"
+      : `kill etcd; its host starts it again after ${downSeconds} s`,
   guard(step, now) {
     if (now.members[step.member]?.leader === (step.role === "leader"))
       return restartMember.guard?.(asRestart(step), now);

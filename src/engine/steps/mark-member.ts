@@ -12,6 +12,8 @@ import type { StepBase, StepKind } from "./step.js";
  */
 export interface MarkMember extends StepBase<"mark-member">, Owner, Omit<MemberMarker, "member"> {
   readonly state: string;
+  /** A static pod is adopted, which need not serve. */
+  readonly asItIs?: true | undefined;
 }
 
 export const markMember: StepKind<MarkMember> = {
@@ -20,10 +22,11 @@ export const markMember: StepKind<MarkMember> = {
   actsOn: "host",
   guardedBy: ["client"],
   timeoutMs: 60_000,
-  title: ({ adopted }) =>
-    adopted === undefined ? "write the member marker" : "write the member marker: adopted as it is",
+  title: ({ adopted, asItIs }) =>
+    (adopted ?? asItIs) === undefined ? "write the member marker" : "write the member marker: adopted as it is",
   guard(step, now) {
-    if (now.members[step.member]?.serving === "yes" || step.adopted?.process === anyProcess) return undefined;
+    const mayBeDown = step.asItIs === true || step.adopted?.process === anyProcess;
+    if (now.members[step.member]?.serving === "yes" || mayBeDown) return undefined;
     return { code: "E_NOT_SERVING", message: `${step.member} does not serve yet` };
   },
   effect({ member, clusterId, adopted }, now) {

@@ -5,6 +5,7 @@ import { digestOf } from "../../base/files/digest.js";
 import { configIn } from "../observe/unit-flags.js";
 import { installing, withUnit, type UnitFile } from "./install-unit.js";
 import { putText } from "./put-text.js";
+import { withReadyApiServer } from "./start-control-plane.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /** How the member ran before the restart. */
@@ -35,6 +36,8 @@ export interface RestartMember extends StepBase<"restart-member"> {
   readonly before?: Before | undefined;
   /** The operator accepts that the cluster is unavailable meanwhile. */
   readonly downtime: boolean;
+  /** The API server on its node was ready, and the member is back only when it is ready again. */
+  readonly awaitsApiServer?: true | undefined;
 }
 
 export type RestartWithUnit = RestartMember & { readonly file: UnitFile };
@@ -64,11 +67,19 @@ export const restartMember: StepKind<RestartMember> = {
       const message = `${unhealthy[0]} ${what}, so ${step.member} must stay up`;
       return { code: "E_NO_SPARE", message };
     }
+    const unready = Object.entries(now.members).find(
+      ([name, other]) => name !== step.member && other.apiServer === "no",
+    );
+    if (step.awaitsApiServer === true && unready !== undefined)
+      return {
+        code: "E_NO_SPARE",
+        message: `the API server of ${unready[0]} is not ready, so ${step.member} must stay up`,
+      };
     if (canSpare(now, step.member) || now.members[step.member]?.process !== "up") return undefined;
     return { code: "E_NO_SPARE", message: `no voter can be spared while ${step.member} restarts` };
   },
   effect: (step, now) =>
-    withMember(renewed(step, now), step.member, {
+    withMember(renewed(step, step.awaitsApiServer === true ? withReadyApiServer(now, step.member) : now), step.member, {
       ...silent,
       process: "up",
       config: step.config,

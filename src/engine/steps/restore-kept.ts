@@ -74,7 +74,13 @@ function presentState(
       const stat = host.stats[path];
       return stat?.kind === "dir" ? [{ path, mode: stat.mode, owner: stat.owner, group: stat.group }] : [];
     }),
-    files: [fileAt(unit), fileAt(markerPath(state), host.marker), fileAt(recoveryPath(member)), ...certificates],
+    // A manifest is not changed, and writing it would start the pod.
+    files: [
+      ...(host.node === undefined ? [fileAt(unit)] : []),
+      fileAt(markerPath(state), host.marker),
+      fileAt(recoveryPath(member)),
+      ...certificates,
+    ],
     live: target === undefined ? undefined : { path: live, target },
     dropIns: isAsAdopted ? (readMarker(host.marker)?.adopted?.dropIns ?? []) : [],
   };

@@ -8,6 +8,7 @@ export interface StartMember extends StepBase<"start-member"> {
   readonly unit: string;
   /** Digest of the configuration that the process will report. */
   readonly config: string;
+  /** "" when the host decides it. */
   readonly version: string;
   /** Set when several members form a cluster: they need this machine's processors more than observing does. */
   readonly together?: true;
@@ -41,7 +42,8 @@ export const startMember: StepKind<StartMember> = {
     const listed =
       started.members[step.member]?.listed === "unstarted" ? { listed: "started" as const, added: undefined } : {};
     return withMember(started, step.member, {
-      ...{ serving: "yes", caughtUp: "yes", connected: "yes", version: step.version },
+      ...{ serving: "yes", caughtUp: "yes", connected: "yes" },
+      ...(step.version !== "" && { version: step.version }),
       ...file(started.members[step.member]),
       ...listed,
     });

@@ -8,7 +8,7 @@ import type { Facts } from "../observe/facts.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { RunWorld } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
-import type { ErrorCode } from "../../base/errors/errors.js";
+import type { ErrorCode, QuorateError } from "../../base/errors/errors.js";
 import type { RestartWithUnit } from "./restart-member.js";
 
 export type Risk =
@@ -121,6 +121,8 @@ export interface StepKind<S extends StepBase, G = undefined> {
   vacates?(step: S): string | undefined;
   /** The restart to revert if the member fails after this step. When absent, a failed member is left as it is. */
   restart?(step: S): RestartWithUnit | undefined;
+  /** A better error than the usual one for an effect that was not observed in time, if the host shows the cause. */
+  explainNoEffect?(step: S, host: HostObservation | undefined): QuorateError | undefined;
   /** Act only; do not wait for the effect. Commands to the host are sent at once, and observing follows directly. */
   run(step: S, context: StepContext, prefetched: G): Promise<void>;
   /** What no later step can restore, in words; absent when everything can be restored. */

@@ -1,4 +1,5 @@
 import { QuorateError } from "../../base/errors/errors.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { isEmpty, type Plan } from "../../engine/plan/plan.js";
 import { whileLocked } from "../../use-cases/change/locking.js";
 import { planOf, survey } from "../../use-cases/change/survey.js";
@@ -13,7 +14,10 @@ export interface DestroyOptions extends ChangeOptions, NameOptions {
   readonly remove?: readonly string[] | undefined;
 }
 
-/** Remove everything of the cluster except journals, snapshots, backups and their keys. */
+/**
+ * Remove everything of the cluster except journals, snapshots, backups and their keys. Of a cluster of
+ * kubeadm, only quorate's own files are removed.
+ */
 export const destroy = (context: Context, options: DestroyOptions): Promise<ChangeResult> =>
   context.inWorld({}, async (spec, world) => {
     demandSameName(spec.name, options);
@@ -21,7 +25,9 @@ export const destroy = (context: Context, options: DestroyOptions): Promise<Chan
       spec,
       world,
       planning: { goal: "absent", remove: options.remove ?? [] },
-      question: `This removes ${spec.name} with all its data.`,
+      question: isKubeadm(spec)
+        ? `This gives ${spec.name} back to kubeadm. Its members and their data stay.`
+        : `This removes ${spec.name} with all its data.`,
       needsName: true,
     };
     const result = await makeChange(context, change, options);

@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { demandNotKubeadm } from "../../cluster-file/kubeadm.js";
 import { upgradeTarget, withVersion } from "../../use-cases/change/upgrade.js";
 import type { Context } from "../context.js";
 import { changeAndCheck, type Change } from "./change.js";
@@ -13,6 +14,7 @@ export interface UpgradeOptions extends ChangeOptions, Allowances {
 /** Change the version of etcd by a safe path, and write it into the cluster file. */
 export const upgrade = (context: Context, options: UpgradeOptions): Promise<ChangeResult> =>
   context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
+    demandNotKubeadm(spec, "versions");
     const version = await upgradeTarget(options.to, spec, world);
     const change: Change = {
       spec: { ...spec, etcd: { ...spec.etcd, version } },

@@ -1,5 +1,6 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { RestoreChoices } from "../../use-cases/restore/prepare-restore.js";
@@ -58,6 +59,14 @@ async function restoreIn(
   world: World,
   options: RestoreOptions & Pick<RestoreChoices, "folder">,
 ): Promise<RestoreResult> {
+  if (isKubeadm(spec) && options.fence === true)
+    throw new QuorateError(
+      "E_USAGE",
+      "a cluster of kubeadm has no fence: its API servers are stopped until the check",
+      {
+        next: "leave out --fence",
+      },
+    );
   let record: RestoreRecord | undefined;
   const { asked, fetch } = sourceOf(world, context.cwd, options);
   const source: RestoreSource = {

@@ -6,6 +6,7 @@ import type { Listener } from "../../engine/apply/events.js";
 import { refused, type Plan, type Problem } from "../../engine/plan/plan.js";
 import type { Reachable } from "../../adapters/host/host.js";
 import type { Formed } from "../../adapters/records/ledger.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { Expectation } from "../../engine/conformance/expectation.js";
 import { plannedClusterId } from "../../engine/observe/facts-of.js";
@@ -69,8 +70,12 @@ export async function adoptMembers(
   });
 }
 
-/** Whether a member or its host is down, there is no leader, or an alarm is raised. */
+/**
+ * Whether a member or its host is down, there is no leader, or an alarm is raised. The pods of kubeadm are taken as
+ * they are in any case.
+ */
 const isBroken = ({ spec, observation }: Survey): boolean =>
+  isKubeadm(spec) ||
   spec.members.some(({ name }) => {
     const endpoint = observation.etcd[name];
     if (endpoint?.state !== "serving" || reachableHost(observation, name) === undefined) return true;
@@ -96,17 +101,21 @@ export function acceptance(spec: Spec, surveyed: Survey): Plan {
     const facts = usual.before.members[member.name];
     const host = reachableHost(surveyed.observation, member.name);
     if (facts === undefined || host === undefined) return [];
-    const process = facts.serving === "yes" ? host.service.fingerprint : anyProcessOf(member, host);
-    if (process === undefined) return [];
-    const replaced = (host.service.dropIns ?? []).filter(ofThisUnit);
-    const { config } = desiredOf(spec, member, surveyed.version, facts.arch);
-    return {
+    const marker = {
       kind: "mark-member",
       member: member.name,
       state: member.paths.state,
       clusterId: usual.clusterId,
       mount: facts.mount,
       ...stateOwnerOf(spec),
+    } as const;
+    if (isKubeadm(spec)) return { ...marker, asItIs: true };
+    const process = facts.serving === "yes" ? host.service.fingerprint : anyProcessOf(member, host);
+    if (process === undefined) return [];
+    const replaced = (host.service.dropIns ?? []).filter(ofThisUnit);
+    const { config } = desiredOf(spec, member, surveyed.version, facts.arch);
+    return {
+      ...marker,
       adopted: { process, config, unit: facts.unit, ...(replaced.length > 0 && { dropIns: replaced }) },
     };
   });
@@ -127,10 +136,11 @@ export function acceptance(spec: Spec, surveyed: Survey): Plan {
 
 /** The cluster ID on the disks. Without any data, it is the one that etcd derives from the members and the token. */
 function formedOf({ spec, observation }: Survey): Formed {
-  const [onDisk] = spec.members.flatMap(({ name }) => {
-    const data = reachableHost(observation, name)?.data;
-    return data?.kind === "member" ? [data.clusterId] : [];
-  });
+  const [onDisk] = spec.members
+    .flatMap(({ name }) => reachableHost(observation, name) ?? [])
+    // Younger data may be what kubelet has started on an emptied folder.
+    .toSorted((a, b) => (a.node?.dataSince ?? 0) - (b.node?.dataSince ?? 0))
+    .flatMap(({ data }) => (data.kind === "member" ? [data.clusterId] : []));
   return { clusterId: onDisk ?? plannedClusterId(spec), at: new Date(observation.at).toISOString() };
 }
 

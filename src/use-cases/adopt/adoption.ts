@@ -20,6 +20,8 @@ import { isLoopback } from "../../cluster-file/address.js";
 import { purposeFaults } from "../../adapters/pki/judge.js";
 import { validityOf } from "../../adapters/pki/pem.js";
 import { daysLeft, shareLeft } from "../../adapters/pki/validity.js";
+import { areKubeadms, copyProblems, describeNodes } from "./kubeadm.js";
+import { podRefusal, stillWorks } from "./pods.js";
 import { keyPathOf, leafOf, roles } from "./member-certificates.js";
 import { entryOf } from "./member-list.js";
 import { unverified } from "./unverified.js";
@@ -35,6 +37,7 @@ export function adoptionOf<Member extends InspectedMember>(
   reading: ReadOptions,
   now: number,
 ): Adoption<Member> {
+  if (areKubeadms(members)) return adoptionOfNodes(members, describing, reading, now);
   const { draft, problems, missing } = describe(members, describing);
   const text = writeSpec(draft);
   const { spec, warnings } = missing === undefined ? readBack(text, reading) : withoutKey(draft, reading);
@@ -54,6 +57,20 @@ export function adoptionOf<Member extends InspectedMember>(
       ...warnings.filter(({ code }) => code !== "E_VERSION_RISKY").map(warned),
     ],
   };
+}
+
+/** No change of quorate will alter kubeadm's flags, so there is nothing to hand over. */
+function adoptionOfNodes<Member extends InspectedMember>(
+  members: readonly Member[],
+  describing: Describing,
+  reading: ReadOptions,
+  now: number,
+): Adoption<Member> {
+  const text = writeSpec(describeNodes(members, describing));
+  const { spec, warnings } = readBack(text, reading);
+  const advice = advise(advisedOf(members, now)).filter(({ id }) => id !== "not-asked");
+  const problems = [...members.flatMap(copyProblems), ...members.flatMap(folderProblem), ...unverified(members)];
+  return { members, spec, text, advice, differences: [], problems: [...problems, ...warnings.map(warned)] };
 }
 
 const warned = ({ code, message, next }: QuorateError): Problem => ({
@@ -84,10 +101,13 @@ function withoutKey(draft: Draft, reading: ReadOptions): ReturnType<typeof readS
 function supervisorProblem(member: InspectedMember): Problem[] {
   const { supervisor } = member;
   if (supervisor.kind === "unit") return [];
+  if (supervisor.kind === "static-pod") {
+    const message = podRefusal(member) ?? "it is a static pod of kubeadm, and other members are not";
+    return [{ code: "E_ADOPT_KEEPER", member: nameOf(member), message, severity: "refuse", next: stillWorks }];
+  }
   const unit = member.process?.unit;
   const holder = unit === undefined ? "a container runtime" : `unit ${unit}`;
   const held = {
-    "static-pod": "kubelet starts it from a static pod, and would start it again whenever quorate stopped it",
     container: `it runs in a container, or in a root directory of its own, under ${holder}: its paths are not the host's`,
     none: "no systemd unit runs it",
   }[supervisor.kind];

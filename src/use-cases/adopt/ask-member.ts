@@ -33,9 +33,10 @@ export async function askMember(
       next: "set --listen-client-urls and --advertise-client-urls to an address that others can reach",
     });
   const isSecure = url.scheme === "https";
-  if (isSecure && trust === undefined) throw trustNeeded(where);
+  const needsTrust = isSecure && found.node === undefined;
+  if (needsTrust && trust === undefined) throw trustNeeded(where);
   if (found.process === undefined) return silent(host, found, "etcd does not run");
-  if (isSecure && trust?.client === undefined && trust?.caKey === undefined)
+  if (needsTrust && trust?.client === undefined && trust?.caKey === undefined)
     return silent(host, found, "etcd was not asked, since no client certificate was given");
   try {
     return await answering(cluster.member(urlText(url)), found);
@@ -62,6 +63,6 @@ async function answering(member: Member, found: DiscoveredMember): Promise<Asked
 }
 
 async function silent(host: Host, found: DiscoveredMember, silence: string): Promise<AskedMember> {
-  const version = await readBinaryVersion(host, found);
+  const version = found.imageVersion ?? (await readBinaryVersion(host, found));
   return { ...found, status: undefined, silence, version, ownList: undefined, reached: 0n, alarms: undefined };
 }

@@ -87,7 +87,7 @@ function same(members: readonly InspectedMember[], what: string, of: (member: In
   });
 }
 
-function memberOf(member: InspectedMember, tls: Draft["tls"], options: Describing): DraftMember {
+export function memberOf(member: InspectedMember, tls: Draft["tls"], options: Describing): DraftMember {
   const entry = entryOf(member);
   const [peer] = urlsIn(entry.peerUrls.join(","));
   const [client] = dialable(urlsIn(entry.clientUrls.join(",")));
@@ -147,7 +147,8 @@ const withoutCovered = (listen: readonly Url[]): readonly Url[] => {
 /** Shared folders, which quorate must not use as its own folder for certificates. */
 const shared = new Set(["/etc", "/etc/ssl", "/etc/kubernetes", "/etc/systemd", "/root", "/opt", "/usr/local", "/"]);
 
-function pathsOf(member: InspectedMember, tls: Draft["tls"]): NonNullable<DraftMember["paths"]> {
+/** The folders of data and log, where they are not the default. @throws QuorateError E_ADOPT_LAYOUT */
+export function dataPathsOf(member: InspectedMember): { data?: string; "wal-dir"?: string } {
   const data = realFolder(member, dataFolderOf(member.flags));
   if (data === undefined) {
     const message = `${nameOf(member)} keeps its data in a folder that is not named by an absolute path`;
@@ -158,6 +159,14 @@ function pathsOf(member: InspectedMember, tls: Draft["tls"]): NonNullable<DraftM
     });
   }
   const wal = walOf(member, data);
+  return { ...(data !== usualData && { data }), ...(wal !== undefined && { "wal-dir": wal }) };
+}
+
+const usualData = "/var/lib/etcd";
+
+function pathsOf(member: InspectedMember, tls: Draft["tls"]): NonNullable<DraftMember["paths"]> {
+  const dataPaths = dataPathsOf(member);
+  const { data = usualData, "wal-dir": wal } = dataPaths;
   const certificates = posix.dirname(leafPathOf(member, "client") ?? "/");
   const touches = (path: string, ...others: string[]): boolean =>
     others.some((other) => within(path, other) || within(other, path));
@@ -165,8 +174,7 @@ function pathsOf(member: InspectedMember, tls: Draft["tls"]): NonNullable<DraftM
   const usable =
     tls !== "off" && !shared.has(certificates) && !touches(certificates, ...folders) && !within(certificates, "/root");
   return {
-    ...(data !== "/var/lib/etcd" && { data }),
-    ...(wal !== undefined && { "wal-dir": wal }),
+    ...dataPaths,
     ...(usable && certificates !== "/etc/etcd/ssl" && { certificates }),
     ...(touches("/opt/etcd", ...folders, ...(usable ? [certificates] : [])) && { binaries: "/opt/quorate" }),
   };

@@ -37,7 +37,7 @@ export interface Reading {
   readonly binary: string | undefined;
 }
 
-type HostPart = Pick<Reachable, "stats" | "data" | "dataOwners" | "arch" | "machineId" | "clockSkew">;
+type HostPart = Pick<Reachable, "node" | "stats" | "data" | "dataOwners" | "arch" | "machineId" | "clockSkew">;
 
 export interface DiscoveredMember extends Chosen, Reading, HostPart {
   readonly target: Target;
@@ -47,6 +47,9 @@ export interface DiscoveredMember extends Chosen, Reading, HostPart {
   readonly certificates: Readonly<Record<string, string>>;
   /** Real path of each folder, with all links resolved, by the path in the flag. */
   readonly folders: Readonly<Record<string, string>>;
+  /** Only with `node`, which only a pod of kubeadm has: its image's version, and files that describe a pod again. */
+  readonly imageVersion?: string | undefined;
+  readonly manifestCopies?: readonly string[];
 }
 
 /** A discovered member with the answers of its etcd API. */
@@ -63,6 +66,8 @@ export interface AskedMember extends DiscoveredMember {
   readonly reached: bigint;
   /** undefined: it did not list them, which needs a quorum. */
   readonly alarms: readonly Alarm[] | undefined;
+  /** kubelet has started it without its data, so its IDs are not those of the cluster. */
+  readonly isFounder?: true;
 }
 
 /** The best member list that could be had. */

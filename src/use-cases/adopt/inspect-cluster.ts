@@ -2,7 +2,7 @@
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import type { Draft } from "../../cluster-file/draft.js";
+import type { Draft, DraftMember } from "../../cluster-file/draft.js";
 import { fileContextOf, type ReadOptions } from "../../cluster-file/file-context.js";
 import { resolveSpec } from "../../cluster-file/resolve/resolve.js";
 import { memberNamed, type Spec } from "../../cluster-file/spec.js";
@@ -14,9 +14,14 @@ import {
   nameOf,
   walFolderOf,
   type AskedMember,
+  type DiscoveredMember,
   type InspectedMember,
   type ServingMember,
 } from "./discovered-member.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import { areKubeadms, withoutFounders } from "./kubeadm.js";
+import { kubeadmCertificates, podRefusal, stillWorks } from "./pods.js";
+import { askAt } from "./urls.js";
 import { addressOf, listedName, listingOf, unread } from "./member-list.js";
 import { readListOnDisk } from "./read-disk.js";
 import { readHost } from "./read-host.js";
@@ -70,7 +75,7 @@ export async function inspectAnyCluster(request: InspectionRequest): Promise<Ins
     const again = others.filter((entry) => tried.has(listedName(entry)));
     if (again.length > 0) throw incomplete(again, "no host that was read is this member's");
     for (const entry of others) tried.add(listedName(entry));
-    members = [...members, ...(await askOthers(request, others, members))];
+    members = await askOthers(request, others, members);
   }
 }
 
@@ -139,7 +144,10 @@ function withVersions(members: readonly AskedMember[]): Omit<InspectedMember, "l
   });
 }
 
-/** Reads all hosts in parallel, and then all members. Disks are read only while no member answers. */
+/**
+ * Reads all hosts in parallel, and then all members. Disks are read only while no member answers.
+ * @returns the known members too
+ */
 async function ask(
   request: InspectionRequest,
   targets: readonly Target[],
@@ -149,20 +157,56 @@ async function ask(
   const world = await request.open(spec);
   const units = known.flatMap(({ supervisor }) => (supervisor.kind === "unit" ? [supervisor.name] : []));
   try {
-    const asked = await together(targets, async (target) => {
-      const host = world.host(placeOf(target));
-      return askMember(world, host, await readHost(host, target, request.unit, units[0]), request.trust);
-    });
-    if ([...known, ...asked].some(({ status }) => status !== undefined)) return asked;
-    return await together(asked, (member) => withListOnDisk(spec, world, member));
+    const found = await together(targets, async (target) =>
+      demandAskable(await readHost(world.host(placeOf(target)), target, request.unit, units[0]), request),
+    );
+    const asked = await withLogin(request, found, world, (api) =>
+      together(found, (member) => askMember(api, world.host(placeOf(member.target)), member, request.trust)),
+    );
+    const all = withoutFounders([...known, ...asked]);
+    if (all.some(({ status }) => status !== undefined)) return all;
+    const read = await together(all.slice(known.length), (member) => withListOnDisk(spec, world, member));
+    return withoutFounders([...all.slice(0, known.length), ...read]);
   } finally {
     await world.close();
   }
 }
 
+/** Without certificates, the reason why a pod cannot be adopted comes before the request for them. */
+function demandAskable(member: DiscoveredMember, { trust }: InspectionRequest): DiscoveredMember {
+  const reason = trust === undefined && askAt(member)?.scheme === "https" ? podRefusal(member) : undefined;
+  if (reason === undefined) return member;
+  throw new QuorateError("E_ADOPT_KEEPER", reason, { where: member.target.host, next: stillWorks });
+}
+
+/** kubeadm's members are asked with the client certificate of their nodes. Its copy is removed again. */
+function withLogin<T>(
+  request: InspectionRequest,
+  found: readonly DiscoveredMember[],
+  world: World,
+  work: (api: Pick<World, "cluster">) => Promise<T>,
+): Promise<T> {
+  if (!areKubeadms(found)) return work(world);
+  return inWorkFolder(async (state) => {
+    const members = found.map((member) => ({
+      ...provisionalMember(member.target),
+      paths: { certificates: kubeadmCertificates(member) },
+    }));
+    const draft: Draft = { name: request.name, hosts: "kubeadm", members, ssh: request.ssh, state };
+    const api = await request.open(resolveSpec(draft, fileContextOf(request.reading)).spec);
+    try {
+      await api.authority.client();
+      return await work(api);
+    } finally {
+      await api.close();
+    }
+  });
+}
+
 async function withListOnDisk(spec: Spec, world: World, member: AskedMember): Promise<AskedMember> {
   const data = dataFolderOf(member.flags);
-  if (data === undefined || member.data.kind === "absent" || member.data.kind === "empty") return member;
+  if (data === undefined || member.isFounder === true || member.data.kind === "absent" || member.data.kind === "empty")
+    return member;
   const place = memberNamed(spec, placeOf(member.target));
   const paths = { ...place.paths, data, walDir: walFolderOf(member.flags) };
   const list = await readListOnDisk(new MemberFiles(world.host(place.name), { ...place, paths }));
@@ -188,17 +232,19 @@ async function together<T, R>(list: readonly T[], work: (one: T) => Promise<R>):
 /** Name of a host until its member is known. */
 const placeOf = ({ host, port }: Target): string => (port === undefined ? host : `${host}:${port}`);
 
+const provisionalMember = (target: Target): DraftMember => ({
+  name: placeOf(target),
+  address: target.host,
+  ssh: {
+    host: target.host,
+    ...(target.user !== undefined && { user: target.user }),
+    ...(target.port !== undefined && { port: String(target.port) }),
+  },
+});
+
 /** A temporary spec for connecting to hosts whose members are not known yet. It is not validated and never stored. */
 function provisionalSpec({ name, ssh, trust, reading }: InspectionRequest, targets: readonly Target[]): Spec {
-  const members = targets.map((target) => ({
-    name: placeOf(target),
-    address: target.host,
-    ssh: {
-      host: target.host,
-      ...(target.user !== undefined && { user: target.user }),
-      ...(target.port !== undefined && { port: String(target.port) }),
-    },
-  }));
+  const members = targets.map(provisionalMember);
   const tls = trust === undefined ? "off" : suppliedFiles(trust);
   return resolveSpec({ name, members, ssh, tls }, fileContextOf(reading)).spec;
 }

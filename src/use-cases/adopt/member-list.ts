@@ -5,8 +5,12 @@ import { nameOf, valueOf, type AskedMember, type InspectedMember, type MemberLis
 import { dialable, urlsIn, urlText } from "./urls.js";
 
 /** The IDs that a member reports, or else those in its write-ahead log. */
-export const identityOf = ({ status, data }: AskedMember): { clusterId: string; memberId: string } | undefined =>
-  status ?? (data.kind === "member" ? data : undefined);
+export const identityOf = ({
+  status,
+  data,
+  isFounder,
+}: AskedMember): { clusterId: string; memberId: string } | undefined =>
+  status ?? (data.kind === "member" && isFounder !== true ? data : undefined);
 
 /** Name of an entry for messages and for --gone. One that has never started has only an ID. */
 export const listedName = ({ id, name }: ListedMember): string => (name === "" ? id : name);

@@ -15,15 +15,32 @@ import { type Flags, configurationFileOf, flagsInForce } from "../../engine/obse
 import { hostSpecifiers, specifierFiles, withoutShell } from "./stopped-unit.js";
 import type { Target } from "./target.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
-import { hostPathBy, staticPodOf, type StaticPod } from "../../engine/observe/static-pod.js";
+import {
+  hostPathBy,
+  manifestCopies,
+  staticPodOf,
+  withHostPaths,
+  type StaticPod,
+} from "../../engine/observe/static-pod.js";
+import { versionIn } from "../../engine/observe/unit-flags.js";
+import { stoppedManifest } from "../../adapters/host/supervisors/supervisors.js";
+import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
+import { isStaticPod, k3sData, kubeadmCertificates, manifestOn, stillWorks } from "./pods.js";
 import { environmentFilesOf, serviceSection, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
 
 /** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */
 const mostRounds = 6;
 
-const manifestPath = "/etc/kubernetes/manifests/etcd.yaml";
+const manifestPath = kubeadmPaths.manifest;
 /** Read in the first round trip, since most clusters have one of them. */
-const wellKnown = [manifestPath, "/etc/etcd.env", "/etc/default/etcd", "/etc/etcd/etcd.env", "/etc/etcd/etcd.conf"];
+const wellKnown = [
+  manifestPath,
+  stoppedManifest(manifestPath),
+  "/etc/etcd.env",
+  "/etc/default/etcd",
+  "/etc/etcd/etcd.env",
+  "/etc/etcd/etcd.conf",
+];
 
 const certificateFlags = ["cert-file", "trusted-ca-file", "peer-cert-file", "peer-trusted-ca-file"];
 const keyFlags = ["key-file", "peer-key-file"];
@@ -41,7 +58,30 @@ export async function readHost(
   usual = "etcd",
 ): Promise<DiscoveredMember> {
   const search: Search = { unit: unit ?? usual, choose: (observed) => choose(target.host, observed, unit, usual) };
-  return (await searchHost(host, target, search)).member;
+  const { member } = await searchHost(host, target, search);
+  return kubeadmCertificates(member) === undefined ? member : withNode(host, member);
+}
+
+/** Observes the member once more, as the static pod that it is. */
+async function withNode(host: Host, member: DiscoveredMember): Promise<DiscoveredMember> {
+  const { supervisor, flags } = member;
+  if (supervisor.kind !== "static-pod") return member;
+  const { path } = supervisor;
+  const { node, texts, staticPods } = await observe(host, "etcd", {
+    ...questionsFor(member, []),
+    service: { kind: "static-pod", unit: "etcd", unitPath: path },
+  });
+  if (node === undefined || dataFolderOf(flags) === undefined) return member;
+  const copies = [...manifestCopies(path, texts[path], staticPods), ...node.manifestCopies];
+  return { ...member, node, imageVersion: versionIn(texts[path] ?? ""), manifestCopies: copies };
+}
+
+/** A manifest that quorate has stopped counts as if it were in kubelet's folder. */
+function withStoppedManifest(observed: Reachable, earlier: string | undefined): Reachable {
+  const stopped = observed.texts[stoppedManifest(manifestPath)] ?? earlier;
+  if (stopped === undefined || observed.staticPods?.[manifestPath] !== undefined) return observed;
+  const pod = { [manifestPath]: stopped };
+  return { ...observed, texts: { ...observed.texts, ...pod }, staticPods: { ...observed.staticPods, ...pod } };
 }
 
 /** How the member is found in the observations of its host. */
@@ -63,9 +103,9 @@ export async function searchHost(
   const stats: Record<string, PathStat> = {};
   const certificates: Record<string, string> = {};
   const asked = new Set<string>();
-  let ask: Partial<HostQuestion> = { texts: wellKnown };
+  let ask: Partial<HostQuestion> = { texts: wellKnown, stats: [k3sData] };
   for (let round = 0; ; round += 1) {
-    const observed = await observe(host, search.unit, ask);
+    const observed = withStoppedManifest(await observe(host, search.unit, ask), texts[stoppedManifest(manifestPath)]);
     Object.assign(texts, observed.texts);
     Object.assign(stats, observed.stats);
     Object.assign(certificates, observed.certificates);
@@ -142,6 +182,7 @@ async function observe(host: Host, name: string, ask: Partial<HostQuestion>): Pr
 function layoutOf({ supervisor, flags, sources }: Pick<DiscoveredMember, "supervisor" | "flags" | "sources">): string {
   const uses = (start: string): boolean =>
     sources.some((path) => path.startsWith(start)) || Object.values(flags).some(({ value }) => value.startsWith(start));
+  if (uses("/var/lib/rancher/rke2/")) return "RKE2";
   if (supervisor.kind === "static-pod") return "kubeadm: a static pod under kubelet";
   if (supervisor.kind === "container") return "a container";
   if (supervisor.kind === "none") return "a process without a systemd unit";
@@ -165,7 +206,12 @@ type Texts = Readonly<Record<string, string>>;
  */
 export function choose(host: string, observed: Reachable, unit: string | undefined, usual: string): Chosen {
   const { processes = [], units = {} } = observed;
-  const ofUnit = unit === undefined ? processes : processes.filter((process) => process.unit === unit);
+  const manifest = unit === undefined ? manifestOn(observed) : undefined;
+  // A node of the control plane may also run pods of the cluster that have an etcd of their own.
+  const candidates = processes.filter(
+    (one) => manifest === undefined || isStaticPod(one) || !/kubepods/.test(one.controlGroup),
+  );
+  const ofUnit = unit === undefined ? candidates : processes.filter((process) => process.unit === unit);
   const [process, another] = ofUnit;
   if (process !== undefined && another !== undefined)
     throw new QuorateError("E_ADOPT_SEVERAL", `${ofUnit.length} etcd run on ${host}`, {
@@ -173,10 +219,15 @@ export function choose(host: string, observed: Reachable, unit: string | undefin
       found: ofUnit.map((each) => `pid ${each.pid} in ${each.unit ?? each.controlGroup}`).join(", "),
       expected: "one, or its unit named with --unit",
     });
-  if (process !== undefined) return { supervisor: stateOwnerOf(process, units), process };
+  if (process !== undefined) return { supervisor: stateOwnerOf(process, units, manifest), process };
+  if (manifest !== undefined) return { supervisor: { kind: "static-pod", path: manifest }, process: undefined };
   const name = unit ?? usual;
   const fact = units[name];
   if (fact !== undefined) return { supervisor: { kind: "unit", name, fact }, process: undefined };
+  if (observed.stats[k3sData] !== undefined) {
+    const message = "k3s owns this etcd: it runs inside the process of k3s, which manages members and restores itself";
+    throw new QuorateError("E_ADOPT_KEEPER", message, { where: host, next: stillWorks });
+  }
   throw new QuorateError("E_ADOPT_NONE", `no etcd runs on ${host}, and there is no unit ${name}`, {
     where: host,
     ...(processes.length > 0 && {
@@ -185,11 +236,11 @@ export function choose(host: string, observed: Reachable, unit: string | undefin
   });
 }
 
-function stateOwnerOf(process: ProcessFact, units: Reachable["units"]): Supervisor {
+function stateOwnerOf(process: ProcessFact, units: Reachable["units"], manifest: string = manifestPath): Supervisor {
   const { unit, controlGroup, contained = false } = process;
   const fact = unit === undefined ? undefined : units?.[unit];
   if (unit !== undefined && fact !== undefined && !contained) return { kind: "unit", name: unit, fact };
-  if (/kubepods/.test(controlGroup)) return { kind: "static-pod", path: manifestPath };
+  if (/kubepods/.test(controlGroup)) return { kind: "static-pod", path: manifest };
   return { kind: contained || /docker|containerd|libpod|crio|podman/.test(controlGroup) ? "container" : "none" };
 }
 
@@ -277,16 +328,8 @@ function containerReading(pod: StaticPod | undefined, sources: readonly string[]
   };
 }
 
-const pathFlag = /(^data-dir|^wal-dir|-file|^config-file)$/;
-
 function inForce(words: readonly string[], variables: Texts, texts: Texts, pod?: StaticPod): Flags {
   const onHost = (path: string): string => pod?.hostPath(path) ?? path;
   const flags = flagsInForce(words, variables, (path) => configurationFlags(texts[onHost(path)] ?? ""));
-  if (pod === undefined) return flags;
-  return Object.fromEntries(
-    Object.entries(flags).map(([name, flag]) => [
-      name,
-      pathFlag.test(name) ? { ...flag, value: onHost(flag.value) } : flag,
-    ]),
-  );
+  return pod === undefined ? flags : withHostPaths(flags, pod);
 }

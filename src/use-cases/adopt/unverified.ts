@@ -37,8 +37,9 @@ function ofMember(member: InspectedMember): Problem[] {
   const isEmpty = data.kind === "absent" || data.kind === "empty";
   const findings = [
     silence,
-    process === undefined && "its settings are those in its unit, and it may have run with others",
-    `version ${version} is that of ${isOwnVersion ? "its binary" : "the other members"}`,
+    process === undefined &&
+      `its settings are those in its ${member.node === undefined ? "unit" : "manifest"}, and it may have run with others`,
+    `version ${version} is that of ${isOwnVersion ? `its ${member.node === undefined ? "binary" : "image"}` : "the other members"}`,
     isEmpty && `nothing is in ${folder}`,
     !isEmpty &&
       (data.kind === "member" ? "its data was not checked" : `${folder} has no write-ahead log that can be read`),

@@ -21,7 +21,7 @@ import { deviationsFrom } from "../../engine/conformance/judge.js";
 import { problemsOf } from "../../engine/conformance/problems.js";
 import { unexpectedMembersIn } from "../../engine/conformance/unexpected-members.js";
 import { converge } from "../../engine/plan/converge.js";
-import { goals } from "../../engine/plan/goals/goals.js";
+import { goalFor, goals } from "../../engine/plan/goals/goals.js";
 import { disconnectedMembers } from "../../engine/plan/disconnected.js";
 import { hazards } from "../../engine/plan/hazards.js";
 import { closedPortHazards } from "../../engine/plan/hazards/closed-ports.js";
@@ -33,6 +33,8 @@ import { oldestFirst } from "../../base/versions/versions.js";
 import type { PlanRequest } from "../../engine/plan/request.js";
 import { resultOf, type Restoration } from "../../engine/plan/restoration.js";
 import { withFormer, withPlaces } from "../../cluster-file/former-members.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
+import { podsIn } from "./survey-pods.js";
 import { rememberTrust } from "./remember-trust.js";
 import { findUpgradePath, type UpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
@@ -121,20 +123,24 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const running = oldestFirst(statuses.map((status) => status.version));
   const inUnits = running.length > 0 ? undefined : versionInUnits(fileSpec, observation, formed);
   const from = inUnits ?? formed?.version;
+  const pods = isKubeadm(spec) ? podsIn(spec, observation, remembered) : undefined;
   const { version, source, warnings } =
+    (pods && versionNamed(pods.version, pods.source)) ??
     versionNamed(fileSpec.etcd.version, "the cluster file") ??
     versionNamed(running.at(-1), "what the cluster runs") ??
     versionNamed(inUnits, "what the members' units start") ??
     versionNamed(remembered, "chosen before") ??
     (await world.release.newest(firstArch(observation)));
-  const before = running.length > 0 ? running : [from ?? version];
+  // kubeadm upgrades its pods, so there is no path to plan.
+  const before = pods !== undefined ? [version] : running.length > 0 ? running : [from ?? version];
   const upgradePath = before.every((one) => one === version)
     ? { hops: [version], blocked: undefined, pathWarnings: [] }
     : await findUpgradePath(spec, before, statuses[0]?.revision, version, firstArch(observation), world.release);
   const versions = [...new Set([version, ...upgradePath.hops, ...before])];
   const more = versions.some((one) => !first.includes(one)) && mayHoldReleases(spec, observation);
   const latest = more ? await observe(spec, world, versions) : observation;
-  const present = { ...spec, presentConfigs: presentConfigs(spec, latest) };
+  const etcd = { ...spec.etcd, settings: pods?.settings ?? spec.etcd.settings };
+  const present = { ...spec, etcd, presentConfigs: presentConfigs(spec, latest) };
   return {
     spec: withUnexpected(clears ? withVacated(present, factsOf(spec, latest, versions, formed)) : present, latest),
     observation: latest,
@@ -220,7 +226,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const pathWarnings: Problem[] = warnings.map((message) => ({
     ...{ code: "E_VERSION_RISKY", member: undefined, message, severity: "warn" },
   }));
-  const { fulfilsFile, unmended } = goals[goal];
+  const { fulfilsFile, unmended } = goalFor(spec, goal);
   if (fulfilsFile === true) pathWarnings.push(...surveyed.pathWarnings);
   if (blocked !== undefined && fulfilsFile === true)
     pathWarnings.push({ code: "E_HOPS", member: undefined, ...blocked, severity: "refuse" });

@@ -1,6 +1,7 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { snapshotContent, writeCleanSnapshot, type SnapshotContent } from "../../data/backup/restore-edits.js";
@@ -64,7 +65,7 @@ export async function fitSnapshot(
     throw unfit(
       fetched,
       `its ${snapshot.length} bytes fill the quota of ${quota}`,
-      "raise `quota-backend-bytes` in the cluster file",
+      `raise \`quota-backend-bytes\` in ${isKubeadm(spec) ? "every manifest of etcd" : "the cluster file"}`,
     );
   const isAsProven = !isCopied && bump === 0n && fetched.version === version;
   if (isAsProven && fetched.provenMs !== undefined && fetched.keys !== undefined)
@@ -99,7 +100,12 @@ async function demandUsable({ spec, world, fetched, content, version }: Fitting)
   const { clusterVersion = version, roots } = content;
   if (compareVersions(clusterVersion, version) > 0) {
     const why = `it is of etcd ${lineOf(clusterVersion)}, and the cluster is to run ${version}`;
-    throw unfit(fetched, why, `write a \`version\` of ${lineOf(clusterVersion)} or later into the cluster file`);
+    const inFile = `write a \`version\` of ${lineOf(clusterVersion)} or later into the cluster file`;
+    throw unfit(
+      fetched,
+      why,
+      isKubeadm(spec) ? "give the manifests an image of that line, or choose an earlier backup" : inFile,
+    );
   }
   const self = commonNameIn((await world.authority.storedClient())?.cert);
   if (roots === undefined || (spec.tls !== undefined && spec.tls.anyClient !== true && roots.includes(self))) return;

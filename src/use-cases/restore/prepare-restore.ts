@@ -6,8 +6,10 @@ import { latestRestore, type RestoreRecord } from "../../engine/observe/restore-
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
 import { compareVersions } from "../../base/versions/versions.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { World } from "../../world/world.js";
 import { contentOf, fitSnapshot } from "./fit-snapshot.js";
+import { makeMembers } from "./make-members.js";
 import { prepareV2Keys } from "./prepare-v2-keys.js";
 import type { RestoreSource } from "./restore-source.js";
 import type { Survey } from "../change/survey.js";
@@ -44,7 +46,8 @@ export async function prepareRestore(
   const { formed: old, recovery } = factsOf(spec, observation, [], formed);
   const { version: taken = surveyed.version } = fetched;
   const version =
-    spec.etcd.version ?? (old === "no" || compareVersions(taken, surveyed.version) > 0 ? taken : surveyed.version);
+    (isKubeadm(spec) ? surveyed.version : spec.etcd.version) ??
+    (old === "no" || compareVersions(taken, surveyed.version) > 0 ? taken : surveyed.version);
   const at = world.clock.now();
   const live = servingIn(observation.etcd).map(({ status }) => ({ revision: status.revision, at: observation.at }));
   const known = [
@@ -83,13 +86,14 @@ export async function prepareRestore(
     ...(choices.fence === true && { fenced: true }),
   };
   const v2 = await prepareV2Keys(spec, fetched, record, choices);
+  const made = snapshot && isKubeadm(spec) && { made: await makeMembers(spec, snapshot, record, choices.folder) };
   const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
   // A host may have the record of another cluster with the same name.
   const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
   const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])];
   return {
     record,
-    snapshot: snapshot && { ...snapshot, raftSnapshot: v2.raftSnapshot },
+    snapshot: snapshot && { ...snapshot, raftSnapshot: v2.raftSnapshot, ...made },
     v2Outcome: v2.outcome,
     own: own.filter((id) => id !== undefined),
     measuredMs,

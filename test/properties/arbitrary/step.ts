@@ -56,6 +56,15 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     const { user: owner, group } = spec.service;
     return { path: trustPaths(spec, member).list, owner, group, signer: "desired", why: "a law asks for it" };
   },
+  "stop-control-plane": () => ({}),
+  "start-control-plane": () => ({ awaitsApiServer: true }),
+  "give-back": (_spec, { unit, paths }) => ({ unit, state: paths.state, starts: false }),
+  "send-data": (spec, { paths }) => ({
+    files: [],
+    staged: [`${paths.data}.aside-staged`],
+    note: { path: `${paths.state}/staged`, mode: "0644", text: "restore-1", ...stateOwnerOf(spec) },
+    ...stateOwnerOf(spec),
+  }),
   "prove-trust": () => ({ cas: "", shown: true, listeners: [] }),
   "adopt-ca": () => ({ cas: "" }),
   "forget-ca": () => ({ cas: "" }),

@@ -127,6 +127,8 @@ function commandFor(
     case "start":
     case "stop":
     case "kill":
+    case "stop-control-plane":
+    case "start-control-plane":
     case "try-unit":
       invariant(service !== undefined && state !== undefined, `"${action.do}" needs a host with a supervisor`);
       return supervisorCommand(action, { service, state }, actions.slice(index + 1));

@@ -12,7 +12,17 @@ export interface SupervisedMember {
   readonly state: string;
 }
 
-type SupervisorAction = ActionOf<"reload-units" | "enable" | "disable" | "start" | "stop" | "kill" | "try-unit">;
+type SupervisorAction = ActionOf<
+  | "reload-units"
+  | "enable"
+  | "disable"
+  | "start"
+  | "stop"
+  | "kill"
+  | "try-unit"
+  | "stop-control-plane"
+  | "start-control-plane"
+>;
 
 /** A single member is ready after one election timeout, which etcd limits to 50 s. */
 const trialLimits: TrialLimits = { seconds: 90, logLines: 20 };
@@ -38,6 +48,10 @@ export function supervisorCommand(
       return commandOf(controls.stop(action, context));
     case "kill":
       return commandOf(controls.kill(action, context));
+    case "stop-control-plane":
+      return commandOf(controls.controlPlane?.stop(context));
+    case "start-control-plane":
+      return commandOf(controls.controlPlane?.start(context));
     case "try-unit":
       return {
         intent: "start a throw-away etcd",

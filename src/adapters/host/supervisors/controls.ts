@@ -39,6 +39,8 @@ export interface Controls {
   kill(action: ActionOf<"kill">, context: ControlContext): Control;
   /** The script reads the action's text from its input. It prints "ready", or else the end of etcd's log. */
   trial(action: ActionOf<"try-unit">, limits: TrialLimits): ScriptCall;
+  /** Absent where no control plane runs beside the member. */
+  readonly controlPlane?: Readonly<Record<"stop" | "start", (context: ControlContext) => Control>>;
 }
 
 export interface TrialLimits {

@@ -56,7 +56,8 @@ export interface UnmetNeed {
   readonly message: string;
 }
 
-export type SupervisorFacts = Pick<Reachable, "service" | "foreignStart" | "streamLog">;
+export type SupervisorFacts = Pick<Reachable, "service" | "foreignStart" | "streamLog" | "node"> &
+  Partial<Pick<Reachable, "texts">>;
 
 /** Commands for messages, which an operator runs on the member's host. */
 export interface AdvisedCommands {

@@ -1,10 +1,15 @@
 /** The table of supervisors. Code outside of this folder asks a supervisor, and never compares its kind. */
 import { plainProcess } from "./process/process.js";
+import { staticPod } from "./static-pod/static-pod.js";
 import type { Supervisor, SupervisorKind } from "./supervisor.js";
 import { systemd } from "./systemd/systemd.js";
 
+export { stoppedManifest } from "./static-pod/manifests.js";
+export { podConfig } from "./static-pod/observe.js";
+
 export const supervisors: Readonly<Record<SupervisorKind, Supervisor>> = {
   process: plainProcess,
+  "static-pod": staticPod,
   systemd,
 };
 

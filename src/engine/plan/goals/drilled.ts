@@ -10,7 +10,7 @@ import type { GoalKind } from "./goal.js";
 import { asItIs } from "./restarted.js";
 
 /** The drill's fault must be the only one. No option overrides this: a drill can always wait. */
-const onlyFault: HazardCheck = ({ facts }) => {
+export const onlyFault: HazardCheck = ({ facts }) => {
   const needed = Object.entries(facts.members).filter(([, one]) => isVoter(one) || one.membership === "desired");
   const unfit = needed.find(([name]) => !isFit(facts, name))?.[0];
   if (unfit !== undefined) {

@@ -11,6 +11,8 @@ export interface GoalKind<N extends string = string, C extends Connection = Spec
   readonly goal: N;
   /** In order: the first one that proposes a stage is applied. */
   readonly rules: readonly Rule<C>[];
+  /** Refusals that make all other checks meaningless. */
+  readonly preconditions?: readonly HazardCheck[];
   /** Checks that run before anything is planned. */
   readonly hazards: readonly HazardCheck<C>[];
   /**

@@ -84,6 +84,8 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
   const { observation, moveAside, request } = context;
   const { name, paths } = member;
   const host = reachableHost(observation, name);
+  // The paths of a manifest are those of its container, and have their own check.
+  if (host?.node !== undefined) return [];
   // What lies where the file says may be a copy of the data that the process uses.
   const open = host?.data.kind === "denied" ? undefined : host?.service.elsewhere;
   const unit = host?.texts[paths.unit] ?? "";

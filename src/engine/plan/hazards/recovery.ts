@@ -3,7 +3,7 @@ import { invariant } from "../../../base/errors/errors.js";
 import { servingIn } from "../../observe/observation.js";
 import { isLive } from "../../observe/quorum.js";
 import { settingsHazards } from "../etcd-settings.js";
-import type { HazardCheck } from "../hazards.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
 import { machineHazards } from "./machine.js";
 import { networkHazards } from "./network.js";
@@ -25,7 +25,10 @@ const forStarts = [
   writeLimitHazards,
 ];
 
-export const diagnosisHazards: HazardCheck = (context) => {
+export const diagnosisHazards: HazardCheck = (context) => hazardsOfDiagnosis(context, forStarts);
+
+/** @param beforeStarts checks for a recovery that continues from a survivor */
+export function hazardsOfDiagnosis(context: HazardContext, beforeStarts: readonly HazardCheck[]): Problem[] {
   const { spec, request, observation, facts } = context;
   const { objections = [], record, choice } = request.diagnosis ?? {};
   const problems = [...accessHazards(context), ...objections.map((one): Problem => ({ ...one, severity: "refuse" }))];
@@ -47,8 +50,8 @@ export const diagnosisHazards: HazardCheck = (context) => {
         "put it back until the recovery is complete",
       ),
     ];
-  return [...problems, ...forStarts.flatMap((check) => check(context))];
-};
+  return [...problems, ...beforeStarts.flatMap((check) => check(context))];
+}
 
 /** Old members have the cluster's ID and a member list of their own, so a plan could take them for the cluster. */
 export const recoveryHazards: HazardCheck = ({ facts }) => {

@@ -2,8 +2,8 @@
 import type { ContainerFact, EtcdRunners, Host, HostQuestion, Reachable } from "../../../adapters/host/host.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Flags } from "../../../engine/observe/flags.js";
-import { staticPodOf } from "../../../engine/observe/static-pod.js";
 import { valueOf, type Chosen, type DiscoveredMember } from "../../adopt/discovered-member.js";
+import { manifestOn } from "../../adopt/pods.js";
 import { choose, searchHost } from "../../adopt/read-host.js";
 import type { Target } from "../../adopt/target.js";
 import { urlsIn } from "../../adopt/urls.js";
@@ -50,8 +50,8 @@ function chooseAny(
   unit: string | undefined,
   usual: string,
 ): Chosen {
-  const { processes = [], units = {}, staticPods = {} } = observed;
-  const manifest = Object.entries(staticPods).find(([, text]) => staticPodOf(text) !== undefined)?.[0];
+  const { processes = [], units = {} } = observed;
+  const manifest = manifestOn(observed);
   if (unit === undefined && processes.length > 1) {
     const places = processes.map((process) => process.unit ?? `pid ${process.pid}`).join(", ");
     throw new QuorateError("E_ADOPT_SEVERAL", `several etcd run there (${places}); name one with --unit`);
@@ -63,8 +63,7 @@ function chooseAny(
       return { supervisor: { kind: "container", fact }, process: undefined };
   }
   const { supervisor, process } = choose(host, observed, unit, usual);
-  if (supervisor.kind === "static-pod")
-    return { supervisor: { ...supervisor, path: manifest ?? supervisor.path }, process };
+  if (supervisor.kind === "static-pod") return { supervisor, process };
   const fact = containers.find(
     ({ id, pid }) => process !== undefined && (process.pid === pid || process.controlGroup.includes(id)),
   );

@@ -1,0 +1,105 @@
+# shellcheck shell=sh
+# Functions that stop and start static pods by moving their manifests. kubelet reads every file in its folder, so a
+# stopped manifest lies in a folder beside it.
+
+. ../../scripts/lib/fail.sh
+. ./pods.sh
+
+# How long kubelet may take to give a pod up, beyond the grace time.
+teardown_seconds=40
+
+# park_manifest MANIFEST STOPPED_MANIFEST
+park_manifest() {
+  [ -f "$1" ] || return 0
+  mkdir -p -- "${2%/*}"
+  mv -fT -- "$1" "$2"
+  sync -- "${1%/*}" "${2%/*}"
+}
+
+# has_sandbox PROGRAM UID
+# While the sandbox of a pod runs, kubelet may start its container again.
+has_sandbox() {
+  [ -n "$(print_pids kubelet)" ] || return 1
+  for uid in $2 $(print_log_folders "$1" | sed 's/.*_//'); do
+    if grep -qs -F -e "pod$uid" /proc/[0-9]*/cgroup; then return 0; fi
+  done
+  return 1
+}
+
+# end_pod PROGRAM STOPPED_MANIFEST GRACE_TENTHS
+# Waits until kubelet has given the pod up. SIGKILL after the grace time, which is in tenths of a second.
+end_pod() {
+  find_pod_process "$1" "$2"
+  first_uid=
+  if [ -n "$pod_pid" ]; then
+    first_uid=$(print_pod_uid "$pod_pid")
+    # kubelet sends the signal too, if it runs.
+    kill -TERM "$pod_pid" 2>/dev/null || :
+  fi
+  begun=$(date +%s%1N)
+  while [ -n "$pod_pid" ] || has_sandbox "$1" "$first_uid"; do
+    waited=$(($(date +%s%1N) - begun))
+    if [ "$waited" -gt "$(($3 + teardown_seconds * 10))" ]; then
+      fail "kubelet still runs the pod of $1 without its manifest; see \`journalctl -u kubelet\`"
+    fi
+    if [ -n "$pod_pid" ] && [ "$waited" -ge "$3" ]; then kill -KILL "$pod_pid" 2>/dev/null || :; fi
+    sleep 0.2
+    find_pod_process "$1" "$2"
+  done
+}
+
+# print_with_start_time FILE
+# After failures, kubelet waits up to five minutes before it starts a pod again. Another annotation makes it a new pod,
+# which starts at once. A manifest that is not laid out as kubeadm writes it stays as it is.
+print_with_start_time() {
+  mark="    quorate/started-at: \"$(date -u +%Y-%m-%dT%H:%M:%S.%3NZ)\""
+  metadata=$(sed -n '/^metadata:$/,/^[^ ]/p' "$1")
+  if printf '%s\n' "$metadata" | grep -q '^  annotations:$' && printf '%s\n' "$metadata" | grep -q '^    [^ ]'; then
+    sed -e '\,^    quorate/started-at: ,d' -e "s,^  annotations:\$,&\n$mark," "$1"
+  elif printf '%s\n' "$metadata" | grep -q '^  name: ' && ! printf '%s\n' "$metadata" | grep -q annotations; then
+    sed -e "s,^metadata:\$,&\n  annotations:\n$mark," "$1"
+  else
+    cat -- "$1"
+  fi
+}
+
+# rewrite_manifest FILE COMMAND...
+# Replaces the file by the output of the command, which gets the file as its last argument.
+rewrite_manifest() {
+  rewritten=$1
+  shift
+  cp -p -- "$rewritten" "$rewritten.new"
+  "$@" "$rewritten" >"$rewritten.new"
+  sync -- "$rewritten.new"
+  mv -fT -- "$rewritten.new" "$rewritten"
+}
+
+# prepare_start PROGRAM MANIFEST STOPPED_MANIFEST
+# Sets $is_parked when the stopped manifest is to be put in place. A pod that keeps failing is stopped for that.
+prepare_start() {
+  is_parked=
+  find_pod_state "$1" "$2" "$3"
+  if [ -f "$2" ] && [ "$pod_state" != failed ]; then
+    # kubeadm has written the manifest anew since it was stopped.
+    forget_parked "$3"
+    return 0
+  fi
+  park_manifest "$2" "$3"
+  [ -f "$3" ] || return 0
+  end_pod "$1" "$3" 10
+  is_parked=1
+}
+
+# unpark_manifest MANIFEST STOPPED_MANIFEST
+unpark_manifest() {
+  rewrite_manifest "$2" print_with_start_time
+  mv -fT -- "$2" "$1"
+  sync -- "${1%/*}"
+  forget_parked "$2"
+}
+
+# forget_parked STOPPED_MANIFEST
+forget_parked() {
+  rm -f -- "$1" "$1.new"
+  rmdir -- "${1%/*}" 2>/dev/null || :
+}

@@ -1,0 +1,33 @@
+#!/bin/sh
+# Starts a member's static pod. Does not wait for it.
+#
+# kubeadm's --initial-cluster is no member list: with it, a member without data may found a cluster of its own. So the
+# bootstrap settings replace two flags of the manifest. They stay there, since etcd ignores them once it has data.
+#
+# Arguments: MANIFEST STOPPED_MANIFEST BOOTSTRAP_FILE
+# Output: none
+# Exit codes: 0 kubelet has the manifest; 1 there is none, or its flags cannot be set; otherwise that of what failed
+
+set -eu
+. ./manifests.sh
+
+manifest=$1
+stopped_manifest=$2
+bootstrap_file=$3
+
+# print_with_bootstrap FILE
+print_with_bootstrap() {
+  members=$(sed -n 's/^ETCD_INITIAL_CLUSTER=//p' "$bootstrap_file")
+  grep -q "^ *- [\"']\{0,1\}--initial-cluster=" "$1" || fail "$manifest has no line with --initial-cluster="
+  sed -e "/^ *- [\"']\{0,1\}--initial-cluster-state=/d" \
+    -e "s|^\( *- \)[\"']\{0,1\}--initial-cluster=.*|\1--initial-cluster=$members\n\1--initial-cluster-state=existing|" "$1"
+}
+
+[ -f "$manifest" ] || [ -f "$stopped_manifest" ] || fail "there is no $manifest"
+prepare_start etcd "$manifest" "$stopped_manifest"
+[ -n "$is_parked" ] || exit 0
+if [ -f "$bootstrap_file" ]; then
+  rewrite_manifest "$stopped_manifest" print_with_bootstrap
+  rm -- "$bootstrap_file"
+fi
+unpark_manifest "$manifest" "$stopped_manifest"

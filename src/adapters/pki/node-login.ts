@@ -1,0 +1,79 @@
+/**
+ * quorate logs in to kubeadm's etcd as kubeadm does, with the client certificate `healthcheck-client`. It keeps a copy
+ * in the operator's records, and reads it again from a node when it nears its end. The CA's key is never read.
+ */
+import { stat, utimes } from "node:fs/promises";
+import { join } from "node:path";
+import { QuorateError } from "../../base/errors/errors.js";
+import { ifThere } from "../../base/files/if-there.js";
+import { makeRecordsFolder } from "../../base/files/durable-file.js";
+import { kubeadmAdvice, nodeLoginFiles, nodeLoginFolder } from "../../cluster-file/kubeadm.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { certificatesIn, validityOf } from "./pem.js";
+import { publishSet, readLive } from "./sets.js";
+import { shareLeft, type Validity } from "./validity.js";
+
+/** PEM texts. */
+export type NodeLogin = Readonly<Record<"ca" | "cert" | "key", string>>;
+
+/** The logins of the nodes that have one. @throws QuorateError when no node can be read */
+export type ReadNodeLogins = () => Promise<readonly NodeLogin[]>;
+
+/** Below this share of its lifetime, the copy is read again. */
+const dueBelow = 1 / 3;
+/** Milliseconds between two attempts for a copy that is still valid. */
+const attemptPauseMs = 86_400_000;
+
+function validityIn(cert: string): Validity {
+  const [leaf] = certificatesIn(cert, "healthcheck-client.crt");
+  return leaf === undefined ? { notBefore: new Date(0), notAfter: new Date(0) } : validityOf(leaf);
+}
+
+const endOf = (cert: string): number => validityIn(cert).notAfter.getTime();
+
+/**
+ * @param isForced read the nodes whatever the copy is like
+ * @throws QuorateError E_CERT_EXPIRED, E_TLS_FILE, or the error of a host, when there is no valid copy afterwards
+ */
+export async function refreshNodeLogin(spec: Spec, read: ReadNodeLogins, now: number, isForced = false): Promise<void> {
+  const folder = nodeLoginFolder(spec.stateDir);
+  const kept = (await readLive(folder, Object.values(nodeLoginFiles)))?.[nodeLoginFiles.cert];
+  const isValid = kept !== undefined && endOf(kept) > now;
+  if (isValid && !isForced) {
+    if (shareLeft(validityIn(kept), now) >= dueBelow || !(await beginAttempt(folder, now))) return;
+    // The copy still works, so nodes that cannot be read must not fail the command.
+    return store(spec, read, now).catch((error: unknown) => {
+      if (!(error instanceof QuorateError)) throw error;
+    });
+  }
+  return store(spec, read, now);
+}
+
+/** The time of the folder is that of the last attempt. */
+async function beginAttempt(folder: string, now: number): Promise<boolean> {
+  const last = (await ifThere(stat(folder)))?.mtimeMs ?? 0;
+  if (now - last < attemptPauseMs) return false;
+  return utimes(folder, new Date(now), new Date(now)).then(
+    () => true,
+    () => false,
+  );
+}
+
+async function store(spec: Spec, read: ReadNodeLogins, now: number): Promise<void> {
+  const [newest] = (await read()).toSorted((a, b) => endOf(b.cert) - endOf(a.cert));
+  if (newest === undefined) {
+    const folder = spec.members[0]?.paths.certificates ?? "";
+    throw new QuorateError("E_TLS_FILE", `no node has ${join(folder, "healthcheck-client.crt")} with its key and CA`, {
+      next: "check `paths.certificates` in the cluster file; `kubeadm init phase certs etcd-healthcheck-client` makes that certificate",
+    });
+  }
+  if (endOf(newest.cert) <= now) {
+    const end = new Date(endOf(newest.cert)).toISOString();
+    throw new QuorateError("E_CERT_EXPIRED", `kubeadm's certificate healthcheck-client expired on ${end}`, {
+      next: kubeadmAdvice("certificates"),
+    });
+  }
+  const { ca, cert, key } = nodeLoginFiles;
+  await makeRecordsFolder(spec.stateDir);
+  await publishSet(nodeLoginFolder(spec.stateDir), { [ca]: newest.ca, [cert]: newest.cert, [key]: newest.key });
+}

@@ -1,0 +1,28 @@
+/** Fields that a cluster of kubeadm cannot have, since quorate would not apply them. */
+import { kubeadmAdvice, keptByKubeadm, type KubeadmTopic } from "../kubeadm.js";
+import type { Problem, YamlPath } from "../problem.js";
+import type { Candidate } from "../resolve/resolve.js";
+
+export function kubeadm({ file }: Candidate): Problem[] {
+  if (file.hosts !== "kubeadm") return [];
+  const { etcd, service } = file;
+  const kept: readonly [unknown, YamlPath, KubeadmTopic][] = [
+    [etcd?.version, ["etcd", "version"], "versions"],
+    [etcd?.settings, ["etcd", "settings"], "settings"],
+    [file.tls, ["tls"], "certificates"],
+    [file.auth, ["auth"], "settings"],
+    [service?.unit, ["service", "unit"], "settings"],
+    [service?.["open-files"], ["service", "open-files"], "settings"],
+    [service?.["memory-max"], ["service", "memory-max"], "settings"],
+    [service?.environment, ["service", "environment"], "settings"],
+  ];
+  return kept
+    .filter(([value]) => value !== undefined)
+    .map(([, path, topic]) => ({
+      code: "E_KUBEADM",
+      path,
+      atKey: true,
+      message: `\`${path.join(".")}\` cannot be set with \`hosts: kubeadm\`: ${keptByKubeadm(topic)}`,
+      next: `remove it; for a change, ${kubeadmAdvice(topic)}`,
+    }));
+}

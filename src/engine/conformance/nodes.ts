@@ -1,0 +1,50 @@
+/** The nodes of a cluster of kubeadm. Their manifests and certificates are not compared with anything. */
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import { reachableHost, type Observation } from "../observe/observation.js";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
+import type { Evidence, Expectation } from "./expectation.js";
+
+/** A member is back when the API server on its node is ready. Nothing for other clusters. */
+export function apiServerDeviations({ spec, rebuild, only }: Expectation, { observation }: Evidence): Deviation[] {
+  if (!isKubeadm(spec)) return [];
+  const meant = rebuild === undefined || rebuild === "" ? only : [rebuild];
+  return spec.members
+    .filter(({ name }) => meant?.includes(name) !== false && observation.etcd[name]?.state === "serving")
+    .flatMap((member) => ofControlPlane(member, observation));
+}
+
+function ofControlPlane({ name }: MemberSpec, observation: Observation): Deviation[] {
+  const { controlPlane = [], apiServer } = reachableHost(observation, name)?.node ?? {};
+  const stopped = controlPlane.filter(({ manifest }) => manifest === "stopped").map(({ program }) => program);
+  const next = "run `quorate up`";
+  if (stopped.length > 0) return [{ ...deviates(name, "a control plane", `${stopped.join(", ")} stopped`), next }];
+  if (controlPlane.length === 0 || apiServer?.ready !== "no") return [];
+  return [{ ...transient(deviates(name, "a ready API server", apiServer.why)), next }];
+}
+
+/** Every node has its manifest in place, and the member marker. */
+export const podDeviations = ({ spec }: Expectation, { observation }: Evidence): Deviation[] =>
+  spec.members.flatMap(({ name }): Deviation[] => {
+    const host = reachableHost(observation, name);
+    if (host === undefined) return [notSeen(name, "a static pod", "its node cannot be reached")];
+    const { state } = host.service;
+    return [
+      ...(host.node?.manifest === "placed" ? [] : [deviates(name, "a manifest in kubelet's folder", "none")]),
+      ...(state === "running" ? [] : [transient(deviates(name, "a running process", state))]),
+      ...(host.marker === undefined ? [deviates(name, "the member marker", "none")] : []),
+    ];
+  });
+
+/** Nothing of quorate is left, and no pod stays stopped by it. */
+export const givenBackDeviations = ({ spec, givenUp = [] }: Expectation, { observation }: Evidence): Deviation[] =>
+  spec.members.flatMap(({ name }): Deviation[] => {
+    const host = reachableHost(observation, name);
+    if (host === undefined)
+      return givenUp.includes(name) ? [] : [notSeen(name, "nothing of quorate", "its node cannot be reached")];
+    const manifests = [host.node?.manifest, ...(host.node?.controlPlane ?? []).map(({ manifest }) => manifest)];
+    return [
+      ...(manifests.includes("stopped") ? [deviates(name, "all manifests in kubelet's folder", "one outside")] : []),
+      ...(host.marker === undefined ? [] : [deviates(name, "nothing of quorate", "the member marker")]),
+    ];
+  });

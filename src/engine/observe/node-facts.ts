@@ -1,0 +1,34 @@
+/** The facts of a member that is kubeadm's static pod. Whatever kubeadm has installed is as desired. */
+import type { NodeFact, Reachable } from "../../adapters/host/host.js";
+import { podConfig } from "../../adapters/host/supervisors/supervisors.js";
+import { digestOf } from "../../base/files/digest.js";
+import type { MemberFacts } from "./facts.js";
+import { readMarker } from "./member-marker.js";
+
+type NodeFacts = Pick<
+  MemberFacts,
+  "unit" | "config" | "adopted" | "drift" | "occupied" | "marker" | "controlPlane" | "apiServer" | "trust"
+>;
+
+/** They replace the usual facts of these names. Empty for a member of another supervisor. */
+export function nodeFacts({ node, service, marker }: Reachable, clusterId: string): Partial<NodeFacts> {
+  if (node === undefined) return {};
+  const { markedAt = 0, dataSince = 0 } = node;
+  // The marker is kept newer than the data, so that data which etcd has created by itself stands out.
+  const isMarked = readMarker(marker)?.clusterId === clusterId && markedAt >= dataSince;
+  return {
+    unit: node.manifest === "absent" ? "absent" : digestOf(""),
+    config: service.config === undefined ? "" : podConfig,
+    trust: "ok",
+    marker: isMarked ? "yes" : "no",
+    adopted: undefined,
+    drift: undefined,
+    occupied: undefined,
+    ...(node.controlPlane.length > 0 && { controlPlane: controlPlaneOf(node), apiServer: node.apiServer.ready }),
+  };
+}
+
+function controlPlaneOf({ controlPlane }: NodeFact): NonNullable<MemberFacts["controlPlane"]> {
+  if (controlPlane.every(({ manifest, runs }) => manifest === "stopped" && !runs)) return "stopped";
+  return controlPlane.some(({ manifest }) => manifest === "stopped") ? "partly-stopped" : "started";
+}

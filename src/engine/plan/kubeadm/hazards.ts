@@ -1,0 +1,165 @@
+/** What keeps quorate from stopping and starting the static pods of a node. */
+import { basename } from "node:path";
+import type { NodeFact, Reachable } from "../../../adapters/host/host.js";
+import { adviceWord } from "../../../base/errors/advice.js";
+import { kubeadmAdvice } from "../../../cluster-file/kubeadm.js";
+import { tidy, type MemberSpec } from "../../../cluster-file/spec.js";
+import { factsAbout } from "../../observe/facts.js";
+import { isFounder } from "../../observe/founded-anew.js";
+import { reachableHost } from "../../observe/observation.js";
+import { manifestCopies, staticPodFlags } from "../../observe/static-pod.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
+import { dataHazards } from "../hazards/data.js";
+import { removedHazards } from "../hazards/membership.js";
+import { reachHazards } from "../hazards/reach.js";
+import { otherDataHazards } from "../hazards/restore-old.js";
+import { refuse, type Problem } from "../plan.js";
+import { isGivenUp } from "../rules/remove-members.js";
+
+interface Node {
+  readonly member: MemberSpec;
+  readonly host: Reachable;
+  readonly node: NodeFact;
+}
+
+const nodesIn = ({ spec, observation }: HazardContext): Node[] =>
+  spec.members.flatMap((member) => {
+    const host = reachableHost(observation, member.name);
+    return host?.node === undefined ? [] : [{ member, host, node: host.node }];
+  });
+
+/** Preconditions of every goal that changes a node. */
+export const manifestHazards: HazardCheck = (context) =>
+  nodesIn(context).flatMap((node) => [...rootProblems(node), ...copyProblems(node), ...dataPathProblems(node)]);
+
+const rootProblems = ({ member: { name }, host }: Node): Problem[] =>
+  host.root ? [] : [refuse("E_NOT_ROOT", name, `commands on ${name} do not run as root`)];
+
+/** kubelet would go on running the pod from the copy. */
+const copyProblems = ({ member, host, node }: Node): Problem[] =>
+  [...manifestCopies(member.paths.unit, host.texts[member.paths.unit], host.staticPods), ...node.manifestCopies].map(
+    (copy) => secondManifest(member.name, copy),
+  );
+
+export const secondManifest = (member: string, copy: string): Problem =>
+  refuse(
+    "E_STATIC_POD",
+    member,
+    `${copy} on ${member} describes a pod a second time: kubelet reads every file in that folder, and either may win`,
+    `run \`mv ${adviceWord(copy)} ${adviceWord(`/root/${basename(copy)}`)}\` there, and the same command again; \`quorate doctor\` and \`quorate backup\` work meanwhile`,
+  );
+
+function dataPathProblems({ member: { name, paths }, host }: Node): Problem[] {
+  const written = staticPodFlags(host.texts[paths.unit] ?? "")?.["data-dir"]?.value;
+  if (written === undefined) return [];
+  const { real = paths.data } = host.disks[paths.data] ?? {};
+  if (tidy(written) === paths.data || (host.stats[paths.data] !== undefined && tidy(written) === real)) return [];
+  const message = `the data of ${name} is to be in ${paths.data}, and its manifest has it in ${written}`;
+  return [refuse("E_DATA_ELSEWHERE", name, message, "correct `paths.data` in the cluster file, or the manifest")];
+}
+
+/** @param isNeeded whether the goal starts or stops this member's pod */
+export const kubeletHazards =
+  (isNeeded: (context: HazardContext, member: MemberSpec) => boolean): HazardCheck =>
+  (context) =>
+    nodesIn(context)
+      .filter(({ member }) => isNeeded(context, member))
+      .flatMap(({ member: { name, paths }, node }): Problem[] => {
+        if (node.manifest === "absent") {
+          const next = `put it back if it was moved. If the node was reset, run \`quorate up --remove ${adviceWord(name)}\`, and then \`kubeadm join --control-plane\` there`;
+          return [refuse("E_STATIC_POD", name, `there is no ${paths.unit} on ${name}`, next)];
+        }
+        if (node.hasKubelet) return [];
+        const next =
+          "run `systemctl start kubelet` there, and the same command again; `journalctl -u kubelet` shows why it ends";
+        return [refuse("E_STATIC_POD", name, `kubelet does not run on ${name}, so nothing starts its pod`, next)];
+      });
+
+/** quorate repairs a cluster of kubeadm, and never founds one. */
+export const formedHazards: HazardCheck = ({ facts, observation }) =>
+  facts.formed !== "no" || Object.values(observation.hosts).some(({ reach }) => reach !== "reachable")
+    ? []
+    : [
+        refuse(
+          "E_KUBEADM",
+          undefined,
+          "no member serves, and neither a node nor this machine has a record of the cluster",
+          "run `quorate adopt HOST` for a cluster that exists, or `kubeadm init` for a new one",
+        ),
+      ];
+
+/** A node that the operator has given up does not make the run a partial success. */
+export const nodeReachHazards: HazardCheck = (context) =>
+  reachHazards(context).map((problem): Problem => {
+    const name = problem.member ?? "";
+    if (context.request.remove.includes(name)) return { ...problem, severity: "warn" };
+    if (problem.severity === "refuse" || context.facts.members[name]?.listedPeerUrl === "") return problem;
+    const stale = `if the node is gone for good, \`quorate up --remove ${adviceWord(name)}\` removes its stale member, so that \`kubeadm join\` works again`;
+    return { ...problem, next: `${problem.next ?? "bring it back"}; ${stale}` };
+  });
+
+/** `--remove` may name a member of the file too, since its node usually joins again under the same name. */
+export const staleHazards: HazardCheck = (context) => {
+  const { spec, request, facts } = context;
+  const inFile = spec.members.filter(({ name }) => request.remove.includes(name));
+  const others = request.remove.filter((name) => !inFile.some((member) => member.name === name));
+  const serving = Object.entries(facts.members).filter(
+    ([name, { serving: serves, membership }]) =>
+      serves === "yes" && (request.remove.includes(name) || membership === "former"),
+  );
+  const reset = nodesIn(context).filter(({ member, node }) => {
+    const { listedPeerUrl, serving: serves } = factsAbout(facts, member);
+    return node.manifest === "absent" && listedPeerUrl !== "" && serves !== "yes" && !inFile.includes(member);
+  });
+  return [
+    ...removedHazards({ ...context, request: { ...request, remove: others } }),
+    ...serving.map(([name]) =>
+      refuse("E_KUBEADM", name, `${name} serves, so quorate does not remove it`, kubeadmAdvice("nodes")),
+    ),
+    ...reset.map(({ member: { name, paths } }): Problem => ({
+      code: "E_STALE_MEMBER",
+      member: name,
+      message: `etcd lists ${name}, and its node has no ${paths.unit}, as after \`kubeadm reset\``,
+      severity: "degraded",
+      next: `put the manifest back if it was moved; or run \`quorate up --remove ${adviceWord(name)}\`, so that \`kubeadm join\` works again`,
+    })),
+  ];
+};
+
+/** The usual checks of data, for nodes that are to run a member. */
+export const nodeDataHazards: HazardCheck = (context) => {
+  const { request, observation, facts } = context;
+  const pods = nodesIn(context).filter(
+    ({ member, node }) => node.manifest !== "absent" && !request.remove.includes(member.name),
+  );
+  return pods.flatMap(({ member }): Problem[] => {
+    const endpoint = observation.etcd[member.name];
+    if (isGivenUp(request, member.name) && factsAbout(facts, member).data === "foreign") return [];
+    if (endpoint?.state === "silent" && isFounder(endpoint))
+      return [refuse("E_DATA_LOST", member.name, `${member.name}: ${endpoint.why}`, "run `quorate recover`")];
+    return dataHazards(context).filter((problem) => problem.member === member.name);
+  });
+};
+
+/** What a member has founded after the loss of its data is replaced like the cluster's own data, and kept. */
+export const replacedDataHazards: HazardCheck = (context) => {
+  const { spec, observation, moveAside } = context;
+  const founders = spec.members.filter(({ name }) => isFounder(observation.etcd[name]));
+  const allowed = [...moveAside, ...founders.map(({ name }) => name)];
+  return otherDataHazards(context).flatMap((problem): Problem[] => {
+    const name = problem.member ?? "";
+    if (problem.code === "E_DATA_LOST") return [problem];
+    if (allowed.includes(name)) return [];
+    const next = `check the node in the cluster file; to replace its data, add --move-aside ${adviceWord(name)}`;
+    return [{ ...problem, code: "E_DATA_FOREIGN", next }];
+  });
+};
+
+/** Without an answer, "the member is back" says less than usual. */
+export const apiServerHazards: HazardCheck = (context) =>
+  nodesIn(context).flatMap(({ member: { name }, node: { apiServer, controlPlane } }): Problem[] => {
+    if (controlPlane.length === 0 || apiServer.ready !== "unknown") return [];
+    const message = `quorate cannot wait for the API server of ${name}: ${apiServer.why}`;
+    const next = "check it with `kubectl get --raw /readyz` afterwards";
+    return [{ code: "E_API_SERVER", member: name, message, severity: "warn", next }];
+  });

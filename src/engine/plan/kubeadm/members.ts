@@ -1,0 +1,90 @@
+/** Rules for the members of a cluster of kubeadm. A member starts only on a node that has a manifest for it. */
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { factsAbout, type Facts } from "../../observe/facts.js";
+import { dataFolders } from "../../observe/question.js";
+import { answeringQuorum, canRemove } from "../../observe/quorum.js";
+import type { Step } from "../../steps/kinds.js";
+import { desiredNext } from "../goal-version.js";
+import type { PlanRequest, Rule, RuleFor } from "../request.js";
+import { mark } from "../rules/mark.js";
+import { keptOnDisk } from "../rules/move-foreign-data.js";
+import { isGivenUp } from "../rules/remove-members.js";
+import { stopControlPlanes } from "./control-plane.js";
+
+export const hasManifest = (now: Facts, member: MemberSpec): boolean =>
+  !["absent", "unknown"].includes(factsAbout(now, member).unit);
+
+export const withManifests =
+  (rule: RuleFor): RuleFor =>
+  (request, now, members = request.spec.members) =>
+    rule(
+      request,
+      now,
+      members.filter((member) => hasManifest(now, member)),
+    );
+
+/** Otherwise kubelet creates a missing folder, open to all users. */
+export const createDataFolders: RuleFor = (request, now, members = request.spec.members) => ({
+  title: "create the data folder",
+  steps: members.flatMap((member): Step[] => {
+    const { directories: present, process, listed } = factsAbout(now, member);
+    const isMissing = dataFolders(member).some((path) => present[path] === undefined);
+    if (!isMissing || process !== "stopped" || listed === "started" || !hasManifest(now, member)) return [];
+    const { user, group } = request.spec.service;
+    const { directories } = desiredNext(request, now, member);
+    return [{ kind: "prepare-host", member: member.name, user, newUser: false, group, home: "/", directories }];
+  }),
+});
+
+/** kubelet restarts a failing member for ever, so a process says nothing yet. */
+export const markServing: Rule = (request, now) => {
+  const stage = mark(request, now);
+  return stage && { ...stage, steps: stage.steps.filter(({ member }) => now.members[member]?.serving === "yes") };
+};
+
+/** Members that the operator has named, and that do not serve: their nodes are to join again with kubeadm. */
+export const removeStale: Rule = ({ remove }, now) => {
+  const stale = remove.find((name) => {
+    const { listedPeerUrl = "", serving } = now.members[name] ?? {};
+    return listedPeerUrl !== "" && serving !== "yes" && canRemove(now, name);
+  });
+  if (stale === undefined || answeringQuorum(now).spare < 0) return undefined;
+  const peerUrl = now.members[stale]?.listedPeerUrl ?? "";
+  return { title: `remove the stale member ${stale}`, steps: [{ kind: "remove-member", member: stale, peerUrl }] };
+};
+
+const givenUp = (request: PlanRequest, now: Facts): MemberSpec[] =>
+  request.spec.members.filter((member) => {
+    const { reachable, serving, data } = factsAbout(now, member);
+    const isOwn = data === "ours" || (data === "absent" && factsAbout(now, member).listed === "unstarted");
+    return isGivenUp(request, member.name) && reachable === "yes" && serving !== "yes" && !isOwn;
+  });
+
+/** For `--replace-data` and `--move-aside`: kubelet must not start the member while its data is moved. */
+export const setGivenUpAside: Rule = (request, now) => {
+  const members = givenUp(request, now).filter((member) => hasManifest(now, member));
+  const controlPlanes = stopControlPlanes(members, now);
+  if (controlPlanes.steps.length > 0) return controlPlanes;
+  const stops = members
+    .filter((member) => factsAbout(now, member).process !== "stopped")
+    .map(({ name, unit }): Step => ({ kind: "stop-member", member: name, unit }));
+  if (stops.length > 0) return { title: "stop the members whose data is given up", steps: stops };
+  const ending = `aside-${request.suffix}`;
+  return {
+    title: "move foreign data aside",
+    steps: members
+      .filter((member) => factsAbout(now, member).data === "foreign")
+      .map((member) => ({ kind: "move-aside", member: member.name, moves: keptOnDisk(member, now, ending) })),
+  };
+};
+
+/** For `destroy`. */
+export const giveNodesBack: Rule = ({ spec }, now) => ({
+  title: "give the nodes back to kubeadm",
+  steps: spec.members.flatMap((member): Step[] => {
+    const { reachable, marker, process, controlPlane = "started" } = factsAbout(now, member);
+    const starts = process === "stopped" && hasManifest(now, member);
+    if (reachable !== "yes" || (marker !== "yes" && !starts && controlPlane === "started")) return [];
+    return [{ kind: "give-back", member: member.name, unit: member.unit, state: member.paths.state, starts }];
+  }),
+});

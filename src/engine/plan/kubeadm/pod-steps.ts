@@ -1,0 +1,41 @@
+/** Adapts the steps of the usual rules to static pods, and keeps out those that would install or remove kubeadm's files. */
+import { invariant } from "../../../base/errors/errors.js";
+import type { Facts } from "../../observe/facts.js";
+import { kindOf, type Step } from "../../steps/kinds.js";
+import type { Rule } from "../request.js";
+
+/** The steps that may change a node as they are. Those that only send requests to etcd are all allowed. */
+const harmless: ReadonlySet<Step["kind"]> = new Set([
+  "copy-data",
+  "disable-member",
+  "give-back",
+  "mark-member",
+  "move-aside",
+  "note-recovery",
+  "note-restore",
+  "prepare-host",
+  "remove-others",
+  "return-data",
+  "send-data",
+  "start-control-plane",
+  "stop-control-plane",
+  "stop-member",
+]);
+
+export const forPods =
+  (rule: Rule): Rule =>
+  (request, now) => {
+    const stage = rule(request, now);
+    return stage && { ...stage, steps: stage.steps.map((step) => forPod(step, now)) };
+  };
+
+/** A pod runs the version of its image, which may differ between nodes while kubeadm upgrades them. */
+function forPod(step: Step, now: Facts): Step {
+  const awaited = now.members[step.member]?.apiServer === "yes" && { awaitsApiServer: true as const };
+  if (step.kind === "start-member") return { ...step, version: "" };
+  if (step.kind === "restart-member" && step.file === undefined) return { ...step, ...awaited };
+  if (step.kind === "kill-member") return { ...step, ...awaited, isPod: true };
+  if (step.kind === "exchange-data") return { ...step, keepsUnit: true };
+  invariant(harmless.has(step.kind) || kindOf(step).actsOn !== "host", `${step.kind} is planned for a node of kubeadm`);
+  return step;
+}

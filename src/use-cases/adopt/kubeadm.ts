@@ -1,0 +1,75 @@
+/** The adoption of kubeadm's static pods. The cluster file has only the nodes and their paths. Pure. */
+import type { Draft, DraftMember } from "../../cluster-file/draft.js";
+import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
+import { secondManifest } from "../../engine/plan/kubeadm/hazards.js";
+import type { Problem } from "../../engine/plan/plan.js";
+import { dataPathsOf, memberOf, type Describing } from "./describe.js";
+import { dataFolderOf, nameOf, type AskedMember, type InspectedMember } from "./discovered-member.js";
+import { goneMember } from "./gone-member.js";
+import { unread } from "./member-list.js";
+import { kubeadmCertificates } from "./pods.js";
+
+export const areKubeadms = (members: readonly Pick<AskedMember, "node">[]): boolean =>
+  members.length > 0 && members.every(({ node }) => node !== undefined);
+
+/** @throws QuorateError E_ADOPT_LAYOUT */
+export function describeNodes(members: readonly InspectedMember[], options: Describing): Draft {
+  const paths = members.map(pathsOf);
+  const [first = {}] = paths;
+  const isShared = new Set(paths.map((each) => JSON.stringify(each))).size === 1;
+  const described = members.map((member, index) => ({
+    ...memberOf(member, {}, options),
+    ...(!isShared && { paths: paths[index] ?? {} }),
+  }));
+  const gone = members[0] === undefined ? [] : unread(members[0].listing, members);
+  return {
+    name: options.name,
+    hosts: "kubeadm",
+    members: [...described, ...gone.map((entry) => goneMember(entry, described[0]))].toSorted((a, b) =>
+      a.name.localeCompare(b.name, "en", { numeric: true }),
+    ),
+    ...(Object.keys(options.ssh).length > 0 && { ssh: options.ssh }),
+    ...(isShared && { paths: first }),
+    service: ownerOf(members),
+  };
+}
+
+function pathsOf(member: InspectedMember): NonNullable<DraftMember["paths"]> {
+  const certificates = kubeadmCertificates(member) ?? kubeadmPaths.certificates;
+  const unit = member.supervisor.kind === "static-pod" ? member.supervisor.path : kubeadmPaths.manifest;
+  return {
+    ...dataPathsOf(member),
+    ...(certificates !== kubeadmPaths.certificates && { certificates }),
+    ...(unit !== kubeadmPaths.manifest && { unit }),
+  };
+}
+
+/** New data gets the owner that the data folder has now: hardening guides give it to a user etcd. */
+function ownerOf(members: readonly InspectedMember[]): NonNullable<Draft["service"]> {
+  const { owner = "root", group = owner } =
+    members.flatMap(({ stats, flags }) => stats[dataFolderOf(flags) ?? ""] ?? [])[0] ?? {};
+  if ([owner, group].includes("UNKNOWN")) return {};
+  return { ...(owner !== "root" && { user: owner }), ...(group !== owner && { group }) };
+}
+
+export const copyProblems = (member: InspectedMember): Problem[] =>
+  (member.manifestCopies ?? []).map((copy) => secondManifest(nameOf(member), copy));
+
+/** A member that lists only itself, and whose data is younger than another's, says nothing about the cluster. */
+export function withoutFounders(members: readonly AskedMember[]): AskedMember[] {
+  const since = ({ node, data }: AskedMember): number => (data.kind === "member" && node?.dataSince) || Infinity;
+  return members.map((member) => {
+    const isYounger = since(member) !== Infinity && members.some((other) => since(other) < since(member));
+    if (member.ownList?.members.length !== 1 || !isYounger) return member;
+    const silence = "it was started without its data, and has founded a cluster of its own";
+    return {
+      ...member,
+      status: undefined,
+      silence,
+      ownList: undefined,
+      reached: 0n,
+      alarms: undefined,
+      isFounder: true,
+    };
+  });
+}

@@ -1,0 +1,39 @@
+/** What the manifests say in place of the cluster file. */
+import type { Spec } from "../../cluster-file/spec.js";
+import { oldestFirst } from "../../base/versions/versions.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { reachableHost, servingIn, type Observation } from "../../engine/observe/observation.js";
+import { settingsIn } from "../../engine/observe/settings-in-force.js";
+import { staticPodFlags } from "../../engine/observe/static-pod.js";
+import { versionIn } from "../../engine/observe/unit-flags.js";
+
+export interface Pods {
+  /** The oldest, since new data must suit every node. */
+  readonly version: string;
+  readonly source: string;
+  /** Those of the first node that has a manifest. */
+  readonly settings: Readonly<Record<string, string>>;
+}
+
+/** @param remembered the version in the operator's records @throws QuorateError E_STATIC_POD, or the error of a host */
+export function podsIn(spec: Spec, observation: Observation, remembered: string | undefined): Pods {
+  const manifests = spec.members.flatMap(
+    ({ name, paths }) => reachableHost(observation, name)?.texts[paths.unit] ?? [],
+  );
+  const [running] = oldestFirst(servingIn(observation.etcd).map(({ status }) => status.version));
+  const [ofImage] = oldestFirst(manifests.flatMap((text) => versionIn(text) ?? []));
+  const version = running ?? ofImage ?? remembered;
+  if (version === undefined) throw withoutVersion(observation);
+  const source =
+    running !== undefined ? "what the cluster runs" : ofImage !== undefined ? "the image's tag" : "as before";
+  return { version, source, settings: settingsIn(staticPodFlags(manifests[0] ?? "") ?? {}, version) };
+}
+
+function withoutVersion({ hosts }: Observation): QuorateError {
+  const failures = Object.values(hosts).flatMap((host) => (host.reach === "unreachable" ? [host.error] : []));
+  const next = "check the nodes and `paths.unit` in the cluster file";
+  return (
+    failures[0] ??
+    new QuorateError("E_STATIC_POD", "no member serves, and no manifest names a version of etcd", { next })
+  );
+}
