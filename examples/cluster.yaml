@@ -40,6 +40,7 @@ members:
 #allow-single: true
 
 # ssh: Linux hosts with systemd. local: processes on this machine, on loopback, for trying things out.
+# kubeadm: the static pods of kubeadm's nodes; `quorate adopt` writes such a file.
 #hosts: ssh
 
 # Hosts are reached through your own OpenSSH: ~/.ssh/config, agent, jump hosts and known_hosts are honoured. Per member

@@ -9,6 +9,7 @@ import type {
   Reachable,
   UnitFact,
 } from "../../src/adapters/host/host.js";
+import type { NodeFact } from "../../src/adapters/host/node.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { World } from "../../src/world/world.js";
 
@@ -34,6 +35,10 @@ export interface ForeignHost {
   readonly isLeaderless?: true;
   /** Its binary does not run. */
   readonly lacksBinary?: true;
+  /** How it differs from a node that has only etcd, when it is observed as one. */
+  readonly node?: Partial<NodeFact>;
+  /** Its member lists only itself. */
+  readonly isAlone?: true;
 }
 
 export interface ForeignWorld {
@@ -87,7 +92,8 @@ export function foreignWorld(
     return {
       status: () =>
         serve({ ...statusOf(index, host?.version ?? "3.5.30"), ...(host?.isLeaderless && { leaderId: "0" }) }),
-      memberList: () => serve(listing),
+      memberList: () =>
+        serve(host?.isAlone ? { ...listing, members: listing.members.slice(index, index + 1) } : listing),
       alarms: () => serve([]),
     };
   };
@@ -105,6 +111,7 @@ export function foreignWorld(
       },
     }),
     cluster: { member },
+    authority: { client: async () => undefined },
     close: async () => undefined,
   };
   return { world: world as unknown as World, readPaths };
@@ -134,7 +141,9 @@ function answer(host: ForeignHost, index: number, question: HostQuestion, readPa
     clockSkew: host.clockSkew ?? 3,
     texts: among(question.texts),
     disks: {},
-    stats: Object.fromEntries(question.stats.map((path) => [path, statOf(host, path)])),
+    stats: Object.fromEntries(
+      question.stats.filter((path) => exists(host, path)).map((path) => [path, statOf(host, path)]),
+    ),
     ...(question.binary !== undefined && host.lacksBinary !== true && { binaryVersion: host.version ?? "3.5.30" }),
     data: host.data ?? {
       kind: "member",
@@ -145,6 +154,8 @@ function answer(host: ForeignHost, index: number, question: HostQuestion, readPa
     dataOwners: host.dataOwners ?? [],
     processes: host.processes,
     units: host.units ?? {},
+    staticPods: among(Object.keys(host.files).filter((path) => path.startsWith("/etc/kubernetes/manifests/"))),
+    ...(question.service.kind === "static-pod" && { node: { ...etcdNode, ...host.node } }),
     certificates: Object.fromEntries(
       Object.entries(among(question.certificates)).map(([path, text]) => [path, certificatesOnly(text)]),
     ),
@@ -152,8 +163,22 @@ function answer(host: ForeignHost, index: number, question: HostQuestion, readPa
   return observation as Reachable;
 }
 
+const etcdNode: NodeFact = {
+  manifest: "placed",
+  hasKubelet: true,
+  dataSince: 1_000,
+  markedAt: undefined,
+  controlPlane: [],
+  manifestCopies: [],
+  apiServer: { ready: "no", why: "it does not run" },
+};
+
 const certificatesOnly = (text: string): string =>
   (text.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\n?/g) ?? []).join("");
+
+/** Every folder exists, except those of k3s and RKE2 on a host without their files. */
+const exists = ({ files }: ForeignHost, path: string): boolean =>
+  !path.startsWith("/var/lib/rancher/") || Object.keys(files).some((file) => `${file}/`.startsWith(`${path}/`));
 
 const statOf = ({ files, modes }: ForeignHost, path: string): PathStat => ({
   kind: files[path] === undefined ? "dir" : "file",

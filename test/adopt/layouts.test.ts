@@ -15,7 +15,7 @@ const caKey: AdoptOptions = { trust: { cert: undefined, key: undefined, caKey: "
 const cases: readonly [string, typeof tutorial, AdoptOptions][] = [
   ["tutorial", tutorial, {}],
   ["kubespray", kubespray, caKey],
-  ["kubeadm-pod", kubeadmPod, caKey],
+  ["kubeadm-pod", kubeadmPod, { trust: "none" }],
   ["kubeadm-unit", kubeadmUnit, caKey],
   ["debian", debian, { trust: "none", scheme: "http" }],
   ["etcdadm", etcdadm, caKey],

@@ -157,7 +157,7 @@ ${flags.map((flag) => `    - ${flag}`).join("\n")}
       type: DirectoryOrCreate
     name: etcd-data
 `;
-    const pod = "/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod1.slice/cri-containerd-2.scope";
+    const pod = `/kubepods.slice/kubepods-burstable-pod${"1f".repeat(16)}.slice/cri-containerd-2.scope`;
     return {
       name,
       address,

@@ -59,7 +59,7 @@ export function adoptionOf<Member extends InspectedMember>(
   };
 }
 
-/** No change of quorate will alter kubeadm's flags, so there is nothing to hand over. */
+/** No change of quorate will alter kubeadm's flags, so there are no differences to report. */
 function adoptionOfNodes<Member extends InspectedMember>(
   members: readonly Member[],
   describing: Describing,

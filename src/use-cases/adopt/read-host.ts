@@ -11,22 +11,15 @@ import {
   type Chosen,
   type Supervisor,
 } from "./discovered-member.js";
-import { type Flags, configurationFileOf, flagsInForce } from "../../engine/observe/flags.js";
-import { hostSpecifiers, specifierFiles, withoutShell } from "./stopped-unit.js";
+import type { Flags } from "../../engine/observe/flags.js";
+import { readingOf } from "./reading.js";
+import { specifierFiles } from "./stopped-unit.js";
 import type { Target } from "./target.js";
-import { configurationFlags } from "../../engine/observe/configuration-file.js";
-import {
-  hostPathBy,
-  manifestCopies,
-  staticPodOf,
-  withHostPaths,
-  type StaticPod,
-} from "../../engine/observe/static-pod.js";
+import { manifestCopies } from "../../engine/observe/static-pod.js";
 import { versionIn } from "../../engine/observe/unit-flags.js";
 import { stoppedManifest } from "../../adapters/host/supervisors/supervisors.js";
 import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
 import { isStaticPod, k3sData, kubeadmCertificates, manifestOn, stillWorks } from "./pods.js";
-import { environmentFilesOf, serviceSection, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
 
 /** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */
 const mostRounds = 6;
@@ -197,9 +190,6 @@ function layoutOf({ supervisor, flags, sources }: Pick<DiscoveredMember, "superv
   return "a unit of its own kind";
 }
 
-/** Contents of the host's text files, by path. */
-type Texts = Readonly<Record<string, string>>;
-
 /**
  * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`
  * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL
@@ -242,94 +232,4 @@ function stateOwnerOf(process: ProcessFact, units: Reachable["units"], manifest:
   if (unit !== undefined && fact !== undefined && !contained) return { kind: "unit", name: unit, fact };
   if (/kubepods/.test(controlGroup)) return { kind: "static-pod", path: manifest };
   return { kind: contained || /docker|containerd|libpod|crio|podman/.test(controlGroup) ? "container" : "none" };
-}
-
-/** Interprets the files that were read so far. Call it again when more of `sources` have been read. */
-function readingOf({ supervisor, process }: Chosen, texts: Texts): Reading {
-  const isStopped = process === undefined;
-  const written =
-    supervisor.kind === "unit" ? unitReading(supervisor, texts, isStopped) : podReading(supervisor, texts);
-  const running =
-    process === undefined ? undefined : inForce(process.arguments, process.environment, texts, written?.pod);
-  const configuration = [
-    ...(process === undefined ? [] : [configurationFileOf(process.arguments, process.environment)]),
-    written?.configuration,
-  ].filter((path) => path !== undefined);
-  const inside = (path: string): string => written?.pod?.hostPath(path) ?? path;
-  const folder = written?.pod === undefined ? (isStopped ? written?.folder : process.folder) : undefined;
-  return {
-    flags: withDataDir(running ?? written?.flags ?? {}, folder),
-    written: written?.flags && withDataDir(written.flags, folder),
-    unset: written?.unset ?? [],
-    variables: written?.variables ?? {},
-    sources: [...new Set([...(written?.sources ?? []), ...configuration.map(inside)])],
-    binary: process?.executable ?? written?.binary,
-  };
-}
-
-/** Makes --data-dir absolute. etcd's default is NAME.etcd in its working directory (embed.NewConfig). */
-function withDataDir(flags: Flags, folder: string | undefined): Flags {
-  const { value, source = "command line" } = flags["data-dir"] ?? {};
-  const path = value ?? `${flags["name"]?.value ?? "default"}.etcd`;
-  return folder === undefined || path.startsWith("/")
-    ? flags
-    : { ...flags, "data-dir": { value: posix.join(folder, path), source } };
-}
-
-interface Written {
-  readonly flags: Flags | undefined;
-  readonly unset: readonly string[];
-  readonly sources: readonly string[];
-  readonly configuration: string | undefined;
-  readonly variables?: Texts;
-  readonly pod?: StaticPod;
-  readonly binary?: string | undefined;
-  /** The working directory. */
-  readonly folder?: string | undefined;
-}
-
-/** @param isStopped there is no process whose flags show what the host's specifiers and a shell make of the command */
-function unitReading({ name, fact }: Extract<Supervisor, { kind: "unit" }>, texts: Texts, isStopped: boolean): Written {
-  const files = [fact.path, ...fact.dropIns].filter((path) => path !== "");
-  const present = files.flatMap((path) => texts[path] ?? []);
-  const [prefix = name, instance = ""] = name.split("@");
-  const ofUnit = { p: prefix, i: instance, N: name, n: `${name}.service` };
-  const section = serviceSection(present, { ...ofUnit, ...(isStopped && hostSpecifiers(texts)) });
-  const asWritten = startedBy(section, (path) => texts[path]);
-  const started = isStopped ? { ...asWritten, arguments: withoutShell(asWritten) } : asWritten;
-  const [binary] = started.arguments;
-  const readable = files.every((path) => texts[path] !== undefined) && binary?.endsWith("etcd") === true;
-  const folder = section["WorkingDirectory"]?.at(-1)?.replace(/^-/, "") ?? "/";
-  return {
-    flags: readable ? inForce(started.arguments, started.environment, texts) : undefined,
-    binary: readable ? binary : undefined,
-    folder: readable && folder.startsWith("/") ? folder : undefined,
-    unset: started.unset,
-    variables: Object.fromEntries(Object.entries(started.environment).filter(([name]) => !started.used.includes(name))),
-    sources: [...files, ...environmentFilesOf(section)],
-    configuration: configurationFileOf(started.arguments, started.environment),
-  };
-}
-
-function podReading(supervisor: Supervisor, texts: Texts): Written | undefined {
-  if (supervisor.kind === "static-pod")
-    return containerReading(staticPodOf(texts[supervisor.path] ?? ""), [supervisor.path], texts);
-  if (supervisor.kind !== "container" || supervisor.fact === undefined) return undefined;
-  return containerReading({ ...supervisor.fact, hostPath: hostPathBy(supervisor.fact.mounts) }, [], texts);
-}
-
-function containerReading(pod: StaticPod | undefined, sources: readonly string[], texts: Texts): Written {
-  return {
-    flags: pod === undefined ? undefined : inForce(pod.arguments, pod.environment, texts, pod),
-    unset: [],
-    sources,
-    configuration: pod === undefined ? undefined : configurationFileOf(pod.arguments, pod.environment),
-    ...(pod !== undefined && { pod }),
-  };
-}
-
-function inForce(words: readonly string[], variables: Texts, texts: Texts, pod?: StaticPod): Flags {
-  const onHost = (path: string): string => pod?.hostPath(path) ?? path;
-  const flags = flagsInForce(words, variables, (path) => configurationFlags(texts[onHost(path)] ?? ""));
-  return pod === undefined ? flags : withHostPaths(flags, pod);
 }

@@ -76,6 +76,7 @@ rewrite_manifest() {
 
 # prepare_start PROGRAM MANIFEST STOPPED_MANIFEST
 # Sets $is_parked when the stopped manifest is to be put in place. A pod that keeps failing is stopped for that.
+# shellcheck disable=SC2034 # the caller reads is_parked
 prepare_start() {
   is_parked=
   find_pod_state "$1" "$2" "$3"

@@ -18,7 +18,8 @@ patience_seconds=3
 # Asks as kubelet's probe does: without a login, and without checking the certificate.
 print_readyz() {
   if [ "$prober" = curl ]; then
-    curl --silent --insecure --include --http1.1 --noproxy '*' --globoff --max-time "$patience_seconds" "https://$1/readyz"
+    curl --silent --insecure --include --http1.1 --noproxy '*' --globoff \
+      --max-time "$patience_seconds" "https://$1/readyz"
   else
     printf 'GET /readyz HTTP/1.0\r\n\r\n' | timeout "$patience_seconds" openssl s_client -quiet -connect "$1"
   fi

@@ -32,7 +32,8 @@ print_pod_log() {
 
 find_pod_state etcd "$manifest" "$stopped_manifest" 2>/dev/null
 restarts=0
-if [ "$pod_state" = failed ] || { [ -n "$pod_pid" ] && [ "$(print_process_age "$pod_pid")" -lt "$lasting_seconds" ]; }; then
+if [ "$pod_state" = failed ] ||
+  { [ -n "$pod_pid" ] && [ "$(print_process_age "$pod_pid")" -lt "$lasting_seconds" ]; }; then
   restarts=${pod_log##*/}
 fi
 

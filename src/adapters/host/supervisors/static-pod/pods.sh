@@ -71,6 +71,7 @@ start_seconds=120
 
 # find_pod_state PROGRAM MANIFEST STOPPED_MANIFEST
 # Sets $pod_state to running, starting, failed or stopped, and $pod_pid, $pod_log and $kubelet_pid.
+# shellcheck disable=SC2034 # the caller reads pod_state
 find_pod_state() {
   if [ -f "$2" ]; then find_pod_process "$1" "$2"; else find_pod_process "$1" "$3"; fi
   find_pod_log "$1"

@@ -20,7 +20,8 @@ print_with_bootstrap() {
   members=$(sed -n 's/^ETCD_INITIAL_CLUSTER=//p' "$bootstrap_file")
   grep -q "^ *- [\"']\{0,1\}--initial-cluster=" "$1" || fail "$manifest has no line with --initial-cluster="
   sed -e "/^ *- [\"']\{0,1\}--initial-cluster-state=/d" \
-    -e "s|^\( *- \)[\"']\{0,1\}--initial-cluster=.*|\1--initial-cluster=$members\n\1--initial-cluster-state=existing|" "$1"
+    -e "s|^\( *- \)[\"']\{0,1\}--initial-cluster=.*|\1--initial-cluster=$members\n\1--initial-cluster-state=existing|" \
+    "$1"
 }
 
 [ -f "$manifest" ] || [ -f "$stopped_manifest" ] || fail "there is no $manifest"
