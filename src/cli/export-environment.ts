@@ -1,4 +1,5 @@
 /** `quorate export etcdctl` and `quorate export env`: variables for a shell. */
+import { demandNotKubeadm } from "../cluster-file/kubeadm.js";
 import { demandMembers } from "../library/check-options.js";
 import { etcdctlEnvironment } from "../use-cases/export/formats/etcdctl-environment.js";
 import { tutorialEnvironment } from "../use-cases/export/formats/tutorial-environment.js";
@@ -14,6 +15,8 @@ export const exportEtcdctl = (session: Session): Promise<number> =>
 /** @throws QuorateError E_USAGE when there is no such member */
 export async function exportTutorial(session: Session, { member }: { readonly member?: string }): Promise<number> {
   const spec = await specOf(session);
+  // Its networks would be the tutorial's, and not the cluster's.
+  demandNotKubeadm(spec, "clients");
   if (member !== undefined) demandMembers(spec, [member], "--member");
   return printText(session, tutorialEnvironment(spec, member));
 }

@@ -48,17 +48,26 @@ const kubeadmCommands = {
   versions:
     "on the first node run `kubeadm upgrade plan` and `kubeadm upgrade apply VERSION`, then `kubeadm upgrade node` on each of the others",
   certificates:
-    "on each node run `kubeadm certs renew all`; etcd reads new certificates at once, and the API server after a restart of its pod",
+    "on each node run `kubeadm certs renew all`, and restart the other pods of its control plane; etcd reads new certificates at once",
+  CA: "kubeadm has no command that replaces a CA or revokes a certificate; see https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/",
+  "certificate files":
+    "they are on each node, and `kubeadm certs check-expiration` lists them there; `quorate export etcdctl` names quorate's copy of a login",
+  clients:
+    "kubeadm has set up the API servers, and `kubeadm certs renew apiserver-etcd-client` renews their certificate; for etcdctl, run `quorate export etcdctl`; give other programs a cluster of their own, since any client can read all Secrets",
   nodes:
     "add a node with `kubeadm join --control-plane`, and remove one with `kubeadm reset`; then correct `members` in the cluster file",
+  // The manifest comes first: the ConfigMap cannot be changed while etcd is down or full.
   settings:
-    "change `etcd.local` with `kubectl -n kube-system edit configmap kubeadm-config`, then run `kubeadm upgrade node phase control-plane` on one node after the other",
+    "edit /etc/kubernetes/manifests/etcd.yaml on one node after the other, and repeat the change under `etcd.local` with `kubectl -n kube-system edit configmap kubeadm-config`, so that an upgrade keeps it",
 } as const;
 
 /** What kubeadm keeps, and quorate leaves alone. */
 export type KubeadmTopic = keyof typeof kubeadmCommands;
 
 export const kubeadmAdvice = (topic: KubeadmTopic): string => kubeadmCommands[topic];
+
+/** @param change a clause such as "raise quota-backend-bytes" */
+export const bySettingsOfKubeadm = (change: string): string => `${change}: ${kubeadmCommands.settings}`;
 
 export const keptByKubeadm = (topic: KubeadmTopic): string => `kubeadm keeps the ${topic} of this cluster`;
 

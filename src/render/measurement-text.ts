@@ -80,11 +80,13 @@ function tripLines(trips: readonly RoundTripMeasurement[], layout: TextLayout): 
   return ["Round trips, in ms", ...titledTable(rows, layout)];
 }
 
-function proposalLines({ proposals, change }: Measurement, layout: TextLayout): string[] {
+function proposalLines({ proposals, change, next }: Measurement, layout: TextLayout): string[] {
   if (proposals === undefined) return [];
   if (proposals.length === 0) return ["No change of the timeouts or the quota is proposed."];
   return [
-    "Proposed for the cluster file, which was not changed:",
+    ...(next === undefined
+      ? ["Proposed for the cluster file, which was not changed:"]
+      : hanging("", `Proposed; ${next}:`, layout.width)),
     ...proposals.flatMap(({ setting, value, why }) => hanging("  ", `${setting} ${value}: ${why}`, layout.width, 4)),
     ...(change === undefined ? [] : ["", ...diffLines(unifiedDiff(change.before, change.after), "  ", layout)]),
   ];

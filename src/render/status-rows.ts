@@ -2,8 +2,9 @@
 import { alarmsOf } from "../diagnosis/advise/of-observation.js";
 import { isFragmented, quotaOf } from "../engine/observe/database.js";
 import { readListing } from "../engine/observe/member-list.js";
-import { servingUrl, type Observation, servingIn, highest, lagOf } from "../engine/observe/observation.js";
+import { apiServerOf, servingUrl, type Observation, servingIn, highest, lagOf } from "../engine/observe/observation.js";
 import type { MemberStatus } from "../adapters/etcd/cluster.js";
+import type { ApiServerFact } from "../adapters/host/node.js";
 import type { CrlCheck } from "../adapters/pki/authority.js";
 import { specBehind, type Connection, type MemberEndpoint } from "../cluster-file/connection.js";
 import { unseenText } from "../engine/observe/verdict/members.js";
@@ -37,6 +38,8 @@ export interface StatusRow extends Partial<Pick<MemberStatus, OwnStatus>> {
   readonly revocations: CrlCheck | "missing" | undefined;
   /** State of its systemd unit or process. */
   readonly unit: { readonly state: string; readonly enabled: boolean; readonly restarts: number } | undefined;
+  /** Only on a node of kubeadm that was observed, and has a control plane: whether its API server is ready. */
+  readonly apiServer?: ApiServerFact | undefined;
   /** Why the host could not be observed; undefined when it was. */
   readonly host: string | undefined;
 }
@@ -122,11 +125,12 @@ function unansweredPart(
   };
 }
 
-type HostPart = Pick<StatusRow, "certificate" | "revocations" | "unit" | "host">;
+type HostPart = Pick<StatusRow, "certificate" | "revocations" | "unit" | "apiServer" | "host">;
 
 function hostPart(member: MemberEndpoint, observation: Observation): HostPart {
   const host = observation.hosts[member.name];
   const service = host?.reach === "reachable" ? host.service : undefined;
+  const apiServer = apiServerOf(observation, member.name);
   const certificates = observation.trust[member.name];
   return {
     certificate:
@@ -137,6 +141,7 @@ function hostPart(member: MemberEndpoint, observation: Observation): HostPart {
       observation.lists?.[member.name] ??
       (observation.revokes === true && certificates !== undefined ? "missing" : undefined),
     unit: service && { state: service.state, enabled: service.enabled, restarts: service.restarts },
+    ...(apiServer !== undefined && { apiServer }),
     host: host?.reach === "unreachable" ? host.error.message : undefined,
   };
 }

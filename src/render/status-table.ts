@@ -14,8 +14,14 @@ const paint = {
   unknown: "yellow",
 } as const;
 
-/** @param now milliseconds since the epoch. @param wide print all columns */
-export function statusTable(rows: readonly StatusRow[], now: number, layout: TextLayout, wide = false): string[] {
+/** @param now milliseconds since the epoch. @param wide print all columns. @param arePods the members are kubeadm's */
+export function statusTable(
+  rows: readonly StatusRow[],
+  now: number,
+  layout: TextLayout,
+  wide = false,
+  arePods = false,
+): string[] {
   const { style, width } = layout;
   const cells = rows.map((row) => ({
     MEMBER: row.member,
@@ -31,8 +37,9 @@ export function statusTable(rows: readonly StatusRow[], now: number, layout: Tex
     LAG: row.lag?.toString() ?? "-",
     ...(wide && { RTT: row.rttMilliseconds === undefined ? "-" : elapsed(row.rttMilliseconds) }),
     ALARMS: row.alarms.length === 0 ? "-" : style.red(row.alarms.join(" ")),
-    CERTIFICATE: certificateCell(row, now),
-    UNIT: unitCell(row),
+    ...(arePods
+      ? { CERTS: certificateCell(row, now), POD: podCell(row), API: apiCell(row, style) }
+      : { CERTIFICATE: certificateCell(row, now), UNIT: unitCell(row) }),
   }));
   return [
     ...titledTable(cells, layout),
@@ -93,6 +100,17 @@ function unitCell({ unit, host }: StatusRow): string {
   ].join(", ");
 }
 
+/** A pod is "enabled" while its node has a manifest for it. */
+function podCell({ unit, host }: StatusRow): string {
+  if (unit === undefined) return host === undefined ? "-" : "unknown";
+  return unit.enabled || unit.state === "running" ? unit.state : "absent";
+}
+
+function apiCell({ apiServer }: StatusRow, style: TextLayout["style"]): string {
+  if (apiServer === undefined) return "-";
+  return { yes: "ready", no: style.red("not ready"), unknown: style.yellow("unknown") }[apiServer.ready];
+}
+
 const listRemarks = {
   current: undefined,
   former: undefined, // valid until the CA that signed it is dropped
@@ -101,10 +119,14 @@ const listRemarks = {
   missing: "it has no CRL, so it accepts revoked certificates; see `quorate plan`",
 };
 
-function remarks({ member, why, host, certificate, fragmented, revocations }: StatusRow, flags = ""): string[] {
+function remarks(
+  { member, why, host, certificate, fragmented, revocations, apiServer }: StatusRow,
+  flags = "",
+): string[] {
+  const unasked = apiServer?.ready === "unknown" ? `its API server cannot be asked: ${apiServer.why}` : undefined;
   const loose = fragmented ? `much of its database file is free; \`quorate defrag${flags}\` shrinks it` : undefined;
   const list = revocations === undefined ? undefined : listRemarks[revocations];
-  const texts = [why, host, loose, list, ...(certificate?.state === "wrong" ? certificate.reasons : [])];
+  const texts = [why, host, unasked, loose, list, ...(certificate?.state === "wrong" ? certificate.reasons : [])];
   return texts.flatMap((text) => {
     if (text === undefined) return [];
     return [text.startsWith(`${member}: `) ? text : `${member}: ${text}`];

@@ -71,6 +71,7 @@ const percentiles = { samples: z.number(), p50Ms: ms, p90Ms: ms, p99Ms: ms, maxM
 /** Of `doctor --measure`. */
 export const measurement = z.strictObject({
   writeBytes: z.number(),
+  next: text.optional(),
   disks: z.array(
     z.strictObject({
       name: text,

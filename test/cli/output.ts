@@ -104,6 +104,7 @@ export const answers = {
         revocations: text.optional(),
         unseen: unseen.optional(),
         unit: z.strictObject({ state: text, enabled: z.boolean(), restarts: z.number() }).optional(),
+        apiServer: z.strictObject({ ready: z.enum(["yes", "no", "unknown"]), why: text.optional() }).optional(),
       }),
     ),
     verdict,

@@ -21,15 +21,19 @@ export function kubeadmAuthority(spec: Spec, supplied: Authority, read: ReadNode
     return last.done;
   }
   const client: Authority["client"] = () => refreshed().then(() => supplied.storedClient());
+  const evenIfExpired = (): Promise<void> =>
+    refreshed().catch((error: unknown) => {
+      if (!(error instanceof QuorateError) || error.code !== "E_CERT_EXPIRED") throw error;
+    });
   const refuse = (): Promise<never> =>
     Promise.reject(
       new QuorateError("E_KUBEADM", keptByKubeadm("certificates"), { next: kubeadmAdvice("certificates") }),
     );
   return {
-    trusted: () => refreshed().then(() => supplied.trusted()),
+    trusted: () => evenIfExpired().then(() => supplied.trusted()),
     trustAnchors: async () => ({ first: [], desired: [], trusted: [], signing: [], waiting: [] }),
     client,
-    storedClient: client,
+    storedClient: () => evenIfExpired().then(() => supplied.storedClient()),
     stored: async () => undefined,
     judge: (_member, installed, at) => judgeDates(installed, at),
     judgeList: () => "foreign",

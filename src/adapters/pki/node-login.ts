@@ -67,13 +67,15 @@ async function store(spec: Spec, read: ReadNodeLogins, now: number): Promise<voi
       next: "check `paths.certificates` in the cluster file; `kubeadm init phase certs etcd-healthcheck-client` makes that certificate",
     });
   }
+  // An expired one is kept too, so that `status` and `certs` can still dial the members, and show what has expired.
+  const { ca, cert, key } = nodeLoginFiles;
+  const files = { [ca]: newest.ca, [cert]: newest.cert, [key]: newest.key };
+  await makeRecordsFolder(spec.stateDir);
+  await publishSet(nodeLoginFolder(spec.stateDir), files);
   if (endOf(newest.cert) <= now) {
     const end = new Date(endOf(newest.cert)).toISOString();
     throw new QuorateError("E_CERT_EXPIRED", `kubeadm's certificate healthcheck-client expired on ${end}`, {
       next: kubeadmAdvice("certificates"),
     });
   }
-  const { ca, cert, key } = nodeLoginFiles;
-  await makeRecordsFolder(spec.stateDir);
-  await publishSet(nodeLoginFolder(spec.stateDir), { [ca]: newest.ca, [cert]: newest.cert, [key]: newest.key });
 }

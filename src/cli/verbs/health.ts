@@ -25,7 +25,10 @@ export const verb: Verb = {
       ["quorate health --endpoints 127.0.0.1:2379 --cluster", "every member of any etcd"],
       ["quorate health --watch 5", "every five seconds"],
     ]);
-    notes(command, "Exit codes: 0 every member is healthy and all agree on the leader, 1 otherwise.");
+    notes(
+      command,
+      "Exit codes: 0 every member is healthy and all agree on the leader, 1 otherwise; 3 they are, but a node of kubeadm has a fault.",
+    );
   },
 
   async run(session, _args, options: HealthOptions) {
@@ -53,4 +56,7 @@ export const verb: Verb = {
   },
 };
 
-const codeFor = ({ healthy }: Health): number => (healthy ? exit.done : exit.trouble);
+function codeFor({ healthy, verdict }: Health): number {
+  if (!healthy) return exit.trouble;
+  return verdict === undefined ? exit.done : exit.degraded;
+}

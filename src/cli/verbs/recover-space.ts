@@ -1,5 +1,6 @@
 /** `quorate recover-space`: compact, defragment, and only then disarm the NOSPACE alarm. */
 import { specBehind } from "../../cluster-file/connection.js";
+import { isKubeadm, kubeadmAdvice } from "../../cluster-file/kubeadm.js";
 import { recoverSpace } from "../../library/upkeep/recover-space.js";
 import { declareConnection } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
@@ -38,7 +39,9 @@ export const verb: Verb = {
     session.print(`${result.plan.cluster} is writable again.`);
     if (result.nearlyFull.length === 0) return exit.done;
     const names = result.nearlyFull.join(", ");
-    const where = specBehind(await context.readConnection()) === undefined ? "" : " in the file";
+    const connection = await context.readConnection();
+    const inFile = specBehind(connection) === undefined ? "" : " in the file";
+    const where = isKubeadm(connection) ? `: ${kubeadmAdvice("settings")}` : inFile;
     session.warn(
       `! More than 80 % of the quota of ${names} is in use: delete keys, or raise quota-backend-bytes${where}.`,
     );

@@ -1,5 +1,6 @@
 /** `quorate status`: the verdict with the next step, then one line per member. */
 import { connectionFlags } from "../../cluster-file/connection.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { status } from "../../library/inspect/status.js";
 import { latestLine, troubleLines } from "../../render/backup-text.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
@@ -26,7 +27,7 @@ export const verb: Verb = {
     notes(
       command,
       "Exit codes: 0 there is a leader and every member serves, 1 otherwise; " +
-        "3 they serve, but a backup is overdue or a vault has a problem. " +
+        "3 they serve, but a backup is overdue, a vault has a problem, or a cluster of kubeadm is degraded. " +
         "A member that no endpoint leads to counts only when its peers have lost it.",
     );
   },
@@ -42,7 +43,7 @@ export const verb: Verb = {
     session.answer({ ...statusJson(connection.name, serving?.status.clusterId, rows, unexpected), backup, verdict });
     session.print(...verdictLines(connection.name, verdict, session.layout), "");
     const wide = options.output === "wide";
-    if (members === undefined) session.print(...statusTable(rows, Date.now(), session.layout, wide));
+    if (members === undefined) session.print(...statusTable(rows, Date.now(), session.layout, wide, isKubeadm(given)));
     else session.print(...membersTable(rows, connectionFlags(connection), session.layout, wide));
     session.print(...fitted(unexpectedLines(unexpected), session.layout.width));
     const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
@@ -52,6 +53,7 @@ export const verb: Verb = {
     // A leader that was not seen may have lost its quorum.
     const isDown = members !== undefined && verdict.state === "down";
     if (!led || !all || isDown) return exit.trouble;
+    if (isKubeadm(given) && verdict.state !== "healthy") return exit.degraded;
     return trouble.length === 0 ? exit.done : exit.degraded;
   },
 };

@@ -11,6 +11,7 @@ import { settings } from "./judges/settings.js";
 import { timing } from "./judges/timing.js";
 import { upkeep } from "./judges/upkeep.js";
 import { versions } from "./judges/versions.js";
+import { forKubeadm } from "./kubeadm.js";
 
 export type { Advice } from "./advice.js";
 
@@ -28,8 +29,10 @@ const judges: readonly Check[] = [
 ];
 const order: readonly Advice["severity"][] = ["critical", "warn", "note"];
 
-export const advise = (cluster: AdvisedCluster): Advice[] =>
-  mostSevereFirst(judges.flatMap((check) => check(cluster)).filter((one) => one !== undefined));
+export function advise(cluster: AdvisedCluster): Advice[] {
+  const usual = judges.flatMap((check) => check(cluster)).filter((one) => one !== undefined);
+  return mostSevereFirst(cluster.isKubeadm === true ? forKubeadm(usual, cluster) : usual);
+}
 
 export const mostSevereFirst = (all: readonly Advice[]): Advice[] =>
   all.toSorted((a, b) => order.indexOf(a.severity) - order.indexOf(b.severity));

@@ -20,6 +20,8 @@ export interface AdvisedCluster {
   readonly backup?: Pick<BackupState, "overdue" | "problems"> | undefined;
   /** Absent for a cluster that is not adopted yet. */
   readonly verdict?: ClusterVerdict | undefined;
+  /** The members are kubeadm's static pods. */
+  readonly isKubeadm?: boolean | undefined;
   /** Present when there is no cluster file. `flags` follow the verb of an advised command, and begin with a space. */
   readonly withoutHosts?: { readonly flags: string } | undefined;
 }

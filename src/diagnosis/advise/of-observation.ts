@@ -1,4 +1,5 @@
 /** Converts an observation of quorate's own cluster to the input for advice. Pure. */
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { flagsInForce, type Flags } from "../../engine/observe/flags.js";
 import type { MemberListing } from "../../adapters/etcd/cluster.js";
 import type { HostObservation, ProcessFact, Reachable } from "../../adapters/host/host.js";
@@ -33,6 +34,7 @@ export function advisedCluster(
       trust: trustPart(observation, member.name),
     })),
     listed: advisedListing(freshest(observation)),
+    ...(isKubeadm(spec) && { isKubeadm: true }),
   };
 }
 

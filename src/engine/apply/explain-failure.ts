@@ -1,4 +1,6 @@
 /** Adds the cause to the failure of a wait, from the logs of all members. */
+import { withNext } from "../../cluster-file/connection-advice.js";
+import { bySettingsOfKubeadm, isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { Cause } from "../observe/causes/cause.js";
@@ -12,6 +14,11 @@ const symptoms: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_NO_EFFECT", "E_NO_
 
 /** To be called before a member is stopped or put back, which ends the fault. @returns the error to report */
 export async function explainFailure(error: unknown, spec: Spec, world: World): Promise<unknown> {
+  if (error instanceof QuorateError && error.code === "E_FULL" && isKubeadm(spec))
+    return withNext(
+      error,
+      `${bySettingsOfKubeadm("delete keys, or raise quota-backend-bytes")}; then run the same command again`,
+    );
   if (!(error instanceof QuorateError) || !symptoms.includes(error.code)) return error;
   const causes = await causesNow(spec, world);
   if (causes.length === 0 && error.code !== "E_NOT_CONNECTED") return error;

@@ -1,9 +1,11 @@
 /** Asks the judges why etcd ended, for messages about one member. The exit status does not show the cause. */
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import { everyEnding } from "./causes/ending/judges.js";
 import { deniedTo } from "./causes/ending/permission-denied.js";
 import { lastingEnd } from "./causes/ending/runs.js";
 import { eventsOfLastRun } from "./causes/log-events.js";
+import { withKubeadmStep } from "./causes/nodes/kubeadm-steps.js";
 import type { MemberEvidence } from "./evidence/cluster-evidence.js";
 import { digestLines } from "./evidence/log/digest/digest-lines.js";
 import { evidenceOf, type Observed } from "./evidence/of-observation.js";
@@ -47,7 +49,7 @@ export function failureIn(
   const observed = evidenceOf({ spec, observation });
   const evidence = { ...observed, members: observed.members.map((one) => (one.name === name ? member : one)) };
   const { clause, next } = ending.explain({ evidence, member, event, start });
-  return { cause: clause, next };
+  return { cause: clause, next: isKubeadm(spec) ? withKubeadmStep({ id: ending.id, next }).next : next };
 }
 
 /** @param path file or folder that the service user may not read or write */

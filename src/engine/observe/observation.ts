@@ -2,6 +2,7 @@
 import type { Alarm, MemberListing, MemberStatus, PeerLink } from "../../adapters/etcd/cluster.js";
 import type { MemberEndpoint } from "../../cluster-file/connection.js";
 import type { HostObservation, Reachable } from "../../adapters/host/host.js";
+import type { ApiServerFact } from "../../adapters/host/node.js";
 import type { AuthObservation } from "./auth.js";
 import type { Endpoints } from "./health.js";
 import type { TrustAnchors, CrlCheck, CertificateCheck } from "../../adapters/pki/authority.js";
@@ -40,6 +41,12 @@ export interface Unseen {
 export function reachableHost({ hosts }: Pick<Observation, "hosts">, name: string): Reachable | undefined {
   const host = hosts[name];
   return host?.reach === "reachable" ? host : undefined;
+}
+
+/** undefined unless the member's host is a node of kubeadm with a control plane, and was reached. */
+export function apiServerOf(observation: Pick<Observation, "hosts">, name: string): ApiServerFact | undefined {
+  const node = reachableHost(observation, name)?.node;
+  return node === undefined || node.controlPlane.length === 0 ? undefined : node.apiServer;
 }
 
 /** The URL at which a member serves clients now: the cluster file's, unless it was found at another one. */

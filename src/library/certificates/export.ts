@@ -1,10 +1,12 @@
 import { resolve } from "node:path";
 import { exportCfsslNames } from "../../adapters/pki/export-files.js";
+import { demandNotKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Context } from "../context.js";
 
 /** Write the CA and the members' certificates into the folder `out`, under cfssl's names. @returns their paths */
 export const exportCertificates = (context: Context, { out }: { readonly out: string }): Promise<readonly string[]> =>
   context.inWorld({}, (spec, world) => {
+    demandNotKubeadm(spec, "certificate files");
     const members = spec.members.map(({ name }) => name);
     return exportCfsslNames(world.authority, members, resolve(context.cwd, out));
   });

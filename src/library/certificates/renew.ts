@@ -1,3 +1,5 @@
+import { QuorateError } from "../../base/errors/errors.js";
+import { isKubeadm, keptByKubeadm, kubeadmAdvice } from "../../cluster-file/kubeadm.js";
 import { makeChange } from "../change/change.js";
 import type { ChangeOptions } from "../change/options.js";
 import type { ChangeResult } from "../change/result.js";
@@ -11,15 +13,32 @@ export interface RenewOptions extends ChangeOptions {
   readonly force?: boolean | undefined;
 }
 
-/** Renew the members' certificates that are due. Nothing is restarted. */
+/**
+ * Renew the members' certificates that are due. Nothing is restarted.
+ * @throws QuorateError E_KUBEADM for a cluster of kubeadm, after its login was read from the nodes again
+ */
 export async function renewCertificates(context: Context, options: RenewOptions = {}): Promise<ChangeResult> {
   const spec = await context.readSpec();
   demandTls(spec, context.file);
   const { members = spec.members.map(({ name }) => name) } = options;
+  if (isKubeadm(spec)) {
+    demandMembers(spec, members);
+    throw await refusalOfKubeadm(context, options);
+  }
   const renew = options.force === true ? { members, before: Date.now() } : undefined;
   return context.inWorld({ check: true, renew }, (_spec, world) => {
     demandMembers(spec, members);
     const question = `Renew these certificates of ${spec.name}? Nothing is restarted.`;
     return makeChange(context, { spec, world, planning: { goal: "renewed", only: members }, question }, options);
+  });
+}
+
+/** Whoever has just run kubeadm's command would otherwise see the old end of quorate's copy for up to a day. */
+async function refusalOfKubeadm(context: Context, { dryRun }: RenewOptions): Promise<QuorateError> {
+  const rereads = dryRun !== true;
+  if (rereads) await context.inWorld({ rereadLogin: true }, async () => undefined);
+  const done = rereads ? "; quorate has only read its copy of healthcheck-client from the nodes again" : "";
+  return new QuorateError("E_KUBEADM", `${keptByKubeadm("certificates")}${done}`, {
+    next: kubeadmAdvice("certificates"),
   });
 }

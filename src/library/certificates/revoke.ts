@@ -1,4 +1,5 @@
 import type { Reason } from "../../adapters/pki/revocation-record.js";
+import { demandNotKubeadm } from "../../cluster-file/kubeadm.js";
 import { revoke } from "../../use-cases/certificates/revoke.js";
 import { applyQuestion, demandNotAborted, makeChange } from "../change/change.js";
 import type { ChangeResult } from "../change/result.js";
@@ -18,6 +19,7 @@ export const revokeCertificate = (context: Context, options: RevokeOptions): Pro
   context.inWorld({ check: true }, async (spec, world) => {
     const { certificate, reason } = options;
     demandRealRun(options);
+    demandNotKubeadm(spec, "CA");
     demandTls(spec, context.file);
     const text = `Revoke ${certificate}? This cannot be undone.`;
     await obtainConsent(options, { cluster: spec.name, text, plan: undefined, needsName: false });

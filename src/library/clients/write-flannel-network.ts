@@ -1,6 +1,7 @@
 import type { KeyValue } from "../../adapters/etcd/keys/api.js";
 import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { demandNotKubeadm } from "../../cluster-file/kubeadm.js";
 import type { KeySet } from "../../data/keys/key-set.js";
 import { keyText } from "../../data/keys/key-text.js";
 import { flannelNetwork, isSameNetwork } from "../../use-cases/export/clients/flannel-network.js";
@@ -22,7 +23,9 @@ const mostShownBytes = 300;
  * @throws QuorateError E_NOT_CONFIRMED when etcd has a different one, unless `replace` is set; E_SPEC
  */
 export async function writeFlannelNetwork(context: Context, options: FlannelNetworkOptions): Promise<ChangeResult> {
-  const network = flannelNetwork(await context.readSpec());
+  const spec = await context.readSpec();
+  demandNotKubeadm(spec, "clients");
+  const network = flannelNetwork(spec);
   const { key, value } = network;
   const present = await readKeys(context, { living: true, prefix: key }, (keys) => keys.get(key));
   const isSame = present !== undefined && isSameNetwork(Buffer.from(present.value).toString(), network);

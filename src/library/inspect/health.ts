@@ -1,4 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
 import type { HashComparison } from "../../engine/observe/hashes.js";
 import { hashCheck as compareMembers, health as askMembers } from "../../use-cases/inspect/health.js";
@@ -19,19 +20,37 @@ export interface WatchHealthOptions extends HealthOptions {
 
 /** Check that every member can commit a proposal. */
 export const health = (context: Context, { timeoutMs }: HealthOptions = {}): Promise<ConnectionHealth> =>
-  context.inConnection((connection, api) => askMembers(connection, api, timeoutMs ?? connection.timeouts?.commandMs));
+  withCheck(context, timeoutMs, (check) => check());
 
 /** Repeat the check over the same connections. @returns the last result */
 export const watchHealth = (context: Context, options: WatchHealthOptions): Promise<ConnectionHealth> =>
-  context.inConnection(async (connection, api) => {
-    const { timeoutMs, everyMs = 2_000, signal } = options;
+  withCheck(context, options.timeoutMs, async (check) => {
+    const { everyMs = 2_000, signal } = options;
     for (;;) {
-      const found = await askMembers(connection, api, timeoutMs ?? connection.timeouts?.commandMs);
+      const found = await check();
       options.onHealth(found);
       await pause(everyMs, undefined, { signal }).catch(() => undefined);
       if (signal?.aborted === true) return found;
     }
   });
+
+/** A node that is gone must not delay the answer for longer than its member does. */
+const connectSeconds = 5;
+
+async function withCheck(
+  context: Context,
+  timeoutMs: number | undefined,
+  work: (check: () => Promise<ConnectionHealth>) => Promise<ConnectionHealth>,
+): Promise<ConnectionHealth> {
+  const given = await context.readConnection();
+  const deadline = timeoutMs ?? given.timeouts?.commandMs;
+  if (!isKubeadm(given))
+    return context.inConnection((connection, api) => work(() => askMembers(connection, api, deadline)));
+  const { healthWithNodes } = await import("../../use-cases/inspect/node-health.js");
+  return context.inWorld({ observing: true, connectSeconds }, (spec, world) =>
+    work(() => healthWithNodes(spec, world, deadline)),
+  );
+}
 
 /** Compare the hash of every member's keys at one revision. */
 export const hashCheck = (context: Context): Promise<HashComparison> => context.inConnection(compareMembers);

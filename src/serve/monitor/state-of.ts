@@ -1,4 +1,5 @@
 /** Puts the state of a cluster together. Stale observations are left out, so that they are unknown and not wrong. */
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { mostSevereFirst } from "../../diagnosis/advise/advise.js";
 import { connectionFlags, type Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
@@ -51,13 +52,17 @@ const settingsOf = ({ members, etcd, tls, service, maintenance, stateDir }: Spec
   settingRows({
     "etcd.version": etcd.version,
     ...Object.fromEntries(Object.entries(etcd.settings).map(([name, value]) => [`etcd.settings.${name}`, value])),
-    hosts: isLocalCluster({ members }) ? "local" : "ssh",
-    tls: tls === undefined ? "off" : "on",
-    "tls.algorithm": tls?.algorithm,
-    "service.user": service.user,
+    ...(isKubeadm({ service })
+      ? { hosts: "kubeadm" }
+      : {
+          hosts: isLocalCluster({ members }) ? "local" : "ssh",
+          tls: tls === undefined ? "off" : "on",
+          "tls.algorithm": tls?.algorithm,
+          "service.user": service.user,
+        }),
     "maintenance.window": maintenance?.window,
     "maintenance.zone": maintenance?.zone,
-    "maintenance.renew": maintenance?.renew,
+    "maintenance.renew": isKubeadm({ service }) ? undefined : maintenance?.renew,
     state: stateDir,
   });
 

@@ -112,6 +112,8 @@ export interface MemberState {
   readonly raftTerm?: string | undefined;
   /** When it was first observed as a learner; absent for voters. */
   readonly learnerSince?: number | undefined;
+  /** Only on a node of kubeadm that has a control plane. `ready` is absent when its API server cannot be asked. */
+  readonly apiServer?: { readonly ready?: boolean | undefined; readonly why?: string | undefined } | undefined;
   readonly host?: HostState | undefined;
 }
 

@@ -1,9 +1,11 @@
 /** One turn of each loop that observes a cluster. */
 import { digestOf } from "../../base/files/digest.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { gatherEvidence } from "../../engine/observe/causes/gather.js";
 import type { SeenMembers } from "../../engine/observe/identify-members.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import type { Goal } from "../../engine/plan/plan.js";
+import { observeHosts } from "../../use-cases/change/observe-hosts.js";
 import { hashCheck } from "../../use-cases/inspect/health.js";
 import { claimDuty, dutyLine } from "./duty.js";
 import { addPoint } from "./history.js";
@@ -40,7 +42,7 @@ export async function apiTurn(watched: Watched): Promise<void> {
     watched.asking(async (cluster) =>
       cluster.hosts === undefined
         ? apiOfMembers(await seeMembers(watched, cluster), cluster.world, diagnosing)
-        : observeApi(cluster.hosts.spec, cluster.hosts.world, diagnosing, clues),
+        : observeApi(cluster.hosts.spec, cluster.hosts.world, diagnosing, clues, watched.nodes.fresh?.hosts),
     );
   const now = await watched.api.take(async () => {
     const clues = watched.clues.fresh;
@@ -84,7 +86,7 @@ export async function apiTurn(watched: Watched): Promise<void> {
   if (before !== undefined && healthLine(before) === healthLine(now)) return;
   watched.log(now.health === "healthy" ? "info" : "warn", healthLine(now));
   if (before === undefined) return;
-  watched.wake("save", "hosts");
+  watched.wake("save", "hosts", "nodes");
   if (now.health === "healthy" && watched.hashes.value?.verdict !== "equal") watched.wake("hashes");
 }
 
@@ -95,6 +97,13 @@ export async function cluesTurn(watched: Watched): Promise<void> {
     const { observation } = await watched.shared.limits.surveys(() => watched.observing(gatherEvidence));
     return observation;
   });
+}
+
+export async function nodesTurn(watched: Watched): Promise<void> {
+  if (watched.spec === undefined || !isKubeadm(watched.spec)) return;
+  await watched.nodes.take(async () => ({
+    hosts: await watched.shared.limits.surveys(() => watched.observing(observeHosts)),
+  }));
 }
 
 export async function metricsTurn(watched: Watched): Promise<void> {

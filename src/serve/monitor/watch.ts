@@ -12,6 +12,7 @@ import {
   hostsTurn,
   journalsTurn,
   metricsTurn,
+  nodesTurn,
   recordsTurn,
   runsTurn,
 } from "./turns.js";
@@ -60,6 +61,7 @@ export function watch(watched: Watched, delayMs: number): void {
   loop("duty", () => paces.standby, dutyTurn);
   observer("api", () => paces.api, apiTurn);
   withFile("clues", () => paces.clues, cluesTurn);
+  withFile("nodes", () => paces.clues, nodesTurn);
   withFile("metrics", () => paces.metrics, metricsTurn);
   withFile("examinations", () => paces.api, examinationTurn);
   observer("hosts", hostsPause, hostsTurn);

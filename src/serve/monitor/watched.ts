@@ -51,6 +51,8 @@ export class Watched {
   readonly hosts: Reading<HostsState>;
   /** Read only while the cluster is not healthy. */
   readonly clues: Reading<Clues>;
+  /** Read only for a cluster of kubeadm, whose nodes may have faults while all members serve. */
+  readonly nodes: Reading<Pick<Clues, "hosts">>;
   readonly metrics: Reading<MetricsState>;
   /** When the state of a member last changed. Older metrics say nothing about the present. */
   changedAt = 0;
@@ -95,6 +97,7 @@ export class Watched {
     this.api = new Reading(paces.api);
     this.hosts = new Reading(paces.hosts);
     this.clues = new Reading(paces.clues);
+    this.nodes = new Reading(paces.clues);
     this.metrics = new Reading(paces.metrics);
     this.examiner = new Examiner({
       settleMs: paces.api,

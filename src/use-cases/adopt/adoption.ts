@@ -68,7 +68,7 @@ function adoptionOfNodes<Member extends InspectedMember>(
 ): Adoption<Member> {
   const text = writeSpec(describeNodes(members, describing));
   const { spec, warnings } = readBack(text, reading);
-  const advice = advise(advisedOf(members, now)).filter(({ id }) => id !== "not-asked");
+  const advice = advise({ ...advisedOf(members, now), isKubeadm: true }).filter(({ id }) => id !== "not-asked");
   const problems = [...members.flatMap(copyProblems), ...members.flatMap(folderProblem), ...unverified(members)];
   return { members, spec, text, advice, differences: [], problems: [...problems, ...warnings.map(warned)] };
 }

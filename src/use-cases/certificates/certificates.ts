@@ -1,5 +1,6 @@
 /** Every certificate of a cluster, wherever it is: in the operator's store, on the hosts, and on the wire. */
 import type { X509Certificate } from "node:crypto";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { trustPaths } from "../../engine/observe/question.js";
 import { judgeAll } from "../../engine/observe/observe.js";
 import type { HostObservation } from "../../adapters/host/host.js";
@@ -32,7 +33,9 @@ export async function collectCertificates(spec: Spec, world: World): Promise<Cer
   const [stored, hosts, wire] = await Promise.all([inStore(spec, world), onHosts(spec, world), onTheWire(spec, world)]);
   const trusted = [await world.authority.trusted(), world.authority.trustedByPeers?.()];
   const trustedCertificates = trusted.flatMap((pem) => (pem === undefined ? [] : certificatesIn(pem, "ca")));
-  const rows = merge([...stored, ...hosts.certificates, ...wire.certificates], trustedCertificates, world.clock.now());
+  // The first use names a row, and quorate's login at kubeadm's etcd is a copy of a node's.
+  const inFiles = isKubeadm(spec) ? [...hosts.certificates, ...stored] : [...stored, ...hosts.certificates];
+  const rows = merge([...inFiles, ...wire.certificates], trustedCertificates, world.clock.now());
   const { revoked, list } = readRevocations(pkiFolder(spec));
   const crlRemarks =
     list === undefined
@@ -66,7 +69,7 @@ async function inStore(spec: Spec, { authority }: World): Promise<FoundCertifica
     }
   }
   const client = await authority.storedClient();
-  note("client root", client?.cert);
+  note(isKubeadm(spec) ? "copy of healthcheck-client" : "client root", client?.cert);
   note("peer probe", client?.probe?.cert);
   for (const { name, cert, isCurrent } of await issuedClients(spec)) if (isCurrent) note(`client ${name}`, cert);
   return certificates;
@@ -88,10 +91,16 @@ async function onHosts(spec: Spec, world: World): Promise<{ certificates: FoundC
 
 function ofHost(spec: Spec, member: MemberSpec, host: HostObservation | undefined): FoundCertificate[] {
   const { texts } = trustPaths(spec, member);
-  const uses = { ca: "ca", server: `${member.name} server`, peer: `${member.name} peer` } as const;
-  return (["ca", "server", "peer"] as const).flatMap((part) => {
-    const pem = textOn(host, texts[part]);
-    return pem === undefined ? [] : [{ use: uses[part], place: `on ${member.name}`, pem }];
+  const paths = {
+    ca: texts.ca,
+    [`${member.name} server`]: texts.server,
+    [`${member.name} peer`]: texts.peer,
+    [`${member.name} healthcheck-client`]: texts.healthcheck,
+    [`${member.name} apiserver-etcd-client`]: texts.apiServer,
+  };
+  return Object.entries(paths).flatMap(([use, path]) => {
+    const pem = path === undefined ? undefined : textOn(host, path);
+    return pem === undefined ? [] : [{ use, place: `on ${member.name}`, pem }];
   });
 }
 

@@ -75,6 +75,7 @@ const host = z.discriminatedUnion("state", [
   object({
     state: z.literal("reached"),
     clockSkewMs: time.optional(),
+    bootedAt: time.optional(),
     process: object({ state: text, pid: number.optional(), startedAt: time.optional() }),
     supervisor: object({ kind: text, unit: text.optional(), state: text, log: timedLines }).optional(),
     kernelLog: timedLines.optional(),

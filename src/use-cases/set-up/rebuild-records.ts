@@ -8,6 +8,7 @@ import type { Formed } from "../../adapters/records/ledger.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Reachable } from "../../adapters/host/host.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { readMarker } from "../../engine/observe/member-marker.js";
 import { trustPaths } from "../../engine/observe/question.js";
 import { restoreTrust } from "../../adapters/pki/restore.js";
@@ -24,7 +25,7 @@ export interface Rebuilt {
   readonly read: readonly string[];
   /** Members whose hosts could not be read, and why. */
   readonly unread: readonly { readonly member: string; readonly why: string }[];
-  /** The member whose certificate quorate uses as a client; undefined without TLS. */
+  /** The member whose certificate quorate uses as a client; undefined without TLS, and with kubeadm. */
   readonly clientOf: string | undefined;
   /** Names of the runs whose journals were found. */
   readonly runs: readonly string[];
@@ -49,7 +50,10 @@ export async function rebuildRecords(spec: Spec, world: World): Promise<Rebuilt>
   });
   const saidIds = found.map(({ member, clusterId: id }) => [member.name, id] as const);
   const clusterId = theOneOf(spec, "cluster", saidIds);
-  const sets = spec.tls === undefined ? [] : await Promise.all(found.map(({ member }) => setOf(spec, world, member)));
+  const sets =
+    spec.tls === undefined || isKubeadm(spec)
+      ? []
+      : await Promise.all(found.map(({ member }) => setOf(spec, world, member)));
   if (sets.length > 0) {
     const saidCas = sets.map(({ name, files }) => [name, files["ca.pem"] ?? ""] as const);
     theOneOf(spec, "CA", saidCas);
@@ -73,7 +77,9 @@ const clusterIdOn = ({ marker, data }: Reachable): string | undefined =>
 
 async function demandNoRecords(spec: Spec): Promise<void> {
   const names = (await ifThere(readdir(spec.stateDir))) ?? [];
-  if (!names.some((name) => ["pki", "formed.json", "roster.json"].includes(name))) return;
+  // Every command copies the login of kubeadm's nodes, also this one.
+  const records = [...(isKubeadm(spec) ? [] : ["pki"]), "formed.json", "roster.json"];
+  if (!names.some((name) => records.includes(name))) return;
   throw new QuorateError("E_STATE_EXISTS", `there are records of ${spec.name} in ${spec.stateDir}`, {
     where: spec.stateDir,
     next: "`quorate state rebuild` is for a machine that has none; move the folder away to rebuild them",

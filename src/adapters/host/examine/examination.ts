@@ -112,6 +112,8 @@ export interface HostLine {
 /** Counters count from the boot, or from the start of what they belong to. */
 export interface HostSample {
   readonly uptimeMs: number;
+  /** When its first process started, by its clock. A host in a container is younger than its kernel. */
+  readonly bootedAt?: number | undefined;
   /** Summed over all cores. */
   readonly cpu: CpuSample | undefined;
   /** Time in which some task waited; empty when the kernel does not report pressure. */

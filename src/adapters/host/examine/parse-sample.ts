@@ -19,12 +19,22 @@ export function sampleIn(sections: Sections, paths: readonly string[]): HostSamp
   });
   return {
     uptimeMs: Math.round((numberIn(wordsOf(files.get("/proc/uptime")?.[0])[0]) ?? 0) * 1_000),
+    bootedAt: bootIn(files),
     cpu: cpuIn(files.get("/proc/stat") ?? []),
     stalledMs: stallsIn(files),
     process: processIn(files, sections),
     groups: groupsIn(files),
     devices: Object.fromEntries(devices),
   };
+}
+
+function bootIn(files: KernelFiles): number | undefined {
+  const status = files.get("/proc/1/task/1/stat")?.join(" ") ?? "";
+  const startTicks = numberIn(wordsOf(status.slice(status.lastIndexOf(")") + 1))[19]);
+  const bootSeconds = numberAfter(files.get("/proc/stat"), "btime");
+  return startTicks === undefined || bootSeconds === undefined
+    ? undefined
+    : bootSeconds * 1_000 + startTicks * msPerTick;
 }
 
 function cpuIn(lines: readonly string[]): CpuSample | undefined {

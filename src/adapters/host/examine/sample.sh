@@ -42,6 +42,8 @@ print_groups() {
 
 section files
 grep -s '' /proc/uptime /proc/pressure/* /proc/diskstats "/proc/$pid/stat" "/proc/$pid/task/"*/schedstat
+# By this path it is not taken for the member's process.
+grep -s '' /dev/null /proc/1/task/1/stat
 grep -sE '^(cpu|btime)' /dev/null /proc/stat
 # A node of Kubernetes may have thousands of mounts.
 grep -s '' /dev/null /proc/self/mountinfo | head -c 2097152

@@ -1,6 +1,7 @@
 /** The certificates in the evidence. Text that is no certificate shows nothing, and is left out. */
 import { X509Certificate } from "node:crypto";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
+import { isKubeadm, kubeadmAdvice } from "../../../cluster-file/kubeadm.js";
 import { reachableHost } from "../observation.js";
 import { trustPaths } from "../question.js";
 import type { Evidence } from "./cause.js";
@@ -15,14 +16,14 @@ export function certificatesInPem(pem = ""): X509Certificate[] {
   });
 }
 
-/** The member's server and peer certificates, where its host has them in quorate's folder. */
+/** The member's server and peer certificates, where its host has them in quorate's folder; and kubeadm's clients. */
 export function leavesOf({ spec: connection, observation }: Evidence<Connection>, name: string): X509Certificate[] {
   const spec = specBehind(connection);
   const member = spec?.members.find((one) => one.name === name);
   if (spec === undefined || member === undefined) return [];
   const texts = reachableHost(observation, member.name)?.texts ?? {};
-  const { server, peer } = trustPaths(spec, member).texts;
-  return [server, peer].flatMap((path) => certificatesInPem(texts[path]).slice(0, 1));
+  const { server, peer, healthcheck = "", apiServer = "" } = trustPaths(spec, member).texts;
+  return [server, peer, healthcheck, apiServer].flatMap((path) => certificatesInPem(texts[path]).slice(0, 1));
 }
 
 /** The certificates that the member's listeners present. */
@@ -41,6 +42,7 @@ export const canIssue = ({ spec: { tls } }: Pick<Evidence, "spec">): boolean =>
 export function howToReissue(evidence: Evidence<Connection>, command: string): string {
   const spec = specBehind(evidence.spec);
   if (spec === undefined) return "get new ones from their issuer";
+  if (isKubeadm(spec)) return kubeadmAdvice("certificates");
   return canIssue({ spec })
     ? `run \`${command}\``
     : "get new ones from their issuer, name them under `tls`, and run `quorate up`";

@@ -1,4 +1,5 @@
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
+import { isKubeadm } from "../../../cluster-file/kubeadm.js";
 import { caExpired } from "./ca-expired.js";
 import type { CauseFinder } from "./cause.js";
 import { certificatesInPem, endOf, hasExpired, howToReissue } from "./certificates.js";
@@ -21,7 +22,7 @@ export const clientCertificate: CauseFinder<Connection> = (evidence) => {
       id: "client-certificate",
       members,
       what: isExpired
-        ? `quorate's own client certificate expired on ${endOf(own)}`
+        ? `${isKubeadm(evidence.spec) ? "healthcheck-client, with which quorate logs in," : "quorate's own client certificate"} expired on ${endOf(own)}`
         : `etcd on ${namesText(members)} ${refusal}`,
       evidence: affected.slice(0, 1).map(({ silence }) => silence.why),
       next: isExpired ? howToReissue(evidence, "quorate certs renew") : howToBeAccepted(evidence.spec),
@@ -33,6 +34,8 @@ export const clientCertificate: CauseFinder<Connection> = (evidence) => {
 function howToBeAccepted(connection: Connection): string {
   if (specBehind(connection) === undefined)
     return "name a client certificate of a CA that the members trust, with --cert and --key";
+  if (isKubeadm(connection))
+    return "see the issuers with `quorate certs`; if the nodes have a new CA, `quorate certs renew` copies their login again";
   return (
     "if the CA was rotated from another machine, bring its records here with `quorate state import`; " +
     "`quorate certs` shows the issuers"

@@ -4,13 +4,15 @@ import type { Cause, ClusterVerdict } from "../verdict/verdict.js";
 import type { Diagnosis } from "./diagnosis.js";
 import { everyJudge } from "./every-judge.js";
 import type { Finding, Judge } from "./finding.js";
+import { withKubeadmStep } from "./nodes/kubeadm-steps.js";
 import { notOffered } from "./not-offered.js";
 import { isOutage, ranked, withoutConsequences } from "./rank.js";
 import { stepToKnowMore, unexplainedSigns } from "./unexplained.js";
 import { verdictCauseNamed } from "./verdict-causes.js";
 
 export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = everyJudge): Diagnosis {
-  const judged = judges.flatMap((one) => one.judge(evidence).map((found): Finding => ({ id: one.id, ...found })));
+  const usual = judges.flatMap((one) => one.judge(evidence).map((found): Finding => ({ id: one.id, ...found })));
+  const judged = evidence.access.isKubeadm === true ? usual.map(withKubeadmStep) : usual;
   const found = [...judged, ...ofVerdict(evidence.verdict, judged, judges)];
   const all = withoutConsequences(found);
   const faults = all.filter(isFault);
@@ -60,7 +62,8 @@ function ofVerdict(
       ...cause,
       symptom: verdict.summary,
       impact: verdict.state === "down" ? "down" : "member",
-      certainty: "likely",
+      certainty: verdictCauseNamed(cause.id)?.isCertain === true ? "certain" : "likely",
+      explains: verdictCauseNamed(cause.id)?.explains?.map((id) => ({ id, members: cause.members })),
       restoreIsUseless: verdictCauseNamed(cause.id)?.restoreIsUseless,
     }));
 }

@@ -1,5 +1,6 @@
 /** The one place that names causes. Each is named only on evidence, and none is the answer "not known". Pure. */
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
+import { isKubeadm } from "../../../cluster-file/kubeadm.js";
 import { caExpired } from "./ca-expired.js";
 import type { Cause, CauseFinder, Evidence } from "./cause.js";
 import { certificateExpired } from "./certificate-expired.js";
@@ -10,6 +11,8 @@ import { hostUnreachable } from "./host-unreachable.js";
 import { loginNeedsQuorum } from "./login-needs-quorum.js";
 import { loginRefused } from "./login-refused.js";
 import { noClientCertificate } from "./no-client-certificate.js";
+import { withKubeadmStep } from "./nodes/kubeadm-steps.js";
+import { ofApiServers, ofKubelet, ofPods, withoutExplained } from "./nodes/node-causes.js";
 import { notRunning } from "./not-running.js";
 import { peerUnreachable } from "./peer-unreachable.js";
 import { processFailed } from "./process-failed.js";
@@ -41,13 +44,16 @@ const ofConnections: readonly CauseFinder[] = [
 
 /** Why members do not run. */
 const ofMembers: readonly CauseFinder[] = [
+  ...ofKubelet,
   unfinishedRestore,
   unfinishedRecovery,
+  ...ofPods,
   dataMissing,
   processFailed,
   notRunning,
   hostUnreachable,
   loginNeedsQuorum,
+  ...ofApiServers,
 ];
 
 /** @returns the causes in the order in which to resolve them */
@@ -61,5 +67,6 @@ export const findConnectionCauses = (evidence: Evidence<Connection>): Cause[] =>
 function findWith(finders: readonly CauseFinder[], evidence: Evidence<Connection>): Cause[] {
   const spec = specBehind(evidence.spec);
   if (spec === undefined) return [...ofLogins, wrongEndpoint, loginNeedsQuorum].flatMap((find) => find(evidence));
-  return finders.flatMap((find) => find({ ...evidence, spec }));
+  const causes = finders.flatMap((find) => find({ ...evidence, spec }));
+  return isKubeadm(spec) ? withoutExplained(causes).map(withKubeadmStep) : causes;
 }

@@ -43,3 +43,18 @@ export interface Judge {
   /** Pure. It finds nothing where the evidence is missing. */
   judge(evidence: ClusterEvidence): Omit<Finding, "id">[];
 }
+
+/** A cause that only a verdict has. */
+export interface VerdictCause extends Omit<Judge, "judge"> {
+  /** The heading of `judgesBySymptom` under which the docs list it. */
+  readonly heading: string;
+  /** It says only that members fail. So it gives way to any finding that says why they do. */
+  readonly isGeneral?: true;
+  /** It does not say why at all, so for doctor the cause is not known. */
+  readonly isOnlySign?: true;
+  /** It was observed, and not concluded. */
+  readonly isCertain?: true;
+  /** IDs of the causes and findings about the same members that are only its consequences. */
+  readonly explains?: readonly string[];
+  readonly restoreIsUseless?: Finding["restoreIsUseless"];
+}

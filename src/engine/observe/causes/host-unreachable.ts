@@ -1,4 +1,6 @@
+import { isKubeadm } from "../../../cluster-file/kubeadm.js";
 import type { Cause, CauseFinder } from "./cause.js";
+import { removalStep } from "./nodes/nodes.js";
 import { sshLogin } from "./ssh-login.js";
 import { hasLeader, silentMembers } from "./symptoms.js";
 
@@ -8,7 +10,8 @@ export const hostUnreachable: CauseFinder = (evidence) => {
   return silentMembers(evidence).flatMap(({ member: { name } }): Cause[] => {
     const host = evidence.observation.hosts[name];
     if (host?.reach !== "unreachable" || explained.includes(name)) return [];
-    const ifGone = hasLeader(evidence) ? "see docs/guides/members.md#replace-a-host" : "run `quorate recover`";
+    const usual = hasLeader(evidence) ? "see docs/guides/members.md#replace-a-host" : "run `quorate recover`";
+    const ifGone = isKubeadm(evidence.spec) ? removalStep(evidence, name) : usual;
     return [
       {
         id: "host-unreachable",

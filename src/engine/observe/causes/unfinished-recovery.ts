@@ -1,7 +1,7 @@
 import { reachableHost } from "../observation.js";
 import { latestRecovery } from "../recovery-record.js";
 import type { CauseFinder } from "./cause.js";
-import { silentMembers } from "./symptoms.js";
+import { heldMembers } from "./nodes/manifest-stopped.js";
 
 /** During a recovery, members are stopped on purpose, and other commands refuse. */
 export const unfinishedRecovery: CauseFinder = (evidence) => {
@@ -11,7 +11,7 @@ export const unfinishedRecovery: CauseFinder = (evidence) => {
     const record = data?.kind === "member" ? latestRecovery(observation, data.clusterId) : undefined;
     return record !== undefined && record.phase !== "done";
   });
-  const members = silentMembers(evidence).map(({ member }) => member.name);
+  const members = heldMembers(evidence);
   if (!isBegun || members.length === 0) return [];
   return [
     {

@@ -1,12 +1,12 @@
 import { restoreFacts } from "../restore-facts.js";
 import type { CauseFinder } from "./cause.js";
-import { silentMembers } from "./symptoms.js";
+import { heldMembers } from "./nodes/manifest-stopped.js";
 
 /** During a restore, members are stopped or fenced on purpose, and other commands refuse. */
 export const unfinishedRestore: CauseFinder = (evidence) => {
   const observation = { ...evidence.observation, trust: {} };
   const isBegun = evidence.spec.members.some((member) => restoreFacts(observation, member).restore !== undefined);
-  const members = silentMembers(evidence).map(({ member }) => member.name);
+  const members = heldMembers(evidence);
   if (!isBegun || members.length === 0) return [];
   return [
     {

@@ -1,15 +1,6 @@
 /** The causes that only a verdict has, since they need the cluster file or quorate's own login to be found. */
-import type { Finding, Judge } from "./finding.js";
-
-export interface VerdictCause extends Omit<Judge, "judge"> {
-  /** The heading of `judgesBySymptom` under which the docs list it. */
-  readonly heading: string;
-  /** It says only that members fail. So it gives way to any finding that says why they do. */
-  readonly isGeneral?: true;
-  /** It does not say why at all, so for doctor the cause is not known. */
-  readonly isOnlySign?: true;
-  readonly restoreIsUseless?: Finding["restoreIsUseless"];
-}
+import type { VerdictCause } from "./finding.js";
+import { nodeCauses } from "./nodes/node-causes.js";
 
 const ending = "A member ends, or does not start";
 const rejected = "Connections are rejected";
@@ -169,6 +160,7 @@ export const verdictCauses: readonly VerdictCause[] = [
     cause: "the members' ports are reached through SSH, and that login fails",
     remedy: "make `ssh` to the host work",
   },
+  ...nodeCauses,
 ];
 
 export const verdictCauseNamed = (id: string): VerdictCause | undefined => verdictCauses.find((one) => one.id === id);

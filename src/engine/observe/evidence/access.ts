@@ -1,6 +1,7 @@
 /** What advised commands must repeat to reach a cluster. Pure. */
 import { adviceWord } from "../../../base/errors/advice.js";
 import { connectionFlags, specBehind, type Connection } from "../../../cluster-file/connection.js";
+import { isKubeadm } from "../../../cluster-file/kubeadm.js";
 import type { Login } from "../../../cluster-file/login.js";
 import type { Access } from "./cluster-evidence.js";
 
@@ -23,5 +24,6 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
     kind: specBehind(connection) === undefined ? "connection" : "cluster-file",
     flags: connectionFlags(connection),
     etcdctlFlags: flags.join(""),
+    ...(isKubeadm(connection) && { isKubeadm: true }),
   };
 }

@@ -34,6 +34,8 @@ export interface Access {
   readonly flags: string;
   /** The same for etcdctl; absent when no endpoint is known. */
   readonly etcdctlFlags?: string | undefined;
+  /** The cluster file has `hosts: kubeadm`, so settings, versions and certificates are changed in kubeadm's way. */
+  readonly isKubeadm?: true | undefined;
 }
 
 /** One source that was read, or could not be. */

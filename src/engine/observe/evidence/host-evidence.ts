@@ -8,6 +8,8 @@ export interface ReachedHost {
   readonly machineId?: string | undefined;
   /** Its clock minus the operator's. */
   readonly clockSkewMs?: number | undefined;
+  /** By its own clock. */
+  readonly bootedAt?: number | undefined;
   readonly intervalMs?: number | undefined;
   readonly process: ProcessEvidence;
   readonly supervisor?: SupervisorEvidence | undefined;

@@ -6,7 +6,7 @@ import { raisedAlarms } from "./alarms.js";
 import { isServing, judgeMembers } from "./members.js";
 import type { Answers } from "./answers.js";
 import type { ClusterVerdict, MemberVerdict, VerdictQuorum } from "./verdict.js";
-import { areVotersKnown, isQuorumLost, nextStepOf, summaryOf, type Findings } from "./wording.js";
+import { areVotersKnown, isQuorumLost, nextStepOf, nodeFaults, summaryOf, type Findings } from "./wording.js";
 
 export function judgeCluster(answers: Answers): ClusterVerdict {
   const { spec, observation } = answers;
@@ -57,6 +57,6 @@ function stateOf(findings: Findings): ClusterVerdict["state"] {
   const mayServe = voters.some((voter) => isUnknown(voter) && voter.unseen === undefined);
   if (quorum.live === 0) return mayServe && !isQuorumLost(findings) ? "unknown" : "down";
   const isAiling = members.some((member) => member.state !== "healthy" && !isUnknown(member));
-  if (isAiling || alarms === undefined || leaders.length > 1) return "degraded";
+  if (isAiling || nodeFaults(findings).length > 0 || alarms === undefined || leaders.length > 1) return "degraded";
   return members.some((member) => isUnknown(member) && member.unseen !== "connected") ? "unknown" : "healthy";
 }

@@ -1,8 +1,10 @@
 /** The summary and the next step of a verdict. */
 import { withFlags } from "../../../base/errors/advice.js";
 import { connectionFlags, specBehind } from "../../../cluster-file/connection.js";
+import { isKubeadm } from "../../../cluster-file/kubeadm.js";
 import type { Cause } from "../causes/cause.js";
 import { readLogStep } from "../causes/explain.js";
+import { isOfNode } from "../causes/nodes/node-causes.js";
 import { hasLeader, isStopped, namesText, silenceOf } from "../causes/symptoms.js";
 import { alarmKinds, type RaisedAlarm } from "./alarms.js";
 import { isServing } from "./members.js";
@@ -34,7 +36,21 @@ export function summaryOf(findings: Findings): string {
     ...clause(members, "unknown", "quorate cannot ask"),
     ...unseenClause(members),
     ...(alarms === undefined ? ["the alarms cannot be listed"] : []),
+    ...nodesClause(findings),
   ].join("; ");
+}
+
+/** On kubeadm's nodes, which may have them while all members serve. Connections outlast expired certificates. */
+export const nodeFaults = ({ answers, causes }: Findings): Cause[] =>
+  isKubeadm(answers.spec) ? causes.filter((cause) => isOfNode(cause) || cause.id === "certificate-expired") : [];
+
+function nodesClause(findings: Findings): string[] {
+  const faulty = nodeFaults(findings).flatMap(({ members }) => members);
+  const names = findings.members.filter((one) => isServing(one) && faulty.includes(one.name)).map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    names.length === 1 ? `the node ${namesText(names)} has a fault` : `the nodes ${namesText(names)} have faults`,
+  ];
 }
 
 function counted({ quorum: { live, voters, spare }, members }: Findings): string {

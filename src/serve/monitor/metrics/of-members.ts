@@ -14,6 +14,11 @@ export const memberMetrics = whileFresh("api", [
     members.map(({ name, role, version = "" }) => [{ member: name, role, version }, 1]),
   ),
   ofMember("member_healthy", "Whether the member serves, and no alarm stops writes.", ({ healthy }) => healthy),
+  ofMember(
+    "member_api_server_ready",
+    "With kubeadm: whether the API server on its node is ready.",
+    ({ apiServer }) => apiServer?.ready,
+  ),
   ofMember("member_desired", "Whether the cluster file names the member.", ({ desired }) => desired),
   ofMember("member_read_seconds", "Duration of the last linearizable read.", ({ latencyMs }) => seconds(latencyMs)),
   ofMember("member_lag_entries", "Raft entries that the member has yet to apply.", ({ lag }) => lag),

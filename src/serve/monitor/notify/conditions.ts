@@ -65,6 +65,20 @@ export const conditions: Readonly<Record<string, Condition>> = {
           return !healthy && readOnly !== true && withCauses(`${name} is not healthy: ${why}`, state.verdict, name);
         })(state, now),
   ),
+  "api-server-not-ready": warning(
+    "quorate status",
+    ofMembers(({ name, healthy, apiServer }) => {
+      if (apiServer === undefined) return undefined;
+      // A member that is down takes its API server with it, and has its own alert.
+      if (apiServer.ready === undefined || (!apiServer.ready && healthy !== true)) return undefined;
+      return !apiServer.ready && `the API server of ${name} is not ready: ${apiServer.why}`;
+    }),
+  ),
+  "node-fault": warning("quorate status", ({ verdict }) =>
+    verdict?.causes
+      .filter(({ id }) => id === "kubelet-stopped" || id === "second-manifest")
+      .map(({ id, members, what }) => [`${id} ${members.join(" ")}`, what]),
+  ),
   "member-behind": warning(
     "quorate status",
     ofMembers(({ name, lag }) => above(lag, 5_000, `${name} is ${lag} entries behind`)),

@@ -4,7 +4,7 @@ import type { ClusterEvidence } from "../../../engine/observe/evidence/cluster-e
 import { evidenceOf } from "../../../engine/observe/evidence/of-observation.js";
 import type { SeenMembers } from "../../../engine/observe/identify-members.js";
 import { freshest, readListing } from "../../../engine/observe/member-list.js";
-import { servingUrl, type Observation } from "../../../engine/observe/observation.js";
+import { apiServerOf, servingUrl, type Observation } from "../../../engine/observe/observation.js";
 import { observeEndpoints, withPublished } from "../../../engine/observe/observe.js";
 import { raisedAlarms } from "../../../engine/observe/verdict/alarms.js";
 import { judgeCluster } from "../../../engine/observe/verdict/judge-cluster.js";
@@ -26,14 +26,16 @@ export type Clues = Pick<Observation, "at" | "hosts" | "etcd">;
 /** Asks the judges. */
 export type Diagnosing = (evidence: ClusterEvidence) => ApiState["diagnosis"];
 
+/** @param nodes what kubeadm's nodes showed lately */
 export async function observeApi(
   connection: Connection,
   world: ConnectionWorld,
   diagnosing: Diagnosing = diagnosisOf,
   clues?: Clues,
+  nodes: Observation["hosts"] = {},
 ): Promise<ApiState> {
   const etcd = await observeEndpoints(connection, world);
-  const observation = await withPublished(connection, world, { at: world.clock.now(), hosts: {}, trust: {}, etcd });
+  const observation = await withPublished(connection, world, { at: world.clock.now(), hosts: nodes, trust: {}, etcd });
   const answers = await observeAnswers(connection, world, observation);
   return apiStateOf(
     clues === undefined ? answers : { ...answers, observation: withClues(observation, clues) },
@@ -71,6 +73,7 @@ function apiStateOf(answers: Answers, diagnosing: Diagnosing): ApiState {
       desired: desired !== undefined,
       memberId: entry?.id,
       ...memberState(answers, verdict),
+      ...apiServerState(observation, verdict.name),
     };
   });
   return {
@@ -83,4 +86,11 @@ function apiStateOf(answers: Answers, diagnosing: Diagnosing): ApiState {
     members,
     alarms: raisedAlarms(spec, observation),
   };
+}
+
+function apiServerState(observation: Observation, name: string): Pick<MemberState, "apiServer"> {
+  const fact = apiServerOf(observation, name);
+  if (fact === undefined) return {};
+  if (fact.ready === "yes") return { apiServer: { ready: true } };
+  return { apiServer: { ready: fact.ready === "no" ? false : undefined, why: fact.why } };
 }

@@ -5,7 +5,7 @@ import { t, type Word } from "../words.js";
 import { Message } from "./layout.js";
 
 const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
-  good: ["healthy", "done", "proven", "held", "equal", "matches the file", "reachable", "valid", "no alarms"],
+  good: ["healthy", "done", "proven", "held", "equal", "matches the file", "reachable", "valid", "no alarms", "ready"],
   warn: [
     "slow",
     "at risk",
@@ -29,6 +29,7 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "overdue",
     "unreachable",
     "expired",
+    "not ready",
   ],
 };
 export const signs = { good: "✓", warn: "▲", bad: "✕", dim: "○" } as const;
@@ -80,6 +81,11 @@ export const healthOf = ({ healthy, readOnly, unseen }: MemberState): Word => {
   if (healthy === undefined) return "unknown";
   if (readOnly === true) return "rejects writes";
   return healthy ? "healthy" : "unhealthy";
+};
+
+export const readinessOf = ({ apiServer }: MemberState): Word => {
+  if (apiServer?.ready === undefined) return "unknown";
+  return apiServer.ready ? "ready" : "not ready";
 };
 
 export const quorumText = ({ live, answering = live, voters, needed, spare }: QuorumState): string =>

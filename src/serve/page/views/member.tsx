@@ -3,7 +3,7 @@ import { Log } from "../parts/examination.js";
 import { Freshness } from "../parts/freshness.js";
 import { Charts } from "../parts/history.js";
 import { Card, Facts } from "../parts/layout.js";
-import { healthOf, Notice, Status } from "../parts/status.js";
+import { healthOf, Notice, readinessOf, Status } from "../parts/status.js";
 import { t } from "../words.js";
 import { adviceNotice } from "./advice.js";
 import type { ViewProps } from "./view.js";
@@ -42,6 +42,7 @@ export function Member({ cluster, live, item }: ViewProps) {
               of={{
                 State: host && <Status is={host.reachable ? "reachable" : "unreachable"} />,
                 Process: host?.unit && t(host.unit),
+                ...(member.apiServer && { "API server": <Status is={readinessOf(member)} /> }),
                 Restarts: host?.restarts,
                 Architecture: host?.arch,
                 Memory: bytes(host?.memoryBytes),

@@ -1,11 +1,11 @@
-import type { ClusterState } from "../../web/protocol.js";
+import type { ClusterState, MemberState } from "../../web/protocol.js";
 import { bytes, duration, ifKnown } from "../format.js";
 import { Alerts, PastAlerts } from "../parts/alerts.js";
 import { Log, Sizes } from "../parts/examination.js";
 import { Freshness } from "../parts/freshness.js";
 import { Charts } from "../parts/history.js";
 import { Card, Facts, Table, when } from "../parts/layout.js";
-import { driftStatus, healthOf, quorumText, Status } from "../parts/status.js";
+import { driftStatus, healthOf, quorumText, readinessOf, Status } from "../parts/status.js";
 import { Topology } from "../parts/topology.js";
 import { Verdict } from "../parts/verdict.js";
 import { linkTo } from "../route.js";
@@ -36,6 +36,9 @@ export const Overview = ({ cluster, live }: ViewProps) => (
           Name: ({ name }) => <a href={linkTo(cluster.id, "members", name)}>{name}</a>,
           Health: (member) => <Status is={healthOf(member)} />,
           Role: ({ role }) => t(role),
+          ...(cluster.members.some(({ apiServer }) => apiServer) && {
+            "API server": (member: MemberState) => <Status is={readinessOf(member)} />,
+          }),
           Version: ({ version }) => version,
           Latency: ({ latencyMs }) => ifKnown(latencyMs, duration),
           Lag: ({ lag }) => lag,

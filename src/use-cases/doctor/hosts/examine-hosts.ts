@@ -4,6 +4,7 @@ import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js"
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import { questionFor } from "../../../engine/observe/question.js";
+import { staticPodFlags } from "../../../engine/observe/static-pod.js";
 import { configIn, versionIn } from "../../../engine/observe/unit-flags.js";
 import type { World } from "../../../world/world.js";
 import { withHostDeadline } from "./deadline.js";
@@ -35,7 +36,12 @@ function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSub
     name: member.name,
     observed,
     pid,
-    supervisor: { kind: spec.service.kind, unit: logSource.kind === "unit" ? member.unit : undefined, state, restarts },
+    supervisor: {
+      kind: observed.node === undefined ? spec.service.kind : "kubelet",
+      unit: logSource.kind === "unit" ? member.unit : undefined,
+      state,
+      restarts,
+    },
     logSource,
     flags: writtenFlags(member, observed),
     place: member,
@@ -45,8 +51,9 @@ function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSub
 }
 
 /** The flags of its next start. */
-function writtenFlags({ paths }: MemberSpec, { texts, foreignStart }: Reachable): Flags | undefined {
+function writtenFlags({ paths }: MemberSpec, { texts, foreignStart, node }: Reachable): Flags | undefined {
   if (foreignStart?.next !== undefined) return flagsOfStart(foreignStart.next);
   const unit = texts[paths.unit] ?? "";
+  if (node !== undefined) return staticPodFlags(unit);
   return configIn(unit) === undefined ? undefined : flagsOfUnit(unit);
 }

@@ -49,6 +49,7 @@ function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: An
     state: "reached",
     machineId: observed.machineId === "" ? undefined : observed.machineId,
     clockSkewMs: observed.clockSkew,
+    bootedAt: first?.bootedAt,
     ...(samples && loadOf(samples)),
     process: pid === undefined || samples === undefined ? unsampled : processOf(pid, samples),
     supervisor: supervisor && { ...supervisor, log: logs?.supervisor ?? [] },

@@ -1,13 +1,17 @@
 /** Measures the hosts of a cluster file, whether a cluster runs on them or not, or else a folder of this machine. */
 import type { Host, Reachable } from "../../../adapters/host/host.js";
+import { isKubeadm, kubeadmAdvice } from "../../../cluster-file/kubeadm.js";
+import { parseSize } from "../../../cluster-file/quantities.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { peersOf } from "../../../engine/observe/peer-routes.js";
 import { questionFor } from "../../../engine/observe/question.js";
+import { staticPodFlags } from "../../../engine/observe/static-pod.js";
 import type { World } from "../../../world/world.js";
 import { hostWithDeadline, withHostDeadline } from "../hosts/deadline.js";
+import { settingsOf, type Settings } from "../hosts/settings.js";
 import { whyOf } from "../hosts/why.js";
 import { measureDisk, measureRoundTrips, writeBytes } from "./measure-host.js";
-import type { DiskMeasurement, MeasureFailure, Measurement, RoundTripMeasurement } from "./measurement.js";
+import type { DiskMeasurement, MeasureFailure, Measurement, RoundTripMeasurement, Proposal } from "./measurement.js";
 import { proposeQuota, proposeTimeouts, type Room } from "./propose.js";
 import { withSetting } from "./with-setting.js";
 
@@ -50,13 +54,14 @@ export async function measureCluster(spec: Spec, world: World, text: string): Pr
   const measured = measurementOf([...results, ...trips.flat()]);
   if (measured.disks.length < spec.members.length) return measured;
 
-  const { settings } = spec.etcd;
+  const settings = isKubeadm(spec) ? manifestSettings(reached) : spec.etcd.settings;
   const rooms = reached.map(({ member, observed }) => roomOf(spec, member, observed));
   const known = rooms.filter((room) => room !== undefined);
   const proposals = [
     ...proposeTimeouts(settings, measured),
     ...proposeQuota(settings, known.length < rooms.length ? [] : known),
   ];
+  if (isKubeadm(spec)) return { ...measured, proposals: proposals.map(asFlagValue), next: kubeadmAdvice("settings") };
   const after = proposals.reduce<string | undefined>(
     (before, { setting, value }) => before && withSetting(before, setting, value),
     text,
@@ -64,6 +69,18 @@ export async function measureCluster(spec: Spec, world: World, text: string): Pr
   const isChanged = after !== undefined && after !== text;
   return { ...measured, proposals, change: isChanged ? { before: text, after } : undefined };
 }
+
+/** Those of the first node that has a manifest; `quorate advise` reports where the members differ. */
+function manifestSettings(reached: readonly { member: MemberSpec; observed: Reachable }[]): Settings {
+  const all = reached.map(({ member, observed }) => staticPodFlags(observed.texts[member.paths.unit] ?? ""));
+  return settingsOf(all.find((flags) => flags !== undefined) ?? {});
+}
+
+/** etcd's own flags take milliseconds and bytes, without a unit. */
+const asFlagValue = (proposal: Proposal): Proposal => ({
+  ...proposal,
+  value: String(parseSize(proposal.value) ?? Number.parseInt(proposal.value, 10)),
+});
 
 /** Members on this machine share its disk and its memory. */
 function roomOf(

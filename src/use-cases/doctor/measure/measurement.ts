@@ -11,6 +11,8 @@ export interface Measurement {
   readonly proposals?: readonly Proposal[] | undefined;
   /** The text of the cluster file without and with the proposals; absent when there are none, or they cannot be placed. */
   readonly change?: { readonly before: string; readonly after: string } | undefined;
+  /** How to apply the proposals, where kubeadm keeps the settings. */
+  readonly next?: string | undefined;
 }
 
 /** Each percentile is one of the samples: the smallest that at least this share of them does not exceed. */

@@ -84,8 +84,15 @@ function startsAfterSilence(member: MemberEvidence): LogEvent[] {
   return isExact ? eventsOf(member, "start").filter(({ run }) => served.has(run - 1) && !explained.has(run - 1)) : [];
 }
 
+/** The process before this start has ended with its host, as in a loss of power. */
+function followsBoot(member: MemberEvidence, { run, last = 0 }: LogEvent): boolean {
+  const bootedAt = member.host?.state === "reached" ? member.host.bootedAt : undefined;
+  const before = eventsOf(member, "ready").findLast((ready) => ready.run === run - 1)?.last;
+  return bootedAt !== undefined && before !== undefined && before < bootedAt && bootedAt <= last;
+}
+
 function silent(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
-  const starts = startsAfterSilence(member);
+  const starts = startsAfterSilence(member).filter((start) => !followsBoot(member, start));
   if (starts.length === 0) return [];
   const { name } = member;
   const recent = starts.filter((start) => (ageMs(evidence, member, start) ?? 0) < loopMs);

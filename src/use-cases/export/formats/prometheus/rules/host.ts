@@ -19,7 +19,8 @@ export const hostRules: readonly AlertRule[] = [
     summary: 'the certificate "<use>" expires within 30 days',
     runbook:
       "Run `quorate certs`. Then run `quorate certs renew` for a member, `quorate certs issue NAME` for a client, " +
-      "`quorate export prometheus` for Prometheus, or `quorate certs rotate-ca` for the CA.",
+      "`quorate export prometheus` for Prometheus, or `quorate certs rotate-ca` for the CA. " +
+      "With `hosts: kubeadm`, run `kubeadm certs renew all` on each node instead.",
   },
   {
     ...{ alert: "QuorateCertificateAboutToExpire", severity: "critical", minutes: 1 },
@@ -29,7 +30,7 @@ export const hostRules: readonly AlertRule[] = [
     summary: 'the certificate "<use>" expires within 7 days, or has expired',
     runbook:
       "No connection can be made with an expired certificate. Run `quorate certs renew` now; for a client or the " +
-      "CA, see QuorateCertificateExpiring.",
+      "CA, and with `hosts: kubeadm`, see QuorateCertificateExpiring.",
   },
   {
     ...{ alert: "QuoratePlanOverdue", severity: "warning", minutes: 5 },
@@ -44,6 +45,12 @@ export const hostRules: readonly AlertRule[] = [
     runbook:
       "The member may still serve, but cannot be maintained. Run `quorate status` as the user of `quorate serve`; " +
       "it prints why SSH fails.",
+  },
+  {
+    ...{ alert: "QuorateApiServerNotReady", severity: "warning", minutes: 5 },
+    ...when(perMember, "quorate_member_api_server_ready", "== 0", 0, 1),
+    summary: "the API server on the node of <member> is not ready",
+    runbook: "Only with `hosts: kubeadm`. Run `quorate status`, which names the cause and the next step.",
   },
   {
     ...{ alert: "QuorateClockSkew", severity: "warning", minutes: 15 },
