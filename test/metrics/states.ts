@@ -28,6 +28,7 @@ export const fullState: ClusterState = {
       ...{ name: "a", url: "", role: "learner", desired: true, voter: false, healthy: true, latencyMs: 2, lag: 12 },
       ...{ version: "3.5.1", versionVerdict: "refused", learnerSince: now - 60_000 },
       ...{ dbBytes: 400, dbInUseBytes: 100, quotaBytes: 800 },
+      apiServer: { ready: false, why: "it does not run" },
       host: {
         ...{ reachable: true, arch: "amd64", systemd: 252, memoryBytes: 1e9, diskFreeBytes: 2e9, clockSkewMs: -1500 },
         ...{ unit: "running", enabled: true, restarts: 2 },
