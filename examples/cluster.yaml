@@ -189,6 +189,8 @@ members:
     #recipients: [age1…]
     #identity: age.key
   #ca-key: true
+  # With `hosts: kubeadm` and `encrypt`: what a restore needs on new hosts.
+  #control-plane: false
   # Signing keys of other operators.
   #trust: [ann.pub]
   #timeout: 2m

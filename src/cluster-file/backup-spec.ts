@@ -29,6 +29,8 @@ export interface BackupSpec {
   readonly trust: readonly string[];
   /** Whether backups contain the CA's key. */
   readonly caKey: boolean;
+  /** Whether backups contain the files that the nodes of kubeadm's control plane share. */
+  readonly controlPlane?: boolean | undefined;
   /** Time without progress after which a vault counts as unreachable. */
   readonly timeoutMs: number;
 }

@@ -66,6 +66,8 @@ export interface Cluster {
   verify(options?: job.VerifyOptions): Promise<job.VerifyResult>;
   /** Remove the backups that no rule of `backup.keep` keeps. */
   prune(options?: job.PruneOptions): Promise<Pruned>;
+  /** Write the CAs and other files of kubeadm's control plane from a backup to a folder, in clear. */
+  controlPlaneFiles(options: job.ControlPlaneFilesOptions): Promise<job.ControlPlaneFiles>;
   /** Store every change, until the signal is aborted or, with `once`, the archive has caught up. */
   archive(options?: job.FollowOptions): Promise<void>;
   /** The revisions that can be restored, and the lag of the archive. */

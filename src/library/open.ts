@@ -6,6 +6,7 @@ import { archiveStatus } from "./backups/archive-status.js";
 import { backup } from "./backups/backup.js";
 import { backups } from "./backups/backups.js";
 import { mergeArchive } from "./backups/merge-archive.js";
+import { controlPlaneFiles } from "./backups/control-plane-files.js";
 import { prune } from "./backups/prune.js";
 import { verify } from "./backups/verify.js";
 import { verifyArchive } from "./backups/verify-archive.js";
@@ -122,6 +123,7 @@ export function clusterOf(calls: Calls): Cluster {
     backups: bind("backups", backups),
     verify: bind("verify", verify),
     prune: bind("prune", prune),
+    controlPlaneFiles: bind("controlPlaneFiles", controlPlaneFiles),
     archive: bind("archive", archive),
     archiveStatus: bind("archiveStatus", archiveStatus),
     verifyArchive: bind("verifyArchive", verifyArchive),

@@ -11,6 +11,7 @@ export type { FollowOptions } from "./backups/archive.js";
 export type { ArchiveStatus } from "./backups/archive-status.js";
 export type { BackupOptions } from "./backups/backup.js";
 export type { Backups } from "./backups/backups.js";
+export type { ControlPlaneFiles, ControlPlaneFilesOptions } from "./backups/control-plane-files.js";
 export type { PruneOptions } from "./backups/prune.js";
 export type { VerifyOptions, VerifyResult } from "./backups/verify.js";
 export type { VerifyArchiveOptions } from "./backups/verify-archive.js";

@@ -71,7 +71,7 @@ export function backupWarnings(
   unseen: readonly string[] = [],
   flags = "",
 ): string[] {
-  const { stale, v2Missing } = manifest;
+  const { stale, v2Missing, controlPlaneMissing } = manifest;
   const hasHosts = !isOfConnection(manifest);
   const warnings = passedOver.map(({ member, reason, message }) => {
     const rebuild = hasHosts ? `, then \`quorate rebuild ${adviceWord(member)}\`` : "";
@@ -80,6 +80,8 @@ export function backupWarnings(
   });
   warnings.push(...comparisonGaps(manifest, unseen));
   if (v2Missing !== undefined) warnings.push(`The keys of the v2 API are not in this backup: ${v2Missing}.`);
+  if (controlPlaneMissing !== undefined)
+    warnings.push(`The files of the control plane are not in this backup: ${controlPlaneMissing}.`);
   if (stale !== undefined)
     warnings.push(
       `This copy may lack writes or have wrong data: ${stale}. It does not count as a backup, and is restored only ` +

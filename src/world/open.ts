@@ -70,7 +70,7 @@ const requestsSentAfterMs = 20;
 const tunnelTimeoutMs = 8_000;
 
 /** The part of the world that is needed to send requests to the members. */
-export type ClusterApi = Pick<World, "cluster" | "authority" | "ledger" | "through" | "clock" | "close">;
+export type ClusterApi = Pick<World, "cluster" | "authority" | "ledger" | "through" | "clock" | "openNode" | "close">;
 
 /** What `ClusterApi` is for a connection without a cluster file. */
 export type ConnectionApi = ConnectionWorld & Pick<World, "close">;
@@ -265,6 +265,7 @@ async function clusterApi(
     ...through,
     cluster: withOrWithoutTls(cluster, plainListeners(spec, knownMembers)),
     authority,
+    ...(isKubeadm(spec) && { openNode: nodeOpener(options) }),
     clock,
     async close() {
       await cluster.close().catch(() => undefined);
@@ -279,14 +280,15 @@ async function openKubeadmAuthority(spec: Spec, supplied: Authority, options: Op
     import("../adapters/pki/kubeadm-authority.js"),
     import("../adapters/pki/node-login.js"),
   ]);
-  const read = (): ReturnType<typeof readNodeLogins> =>
-    readNodeLogins(spec, async ({ name, host }) => {
-      const { openBareHost } = await import("./open-hosts.js");
-      return openBareHost(name, host, options.sudoPassword);
-    });
+  const read = (): ReturnType<typeof readNodeLogins> => readNodeLogins(spec, nodeOpener(options));
   if (options.rereadLogin === true) await refreshNodeLogin(spec, read, clock.now(), true);
   return kubeadmAuthority(spec, supplied, read, () => clock.now());
 }
+
+const nodeOpener =
+  ({ sudoPassword }: OpenOptions) =>
+  async ({ name, host }: MemberSpec): Promise<Host> =>
+    (await import("./open-hosts.js")).openBareHost(name, host, sudoPassword);
 
 const clock: Clock = {
   now: () => Date.now(),

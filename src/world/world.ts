@@ -17,7 +17,7 @@ import type { Clock } from "../base/time/clock.js";
 export type BackupWorld = Pick<World, "backups" | "scratchEtcd" | "clock">;
 
 /** The part of the world that a `Connection` gives. A whole world has it too. */
-export interface ConnectionWorld extends Pick<World, "cluster" | "through" | "clock"> {
+export interface ConnectionWorld extends Pick<World, "cluster" | "through" | "clock" | "openNode"> {
   authority: ClientTrust;
   /** Absent without a cluster file. */
   ledger?: Pick<Ledger, "knownMembers">;
@@ -81,6 +81,10 @@ export interface World {
   through?: Through;
   /** Check that this member could be reached if it were fenced. @throws QuorateError E_FENCE */
   checkFence?(member: string): Promise<void>;
+  /** Only for a cluster of kubeadm: a connection of its own to a node, which the caller closes. */
+  openNode?: (member: MemberSpec) => Promise<Host>;
+  /** Only while a cluster of kubeadm is restored. */
+  nodeMaker?: NodeMaker;
   /** Only while keys are restored or imported. */
   keyWriter?: KeyWriter;
   clock: Clock;
@@ -93,4 +97,12 @@ export interface KeyWriter {
   write(member: Member, progress: (bytes: number, total: number) => void): Promise<void>;
   /** The planned keys that are not as desired at this member. @throws QuorateError E_KEYS_READ */
   unwritten(member: Member): Promise<readonly string[]>;
+}
+
+/** Has the control plane's files of a backup. They are secrets, so the plan itself does not contain them. */
+export interface NodeMaker {
+  /** That of the node which was saved. @throws QuorateError E_CONTROL_PLANE_FILES */
+  etcdManifest(): Promise<string>;
+  /** @throws QuorateError E_NEW_NODE, or the error of the host */
+  make(member: MemberSpec): Promise<void>;
 }

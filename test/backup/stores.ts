@@ -30,16 +30,26 @@ export async function storeWith(backup: object = {}, options: StoreOptions = {},
 export async function putBackup(
   store: Store,
   number: number,
-  { at = Date.now(), proven = true, cluster = "trial", stale = false } = {},
+  {
+    at = Date.now(),
+    proven = true,
+    cluster = "trial",
+    stale = false,
+    controlPlane = undefined as object | undefined,
+  } = {},
 ): Promise<string> {
   const [name, takenAt] = [newName(number, at), new Date(at).toISOString()];
-  const part = async (file: string) =>
-    (await writePart(store, store.vaults, folderOf(name) + file, [Buffer.from(name)])).part;
+  const part = async (file: string, content = name) =>
+    (await writePart(store, store.vaults, folderOf(name) + file, [Buffer.from(content)])).part;
   const manifest = {
     ...{ cluster, clusterId: "c1", takenAt, member: "a", version: "3.5.30", tool: "0.1.0", revision: "7" },
     ...{ compactRevision: "0", raftTerm: "2", raftIndex: "9", source: { revision: "7", hashKv: 1, keys: 3 } },
     ...(stale && { format: 2, stale: "no quorum" }),
-    parts: { snapshot: await part("snapshot.db"), context: await part("context.json") },
+    parts: {
+      snapshot: await part("snapshot.db"),
+      context: await part("context.json"),
+      ...(controlPlane && { controlPlane: await part("control-plane.json", JSON.stringify(controlPlane)) }),
+    },
   };
   for (const vault of store.vaults) {
     await writeSigned(store, vault, manifestOf(name), manifest);

@@ -21,6 +21,7 @@ const row = z.strictObject({
   ...{ provenAt: text.optional(), rtoMs: number.optional(), rpoMs: number.optional() },
   stale: text.optional(),
   hasV2Keys: flag.optional(),
+  hasControlPlane: flag.optional(),
   compared: z.strictObject({ members: number, voters: number.optional() }).optional(),
   copies: z.array(z.strictObject({ vault: text, proven: flag, damage: text.optional(), offlineIn: text.optional() })),
 });
@@ -38,6 +39,7 @@ export const backupAnswers = {
     unseen: z.array(text).optional(),
   },
   verify: { name: text, proven, problems },
+  controlPlane: { backup: text, node: text, files: z.array(text), leftOut: z.array(text) },
   prune: { dryRun: flag, decisions, problems },
   list: { vaults: z.array(text), backups: z.array(row), due: z.enum(["backup", "proof"]).optional(), ...trouble },
   job: {

@@ -164,6 +164,7 @@ export const answers = {
   drills: answer({ cluster: text, drills: z.array(z.strictObject(drill)) }),
   backup: answer(backupAnswers.take),
   "backup verify": answer(backupAnswers.verify),
+  "backup control-plane": answer(backupAnswers.controlPlane),
   "backup prune": answer(backupAnswers.prune),
   "backup schedule": answer(backupAnswers.job),
   "archive schedule": answer(backupAnswers.job),

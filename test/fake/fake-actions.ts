@@ -4,6 +4,7 @@ import { QuorateError } from "../../src/base/errors/errors.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import { sha256Of } from "../../src/base/files/digest.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
+import { kubeadmActions } from "./fake-kubeadm.js";
 import type { FakeMachine } from "./fake-machine.js";
 import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";
 import { Killed } from "./killed.js";
@@ -41,6 +42,7 @@ type Perform<K extends HostAction["do"]> = (
 const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "stop-control-plane": () => undefined,
   "start-control-plane": () => undefined,
+  ...kubeadmActions,
   "make-user": ({ users }, { name }) => {
     users.add(name);
   },
@@ -184,6 +186,10 @@ export function describeAction(action: HostAction): string {
       return `restore a snapshot in ${action.data}`;
     case "receive-file":
       return `write ${action.name} in ${action.staged}`;
+    case "read-config-map":
+    case "find-node-programs":
+    case "prepare-node":
+    case "register-node":
     case "stop-control-plane":
     case "start-control-plane":
     case "probe-routes":

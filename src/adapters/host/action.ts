@@ -1,4 +1,5 @@
 import type { ExamineAction } from "./examine/examination.js";
+import type { KubeadmAction } from "./kubeadm/actions.js";
 import type { LockHolder, OwnedPath, Owner, RaftSnapshotFile } from "./host.js";
 
 /** The way from a host to a port. What the host has no program to find out is undefined. */
@@ -13,6 +14,7 @@ export interface Route {
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
   | ExamineAction
+  | KubeadmAction
   | { readonly do: "make-user"; readonly name: string; readonly group: string; readonly home: string }
   | ({ readonly do: "make-directory" } & OwnedPath)
   /**

@@ -8,6 +8,7 @@ import type { ServiceSpec } from "../../cluster-file/spec.js";
 import type { HostAction, Route } from "./action.js";
 import type { NodeFact } from "./node.js";
 
+export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
 export type { HostAction, Route };
 export type * from "./examine/examination.js";
 export type * from "./node.js";

@@ -37,7 +37,9 @@ export async function run(session: Session, _args: readonly string[], options: O
       return exit.degraded;
     }
     if (round.verified?.proven.length === 0) return exit.trouble;
-    const isWhole = round.problems.length === 0 && round.taken?.backup.manifest.v2Missing === undefined;
+    const { v2Missing, controlPlaneMissing, stale } = round.taken?.backup.manifest ?? {};
+    const lack = v2Missing ?? controlPlaneMissing ?? (options.allowStale === true ? undefined : stale);
+    const isWhole = round.problems.length === 0 && lack === undefined;
     return isWhole ? exit.done : exit.degraded;
   } finally {
     if (newKey !== undefined) session.note(...signedLines("!", keyAdvice(newKey, connection), session.layout));
@@ -79,12 +81,13 @@ function print(
     unseen: taken?.unseen,
   });
   if (backup !== undefined) {
-    const { name, revision, keys, member, bytes, encrypted, stale, hasV2Keys } = backup;
+    const { name, revision, keys, member, bytes, encrypted, stale, hasV2Keys, hasControlPlane } = backup;
     const title = `${stale === undefined ? "Backup" : "Stale copy"} ${name}`;
     const content = `revision ${revision}, ${count(keys, "key")}`;
     const heading = `${title}: ${content}, from ${member} in ${elapsed(taken?.tookMs ?? 0)}`;
     session.print(...(specBehind(connection) === undefined ? fitted([heading], layout.width) : [heading]));
     if (hasV2Keys === true) done("with the keys of the v2 API");
+    if (hasControlPlane === true) done("with the files of the control plane");
     for (const { vault } of backup.copies)
       done(`stored in ${vault}: ${size(bytes)}, signed, ${encrypted ? "" : "not "}encrypted`);
   } else

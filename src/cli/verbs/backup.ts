@@ -2,7 +2,7 @@
 import { declareConnection } from "../connection/flags.js";
 import { declareJob } from "../install-job.js";
 import { cat, diff, history, ls, verify } from "../keys/subcommands.js";
-import { declareBackupKeys, declareVaultUrl } from "../vault-options.js";
+import { declareBackupKeys, declareVault, declareVaultUrl } from "../vault-options.js";
 import { examples, loading, notes, type Subcommand, type VerbGroup } from "../verb.js";
 
 const take: Subcommand = {
@@ -22,7 +22,7 @@ const take: Subcommand = {
     ]);
     notes(
       command,
-      "Exit codes: 0 done, 3 not in every vault or without its v2 keys, 1 not stored or not proven. " +
+      "Exit codes: 0 done, 3 not in every vault, without its v2 keys or control plane, or stale unasked, 1 not stored or not proven. " +
         "Without a cluster file, it is also 3 when there is no etcd for the proof.",
     );
   },
@@ -52,6 +52,18 @@ const prune: Subcommand = {
   run: loading(() => import("../backup/prune.js")),
 };
 
+const controlPlane: Subcommand = {
+  summary: "write the CAs and other files of kubeadm's control plane",
+  declare(command) {
+    command
+      .argument("[backup]", "a name, a number, proven, or latest (default)")
+      .requiredOption("--out <folder>", "where to write them, in clear; created with mode 0700");
+    declareVault(command);
+    examples(command, [["quorate backup control-plane --out saved", "to make nodes by hand"]]);
+  },
+  run: loading(() => import("../backup/control-plane.js")),
+};
+
 export const verb: VerbGroup = {
   declare(command) {
     examples(command, [
@@ -60,6 +72,6 @@ export const verb: VerbGroup = {
       ["quorate backup take --help", "the options of a subcommand"],
     ]);
   },
-  subcommands: { take, verify, schedule, prune, ls, cat, diff, history },
+  subcommands: { take, verify, schedule, prune, ls, cat, diff, history, "control-plane": controlPlane },
   byDefault: "take",
 };

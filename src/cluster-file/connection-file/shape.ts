@@ -19,7 +19,7 @@ export const connectionFileSchema = z.strictObject({
   "command-timeout": text("duration", "Time for a short request."),
   "keepalive-time": text("duration", "Silence after which a connection is probed."),
   "keepalive-timeout": text("duration", "Time for the answer to that probe."),
-  backup: optional(z.omit(backupShape, { "ca-key": true }), "As in a cluster file."),
+  backup: optional(z.omit(backupShape, { "ca-key": true, "control-plane": true }), "As in a cluster file."),
   release: release("Where the etcd that proves backups comes from."),
   state: text("path", "The operator's own records. Default: `.quorate/NAME` beside this file."),
 });

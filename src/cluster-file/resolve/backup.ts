@@ -26,6 +26,7 @@ export function resolveBackup(
     identity: encrypt?.identity && absolute(encrypt.identity),
     trust: written.trust?.map(absolute) ?? [],
     caKey: written["ca-key"] === "true",
+    ...(written["control-plane"] === "true" && { controlPlane: true }),
     timeoutMs: parseDuration(written.timeout ?? "") ?? usual.timeoutMs,
   };
 }

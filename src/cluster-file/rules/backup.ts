@@ -7,13 +7,13 @@ import { parseVault, vaultForms } from "../vault-url.js";
 
 /** A connection file has these parts too. */
 interface WithBackup extends Pick<Candidate, "context"> {
-  readonly file: Pick<Candidate["file"], "backup">;
+  readonly file: Pick<Candidate["file"], "backup" | "hosts">;
   readonly spec: Pick<Candidate["spec"], "backup" | "stateDir" | "members">;
 }
 
-export function backup({ file: { backup: written }, spec, context }: WithBackup): Problem[] {
+export function backup({ file: { backup: written, hosts }, spec, context }: WithBackup): Problem[] {
   if (written === undefined || spec.backup === undefined) return [];
-  const { recipients, passphraseFile, caKey, keep, timeoutMs } = spec.backup;
+  const { recipients, passphraseFile, caKey, controlPlane, keep, timeoutMs } = spec.backup;
   const problems: Problem[] = [];
   const report = (path: YamlPath, message: string, expected: string): void =>
     void problems.push({ code: "E_SPEC", path: ["backup", ...path], message, expected });
@@ -44,5 +44,9 @@ export function backup({ file: { backup: written }, spec, context }: WithBackup)
       report(["encrypt", "recipients", index], "this is not an age recipient", "age1…, as `age-keygen -y` prints it");
   if (caKey && written.encrypt === undefined)
     report(["ca-key"], "the CA's key is stored only in encrypted backups", "`encrypt` beside it");
+  if (controlPlane === true && hosts !== "kubeadm")
+    report(["control-plane"], "only a cluster of kubeadm has files of a control plane", "`hosts: kubeadm`");
+  else if (controlPlane === true && written.encrypt === undefined)
+    report(["control-plane"], "the control plane's keys are stored only in encrypted backups", "`encrypt` beside it");
   return problems;
 }

@@ -36,6 +36,10 @@ export const backupShape = z.strictObject({
     "Encryption in the age format. Default: none.",
   ),
   "ca-key": text("flag", "Store the CA's private key in each backup. Needs `encrypt`. Default: false."),
+  "control-plane": text(
+    "flag",
+    "With `hosts: kubeadm`: store the CAs and the encryption configuration in each backup, so that a restore works on new hosts. Needs `encrypt`. Default: false.",
+  ),
   trust: z.optional(
     listOf("path", "Files with the public signing keys of other operators whose backups are accepted."),
   ),

@@ -42,12 +42,16 @@ export const manifestShape = z.object({
   stale: z.optional(z.string()),
   /** Why the keys of the v2 API are missing, although the source may have had some. */
   v2Missing: z.optional(z.string()),
+  /** Why the files of the control plane are missing, although the cluster file asks for them. */
+  controlPlaneMissing: z.optional(z.string()),
   parts: z.object({
     snapshot: partShape,
     context: partShape,
     caKeys: z.optional(partShape),
     /** The keys of the v2 API, if the source had any. */
     v2: z.optional(partShape),
+    /** The files that the nodes of kubeadm's control plane share. */
+    controlPlane: z.optional(partShape),
   }),
 });
 

@@ -16,6 +16,8 @@ export interface BackupRow extends Pick<
   readonly keys: number;
   /** True: it has keys of the v2 API. False: they could not be read. Absent: the source had none. */
   readonly hasV2Keys?: boolean | undefined;
+  /** True: it has the files of kubeadm's control plane. False: they could not be read. Absent: not asked for. */
+  readonly hasControlPlane?: boolean | undefined;
   readonly encrypted: boolean;
   readonly signed: boolean;
   /** Present in a copy of `--allow-stale`: why it may not have the cluster's data. It never counts as proven. */
@@ -49,6 +51,9 @@ export function rowsOf(backups: readonly Backup[], now: number): BackupRow[] {
       ...{ name, cluster, clusterId, takenAt, ageMs: now - Date.parse(takenAt), member, version, revision },
       ...{ bytes: parts.snapshot.size, databaseBytes: parts.snapshot.plainSize, keys: source.keys },
       ...((parts.v2 ?? backup.manifest.v2Missing) !== undefined && { hasV2Keys: parts.v2 !== undefined }),
+      ...((parts.controlPlane ?? backup.manifest.controlPlaneMissing) !== undefined && {
+        hasControlPlane: parts.controlPlane !== undefined,
+      }),
       encrypted: parts.snapshot.name.endsWith(".age"),
       signed,
       ...(isStale(backup) && { stale: backup.manifest.stale }),

@@ -7,6 +7,7 @@ import { checkDigest } from "../../adapters/etcd/snapshot-check.js";
 import { versionOfQuorate } from "../../base/files/package-file.js";
 import type { Chunks, Vault } from "../../adapters/vault/vault.js";
 import { tapped } from "./blocks.js";
+import type { ControlPlaneReading } from "./control-plane-part.js";
 import { asFailure } from "./failure.js";
 import type { Transfer } from "./fetch.js";
 import { countAt, fingerprintAt, type Fingerprint } from "./fingerprint.js";
@@ -28,6 +29,7 @@ export interface NewBackup extends Transfer, Pick<Manifest, "cluster" | "takenAt
   readonly context: (pages: Pages) => Promise<BackupContext>;
   readonly v2: Promise<V2Reading>;
   readonly caKeys: object | undefined;
+  readonly controlPlane?: Promise<ControlPlaneReading> | undefined;
 }
 
 /** A quorate that does not know `stale` would restore such a copy by default, so it must refuse the manifest. */
@@ -70,17 +72,21 @@ export async function writeBackup(
   const context = await writeJson("context.json", await backup.context(reader.pages()));
   invariant(backup.caKeys === undefined || context.name.endsWith(".age"), "the CA's key would not be encrypted");
   const { part: v2Keys, missing: v2Missing } = await backup.v2;
+  const { part: nodeFiles, missing: controlPlaneMissing } = (await backup.controlPlane) ?? {};
+  invariant(nodeFiles === undefined || context.name.endsWith(".age"), "the control plane would not be encrypted");
   const parts = {
     snapshot,
     context,
     ...(backup.caKeys && { caKeys: await writeJson("ca-keys.json", backup.caKeys) }),
     ...(v2Keys && { v2: await writeJson("v2-keys.json", v2Keys) }),
+    ...(nodeFiles && { controlPlane: await writeJson("control-plane.json", nodeFiles) }),
   };
 
   const manifest = {
     ...described(backup, position, measured),
     ...(compared && { compared }),
     ...(v2Missing && { v2Missing }),
+    ...(controlPlaneMissing && { controlPlaneMissing }),
     parts,
   };
   const document = stale === undefined ? manifest : { format: staleFormat, ...manifest };

@@ -12,6 +12,7 @@ import { directoriesOn, mountPointsOn, placeFacts, releasesOf, unknownHost } fro
 import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js";
 import { isOccupied, otherUsers } from "./leftovers.js";
 import { awaitedMembers, listFacts, readListing, type Listing } from "./member-list.js";
+import { newNodeFacts } from "./new-node.js";
 import { nodeFacts } from "./node-facts.js";
 import { reachableHost, type EndpointObservation, type Observation, servingIn, highest } from "./observation.js";
 import { includesAll, joinCas } from "./trusted-cas.js";
@@ -145,7 +146,12 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
   const host: HostObservation | undefined = observation.hosts[member.name];
   const hostFacts =
     host?.reach === "reachable"
-      ? { reachable: "yes" as const, ...reachableFacts(context, member, host), ...nodeFacts(host, context.clusterId) }
+      ? {
+          reachable: "yes" as const,
+          ...reachableFacts(context, member, host),
+          ...nodeFacts(host, context.clusterId),
+          ...newNodeFacts(host, member),
+        }
       : { reachable: "no" as const, ...unknownHost };
   return {
     membership: spec.members.includes(member) ? "desired" : "former",

@@ -158,6 +158,8 @@ export interface MemberFacts {
   readonly controlPlane?: "started" | "stopped" | "partly-stopped" | undefined;
   /** The API server on its node is ready. unknown: it cannot be asked. Absent with `controlPlane`. */
   readonly apiServer?: TriState | undefined;
+  /** A restore has made its node, and kubeadm has not finished it yet. */
+  readonly unregistered?: true | undefined;
   /** The peer listener answers /members. */
   readonly peer: TriState;
   /** The client API serves. */

@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import type { HostObservation, HostQuestion } from "../../adapters/host/host.js";
 import { isKubeadm, nodeCertificates } from "../../cluster-file/kubeadm.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { newNodeFile } from "./new-node.js";
 import { restoreRecordPath, stagedPath } from "./restore-record.js";
 import { recoveryPath } from "./recovery-record.js";
 import { flagIn } from "./unit-flags.js";
@@ -93,6 +94,7 @@ export function questionFor(spec: Spec, member: MemberSpec, versions: readonly s
       recoveryPath(member),
       runsIndex(member),
       keptUnitPath(member),
+      ...(isKubeadm(spec) ? [newNodeFile(member)] : []),
       ...(member.recordedUnit === undefined ? [] : [member.recordedUnit]),
       ...(spec.tls === undefined ? [] : Object.values(trust.texts)),
     ],

@@ -8,6 +8,7 @@ import type { Facts } from "../observe/facts.js";
 import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
 import type { RecordFile } from "../steps/note-restore.js";
 import { desiredOf, stateOwnerOf, type Desired } from "./desired.js";
+import type { Problem } from "./plan.js";
 import type { PlanRequest } from "./request.js";
 
 export interface Restoration {
@@ -36,6 +37,16 @@ export interface Restoration {
   readonly folders: Readonly<Record<string, readonly RestoreFolder[]>>;
   /** Former members whose hosts cannot be reached. */
   readonly lost: readonly string[];
+  /** Only for a cluster of kubeadm with hosts that are no nodes yet. */
+  readonly newNodes?: NewNodes | undefined;
+}
+
+export interface NewNodes {
+  /** The backup with the files of the control plane; undefined when there is none. */
+  readonly backup: string | undefined;
+  /** Those whose hosts have no manifest. */
+  readonly members: readonly string[];
+  readonly problems: readonly Problem[];
 }
 
 /** What undoing a restore does to one member. */

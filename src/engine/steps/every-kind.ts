@@ -55,3 +55,5 @@ export { stopControlPlane } from "./stop-control-plane.js";
 export { startControlPlane } from "./start-control-plane.js";
 export { sendData } from "./send-data.js";
 export { giveBack } from "./give-back.js";
+export { prepareNode } from "./prepare-node.js";
+export { registerNode } from "./register-node.js";

@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { pkiFolder } from "../../adapters/pki/files.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { loadSpec } from "../../cluster-file/load.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
@@ -41,6 +42,8 @@ export async function inheritRecords(context: Context, options: BackupChoice & J
     // A copy under another name is another cluster, with keys of its own.
     if (spec.name !== backup.manifest.cluster) return;
     if (keys.signingKey !== undefined) await adoptSigningKey(spec.stateDir, keys.signingKey);
+    // The CAs of kubeadm go to the nodes.
+    if (isKubeadm(spec)) return;
     const ca = await inheritCa(spec, store, backup);
     if (ca === "written") options.onEvent?.({ type: "ca-inherited", spec, folder: pkiFolder(spec) });
     if (ca === "absent") options.onEvent?.({ type: "ca-inherited", spec, folder: undefined });

@@ -13,6 +13,7 @@ import { hasEnded, type ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
 import { inPhase, inTransfer } from "../job.js";
 import { inheritRecords } from "./inherit-records.js";
+import type { LostNodes } from "./lost-nodes.js";
 import { sourceOf, type SourceChoice } from "./source.js";
 import { canUndoRestore } from "./undo-restore.js";
 
@@ -41,10 +42,12 @@ export async function restore(context: Context, options: RestoreOptions = {}): P
       next: "use `restoreNamespace`",
     });
   if (context.options.vaults?.from !== undefined) await inheritRecords(context, options);
+  const hasNodes = isKubeadm(await context.readSpec());
+  const nodes = hasNodes ? await (await import("./lost-nodes.js")).lostNodes(context, options) : undefined;
   const attempt = (fence: boolean | undefined): Promise<RestoreResult> =>
     inWorkFolder((folder) =>
       context.inWorld({ check: true, behindFence: fence === true }, (spec, world) =>
-        restoreIn(context, spec, world, { ...options, fence, folder }),
+        restoreIn(context, spec, nodes?.equip(world) ?? world, { ...options, fence, folder }, nodes),
       ),
     );
   return attempt(options.fence).catch((error: unknown) => {
@@ -58,6 +61,7 @@ async function restoreIn(
   spec: Spec,
   world: World,
   options: RestoreOptions & Pick<RestoreChoices, "folder">,
+  nodes: LostNodes | undefined,
 ): Promise<RestoreResult> {
   if (isKubeadm(spec) && options.fence === true)
     throw new QuorateError(
@@ -82,10 +86,13 @@ async function restoreIn(
     spec,
     world,
     planning: { ...planningOf(spec, options), goal: "restored" },
-    closer: (surveyed) => inPhase(options, "prepare", () => surveyor.closer(surveyed)),
+    closer: (surveyed) =>
+      inPhase(options, "prepare", () =>
+        surveyor.closer(surveyed).then((found) => nodes?.closer(found, world) ?? found),
+      ),
     question: `Replace the data of cluster "${spec.name}"?`,
   };
   const result = await changeAndCheck(context, change, options);
-  if (hasEnded(result) && options.dryRun !== true) await surveyor.conclude();
+  if (hasEnded(result) && options.dryRun !== true) await surveyor.conclude().then(() => nodes?.conclude());
   return { ...result, record, undoable: result.outcome === "failed" && (await canUndoRestore(spec, world)) };
 }

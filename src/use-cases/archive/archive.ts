@@ -15,6 +15,7 @@ import {
 import { levelVaults } from "../../data/archive/write-segment.js";
 import type { Backup } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
+import { controlPlaneFailure } from "../../data/backup/control-plane-part.js";
 import { errorOf } from "../../data/backup/failure.js";
 import { newestFirst } from "../../data/backup/names.js";
 import { demandKnownCluster, demandSameCluster } from "../../data/backup/owner.js";
@@ -103,6 +104,8 @@ async function keepFollowing(connection: Connection, world: Needs, writer: Runni
     emit({ type: "archive-snapshot", why });
     const { backup, failed, verified } = await takeBackup(connection, world, { signal });
     for (const problem of [...failed, ...(verified?.problems ?? [])]) warn(errorOf(problem));
+    const { controlPlaneMissing } = backup.manifest;
+    if (controlPlaneMissing !== undefined) warn(controlPlaneFailure(backup.name, controlPlaneMissing));
     return positionIn(store, await readChain(backup));
   }
   while (!isStopped())

@@ -28,11 +28,14 @@ export async function backupRound(
   options: TakeOptions & { readonly ifDue?: boolean | undefined } = {},
 ): Promise<Round> {
   const store = await world.backups();
-  if (options.ifDue === true) demandSchedule(connection);
+  const everyMs = options.ifDue === true ? demandSchedule(connection) : 0;
+  let allowLone = true;
   // Without the cluster's ID, it is unknown which backups count. Taking one reports why.
   if (options.ifDue === true && store.connected?.failure === undefined) {
     const catalogue = await readCatalogue(store, { recent: true });
-    const { due, latest, problems } = stateOf(catalogue, store.settings, world.clock.now());
+    const { due, latest, problems, backups } = stateOf(catalogue, store.settings, world.clock.now());
+    // A stale copy leaves the backup due, and a timer asks every few minutes.
+    allowLone = !backups.some(({ stale, ageMs }) => stale !== undefined && ageMs < everyMs);
     if (due === undefined || (due === "proof" && options.verify === false)) return { problems };
     if (due === "proof") {
       const verified = await verifyBackup(world, chooseBackup(catalogue, latest?.name), options);
@@ -41,7 +44,7 @@ export async function backupRound(
         return { verified, problems: [...catalogue.unreachable, ...verified.problems] };
     }
   }
-  const taken = await takeBackup(connection, world, options);
+  const taken = await takeBackup(connection, world, { allowLone, ...options });
   const { verified, failed } = taken;
   const prunes = store.settings.keep !== undefined;
   const pruned = prunes ? await (await import("./prune-backups.js")).pruneBackups(world) : undefined;

@@ -1,10 +1,12 @@
 /** Chooses the source of a backup, and starts again from another member when it fails or turns out to be unfit. */
 import type { Backup } from "../../data/backup/backup.js";
 import { collectContext } from "../../data/backup/context.js";
+import type { ControlPlaneReading } from "../../data/backup/control-plane-part.js";
 import { storeAttempt, type Destination } from "../../data/backup/destination.js";
 import { stopIfAborted } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
 import { canHash, currentHash, fingerprintAt } from "../../data/backup/fingerprint.js";
+import { demandNotLone, OnlyLoneMember, withoutLoneMembers } from "../../data/backup/lone-member.js";
 import { majorityAmong, type Majority } from "../../data/backup/majority.js";
 import type { Manifest } from "../../data/backup/manifest.js";
 import { demandSameCluster } from "../../data/backup/owner.js";
@@ -28,10 +30,12 @@ import { compareSources, hasMajorityReached, type Agreement } from "./compare-so
 
 export interface BackupJob {
   readonly connection: Connection;
-  readonly world: Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
+  readonly world: Pick<ConnectionWorld, "cluster" | "authority" | "clock" | "openNode">;
   readonly destination: Destination;
   readonly caKeys: object | undefined;
   readonly transfer: Transfer;
+  /** As in `TakeOptions`. */
+  readonly allowLone?: boolean | undefined;
 }
 
 export interface Stored {
@@ -63,12 +67,13 @@ export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<
   }));
   const findings: Findings = { failed: new Set(), unfit: new Map() };
   for (let attempt = 1; ; attempt += 1) {
-    const answers = oncePerMember(job.connection, await askMembers(candidates));
+    const answers = withoutLoneMembers(job.connection, oncePerMember(job.connection, await askMembers(candidates)));
     try {
-      return await majorityAmong(answers, { isPartial: !hasFile(job) })
+      return await soundMajority(job, answers)
         .then((majority) => copyFromMajority(job, majority, answers, findings))
         .catch((error: unknown) => {
-          if (!allowStale || !(error instanceof NoSoundSource)) throw error;
+          const isAllowed = allowStale || (job.allowLone === true && error instanceof OnlyLoneMember);
+          if (!isAllowed || !(error instanceof NoSoundSource)) throw error;
           return copyStale(job, lastResorts(answers), error, findings);
         });
     } catch (cause) {
@@ -80,6 +85,11 @@ export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<
       throw new QuorateError("E_SNAPSHOT", `the snapshot failed: ${cause.message}`, { where, cause });
     }
   }
+}
+
+async function soundMajority(job: BackupJob, answers: Answers): Promise<Majority> {
+  demandNotLone(job.connection, answers);
+  return majorityAmong(answers, { isPartial: !hasFile(job) });
 }
 
 /** The members hash their data during the transfer. The manifest is written only once the source agrees with them. */
@@ -168,9 +178,22 @@ function copy(
       takenAt: new Date(now).toISOString(),
       caKeys,
       v2: awaitedLater(readV2Part(connection, from.source)),
+      controlPlane: destination.store.settings.controlPlane
+        ? awaitedLater(controlPlaneOf(connection, world, [...new Set([from.source, ...answering])]))
+        : undefined,
       context: (pages) =>
         collectContext({ connection, authority: world.authority, source: from.source, answering, pages, isStale }),
     };
     return writeBackup(destination.store, backup, destination.failures);
   });
+}
+
+async function controlPlaneOf(
+  connection: Connection,
+  world: BackupJob["world"],
+  sources: readonly Source[],
+): Promise<ControlPlaneReading> {
+  const spec = specBehind(connection);
+  const { readControlPlane } = await import("../control-plane/read-control-plane.js");
+  return spec === undefined ? {} : readControlPlane(spec, world, sources);
 }

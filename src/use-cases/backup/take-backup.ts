@@ -18,6 +18,8 @@ export interface TakeOptions extends Transfer {
   readonly verify?: boolean | undefined;
   /** When no member is known to have the cluster's data, copy one anyway. The manifest then has `stale`. */
   readonly allowStale?: boolean | undefined;
+  /** The same, only for a member of kubeadm that lists only itself while no other answers. */
+  readonly allowLone?: boolean | undefined;
 }
 
 export interface Taken {
@@ -36,7 +38,7 @@ export interface Taken {
   readonly verified: Verified | undefined;
 }
 
-type Needs = Pick<ConnectionWorld, "cluster" | "authority"> & BackupWorld;
+type Needs = Pick<ConnectionWorld, "cluster" | "authority" | "openNode"> & BackupWorld;
 
 /**
  * Stream a snapshot from a member of the majority into every vault, and prove it. Retention is not applied.
@@ -50,7 +52,8 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
   if (store.connected?.failure !== undefined) throw await explainUnknown(store.connected.failure, connection, world);
   const caKeys = store.settings.caKey ? await collectCaKeys(connection) : undefined;
   const destination = await prepareDestination(store);
-  const job = { connection: await withEveryMember(connection, world), world, destination, caKeys, transfer: options };
+  const everyone = await withEveryMember(connection, world);
+  const job = { connection: everyone, world, destination, caKeys, transfer: options, allowLone: options.allowLone };
   const { backup, passedOver, unseen } = await storeBackup(job, options.allowStale === true).catch(
     async (error: unknown) => {
       throw await explainSilence(withAdvice(error, connection), connection, world);

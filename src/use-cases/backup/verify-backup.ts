@@ -1,6 +1,7 @@
 /** Proves a backup: reads every copy back from its vault, and restores it into a throw-away etcd. */
 import { join } from "node:path";
 import type { Backup, Copy } from "../../data/backup/backup.js";
+import { fetchControlPlane } from "../../data/backup/control-plane-part.js";
 import { problemIn, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
 import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
 import type { Proof } from "../../data/backup/manifest.js";
@@ -57,6 +58,7 @@ export async function verifyBackup(world: BackupWorld, backup: Backup, transfer:
     if (manifest.parts.caKeys !== undefined) await checkPart(copy.vault, manifest.parts.caKeys);
     const begun = clock.elapsed();
     await readContext(store, only);
+    await fetchControlPlane(store, only);
     const v2Keys = await fetchV2Keys(store, only);
     await fetchSnapshot(store, only, file, transfer);
     const fetchMs = Math.round(clock.elapsed() - begun);

@@ -6,6 +6,7 @@ import { reachableHost, servingIn, type Observation } from "../../engine/observe
 import { settingsIn } from "../../engine/observe/settings-in-force.js";
 import { staticPodFlags } from "../../engine/observe/static-pod.js";
 import { versionIn } from "../../engine/observe/unit-flags.js";
+import type { World } from "../../world/world.js";
 
 export interface Pods {
   /** The oldest, since new data must suit every node. */
@@ -16,10 +17,9 @@ export interface Pods {
 }
 
 /** @param remembered the version in the operator's records @throws QuorateError E_STATIC_POD, or the error of a host */
-export function podsIn(spec: Spec, observation: Observation, remembered: string | undefined): Pods {
-  const manifests = spec.members.flatMap(
-    ({ name, paths }) => reachableHost(observation, name)?.texts[paths.unit] ?? [],
-  );
+export function podsIn(spec: Spec, observation: Observation, remembered: string | undefined, saved?: string): Pods {
+  const present = spec.members.flatMap(({ name, paths }) => reachableHost(observation, name)?.texts[paths.unit] ?? []);
+  const manifests = saved === undefined ? present : [saved];
   const [running] = oldestFirst(servingIn(observation.etcd).map(({ status }) => status.version));
   const [ofImage] = oldestFirst(manifests.flatMap((text) => versionIn(text) ?? []));
   const version = running ?? ofImage ?? remembered;
@@ -27,6 +27,13 @@ export function podsIn(spec: Spec, observation: Observation, remembered: string 
   const source =
     running !== undefined ? "what the cluster runs" : ofImage !== undefined ? "the image's tag" : "as before";
   return { version, source, settings: settingsIn(staticPodFlags(manifests[0] ?? "") ?? {}, version) };
+}
+
+/** In a restore in which no node has a manifest: that of the backup. @throws QuorateError E_CONTROL_PLANE_FILES */
+export async function savedManifest({ nodeMaker }: World, { hosts }: Observation): Promise<string | undefined> {
+  const nodes = Object.values(hosts).flatMap((host) => (host.reach === "reachable" ? (host.node ?? []) : []));
+  const areBare = nodes.length > 0 && nodes.every(({ manifest }) => manifest === "absent");
+  return areBare ? nodeMaker?.etcdManifest() : undefined;
 }
 
 function withoutVersion({ hosts }: Observation): QuorateError {

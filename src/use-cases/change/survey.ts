@@ -34,7 +34,7 @@ import type { PlanRequest } from "../../engine/plan/request.js";
 import { resultOf, type Restoration } from "../../engine/plan/restoration.js";
 import { withFormer, withPlaces } from "../../cluster-file/former-members.js";
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
-import { podsIn } from "./survey-pods.js";
+import { podsIn, savedManifest } from "./survey-pods.js";
 import { rememberTrust } from "./remember-trust.js";
 import { findUpgradePath, type UpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
@@ -123,7 +123,9 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const running = oldestFirst(statuses.map((status) => status.version));
   const inUnits = running.length > 0 ? undefined : versionInUnits(fileSpec, observation, formed);
   const from = inUnits ?? formed?.version;
-  const pods = isKubeadm(spec) ? podsIn(spec, observation, remembered) : undefined;
+  const pods = isKubeadm(spec)
+    ? podsIn(spec, observation, remembered, await savedManifest(world, observation))
+    : undefined;
   const { version, source, warnings } =
     (pods && versionNamed(pods.version, pods.source)) ??
     versionNamed(fileSpec.etcd.version, "the cluster file") ??

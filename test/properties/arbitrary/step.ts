@@ -56,6 +56,8 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     const { user: owner, group } = spec.service;
     return { path: trustPaths(spec, member).list, owner, group, signer: "desired", why: "a law asks for it" };
   },
+  "prepare-node": () => ({ backup: "0001-20260101T0000Z-7fa3" }),
+  "register-node": (_spec, { paths }) => ({ folder: `${paths.state}/new-node` }),
   "stop-control-plane": () => ({}),
   "start-control-plane": () => ({ awaitsApiServer: true }),
   "give-back": (_spec, { unit, paths }) => ({ unit, state: paths.state, starts: false }),

@@ -16,6 +16,7 @@ import {
 } from "./file-commands.js";
 import { findEtcd, readLogs, sample } from "../examine/examine-commands.js";
 import { measureDisk, measureRoundTrips } from "../examine/measure-commands.js";
+import { kubeadmCommand } from "../kubeadm/commands.js";
 import { lease } from "./lease-command.js";
 import { receiveFile } from "../receive-file.js";
 import { exchangeData, returnData, unpackSnapshot } from "./restore-commands.js";
@@ -132,6 +133,14 @@ function commandFor(
     case "try-unit":
       invariant(service !== undefined && state !== undefined, `"${action.do}" needs a host with a supervisor`);
       return supervisorCommand(action, { service, state }, actions.slice(index + 1));
+    case "find-files":
+    case "read-bytes":
+    case "read-config-map":
+    case "find-node-programs":
+    case "add-file":
+    case "prepare-node":
+    case "register-node":
+      return kubeadmCommand(action);
     case "append":
       return appendText(action.path, action.text);
     case "lease":

@@ -46,6 +46,7 @@ import {
   setGivenUpAside,
   withManifests,
 } from "./members.js";
+import { isNewNode, newNodeHazards, registerNodes } from "./new-nodes.js";
 import { forPods } from "./pod-steps.js";
 import { recoveryRules } from "./recover.js";
 import { restoreRules, stopBeforeUndo } from "./restore.js";
@@ -97,6 +98,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
       removeFormerMembers,
       ofStaying(join),
       awaitApiServers,
+      registerNodes,
     ],
     hazards: [
       formedHazards,
@@ -139,7 +141,8 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
     rules: restoreRules,
     hazards: [
       everyHostHazards,
-      kubeletHazards(({ request }) => request.restoration?.isChecked !== true),
+      kubeletHazards(({ request }, member) => request.restoration?.isChecked !== true && !isNewNode(request, member)),
+      newNodeHazards,
       continuationHazards,
       replacedDataHazards,
       oldClusterHazards,

@@ -14,6 +14,7 @@ const harmless: ReadonlySet<Step["kind"]> = new Set([
   "note-recovery",
   "note-restore",
   "prepare-host",
+  "register-node",
   "remove-others",
   "return-data",
   "send-data",

@@ -9,6 +9,7 @@ import { beginRestore, exchangeEverywhere, stopOld } from "../rules/restore-exch
 import { checkOpen, endRestore, noteChecked } from "../rules/restore-open.js";
 import { desiredNext } from "../goal-version.js";
 import { awaitApiServers, isStopped, startControlPlanes, stopControlPlanes } from "./control-plane.js";
+import { prepareNodes, registerNodes } from "./new-nodes.js";
 
 const sendEverywhere: Rule = (request, now) => {
   const { record, snapshot, folders } = restorationOf(request);
@@ -41,7 +42,14 @@ const startMembers: Rule = (request, now) => ({
 const startEveryControlPlane: Rule = (request, now) =>
   startControlPlanes(membersAt(request, now, "checked").filter((member) => isStopped(now, member)));
 
-const untilChecked = [sendEverywhere, beginRestore, stopEveryControlPlane, stopOld, exchangeEverywhere].map(
+const untilChecked = [
+  prepareNodes,
+  sendEverywhere,
+  beginRestore,
+  stopEveryControlPlane,
+  stopOld,
+  exchangeEverywhere,
+].map(
   (rule): Rule =>
     (request, now) =>
       isChecked(request, now) ? undefined : rule(request, now),
@@ -55,6 +63,7 @@ export const restoreRules: readonly Rule[] = [
   startEveryControlPlane,
   endRestore,
   awaitApiServers,
+  registerNodes,
 ];
 
 /** The API servers must not keep what they have read of the restored data. */

@@ -1,6 +1,8 @@
 /** The tasks of `quorate backup`: a backup with its proof and retention, or a proof alone. */
+import { QuorateError } from "../../../base/errors/errors.js";
 import { sha256Of } from "../../../base/files/digest.js";
 import type { BackupSpec } from "../../../cluster-file/backup-spec.js";
+import { controlPlaneFailure } from "../../../data/backup/control-plane-part.js";
 import { errorOf } from "../../../data/backup/failure.js";
 import { backup as takeBackup } from "../../../library/backups/backup.js";
 import { verify } from "../../../library/backups/verify.js";
@@ -34,10 +36,18 @@ function taskOf(job: (context: Context, options: JobOptions) => Promise<Round>, 
       return journalled(cluster, context, async (note) => {
         const done = await job(contextIn(cluster, context), { signal: context.signal });
         for (const line of linesOf(done)) note(line);
-        return done.problems[0] && errorOf(done.problems[0]);
+        return failureOf(done);
       });
     },
   };
+}
+
+function failureOf({ problems: [problem], taken }: Round): QuorateError | undefined {
+  if (problem !== undefined || taken === undefined) return problem && errorOf(problem);
+  const { name, manifest } = taken.backup;
+  if (manifest.stale !== undefined) return new QuorateError("E_SNAPSHOT", `${name} is a stale copy: ${manifest.stale}`);
+  const missing = manifest.controlPlaneMissing;
+  return missing === undefined ? undefined : controlPlaneFailure(name, missing);
 }
 
 export const backup = taskOf(takeBackup);

@@ -1,0 +1,12 @@
+/** Where a node that a restore has made keeps kubeadm's configuration, until the node is registered. */
+import { posix } from "node:path";
+import type { Reachable } from "../../adapters/host/host.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import type { MemberFacts } from "./facts.js";
+
+export const newNodeFolder = ({ paths }: MemberSpec): string => posix.join(paths.state, "new-node");
+
+export const newNodeFile = (member: MemberSpec): string => posix.join(newNodeFolder(member), "kubeadm.yaml");
+
+export const newNodeFacts = ({ texts }: Reachable, member: MemberSpec): Pick<MemberFacts, "unregistered"> =>
+  texts[newNodeFile(member)] === undefined ? {} : { unregistered: true };
