@@ -10,6 +10,8 @@ export interface NodeFact {
   /** When the member's data was created, and its marker written: milliseconds since the epoch, by the node's clock. */
   readonly dataSince: number | undefined;
   readonly markedAt: number | undefined;
+  /** Its data is known to come from a snapshot. */
+  readonly isRestored?: boolean;
   /** Empty on a node that has only etcd. */
   readonly controlPlane: readonly ControlPlaneFact[];
   /** Other files in kubelet's folder that describe a pod of the control plane. */

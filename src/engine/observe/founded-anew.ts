@@ -4,43 +4,59 @@
  * the ID of the real one. Such a member must count for nothing: neither its list, nor its leader, nor its data. Pure.
  */
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { memberIdOf } from "../../adapters/etcd/identity.js";
 import type { Reachable } from "../../adapters/host/host.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
 import { readRecovery, recoveryPath, removedBy } from "./recovery-record.js";
+import { flagIn } from "./unit-flags.js";
 
 /** The `kind` of such a member's silent endpoint. */
 export const foundedAnew = "founded-anew";
 
+/** Whether the data has the ID that etcd derives from kubeadm's flags. A member that has joined has a random one. */
+function hasFirstId({ data, node, texts }: Reachable, { peer, paths }: MemberSpec): boolean {
+  const token = flagIn(texts[paths.unit] ?? "", "initial-cluster-token") ?? "etcd-cluster";
+  return data.kind === "member" && node?.isRestored !== true && data.memberId === memberIdOf([peer.url], token);
+}
+
 /**
- * Whether the data was created after the member's marker, or after the data of another member. That holds for members
- * that have joined, too; those list the others.
+ * Whether the data was created after the member's marker, or after the data of another member. Where the file system
+ * keeps no such time, the other's data counts as older.
  */
-function hasYoungData(spec: Spec, observation: Pick<Observation, "hosts">, member: MemberSpec): boolean {
-  const host = reachableHost(observation, member.name);
-  const { dataSince, markedAt = Infinity } = host?.node ?? {};
-  if (host?.data.kind !== "member" || dataSince === undefined || spec.members.length < 2) return false;
-  const recovery = readRecovery(host.texts[recoveryPath(member)], host.data.clusterId);
+function hasYoungData(
+  spec: Spec,
+  observation: Pick<Observation, "hosts">,
+  member: MemberSpec,
+  host: Reachable,
+): boolean {
+  const { dataSince, markedAt = Infinity } = host.node ?? {};
+  const recovery =
+    host.data.kind === "member" ? readRecovery(host.texts[recoveryPath(member)], host.data.clusterId) : undefined;
   // A recovery makes a cluster of one on purpose, and marks the survivor again before it ends.
   if (recovery?.survivor === member.name && recovery.phase !== "done") return false;
   const removed = recovery === undefined ? [] : removedBy(recovery);
   const isOlder = ({ data, node }: Reachable): boolean =>
-    data.kind === "member" && !removed.includes(data.memberId) && (node?.dataSince ?? Infinity) < dataSince;
+    data.kind === "member" && !removed.includes(data.memberId) && (node?.dataSince ?? 0) < (dataSince ?? Infinity);
   const others = spec.members.flatMap(({ name }) =>
     name === member.name ? [] : (reachableHost(observation, name) ?? []),
   );
-  return markedAt < dataSince || others.some(isOlder);
+  return markedAt < (dataSince ?? 0) || others.some(isOlder);
 }
 
 /** @param listed the members in its own list, from its API or its files */
-export const isFoundedAnew = (
+export function isFoundedAnew(
   spec: Spec,
   observation: Pick<Observation, "hosts">,
   member: MemberSpec,
   listed: readonly ListedMember[] | undefined,
-): boolean => listed?.length === 1 && hasYoungData(spec, observation, member);
+): boolean {
+  const host = reachableHost(observation, member.name);
+  if (host?.node === undefined || listed?.length !== 1 || spec.members.length < 2) return false;
+  return hasFirstId(host, member) && hasYoungData(spec, observation, member, host);
+}
 
 export const isFounder = (endpoint: EndpointObservation | undefined): boolean =>
   endpoint?.state === "silent" && endpoint.kind === foundedAnew;

@@ -36,6 +36,11 @@ export interface RestartMember extends StepBase<"restart-member"> {
   readonly before?: Before | undefined;
   /** The operator accepts that the cluster is unavailable meanwhile. */
   readonly downtime: boolean;
+  /**
+   * The control plane on its node stops and starts with it. An API server without its member lets requests hang, those
+   * of kubelet too, which then starts no pod for a minute.
+   */
+  readonly withControlPlane?: true | undefined;
   /** The API server on its node was ready, and the member is back only when it is ready again. */
   readonly awaitsApiServer?: true | undefined;
 }
@@ -53,7 +58,7 @@ export const restartMember: StepKind<RestartMember> = {
   restart: (step) => (step.file === undefined ? undefined : { ...step, file: step.file }),
   writes: ({ file }) => (file === undefined ? [] : [file]),
   removes: ({ file }) => file?.dropIns ?? [],
-  title: ({ why, file }) => `restart it: ${why}${(file?.dropIns ?? []).length > 0 ? " (drop-ins set aside)" : ""}`,
+  title: ({ why, file, withControlPlane }) => `restart it${withControlPlane === true ? " and the control plane" : ""}: ${why}${(file?.dropIns ?? []).length > 0 ? " (drop-ins set aside)" : ""}`,
   guard(step, now) {
     if (step.downtime) return undefined;
     const unhealthy = Object.entries(now.members).find(
@@ -81,6 +86,7 @@ export const restartMember: StepKind<RestartMember> = {
   effect: (step, now) =>
     withMember(renewed(step, step.awaitsApiServer === true ? withReadyApiServer(now, step.member) : now), step.member, {
       ...silent,
+      ...(step.withControlPlane === true && { controlPlane: "started" }),
       process: "up",
       config: step.config,
       peer: "yes",
@@ -101,7 +107,9 @@ export const restartMember: StepKind<RestartMember> = {
       .act([
         ...keepUnit(step, hostOf(step.member)),
         ...(step.file === undefined ? [] : installing(step.unit, step.file)),
+        ...(step.withControlPlane === true ? [{ do: "stop-control-plane" as const }] : []),
         ...stopAndStart(step.unit),
+        ...(step.withControlPlane === true ? [{ do: "start-control-plane" as const }] : []),
       ]),
 };
 

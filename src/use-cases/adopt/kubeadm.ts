@@ -1,10 +1,11 @@
 /** The adoption of kubeadm's static pods. The cluster file has only the nodes and their paths. Pure. */
+import { memberIdOf } from "../../adapters/etcd/identity.js";
 import type { Draft, DraftMember } from "../../cluster-file/draft.js";
 import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
 import { secondManifest } from "../../engine/plan/kubeadm/hazards.js";
 import type { Problem } from "../../engine/plan/plan.js";
 import { dataPathsOf, memberOf, type Describing } from "./describe.js";
-import { dataFolderOf, nameOf, type AskedMember, type InspectedMember } from "./discovered-member.js";
+import { dataFolderOf, nameOf, valueOf, type AskedMember, type InspectedMember } from "./discovered-member.js";
 import { goneMember } from "./gone-member.js";
 import { unread } from "./member-list.js";
 import { kubeadmCertificates } from "./pods.js";
@@ -57,10 +58,15 @@ export const copyProblems = (member: InspectedMember): Problem[] =>
 
 /** A member that lists only itself, and whose data is younger than another's, says nothing about the cluster. */
 export function withoutFounders(members: readonly AskedMember[]): AskedMember[] {
-  const since = ({ node, data }: AskedMember): number => (data.kind === "member" && node?.dataSince) || Infinity;
+  const isOlder = (other: AskedMember, { node }: AskedMember): boolean =>
+    other.data.kind === "member" && (other.node?.dataSince ?? 0) < (node?.dataSince ?? Infinity);
   return members.map((member) => {
-    const isYounger = since(member) !== Infinity && members.some((other) => since(other) < since(member));
-    if (member.ownList?.members.length !== 1 || !isYounger) return member;
+    const [self, another] = member.ownList?.members ?? [];
+    if (member.node === undefined || member.node.isRestored === true || self === undefined || another !== undefined)
+      return member;
+    const token = valueOf(member.flags, "initial-cluster-token") ?? "etcd-cluster";
+    const isYounger = members.some((other) => other !== member && isOlder(other, member));
+    if (self.id !== memberIdOf(self.peerUrls, token) || !isYounger) return member;
     const silence = "it was started without its data, and has founded a cluster of its own";
     return {
       ...member,

@@ -26,7 +26,7 @@ import { ofRebuilt, removeCorruptMember, setAside } from "../rules/rebuild.js";
 import { removeFormerMembers, removeLostMembers } from "../rules/remove-members.js";
 import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.js";
 import { startRest } from "../rules/start.js";
-import { awaitApiServers, stopControlPlanes } from "./control-plane.js";
+import { awaitApiServers } from "./control-plane.js";
 import {
   apiServerHazards,
   formedHazards,
@@ -49,7 +49,7 @@ import {
 import { isNewNode, newNodeHazards, registerNodes } from "./new-nodes.js";
 import { forPods } from "./pod-steps.js";
 import { recoveryRules } from "./recover.js";
-import { restoreRules, stopBeforeUndo } from "./restore.js";
+import { restoreRules } from "./restore.js";
 import { unmetGoals } from "./unmet-goals.js";
 
 type Variant = Partial<Pick<GoalKind, "rules" | "hazards" | "preconditions" | "unmetGoals">>;
@@ -63,12 +63,6 @@ const ofStaying =
       now,
       request.spec.members.filter(({ name }) => !request.remove.includes(name)),
     );
-
-const stopBeforeSetAside: RuleFor = (_request, now, members = []) =>
-  stopControlPlanes(
-    members.filter((member) => factsAbout(now, member).listed === "absent"),
-    now,
-  );
 
 const isDown = ({ facts, request }: HazardContext, member: MemberSpec): boolean =>
   hasManifest(facts, member) && factsAbout(facts, member).process !== "up" && !request.remove.includes(member.name);
@@ -126,7 +120,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
     rules: [
       removeCorruptMember,
       disarmCorrupt,
-      ...[stopBeforeSetAside, setAside, createDataFolders, startRest, join, markServing, awaitApiServers].map(
+      ...[setAside, createDataFolders, startRest, join, markServing, awaitApiServers].map(
         ofRebuilt,
       ),
     ],
@@ -150,7 +144,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
       apiServerHazards,
     ],
   },
-  "restore-undone": { rules: [noteUndoing, stopBeforeUndo, stopRestored, returnEverywhere] },
+  "restore-undone": { rules: [noteUndoing, stopRestored, returnEverywhere] },
   recovered: {
     rules: recoveryRules,
     hazards: [(context) => hazardsOfDiagnosis(context, []), kubeletHazards(isInRecovery), apiServerHazards],

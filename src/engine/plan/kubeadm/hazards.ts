@@ -137,7 +137,11 @@ export const nodeDataHazards: HazardCheck = (context) => {
     if (isGivenUp(request, member.name) && factsAbout(facts, member).data === "foreign") return [];
     if (endpoint?.state === "silent" && isFounder(endpoint))
       return [refuse("E_DATA_LOST", member.name, `${member.name}: ${endpoint.why}`, "run `quorate recover`")];
-    return dataHazards(context).filter((problem) => problem.member === member.name);
+    const problems = dataHazards(context).filter((problem) => problem.member === member.name);
+    // What kubelet leaves when it starts a member without data looks foreign.
+    const isLost = factsAbout(facts, member).listed === "started" && factsAbout(facts, member).data === "foreign";
+    const next = "`quorate recover` shows what is left of its data, and repairs it";
+    return problems.map((problem) => (isLost ? { ...problem, severity: "refuse", next } : problem));
   });
 };
 

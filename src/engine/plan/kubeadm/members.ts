@@ -9,7 +9,6 @@ import type { PlanRequest, Rule, RuleFor } from "../request.js";
 import { mark } from "../rules/mark.js";
 import { keptOnDisk } from "../rules/move-foreign-data.js";
 import { isGivenUp } from "../rules/remove-members.js";
-import { stopControlPlanes } from "./control-plane.js";
 
 export const hasManifest = (now: Facts, member: MemberSpec): boolean =>
   !["absent", "unknown"].includes(factsAbout(now, member).unit);
@@ -63,8 +62,6 @@ const givenUp = (request: PlanRequest, now: Facts): MemberSpec[] =>
 /** For `--replace-data` and `--move-aside`: kubelet must not start the member while its data is moved. */
 export const setGivenUpAside: Rule = (request, now) => {
   const members = givenUp(request, now).filter((member) => hasManifest(now, member));
-  const controlPlanes = stopControlPlanes(members, now);
-  if (controlPlanes.steps.length > 0) return controlPlanes;
   const stops = members
     .filter((member) => factsAbout(now, member).process !== "stopped")
     .map(({ name, unit }): Step => ({ kind: "stop-member", member: name, unit }));

@@ -3,6 +3,7 @@ import { invariant } from "../../../base/errors/errors.js";
 import type { Facts } from "../../observe/facts.js";
 import { kindOf, type Step } from "../../steps/kinds.js";
 import type { Rule } from "../request.js";
+import { stopControlPlanes } from "./control-plane.js";
 
 /** The steps that may change a node as they are. Those that only send requests to etcd are all allowed. */
 const harmless: ReadonlySet<Step["kind"]> = new Set([
@@ -27,14 +28,22 @@ export const forPods =
   (rule: Rule): Rule =>
   (request, now) => {
     const stage = rule(request, now);
+    // An API server without its member lets kubelet's requests hang, and kubelet then moves no pod for a minute.
+    const moved = request.spec.members.filter(({ name }) => stage?.steps.some((step) => movesPod(step, name)));
+    const before = stopControlPlanes(moved, now);
+    if (before.steps.length > 0) return before;
     return stage && { ...stage, steps: stage.steps.map((step) => forPod(step, now)) };
   };
+
+const movesPod = ({ kind, member }: Step, name: string): boolean =>
+  member === name && (kind === "start-member" || kind === "stop-member" || kind === "disable-member");
 
 /** A pod runs the version of its image, which may differ between nodes while kubeadm upgrades them. */
 function forPod(step: Step, now: Facts): Step {
   const awaited = now.members[step.member]?.apiServer === "yes" && { awaitsApiServer: true as const };
   if (step.kind === "start-member") return { ...step, version: "" };
-  if (step.kind === "restart-member" && step.file === undefined) return { ...step, ...awaited };
+  if (step.kind === "restart-member" && step.file === undefined)
+    return now.members[step.member]?.controlPlane === undefined ? step : { ...step, ...awaited, withControlPlane: true };
   if (step.kind === "kill-member") return { ...step, ...awaited, isPod: true };
   if (step.kind === "exchange-data") return { ...step, keepsUnit: true };
   invariant(harmless.has(step.kind) || kindOf(step).actsOn !== "host", `${step.kind} is planned for a node of kubeadm`);

@@ -65,12 +65,3 @@ export const restoreRules: readonly Rule[] = [
   awaitApiServers,
   registerNodes,
 ];
-
-/** The API servers must not keep what they have read of the restored data. */
-export const stopBeforeUndo: Rule = (request, now) => {
-  const { undoing = {} } = restorationOf(request);
-  const changed = request.spec.members.filter(
-    (member) => factsAbout(now, member).restore !== undefined && undoing[member.name]?.keepsRunning === false,
-  );
-  return stopControlPlanes(changed, now);
-};

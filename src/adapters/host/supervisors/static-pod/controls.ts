@@ -43,7 +43,7 @@ export const controls: Controls = {
     start: ({ unitPath }) => ({
       intent: "start the control plane",
       file: `${folder}/start-control-plane.sh`,
-      args: controlPlaneArguments(unitPath),
+      args: [quotePath(unitPath), ...controlPlaneArguments(unitPath)],
       timeoutMs: timeoutAfter(120),
     }),
   },

@@ -48,32 +48,6 @@ end_pod() {
   done
 }
 
-# print_with_start_time FILE
-# After failures, kubelet waits up to five minutes before it starts a pod again. Another annotation makes it a new pod,
-# which starts at once. A manifest that is not laid out as kubeadm writes it stays as it is.
-print_with_start_time() {
-  mark="    quorate/started-at: \"$(date -u +%Y-%m-%dT%H:%M:%S.%3NZ)\""
-  metadata=$(sed -n '/^metadata:$/,/^[^ ]/p' "$1")
-  if printf '%s\n' "$metadata" | grep -q '^  annotations:$' && printf '%s\n' "$metadata" | grep -q '^    [^ ]'; then
-    sed -e '\,^    quorate/started-at: ,d' -e "s,^  annotations:\$,&\n$mark," "$1"
-  elif printf '%s\n' "$metadata" | grep -q '^  name: ' && ! printf '%s\n' "$metadata" | grep -q annotations; then
-    sed -e "s,^metadata:\$,&\n  annotations:\n$mark," "$1"
-  else
-    cat -- "$1"
-  fi
-}
-
-# rewrite_manifest FILE COMMAND...
-# Replaces the file by the output of the command, which gets the file as its last argument.
-rewrite_manifest() {
-  rewritten=$1
-  shift
-  cp -p -- "$rewritten" "$rewritten.new"
-  "$@" "$rewritten" >"$rewritten.new"
-  sync -- "$rewritten.new"
-  mv -fT -- "$rewritten.new" "$rewritten"
-}
-
 # prepare_start PROGRAM MANIFEST STOPPED_MANIFEST
 # Sets $is_parked when the stopped manifest is to be put in place. A pod that keeps failing is stopped for that.
 # shellcheck disable=SC2034 # the caller reads is_parked
@@ -93,7 +67,6 @@ prepare_start() {
 
 # unpark_manifest MANIFEST STOPPED_MANIFEST
 unpark_manifest() {
-  rewrite_manifest "$2" print_with_start_time
   mv -fT -- "$2" "$1"
   sync -- "${1%/*}"
   forget_parked "$2"

@@ -7,30 +7,11 @@
 # Exit codes: none; the next part follows
 
 . ./pods.sh
+. ./readyz.sh
 
 manifest_folder=$1
 stopped_folder=$2
 shift 2
-
-patience_seconds=3
-
-# print_readyz ADDRESS:PORT
-# Asks as kubelet's probe does: without a login, and without checking the certificate.
-print_readyz() {
-  if [ "$prober" = curl ]; then
-    curl --silent --insecure --include --http1.1 --noproxy '*' --globoff \
-      --max-time "$patience_seconds" "https://$1/readyz"
-  else
-    printf 'GET /readyz HTTP/1.0\r\n\r\n' | timeout "$patience_seconds" openssl s_client -quiet -connect "$1"
-  fi
-}
-
-prober=
-if command -v curl >/dev/null 2>&1; then
-  prober=curl
-elif command -v openssl >/dev/null 2>&1; then
-  prober=openssl
-fi
 
 section control-plane
 for pod in "$@"; do
@@ -50,9 +31,7 @@ if [ -n "$prober" ]; then
   section readyz
   find_pod_process "${1%%:*}" /dev/null 2>/dev/null
   if [ -n "$pod_pid" ]; then
-    endpoint=$(sed -n "s/^.*kube-apiserver.advertise-address.endpoint: *[\"']*\([^\"' ]*\).*/\1/p" \
-      "$manifest_folder/${1#*:}" 2>/dev/null)
-    print_readyz "${endpoint:-127.0.0.1:6443}" 2>/dev/null | head -c 16384
+    print_readyz "$manifest_folder/${1#*:}" 2>/dev/null
   else
     find_pod_log "${1%%:*}"
     section api-server-log

@@ -20,8 +20,8 @@ failure_lines=$6
 requested_lines=$7
 wants_streams=$8
 
-# kubelet counts the starts of a pod in the names of its logs, over its whole life. They are failures only while the
-# process does not last.
+# kubelet counts the starts of a pod in the names of its logs, over its whole life. They count as failures only if
+# the start before this one has just ended, and this one has not lasted yet.
 lasting_seconds=30
 
 # print_pod_log LINES
@@ -32,18 +32,24 @@ print_pod_log() {
 
 find_pod_state etcd "$manifest" "$stopped_manifest" 2>/dev/null
 restarts=0
-if [ "$pod_state" = failed ] ||
-  { [ -n "$pod_pid" ] && [ "$(print_process_age "$pod_pid")" -lt "$lasting_seconds" ]; }; then
-  restarts=${pod_log##*/}
-fi
+if [ -n "$pod_log" ] && { [ -z "$pod_pid" ] || [ "$(print_process_age "$pod_pid")" -lt "$lasting_seconds" ]; }; then
+  start_number=$(basename "$pod_log" .log)
+  case $start_number in *[!0-9]* | 0) start_number= ;; esac
+  if [ -n "$start_number" ] && is_recent_log "${pod_log%/*}/$((start_number - 1)).log" "$manifest"; then
+    restarts=$start_number
+  fi
+fi 2>/dev/null
 
 section pod
 echo "state $pod_state"
-echo "restarts ${restarts%.log}"
+echo "restarts $restarts"
 [ -z "$kubelet_pid" ] || echo "kubelet yes"
 [ ! -f "$manifest" ] || stat -c 'placed %i-%z' -- "$manifest"
-# etcd creates the folder `member` when it starts without data, and never changes its entries.
-[ ! -d "$data/member" ] || stat -c 'data-since %Y' -- "$data/member"
+# etcd creates the folder `member` when it starts without data. Only a restore writes a snapshot in term 1.
+[ ! -d "$data/member" ] || stat -c 'data-since %W' -- "$data/member"
+for snapshot in "$data/member/snap/0000000000000001-"*.snap; do
+  [ ! -f "$snapshot" ] || echo "restored yes"
+done
 [ ! -f "$marker" ] || stat -c 'marked-at %Y' -- "$marker"
 
 if [ ! -f "$manifest" ] && [ -f "$stopped_manifest" ]; then

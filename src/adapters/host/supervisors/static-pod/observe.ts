@@ -33,6 +33,7 @@ export function factsIn(sections: Sections, { service, texts: paths }: HostQuest
     manifest,
     hasKubelet: pod["kubelet"] === "yes",
     dataSince: millisecondsIn(pod["data-since"]),
+    isRestored: pod["restored"] === "yes",
     markedAt: millisecondsIn(pod["marked-at"]),
     controlPlane: controlPlaneIn(sections),
     manifestCopies: sections.lines("manifest-copies"),
@@ -60,8 +61,9 @@ export function factsIn(sections: Sections, { service, texts: paths }: HostQuest
 const stateOf = (word: string | undefined): ServiceFact["state"] =>
   word === "running" || word === "starting" || word === "failed" ? word : "stopped";
 
+/** `stat` prints 0 for a time that it does not know. */
 const millisecondsIn = (seconds: string | undefined): number | undefined =>
-  /^\d{1,12}$/.test(seconds ?? "") ? Number(seconds) * 1_000 : undefined;
+  /^[1-9]\d{0,11}$/.test(seconds ?? "") ? Number(seconds) * 1_000 : undefined;
 
 function controlPlaneIn(sections: Sections): ControlPlaneFact[] {
   return sections.lines("control-plane").flatMap((line): ControlPlaneFact[] => {

@@ -88,16 +88,18 @@ find_pod_state() {
 }
 
 # is_about_to_start MANIFEST
-# kubelet has got its reason to start the pod a short time ago, and has not ended a start since.
+# kubelet has got its reason to start the pod a short time ago, and no start has ended since.
 is_about_to_start() {
-  now=$(date +%s)
-  waited=$((now - $(stat -c %Z -- "$1")))
-  kubelet_age=$(print_process_age "$kubelet_pid")
-  [ "$waited" -le "$kubelet_age" ] || waited=$kubelet_age
-  [ "$waited" -lt "$start_seconds" ] || return 1
-  [ -n "$pod_log" ] || return 0
-  # shellcheck disable=SC3013 # dash, bash and busybox have -nt
-  if [ "$1" -nt "$pod_log" ]; then return 0; fi
+  placed_age=$(($(date +%s) - $(stat -c %Z -- "$1")))
+  [ "$placed_age" -lt "$start_seconds" ] || [ "$(print_process_age "$kubelet_pid")" -lt "$start_seconds" ] || return 1
   # The runtime creates the log shortly before the process.
-  [ ! -s "$pod_log" ] || [ "$((now - $(stat -c %Y -- "$pod_log")))" -gt "$kubelet_age" ]
+  [ ! -s "$pod_log" ] || ! is_recent_log "$pod_log" "$1"
+}
+
+# is_recent_log LOG MANIFEST
+# It was written after the manifest got its place, and after kubelet's own start.
+is_recent_log() {
+  [ -f "$1" ] && [ -f "$2" ] && [ -n "$kubelet_pid" ] || return 1
+  [ -z "$(find "$2" -cnewer "$1")" ] || return 1
+  [ "$(($(date +%s) - $(stat -c %Y -- "$1")))" -le "$(print_process_age "$kubelet_pid")" ]
 }

@@ -15,20 +15,23 @@ manifest=$1
 stopped_manifest=$2
 bootstrap_file=$3
 
-# print_with_bootstrap FILE
-print_with_bootstrap() {
+# write_bootstrap FILE
+write_bootstrap() {
   members=$(sed -n 's/^ETCD_INITIAL_CLUSTER=//p' "$bootstrap_file")
   grep -q "^ *- [\"']\{0,1\}--initial-cluster=" "$1" || fail "$manifest has no line with --initial-cluster="
+  cp -p -- "$1" "$1.new"
   sed -e "/^ *- [\"']\{0,1\}--initial-cluster-state=/d" \
     -e "s|^\( *- \)[\"']\{0,1\}--initial-cluster=.*|\1--initial-cluster=$members\n\1--initial-cluster-state=existing|" \
-    "$1"
+    "$1" >"$1.new"
+  sync -- "$1.new"
+  mv -fT -- "$1.new" "$1"
 }
 
 [ -f "$manifest" ] || [ -f "$stopped_manifest" ] || fail "there is no $manifest"
 prepare_start etcd "$manifest" "$stopped_manifest"
 [ -n "$is_parked" ] || exit 0
 if [ -f "$bootstrap_file" ]; then
-  rewrite_manifest "$stopped_manifest" print_with_bootstrap
+  write_bootstrap "$stopped_manifest"
   rm -- "$bootstrap_file"
 fi
 unpark_manifest "$manifest" "$stopped_manifest"
