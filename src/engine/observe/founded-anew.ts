@@ -4,7 +4,7 @@
  * the ID of the real one. Such a member must count for nothing: neither its list, nor its leader, nor its data. Pure.
  */
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { memberIdOf } from "../../adapters/etcd/identity.js";
+import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.js";
 import type { Reachable } from "../../adapters/host/host.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
@@ -16,10 +16,11 @@ import { flagIn } from "./unit-flags.js";
 /** The `kind` of such a member's silent endpoint. */
 export const foundedAnew = "founded-anew";
 
-/** Whether the data has the ID that etcd derives from kubeadm's flags. A member that has joined has a random one. */
+/** Whether the data has the IDs that etcd derives from a list of this member alone. One that has joined has others. */
 function hasFirstId({ data, node, texts }: Reachable, { peer, paths }: MemberSpec): boolean {
   const token = flagIn(texts[paths.unit] ?? "", "initial-cluster-token") ?? "etcd-cluster";
-  return data.kind === "member" && node?.isRestored !== true && data.memberId === memberIdOf([peer.url], token);
+  if (data.kind !== "member" || node === undefined || node.isRestored === true) return false;
+  return data.memberId === memberIdOf([peer.url], token) && data.clusterId === clusterIdOf([data.memberId]);
 }
 
 /**
@@ -46,17 +47,20 @@ function hasYoungData(
   return markedAt < (dataSince ?? 0) || others.some(isOlder);
 }
 
+/** What its node shows without its member list. */
+export function mayBeFoundedAnew(spec: Spec, observation: Pick<Observation, "hosts">, member: MemberSpec): boolean {
+  const host = reachableHost(observation, member.name);
+  if (host === undefined || spec.members.length < 2) return false;
+  return hasFirstId(host, member) && hasYoungData(spec, observation, member, host);
+}
+
 /** @param listed the members in its own list, from its API or its files */
-export function isFoundedAnew(
+export const isFoundedAnew = (
   spec: Spec,
   observation: Pick<Observation, "hosts">,
   member: MemberSpec,
   listed: readonly ListedMember[] | undefined,
-): boolean {
-  const host = reachableHost(observation, member.name);
-  if (host?.node === undefined || listed?.length !== 1 || spec.members.length < 2) return false;
-  return hasFirstId(host, member) && hasYoungData(spec, observation, member, host);
-}
+): boolean => listed?.length === 1 && mayBeFoundedAnew(spec, observation, member);
 
 export const isFounder = (endpoint: EndpointObservation | undefined): boolean =>
   endpoint?.state === "silent" && endpoint.kind === foundedAnew;

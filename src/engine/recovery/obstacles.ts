@@ -1,7 +1,7 @@
 /** What has to be resolved before any case can be diagnosed. */
-import { everyone } from "../../cluster-file/spec.js";
+import { everyone, memberNamed } from "../../cluster-file/spec.js";
 import { adviceWord } from "../../base/errors/advice.js";
-import { isFounder } from "../observe/founded-anew.js";
+import { mayBeFoundedAnew } from "../observe/founded-anew.js";
 import { readMarker } from "../observe/member-marker.js";
 import { reachableHost } from "../observe/observation.js";
 import type { Objection } from "./diagnosis.js";
@@ -28,7 +28,7 @@ export function obstacles(situation: Situation): Objection[] {
   return everyone(spec).flatMap(({ name, paths }) => (facts.members[name] ? onHost(situation, name, paths.data) : []));
 }
 
-function onHost({ facts, observation, options }: Situation, member: string, path: string): Objection[] {
+function onHost({ spec, facts, observation, options }: Situation, member: string, path: string): Objection[] {
   const host = reachableHost(observation, member);
   if (host === undefined) return [];
   const { data } = host;
@@ -36,7 +36,8 @@ function onHost({ facts, observation, options }: Situation, member: string, path
   if (data.kind === "denied") return [{ code: "E_PERMISSION", member, message: `${data.path} cannot be read` }];
   const isEmpty = data.kind === "absent" || data.kind === "empty";
   if (options.replaceData?.includes(member) === true && (occupied !== true || isEmpty)) return [];
-  if (isFounder(observation.etcd[member])) return [];
+  const serves = observation.etcd[member]?.state === "serving";
+  if (!serves && mayBeFoundedAnew(spec, observation, memberNamed(spec, member))) return [];
   const givingUp = `add --replace-data ${adviceWord(member)}`;
   const isOther =
     data.kind === "member"

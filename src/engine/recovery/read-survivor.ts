@@ -1,6 +1,6 @@
 /** Surveys one member, and finds damage in its data. Changes nothing. */
 import type { MemberSpec } from "../../cluster-file/spec.js";
-import { isFoundedAnew, isFounder } from "../observe/founded-anew.js";
+import { isFoundedAnew, isFounder, mayBeFoundedAnew } from "../observe/founded-anew.js";
 import { reachableHost, servingUrl } from "../observe/observation.js";
 import { removedBy } from "../observe/recovery-record.js";
 import { logFolder } from "../../data/salvage/folders.js";
@@ -44,7 +44,9 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   if (data?.kind === "absent" || data?.kind === "empty") return damaged("lost-disk", `nothing is in ${paths.data}`);
   if (options.replaceData?.includes(name) === true && serving === undefined)
     return damaged("lost-disk", "it is given up with --replace-data");
-  if (isFounder(endpoint)) return damaged("founded-anew", keptAside);
+  const isOfOtherCluster = data?.kind === "member" && data.clusterId !== facts.formed;
+  if (isFounder(endpoint) || (isOfOtherCluster && mayBeFoundedAnew(situation.spec, observation, member)))
+    return damaged("founded-anew", keptAside);
   const api = world.cluster.member(servingUrl(observation, member));
   const served = serving?.listing === undefined ? undefined : storeByApi(api, serving);
   // With a quorum, the files of a running member change while they are read.

@@ -41,7 +41,10 @@ export async function leaderOf(context: RequestContext): Promise<{ member: Membe
       return { url, member, status: await member.status(callDeadline).catch(() => undefined) };
     }),
   );
-  for (const { url, member, status } of answers)
+  // A member that has lost its data may lead a cluster of one.
+  const followers = ({ status }: (typeof answers)[number]): number =>
+    answers.filter((other) => other.status?.leaderId === status?.memberId).length;
+  for (const { url, member, status } of answers.toSorted((a, b) => followers(b) - followers(a)))
     if (status !== undefined && status.leaderId === status.memberId) return { member, id: status.memberId, url };
   throw new QuorateError("E_NO_LEADER", "no member reports that it is the leader", { where: spec.name });
 }

@@ -44,6 +44,7 @@ import {
   markServing,
   removeStale,
   setGivenUpAside,
+  stopOnForeignData,
   withManifests,
 } from "./members.js";
 import { isNewNode, newNodeHazards, registerNodes } from "./new-nodes.js";
@@ -118,11 +119,10 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
   },
   rebuilt: {
     rules: [
+      stopOnForeignData,
       removeCorruptMember,
       disarmCorrupt,
-      ...[setAside, createDataFolders, startRest, join, markServing, awaitApiServers].map(
-        ofRebuilt,
-      ),
+      ...[setAside, createDataFolders, startRest, join, markServing, awaitApiServers].map(ofRebuilt),
     ],
     hazards: [
       accessHazards,

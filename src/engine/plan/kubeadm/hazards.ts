@@ -5,7 +5,7 @@ import { adviceWord } from "../../../base/errors/advice.js";
 import { kubeadmAdvice } from "../../../cluster-file/kubeadm.js";
 import { tidy, type MemberSpec } from "../../../cluster-file/spec.js";
 import { factsAbout } from "../../observe/facts.js";
-import { isFounder } from "../../observe/founded-anew.js";
+import { isFounder, mayBeFoundedAnew } from "../../observe/founded-anew.js";
 import { reachableHost } from "../../observe/observation.js";
 import { manifestCopies, staticPodFlags } from "../../observe/static-pod.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
@@ -148,7 +148,9 @@ export const nodeDataHazards: HazardCheck = (context) => {
 /** What a member has founded after the loss of its data is replaced like the cluster's own data, and kept. */
 export const replacedDataHazards: HazardCheck = (context) => {
   const { spec, observation, moveAside } = context;
-  const founders = spec.members.filter(({ name }) => isFounder(observation.etcd[name]));
+  const founders = spec.members.filter(
+    (member) => observation.etcd[member.name]?.state !== "serving" && mayBeFoundedAnew(spec, observation, member),
+  );
   const allowed = [...moveAside, ...founders.map(({ name }) => name)];
   return otherDataHazards(context).flatMap((problem): Problem[] => {
     const name = problem.member ?? "";

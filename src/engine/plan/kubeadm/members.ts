@@ -75,6 +75,17 @@ export const setGivenUpAside: Rule = (request, now) => {
   };
 };
 
+/** A member that has founded a cluster takes writes that will be lost, and answers requests for the leader. */
+export const stopOnForeignData: Rule = ({ spec }, now) => ({
+  title: "stop the members that run without the cluster's data",
+  steps: spec.members
+    .filter((member) => {
+      const { data, process, serving } = factsAbout(now, member);
+      return data === "foreign" && process === "up" && serving !== "yes";
+    })
+    .map(({ name, unit }): Step => ({ kind: "stop-member", member: name, unit })),
+});
+
 /** For `destroy`. */
 export const giveNodesBack: Rule = ({ spec }, now) => ({
   title: "give the nodes back to kubeadm",

@@ -83,7 +83,8 @@ function apiServerIn(sections: Sections): ApiServerFact {
   const status = /^HTTP\/\S+ (\d{3})/.exec(lines[0] ?? "")?.[1];
   if (status === "200") return { ready: "yes" };
   if (status === undefined) return { ready: "no", why: "it runs, and does not answer /readyz" };
-  if (status === "401" || status === "403") return { ready: "unknown", why: "it refuses /readyz without a login" };
+  // While it starts, it answers 403 until it has read its roles.
+  if (status === "401") return { ready: "unknown", why: "it refuses /readyz without a login" };
   const failed = lines.flatMap((line) => /^\[-\](\S+)/.exec(line)?.[1] ?? []).slice(0, 5);
   return { ready: "no", why: `/readyz answers ${status}${failed.length > 0 ? `, for ${failed.join(", ")}` : ""}` };
 }
