@@ -34,7 +34,8 @@ export function statusTable(
       REVISION: row.revision?.toString() ?? "-",
       INDEX: row.raftIndex?.toString() ?? "-",
     }),
-    LAG: row.lag?.toString() ?? "-",
+    // The column for the API server takes its room.
+    ...((wide || !arePods) && { LAG: row.lag?.toString() ?? "-" }),
     ...(wide && { RTT: row.rttMilliseconds === undefined ? "-" : elapsed(row.rttMilliseconds) }),
     ALARMS: row.alarms.length === 0 ? "-" : style.red(row.alarms.join(" ")),
     ...(arePods

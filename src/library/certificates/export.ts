@@ -4,9 +4,13 @@ import { demandNotKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Context } from "../context.js";
 
 /** Write the CA and the members' certificates into the folder `out`, under cfssl's names. @returns their paths */
-export const exportCertificates = (context: Context, { out }: { readonly out: string }): Promise<readonly string[]> =>
-  context.inWorld({}, (spec, world) => {
-    demandNotKubeadm(spec, "certificate files");
+export async function exportCertificates(
+  context: Context,
+  { out }: { readonly out: string },
+): Promise<readonly string[]> {
+  demandNotKubeadm(await context.readSpec(), "certificate files");
+  return context.inWorld({}, (spec, world) => {
     const members = spec.members.map(({ name }) => name);
     return exportCfsslNames(world.authority, members, resolve(context.cwd, out));
   });
+}

@@ -15,11 +15,11 @@ export interface RevokeOptions extends TrustOptions {
 }
 
 /** Revoke a certificate, and update every member's CRL. Each of the two is confirmed. */
-export const revokeCertificate = (context: Context, options: RevokeOptions): Promise<ChangeResult> =>
-  context.inWorld({ check: true }, async (spec, world) => {
+export async function revokeCertificate(context: Context, options: RevokeOptions): Promise<ChangeResult> {
+  demandNotKubeadm(await context.readSpec(), "CA");
+  return context.inWorld({ check: true }, async (spec, world) => {
     const { certificate, reason } = options;
     demandRealRun(options);
-    demandNotKubeadm(spec, "CA");
     demandTls(spec, context.file);
     const text = `Revoke ${certificate}? This cannot be undone.`;
     await obtainConsent(options, { cluster: spec.name, text, plan: undefined, needsName: false });
@@ -28,3 +28,4 @@ export const revokeCertificate = (context: Context, options: RevokeOptions): Pro
     options.onEvent?.({ type: "revoked", revocation });
     return makeChange(context, { spec, world, planning: {}, question: applyQuestion(spec) }, options);
   });
+}

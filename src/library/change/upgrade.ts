@@ -12,9 +12,9 @@ export interface UpgradeOptions extends ChangeOptions, Allowances {
 }
 
 /** Change the version of etcd by a safe path, and write it into the cluster file. */
-export const upgrade = (context: Context, options: UpgradeOptions): Promise<ChangeResult> =>
-  context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
-    demandNotKubeadm(spec, "versions");
+export async function upgrade(context: Context, options: UpgradeOptions): Promise<ChangeResult> {
+  demandNotKubeadm(await context.readSpec(), "versions");
+  return context.inWorld({ check: true, newPasswords: options.newPassword }, async (spec, world) => {
     const version = await upgradeTarget(options.to, spec, world);
     const change: Change = {
       spec: { ...spec, etcd: { ...spec.etcd, version } },
@@ -25,3 +25,4 @@ export const upgrade = (context: Context, options: UpgradeOptions): Promise<Chan
     };
     return changeAndCheck(context, change, options);
   });
+}

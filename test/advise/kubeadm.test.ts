@@ -1,0 +1,60 @@
+/** Advice for a cluster of kubeadm names kubeadm's way. */
+import { expect, test } from "vitest";
+import { advise } from "../../src/diagnosis/advise/advise.js";
+import type { AdvisedCluster } from "../../src/diagnosis/advise/input.js";
+import { diagnose } from "../../src/engine/observe/causes/diagnose.js";
+import { finds, healthy } from "../doctor/sample-evidence.js";
+import { healthyMember, withFlags, withMember, withStatus } from "./healthy-cluster.js";
+
+const ofKubeadm = (cluster: AdvisedCluster) => advise({ ...cluster, isKubeadm: true });
+const manifest = "edit /etc/kubernetes/manifests/etcd.yaml";
+const pod = { kind: "static-pod", enabled: true, restarts: 0, needsReload: false } as const;
+
+test.each<[string, string, AdvisedCluster]>([
+  ["alarm-nospace", manifest, withMember("a", { alarms: ["NOSPACE"] })],
+  ["quota-near", manifest, withStatus("a", { dbSize: 2_000_000_000n, dbSizeInUse: 2_000_000_000n })],
+  ["unsafe-no-fsync", manifest, withFlags("a", { "unsafe-no-fsync": "true" })],
+  ["plaintext-clients", manifest, withFlags("a", { "listen-client-urls": "http://10.0.0.1:2379" })],
+  ["corruption-unseen", "--feature-gates=", withFlags("a", { "feature-gates": undefined })],
+  ["data-inconsistency-3.5", "`kubeadm upgrade`", withMember("a", healthyMember("a", "3.5.1"))],
+  ["mixed-lines", "`kubeadm upgrade node`", withMember("a", healthyMember("a", "3.5.30"))],
+  ["keeps-failing", "`quorate logs", withMember("a", { unit: { ...pod, restarts: 4 } })],
+  [
+    "certificates-due",
+    "`kubeadm certs renew all`",
+    withMember("a", { trust: { state: "renewal-due", daysLeft: 9, reasons: [] } }),
+  ],
+  [
+    "certificates-wrong",
+    "`kubeadm certs",
+    withMember("a", { trust: { state: "wrong", daysLeft: 99, reasons: ["x"] } }),
+  ],
+])("%s names %s", (id, step, cluster) => {
+  const all = ofKubeadm(cluster);
+  expect(all.find((advice) => advice.id === id)?.do).toContain(step);
+  expect(all.map((advice) => advice.do).join()).not.toMatch(
+    /quorate (upgrade|certs renew|up`)|journalctl|cluster file/,
+  );
+});
+
+test("it is no finding that etcd does not compact by itself", () => {
+  const cluster = withFlags("a", { "auto-compaction-retention": undefined });
+  expect(advise(cluster).map(({ id }) => id)).toContain("no-auto-compaction");
+  expect(ofKubeadm(cluster).map(({ id }) => id)).not.toContain("no-auto-compaction");
+});
+
+test.each([
+  ["invalid-flag", "correct that in the cluster file, and run `quorate up`", `correct that: ${manifest}`],
+  [
+    "timeouts-too-short",
+    "set heartbeat-interval: 200ms and election-timeout: 2000ms in the cluster file",
+    `set --heartbeat-interval=200 and --election-timeout=2000: ${manifest}`,
+  ],
+  ["ca-expired", "run `quorate certs rotate-ca`", "kubeadm has no command that replaces a CA"],
+])("doctor's step for %s is kubeadm's", (id, next, expected) => {
+  const stepWith = (isKubeadm?: true) =>
+    diagnose({ ...healthy, access: { kind: "cluster-file", flags: "", isKubeadm } }, [finds(id, { next })]).findings[0]
+      ?.next;
+  expect(stepWith(true)).toContain(expected);
+  expect(stepWith()).toBe(next);
+});
