@@ -18,7 +18,7 @@ async function openedBy(job: (context: Context) => Promise<unknown>): Promise<Wo
   const context = {
     readSpec: async () => kubeadmSpec,
     inWorld: async (needs: WorldNeeds) => void opened.push(needs),
-  } as Context;
+  } as unknown as Context;
   await expect(job(context)).rejects.toMatchObject({ code: "E_KUBEADM", next: expect.stringContaining("kubeadm") });
   return opened;
 }

@@ -1,4 +1,6 @@
+import type { X509Certificate } from "node:crypto";
 import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
+import { isKubeadm } from "../../../cluster-file/kubeadm.js";
 import { errorsOf } from "../evidence/log/patterns/peer-failure.js";
 import { caExpired } from "./ca-expired.js";
 import type { CauseFinder, Evidence } from "./cause.js";
@@ -31,10 +33,13 @@ export const certificateExpired: CauseFinder<Connection> = (evidence) => {
 function signsOfExpiry(evidence: Evidence<Connection>, member: MemberEndpoint): string[] {
   const { at } = evidence.observation;
   const silence = silenceOf(evidence, member.name);
+  // A node of kubeadm also has those of two clients.
+  const nameOf = ({ subject }: X509Certificate): string =>
+    isKubeadm(evidence.spec) && subject ? ` with ${subject.replaceAll("\n", ", ")}` : "";
   return [
     ...leavesOf(evidence, member.name)
       .filter((leaf) => hasExpired(leaf, at))
-      .map((leaf) => `host of ${member.name}: the certificate was valid until ${endOf(leaf)}`),
+      .map((leaf) => `host of ${member.name}: the certificate${nameOf(leaf)} was valid until ${endOf(leaf)}`),
     ...(silence?.code === "CERT_HAS_EXPIRED" ? [silence.why] : []),
     ...servedBy(evidence, member.name)
       .filter((leaf) => hasExpired(leaf, at))

@@ -55,6 +55,8 @@ export const memberRules: readonly AlertRule[] = [
     ...{ alert: "QuorateVersionKnownBad", severity: "warning", minutes: 60 },
     ...when(perCluster, 'quorate_member_version_known_bad{level="refused"}', "== 1", 1, 0),
     summary: "a member runs a version of etcd with a serious known fault",
-    runbook: "Run `quorate advise` for the fault and its source, and then `quorate upgrade --to VERSION`.",
+    runbook:
+      "Run `quorate advise` for the fault and its source, and then `quorate upgrade --to VERSION`; with " +
+      "`hosts: kubeadm`, `kubeadm upgrade` instead.",
   },
 ];

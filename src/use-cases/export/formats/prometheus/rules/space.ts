@@ -15,7 +15,8 @@ export const spaceRules: readonly AlertRule[] = [
     summary: "the database of <member> is above 90 % of its quota",
     runbook:
       "At the quota, etcd rejects writes. Run `quorate compact` and `quorate defrag`. If that frees too little, " +
-      "raise `quota-backend-bytes` in the cluster file and run `quorate up`.",
+      "raise `quota-backend-bytes` in the cluster file and run `quorate up`; with `hosts: kubeadm`, in each " +
+      "manifest of etcd.",
   },
   {
     ...{ alert: "EtcdDatabaseGrowing", severity: "warning", minutes: 30 },

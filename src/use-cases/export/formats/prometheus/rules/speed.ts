@@ -12,7 +12,8 @@ export const speedRules: readonly AlertRule[] = [
     summary: "<member> needs more than 0.5 s for 1 % of the syncs of its log",
     runbook:
       "Writes wait for these syncs. Run `iostat -x 1` on the host, and move other work off the disk. To move the " +
-      "member, give it another host in the cluster file and run `quorate up`.",
+      "member, give it another host in the cluster file and run `quorate up`; with `hosts: kubeadm`, join another " +
+      "node.",
   },
   {
     ...{ alert: "EtcdLogSyncVerySlow", severity: "critical", minutes: 10 },
@@ -44,7 +45,7 @@ export const speedRules: readonly AlertRule[] = [
     summary: "1 % of the requests to <member> take more than 0.15 s",
     runbook:
       "Run `quorate logs <member>`: etcd logs slow requests with their keys. This rule needs `metrics: extensive` " +
-      "in `etcd.settings`.",
+      "in `etcd.settings`; with `hosts: kubeadm`, `--metrics=extensive` in each manifest of etcd.",
   },
   {
     ...{ alert: "EtcdProposalsFailing", severity: "warning", minutes: 15 },
