@@ -36,7 +36,7 @@ function hasYoungData(
   const { dataSince, markedAt = Infinity } = host.node ?? {};
   const recovery =
     host.data.kind === "member" ? readRecovery(host.texts[recoveryPath(member)], host.data.clusterId) : undefined;
-  // A recovery makes a cluster of one on purpose, and marks the survivor again before it ends.
+  // A recovery makes a cluster of one on purpose, and marks the survivor again.
   if (recovery?.survivor === member.name && recovery.phase !== "done") return false;
   const removed = recovery === undefined ? [] : removedBy(recovery);
   const isOlder = ({ data, node }: Reachable): boolean =>

@@ -1,4 +1,5 @@
 /** The facts of a member that is kubeadm's static pod. Whatever kubeadm has installed is as desired. */
+import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import type { NodeFact, Reachable } from "../../adapters/host/host.js";
 import { podConfig } from "../../adapters/host/supervisors/supervisors.js";
 import { digestOf } from "../../base/files/digest.js";
@@ -11,11 +12,12 @@ type NodeFacts = Pick<
 >;
 
 /** They replace the usual facts of these names. Empty for a member of another supervisor. */
-export function nodeFacts({ node, service, marker }: Reachable, clusterId: string): Partial<NodeFacts> {
+export function nodeFacts({ node, service, marker, data }: Reachable, clusterId: string): Partial<NodeFacts> {
   if (node === undefined) return {};
   const { markedAt = 0, dataSince = 0 } = node;
-  // The marker is kept newer than the data, so that data which etcd has created by itself stands out.
-  const isMarked = readMarker(marker)?.clusterId === clusterId && markedAt >= dataSince;
+  // The first member's marker is kept newer than its data, so that what it founds without data stands out.
+  const isFirst = data.kind === "member" && data.clusterId === clusterIdOf([data.memberId]);
+  const isMarked = readMarker(marker)?.clusterId === clusterId && (!isFirst || markedAt >= dataSince);
   return {
     unit: node.manifest === "absent" ? "absent" : digestOf(""),
     config: service.config === undefined ? "" : podConfig,

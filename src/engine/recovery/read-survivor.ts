@@ -31,7 +31,7 @@ export async function readSurvivor(
   return { ...found, id, damage: { kind: "removed", detail: "its data is from before a recovery" } };
 }
 
-const keptAside = "what its API server has written there is kept on its node, and not merged";
+const keptAside = "what clients wrote there is only kept on its node";
 
 async function readMember(situation: Situation, world: World, member: MemberSpec, copy: string): Promise<OpenSurvivor> {
   const { observation, facts, hasQuorum, options } = situation;

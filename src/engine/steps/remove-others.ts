@@ -1,8 +1,10 @@
 import { QuorateError } from "../../base/errors/errors.js";
-import type { HostAction } from "../../adapters/host/host.js";
+import { dirname } from "node:path";
+import { markerPath, type HostAction, type HostObservation } from "../../adapters/host/host.js";
 import { withMember } from "../observe/facts.js";
 import { logEndOn } from "../recovery/host-log.js";
 import { noteRecovery, type NoteRecovery } from "./note-recovery.js";
+import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /**
@@ -49,8 +51,15 @@ export const removeOthers: StepKind<RemoveOthers> = {
     }
     await noteRecovery.run(note, context, undefined);
     await host.act([
+      ...markerAnew(note, context.hostOf(member)),
       ...exchanges.map((exchange) => ({ do: "exchange-data" as const, ...exchange })),
       ...[stagedNote, ...exchanges.map(({ staged }) => staged)].map((path) => ({ do: "remove" as const, path })),
     ]);
   },
 };
+
+/** On a node of kubeadm, a cluster of one whose data is younger than the marker counts as founded by accident. */
+function markerAnew({ path, owner, group }: NoteRecovery, host: HostObservation | undefined): HostAction[] {
+  if (host?.reach !== "reachable" || host.node === undefined || host.marker === undefined) return [];
+  return [putText({ path: markerPath(dirname(path)), mode: "0644", text: host.marker, owner, group })];
+}
