@@ -61,6 +61,22 @@ test.each<[string, NodeChange]>([
   expect(judgeCluster(answersWith(change)).state).toBe("healthy");
 });
 
+test("a member without data is kept from starting before its kubelet runs again", () => {
+  const { causes } = judgeCluster(
+    answersWith({ ...down, node: { hasKubelet: false }, host: { data: { kind: "empty" } } }),
+  );
+  expect(causes).toMatchObject([
+    { id: "kubelet-stopped", next: expect.stringMatching(/manifests\.stopped`; then run `systemctl start kubelet`/) },
+    { id: "data-missing" },
+  ]);
+});
+
+test("an alarm comes before the fault of a node whose member serves", () => {
+  const { observation, ...answers } = answersWith({ node: notReady });
+  const etcd = { ...observation.etcd, a: answering("1", "1", { alarms: [{ memberId: "1", kind: "NOSPACE" }] }) };
+  expect(judgeCluster({ ...answers, observation: { ...observation, etcd } }).next).toBe("run `quorate recover-space`");
+});
+
 test("a node whose reset has removed its member is told to join", () => {
   expect(judgeCluster(answersWith(reset, listed.slice(0, 2))).causes).toMatchObject([{ id: "node-left" }]);
 });

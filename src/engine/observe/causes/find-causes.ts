@@ -11,8 +11,10 @@ import { hostUnreachable } from "./host-unreachable.js";
 import { loginNeedsQuorum } from "./login-needs-quorum.js";
 import { loginRefused } from "./login-refused.js";
 import { noClientCertificate } from "./no-client-certificate.js";
+import { apiServerNotReady } from "./nodes/api-server-not-ready.js";
 import { withKubeadmStep } from "./nodes/kubeadm-steps.js";
-import { ofApiServers, ofKubelet, ofPods, withoutExplained } from "./nodes/node-causes.js";
+import { manifestStopped } from "./nodes/manifest-stopped.js";
+import { ofKubelet, ofPods, withoutExplained } from "./nodes/node-causes.js";
 import { notRunning } from "./not-running.js";
 import { peerUnreachable } from "./peer-unreachable.js";
 import { processFailed } from "./process-failed.js";
@@ -49,11 +51,12 @@ const ofMembers: readonly CauseFinder[] = [
   unfinishedRecovery,
   ...ofPods,
   dataMissing,
+  manifestStopped,
   processFailed,
   notRunning,
   hostUnreachable,
   loginNeedsQuorum,
-  ...ofApiServers,
+  apiServerNotReady,
 ];
 
 /** @returns the causes in the order in which to resolve them */

@@ -108,7 +108,10 @@ export function isQuorumLost({ answers, voters, quorum }: Findings): boolean {
 
 export function nextStepOf(findings: Findings): string {
   const { answers, causes, alarms = [], members, leaders } = findings;
-  const [cause] = causes;
+  // An alarm stops all writes, so it matters more than the fault of a node whose member serves.
+  const canWait = (one: Cause): boolean =>
+    isOfNode(one) && members.every((member) => isServing(member) || !one.members.includes(member.name));
+  const cause = causes.find((one) => alarms.length === 0 || !canWait(one));
   if (specBehind(answers.spec) === undefined) return cause?.next ?? nextStepWithoutHosts(findings);
   if (leaders.length > 1) return "run `quorate recover`";
   // A member that is down matters first: the repair of an alarm needs all of them.

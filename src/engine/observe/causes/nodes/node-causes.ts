@@ -1,20 +1,16 @@
 /** The causes on kubeadm's nodes. While one holds, a cluster is not healthy, even if all members serve. */
 import type { Cause, CauseFinder } from "../cause.js";
 import type { VerdictCause } from "../finding.js";
-import { apiServerNotReady } from "./api-server-not-ready.js";
 import { foundedOwnCluster } from "./founded-anew.js";
 import { kubeletStopped } from "./kubelet-stopped.js";
 import { manifestMissing } from "./manifest-missing.js";
-import { manifestStopped } from "./manifest-stopped.js";
 import { secondManifest } from "./second-manifest.js";
 import { staleMember } from "./stale-member.js";
 
 /** quorate refuses to change a node that has one of these, so they come first. */
 export const ofKubelet: readonly CauseFinder[] = [secondManifest, kubeletStopped];
 
-export const ofPods: readonly CauseFinder[] = [foundedOwnCluster, staleMember, manifestMissing, manifestStopped];
-
-export const ofApiServers: readonly CauseFinder[] = [apiServerNotReady];
+export const ofPods: readonly CauseFinder[] = [foundedOwnCluster, staleMember, manifestMissing];
 
 /** These say only that etcd does not run. */
 const absence = ["not-running", "stopped-by-signal", "peer-port-refused", "peer-down"];

@@ -19,6 +19,8 @@ export const nodesIn = ({ spec, observation }: Evidence): ObservedNode[] =>
     return host?.node === undefined ? [] : [{ name: member.name, member, host, node: host.node }];
   });
 
+export const lacksData = ({ host: { data } }: ObservedNode): boolean => data.kind === "absent" || data.kind === "empty";
+
 /** Without a quorum, etcd removes no member. @param member its name or ID */
 export const removalStep = (evidence: Evidence, member: string): string =>
   hasLeader(evidence)

@@ -2,11 +2,10 @@ import { isKubeadm } from "../../../../cluster-file/kubeadm.js";
 import { readListing } from "../../member-list.js";
 import type { Cause, CauseFinder, Evidence } from "../cause.js";
 import { hasLeader, silenceOf } from "../symptoms.js";
-import { nodesIn, removalStep, type ObservedNode } from "./nodes.js";
+import { lacksData, nodesIn, removalStep, type ObservedNode } from "./nodes.js";
 
 /** `kubeadm reset` empties both the manifests and the data folder. */
-export const isReset = ({ host, node }: ObservedNode): boolean =>
-  node.manifest === "absent" && (host.data.kind === "absent" || host.data.kind === "empty");
+export const isReset = (one: ObservedNode): boolean => one.node.manifest === "absent" && lacksData(one);
 
 /** `kubeadm join` fails while etcd lists a member that does not answer. */
 export const staleMember: CauseFinder = (evidence) => [...ofResetNodes(evidence), ...ofUnknownNodes(evidence)];
