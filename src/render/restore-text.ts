@@ -1,4 +1,5 @@
 /** What a restore is about to do, and what it has done. */
+import { isKubeadm } from "../cluster-file/kubeadm.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../engine/plan/restoration.js";
@@ -24,6 +25,7 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
   const { revision, bumpedTo } = record;
   const expected = expectedMs(spec, prepared);
   const network = isLocalCluster(spec) ? "" : ", with 1 Gbit/s to the hosts";
+  const pods = isKubeadm(spec) ? ", and then the time that kubeadm and the pods take" : "";
   const rows = {
     data: `revision ${revision}, ${count(record.keys, "key")}${snapshot ? `, ${size(snapshot.length)}` : ""}`,
     ...(prepared.v2Outcome !== undefined && { "v2 keys": prepared.v2Outcome }),
@@ -36,7 +38,9 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
     ...(measuredMs !== undefined && {
       measured: `${elapsed(measuredMs)} to restore into a throw-away etcd ${record.version}`,
     }),
-    ...(expected !== undefined && { expected: `about ${Math.ceil(expected / 1_000)} s for this plan${network}` }),
+    ...(expected !== undefined && {
+      expected: `about ${Math.ceil(expected / 1_000)} s for this plan${network}${pods}`,
+    }),
   };
   const head = `${snapshot === undefined ? "Continue to restore" : "Restore"} ${record.source}`;
   const body = Object.entries(rows).flatMap(([label, text]) => hanging(`  ${label.padEnd(10)}`, text, width));

@@ -114,7 +114,7 @@ export const catalogue = define({
   E_KUBEADM: { title: "this is kubeadm's part of the cluster", next: "use kubeadm for it" },
   E_STATIC_POD: { title: "kubelet cannot run the member's static pod as quorate needs it", next: "correct that on the node, and run the same command again" },
   E_CONTROL_PLANE_FILES: { title: "the files of the control plane are missing", next: "set `backup.control-plane: true`, and check that `quorate backup` can read a node as root" },
-  E_NEW_NODE: { title: "a host cannot become a node of the backup's control plane as it is", next: "correct the host or the cluster file, and run the same command again" },
+  E_NEW_NODE: { title: "new nodes of kubeadm need something that quorate does not do", next: "correct the host or the cluster file, and run the same command again" },
   E_STALE_MEMBER: { title: "etcd lists a member whose node is gone or was reset", next: "remove it with `quorate up --remove MEMBER`, so that `kubeadm join` works again" },
   E_API_SERVER: { title: "a node's API server is not ready", next: "read its log in /var/log/pods on that node, correct the cause, and run `quorate up`" },
   E_ADOPT_INCOMPLETE: { title: "not every member of the cluster could be read", next: "check that every member's host can be reached, and name all of them" },

@@ -2,6 +2,7 @@
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
+import { newNodeFile } from "../observe/new-node.js";
 import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
 import type { Evidence, Expectation } from "./expectation.js";
 
@@ -14,11 +15,14 @@ export function apiServerDeviations({ spec, rebuild, only }: Expectation, { obse
     .flatMap((member) => ofControlPlane(member, observation));
 }
 
-function ofControlPlane({ name }: MemberSpec, observation: Observation): Deviation[] {
+function ofControlPlane(member: MemberSpec, observation: Observation): Deviation[] {
+  const { name } = member;
   const { controlPlane = [], apiServer } = reachableHost(observation, name)?.node ?? {};
   const stopped = controlPlane.filter(({ manifest }) => manifest === "stopped").map(({ program }) => program);
   const next = "run `quorate up`";
   if (stopped.length > 0) return [{ ...deviates(name, "a control plane", `${stopped.join(", ")} stopped`), next }];
+  if (apiServer?.ready !== "no" && reachableHost(observation, name)?.texts[newNodeFile(member)] !== undefined)
+    return [{ ...deviates(name, "a registered node", "one that a restore has not finished"), next }];
   if (controlPlane.length === 0 || apiServer?.ready !== "no") return [];
   return [{ ...transient(deviates(name, "a ready API server", apiServer.why)), next }];
 }

@@ -88,7 +88,7 @@ export function leftToOperator({ members }: Spec, { part, backup, insteadOf }: S
         : warning(
             undefined,
             `workers and kubectl reach the control plane at ${endpoint}, its controlPlaneEndpoint`,
-            "make it lead to the new hosts",
+            "make sure that it leads to the new hosts",
           )),
     gone.length > 0 &&
       warning(

@@ -16,7 +16,9 @@ export const stopControlPlanes = (members: readonly MemberSpec[], now: Facts): P
 /** A learner refuses the API server's requests. */
 function servesApiServer(now: Facts, member: MemberSpec): boolean {
   const { serving, learner, caughtUp, controlPlane } = factsAbout(now, member);
-  return controlPlane !== undefined && serving === "yes" && caughtUp === "yes" && !learner;
+  // Of members that start together, no effect says that the first serves. The check of a restore has shown it.
+  const isChecked = now.found?.restored !== undefined;
+  return controlPlane !== undefined && (isChecked || (serving === "yes" && caughtUp === "yes" && !learner));
 }
 
 export const isStopped = (now: Facts, member: MemberSpec): boolean =>

@@ -28,8 +28,8 @@ export const registerNodes: Rule = ({ spec }, now) => ({
   title: "register the new nodes",
   steps: spec.members
     .filter((member) => {
-      const { unregistered, serving, controlPlane, apiServer } = factsAbout(now, member);
-      return unregistered === true && serving === "yes" && controlPlane === "started" && apiServer !== "no";
+      const { unregistered, process, controlPlane, apiServer } = factsAbout(now, member);
+      return unregistered === true && process === "up" && controlPlane === "started" && apiServer !== "no";
     })
     .map((member): Step => ({ kind: "register-node", member: member.name, folder: newNodeFolder(member) })),
 });
