@@ -104,7 +104,9 @@ export async function waitForEffect(step: Step, sources: readonly FactSource[], 
     if (hostIsDue) {
       hostSeenAt = now;
       await watcher.look(step.member, "host");
-      if (process === "starts" || process === "restarts") throwIfGivenUp(step.member, watcher);
+      // A pod that was killed counts as failed until kubelet starts it again.
+      const isKilledPod = step.kind === "kill-member" && step.isPod === true;
+      if ((process === "starts" || process === "restarts") && !isKilledPod) throwIfGivenUp(step.member, watcher);
     }
     if (missing(step, watcher.facts()).some((source) => sources.includes(source)))
       await world.clock.sleep(networkPause(now - started));

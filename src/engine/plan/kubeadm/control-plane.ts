@@ -4,6 +4,7 @@
  */
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
+import { canServe } from "../../observe/quorum.js";
 import type { ProposedStage, Rule } from "../request.js";
 
 export const stopControlPlanes = (members: readonly MemberSpec[], now: Facts): ProposedStage => ({
@@ -15,10 +16,12 @@ export const stopControlPlanes = (members: readonly MemberSpec[], now: Facts): P
 
 /** A learner refuses the API server's requests. */
 function servesApiServer(now: Facts, member: MemberSpec): boolean {
-  const { serving, learner, caughtUp, controlPlane } = factsAbout(now, member);
-  // Of members that start together, no effect says that the first serves. The check of a restore has shown it.
-  const isChecked = now.found?.restored !== undefined;
-  return controlPlane !== undefined && (isChecked || (serving === "yes" && caughtUp === "yes" && !learner));
+  const { serving, learner, caughtUp, controlPlane, process, data } = factsAbout(now, member);
+  if (controlPlane === undefined || learner) return false;
+  if (now.found?.restored !== undefined) return true;
+  if (serving === "yes") return caughtUp === "yes";
+  // Of members that start together, no effect says that the first serves.
+  return isStopped(now, member) && process === "up" && data === "ours" && canServe(now);
 }
 
 export const isStopped = (now: Facts, member: MemberSpec): boolean =>

@@ -7,7 +7,7 @@ import { checkAlone, exchangeSurvivor, stageSurvivor, startAlone, stopAll } from
 import { compareJoined, setOthersAside, startStopped, stopOldMembers } from "../rules/recover-others.js";
 import { startRest } from "../rules/start.js";
 import { awaitApiServers, startBesideVoters, stopControlPlanes } from "./control-plane.js";
-import { createDataFolders, markServing, withManifests } from "./members.js";
+import { createDataFolders, markServing, stopOnForeignData, withManifests } from "./members.js";
 
 const stopEveryControlPlane: RecoveryRule = ({ spec, diagnosis }, now) =>
   diagnosis?.choice && stopControlPlanes(reachable(everyone(spec), now), now);
@@ -22,8 +22,13 @@ const rejoin = [createDataFolders, withManifests(startRest), withManifests(join)
 const awaitUnlessOld: Rule = (request, now) =>
   request.diagnosis?.case === "old-members" ? undefined : awaitApiServers(request, now);
 
+/** The first node's new cluster has the ID of the real one, whose members must not meet it. */
+const stopFounders: Rule = (request, now) =>
+  request.diagnosis?.case === "stopped" ? stopOnForeignData(request, now) : undefined;
+
 export const recoveryRules: readonly Rule[] = [
   stopOldMembers,
+  stopFounders,
   startStopped,
   ...leadingTo("begun", "begin: from here on, the recovery has to be finished", stageSurvivor),
   ...leadingTo("alone", "record the cluster of one", stopEveryControlPlane, stopAll, exchangeSurvivor),
