@@ -27,6 +27,8 @@ export interface AttemptOptions {
   readonly downtime?: boolean;
   /** Members that are to be restarted. */
   readonly only?: readonly string[];
+  /** For a drill. */
+  readonly fault?: PlanOptions["fault"];
   /** Adds to the survey what only this goal needs. */
   readonly closer?: (surveyed: Survey, session: FakeSession) => Promise<Survey>;
   readonly steal?: boolean;
@@ -76,6 +78,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
     remove = [],
     downtime = false,
     only,
+    fault,
     spec = world.spec,
   } = options;
   const session = world.session(options.operator, spec);
@@ -94,7 +97,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
   try {
     const found = await survey(spec, session, goal);
     const surveyed = (await options.closer?.(found, session)) ?? found;
-    plan = planOf(surveyed, { goal, moveAside, replaceData, remove, downtime, only });
+    plan = planOf(surveyed, { goal, moveAside, replaceData, remove, downtime, only, fault });
     if (refused(plan) || isEmpty(plan)) {
       if (plan.problems.every(({ severity }) => severity === "warn"))
         await expectNoDeviations(session, surveyed, { goal, remove });
@@ -115,6 +118,7 @@ export async function attempt(world: FakeWorld, options: AttemptOptions = {}): P
       remove,
       downtime,
       only,
+      fault,
       command: commands[goal],
       listen: (event) => {
         events.push(event);

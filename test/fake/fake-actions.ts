@@ -3,11 +3,13 @@ import { posix } from "node:path";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import { sha256Of } from "../../src/base/files/digest.js";
+import type { FakeFiles } from "./fake-files.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
 import { kubeadmActions } from "./fake-kubeadm.js";
 import type { FakeMachine } from "./fake-machine.js";
 import { exchangeData, returnData, unpackSnapshot } from "./fake-restore.js";
 import { Killed } from "./killed.js";
+import { etcdFilesOn, receiveFile } from "./kubeadm/etcd-files.js";
 
 /** @returns bytes sent @throws QuorateError E_HOST_COMMAND, E_HOST_DIGEST or E_HOST_IN_THE_WAY */
 export async function perform(machine: FakeMachine, action: HostAction): Promise<number> {
@@ -17,6 +19,7 @@ export async function perform(machine: FakeMachine, action: HostAction): Promise
   try {
     machine.beforeAction?.(action, machine.actions);
     actions[action.do](machine, action as never, content);
+    machine.kubelet?.sync();
   } catch (error) {
     if (error instanceof QuorateError || error instanceof Killed) throw error;
     const found = error instanceof Error ? error.message : String(error);
@@ -40,9 +43,9 @@ type Perform<K extends HostAction["do"]> = (
 ) => void;
 
 const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
-  "stop-control-plane": () => undefined,
-  "start-control-plane": () => undefined,
   ...kubeadmActions,
+  "stop-control-plane": ({ kubelet }) => kubelet?.stopControlPlane(),
+  "start-control-plane": ({ kubelet }) => kubelet?.startControlPlane(),
   "make-user": ({ users }, { name }) => {
     users.add(name);
   },
@@ -118,7 +121,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   disable: ({ supervisor }) => supervisor.disable(),
   start: ({ supervisor }, { unit }) => supervisor.start(unit),
   stop: ({ supervisor }) => supervisor.stop(),
-  kill: ({ supervisor }, { unit }) => {
+  kill: ({ supervisor, kubelet }, { unit }) => {
+    if (kubelet !== undefined) return kubelet.crash();
     supervisor.stop();
     supervisor.start(unit);
   },
@@ -126,18 +130,17 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     const before = files.text(path) ?? "";
     files.write(path, before + text, { mode: "0644", owner: "root", group: "root" });
   },
-  "list-files": ({ files }, { path, answer }) => {
+  "list-files": (machine, { path, answer }) => {
+    const files = readable(machine);
     const found = files.names(path).map((name) => [name, files.read(posix.join(path, name))?.length ?? -1] as const);
     answer(new Map(found.filter(([, size]) => size >= 0)));
   },
-  "read-part": ({ files }, { path, offset, length, answer }) =>
-    answer((files.read(path) ?? missing(path)).subarray(offset, offset + length)),
+  "read-part": (machine, { path, offset, length, answer }) =>
+    answer((readable(machine).read(path) ?? missing(path)).subarray(offset, offset + length)),
   "copy-folder": ({ files }, { path, to }) => {
     if (!files.isFolder(to)) files.copyTree(files.isFolder(path) ? files.place(path) : missing(path), to);
   },
-  "receive-file": () => {
-    throw new Error("the fake world salvages no data");
-  },
+  "receive-file": receiveFile,
   "replace-end": ({ files }, { path, offset, bytes }) => {
     const file = files.stat(path) ?? missing(path);
     if (file.bytes.length < offset) throw new Error("the new file is incomplete");
@@ -160,6 +163,15 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
       files.read(etcdutl) === undefined ? "missing" : v2Content ? "Error: detected custom content in v2store" : "clean",
     ),
 };
+
+/** The disk as it is read byte by byte: on a node, the member's data has etcd's own formats. */
+function readable(machine: FakeMachine): FakeFiles {
+  if (machine.kubelet === undefined) return machine.files;
+  const files = machine.files.copy();
+  for (const [path, bytes] of etcdFilesOn(machine))
+    files.write(path, bytes, { mode: "0600", owner: "root", group: "root" });
+  return files;
+}
 
 function checkUser({ users }: FakeMachine, owner: string): void {
   if (!users.has(owner)) throw new Error(`chown: invalid user: '${owner}'`);

@@ -3,7 +3,14 @@ import { fenceAddress } from "../../src/cluster-file/fence.js";
 import type { ListedMember } from "../../src/adapters/etcd/cluster.js";
 import type { Clock } from "../../src/base/time/clock.js";
 import { placesIn } from "./fake-authority.js";
-import { placeOf, readIdentity, type FakeIdentity, type FakeVoter } from "./fake-identity.js";
+import {
+  placeOf,
+  readIdentity,
+  replicaKey,
+  writeIdentity,
+  type FakeIdentity,
+  type FakeVoter,
+} from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";
 import { LaunchFailure, type FakeProcess } from "./fake-process.js";
 import {
@@ -22,6 +29,8 @@ export const peerDelay = 20;
 export const electionDelay = 80;
 /** Milliseconds in which a new member gets the data of the others. */
 const catchUpDelay = 300;
+
+const asRoot = { owner: "root", group: "root" };
 
 export class FakeEtcd {
   readonly #machines: readonly FakeMachine[];
@@ -47,17 +56,30 @@ export class FakeEtcd {
   wire(machine: FakeMachine): void {
     machine.supervisor.admit = (process) => this.#admit(machine, process);
     machine.supervisor.join = (initial, name) => this.#joinCluster(initial, name);
+    machine.listedBy = (identity) => listingOf(this.#replicas.get(replicaKey(identity)) ?? newReplica(identity));
+    if (machine.kubelet === undefined) return;
+    machine.kubelet.servesReads = (process) =>
+      this.serves(process) &&
+      this.leaderOf(process).leaderId !== "0" &&
+      this.of(process).members.get(process.identity.memberId)?.learner === false;
   }
 
   /** The running members refuse a member that starts without data although it has served before. */
   #admit(machine: FakeMachine, process: FakeProcess): void {
     this.settle();
-    const { clusterId, memberId } = process.identity;
-    const replica = this.#replicas.get(clusterId);
-    const key = `${clusterId}/${memberId}`;
-    if (process.fresh && machine.had.has(key)) this.amnesia.push(`${machine.name} started without data as ${key}`);
+    const { memberId } = process.identity;
+    const replica = this.#replicas.get(replicaKey(process.identity));
+    const key = `${replicaKey(process.identity)}/${memberId}`;
+    // kubelet starts a member without data by itself.
+    if (process.fresh && machine.had.has(key) && machine.kubelet?.isOnItsOwn !== true)
+      this.amnesia.push(`${machine.name} started without data as ${key}`);
     machine.had.add(key);
+    if (this.#isLedElsewhere(process)) throw new LaunchFailure("panic: tocommit(14) is out of range [lastIndex(4)]");
     if (replica === undefined) return;
+    if (process.joined && machine.kubelet !== undefined && replica.members.get(memberId)?.clientUrl !== undefined)
+      writeIdentity(machine.files, process.place, { ...process.identity, isBlank: true }, asRoot);
+    if (readIdentity(machine.files, process.place)?.isBlank === true)
+      throw new LaunchFailure("panic: tocommit(14) is out of range [lastIndex(0)]");
     const asked = [...replica.servesFrom.keys()].some((other) => this.#serves(replica, other));
     if (process.fresh && !process.joined && asked && replica.members.get(memberId)?.clientUrl !== undefined)
       throw new LaunchFailure(`member ${memberId} has already been bootstrapped`);
@@ -65,12 +87,22 @@ export class FakeEtcd {
     if (refusal !== undefined) throw new LaunchFailure(refusal);
   }
 
+  /** Whether it has founded a cluster with the IDs that it has in another, whose leader therefore reaches it. */
+  #isLedElsewhere({ identity: { clusterId, memberId, history = "" } }: FakeProcess): boolean {
+    const leads = ([key, replica]: [string, FakeReplica]): boolean =>
+      key !== replicaKey({ clusterId, history }) &&
+      replica.id === clusterId &&
+      replica.members.has(memberId) &&
+      hasQuorum(replica);
+    return history.startsWith("founded") && [...this.#replicas].some(leads);
+  }
+
   /** A joining member gets the member list from the others, and exits when it differs from its own. */
   #joinCluster(initial: readonly FakeVoter[], name: string): FakeIdentity {
     const self = initial.find((entry) => entry.name === name);
     for (const { peerUrl } of initial) {
       const process = peerUrl === self?.peerUrl ? undefined : this.at("peer", peerUrl);
-      const replica = process && this.#replicas.get(process.identity.clusterId);
+      const replica = process && this.#replicas.get(replicaKey(process.identity));
       if (process === undefined || replica === undefined || !this.peerListens(process) || !hasQuorum(replica)) continue;
       const entries = [...replica.members.values()];
       const [reported, known] = [initial, entries].map((list) =>
@@ -84,31 +116,32 @@ export class FakeEtcd {
       if (reported !== known)
         throw new LaunchFailure("error validating peerURLs: unmatched member while checking PeerURLs");
       const entry = entries.find((other) => other.peerUrl === self?.peerUrl);
-      if (entry !== undefined) return { clusterId: replica.id, memberId: entry.id, voters: entries };
+      if (entry !== undefined) return { ...process.identity, memberId: entry.id, voters: entries };
     }
     throw new LaunchFailure("cannot fetch cluster info from peer urls: could not retrieve cluster information");
   }
 
   /** Updates all clusters from the running processes. Called before each read, so changes need no notification. */
   settle(): void {
+    for (const { kubelet } of this.#machines) kubelet?.sync();
     this.#publish();
     this.#endRemovedMembers();
     const running = this.#machines.flatMap(({ supervisor: { process } }) => (process === undefined ? [] : [process]));
     for (const process of running) this.#register(process);
-    for (const replica of this.#replicas.values()) {
+    for (const [key, replica] of this.#replicas) {
       for (const process of replica.servesFrom.keys())
         if (!running.includes(process)) replica.servesFrom.delete(process);
       const urlOf = ({ identity }: FakeProcess): string => replica.members.get(identity.memberId)?.peerUrl ?? "";
       dialAll(replica, (from, to) => !this.blocked(from.name, to.name) && this.covers(to, "peer", urlOf(to)));
       this.#elect(replica);
       settleLine(replica);
-      if (replica.servesFrom.size === 0 && !this.#hasData(replica.id)) this.#replicas.delete(replica.id);
+      if (replica.servesFrom.size === 0 && !this.#hasData(key)) this.#replicas.delete(key);
     }
   }
 
   #replica(identity: FakeIdentity): FakeReplica {
-    const replica = this.#replicas.get(identity.clusterId) ?? newReplica(identity);
-    this.#replicas.set(identity.clusterId, replica);
+    const replica = this.#replicas.get(replicaKey(identity)) ?? newReplica(identity);
+    this.#replicas.set(replicaKey(identity), replica);
     return replica;
   }
 
@@ -173,8 +206,9 @@ export class FakeEtcd {
     }
   }
 
-  #hasData(clusterId: string): boolean {
-    return this.#machines.some(({ files, member }) => readIdentity(files, placeOf(member))?.clusterId === clusterId);
+  #hasData(key: string): boolean {
+    const identities = this.#machines.flatMap(({ files, member }) => readIdentity(files, placeOf(member)) ?? []);
+    return identities.some((identity) => replicaKey(identity) === key);
   }
 
   #serves(replica: FakeReplica, process: FakeProcess): boolean {
@@ -209,7 +243,7 @@ export class FakeEtcd {
   }
 
   serves(process: FakeProcess): boolean {
-    const replica = this.#replicas.get(process.identity.clusterId);
+    const replica = this.#replicas.get(replicaKey(process.identity));
     return replica !== undefined && this.#serves(replica, process);
   }
 
@@ -237,12 +271,15 @@ export class FakeEtcd {
 
   /** Initial members have their names from the start. Client URLs are published when a member first serves. */
   listing(process: FakeProcess): ListedMember[] {
-    return [...this.of(process).members.values()].map(({ id, name, peerUrl, clientUrl, learner }) => ({
-      id,
-      name,
-      peerUrls: [peerUrl],
-      clientUrls: clientUrl === undefined ? [] : [clientUrl],
-      isLearner: learner,
-    }));
+    return listingOf(this.of(process));
   }
 }
+
+const listingOf = ({ members }: FakeReplica): ListedMember[] =>
+  [...members.values()].map(({ id, name, peerUrl, clientUrl, learner }) => ({
+    id,
+    name,
+    peerUrls: [peerUrl],
+    clientUrls: clientUrl === undefined ? [] : [clientUrl],
+    isLearner: learner,
+  }));

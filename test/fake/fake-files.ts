@@ -10,6 +10,8 @@ export interface FakeNode {
   readonly bytes: Uint8Array;
   /** Of a link. */
   readonly target: string;
+  /** Milliseconds since the epoch; only on a disk with a clock. A rename keeps it. */
+  readonly createdAt?: number;
 }
 
 const nothing = new Uint8Array();
@@ -27,6 +29,7 @@ export class FakeFiles {
   #nodes: Map<string, FakeNode>;
   /** Cache of all links and their targets, cleared by every change. */
   #linked: readonly (readonly [string, string])[] | undefined;
+  now: (() => number) | undefined;
 
   constructor(nodes: ReadonlyMap<string, FakeNode> = new Map([["/", folder("0755", "root", "root")]])) {
     this.#nodes = new Map(nodes);
@@ -95,7 +98,8 @@ export class FakeFiles {
     const before = this.#nodes.get(resolved);
     if (before !== undefined && before.kind !== "dir") throw new Error(`${path}: Not a directory`);
     this.makeParents(resolved);
-    this.#set(resolved, folder(mode, owner, group));
+    const createdAt = before?.createdAt ?? this.now?.();
+    this.#set(resolved, { ...folder(mode, owner, group), ...(createdAt !== undefined && { createdAt }) });
   }
 
   makeParents(path: string): void {
@@ -124,7 +128,7 @@ export class FakeFiles {
     const resolved = this.#resolved(path);
     if (!this.isFolder(posix.dirname(resolved))) throw new Error(`${posix.dirname(path)} is not a folder`);
     if (this.#nodes.get(resolved)?.kind === "dir") throw new Error(`${path} is a folder`);
-    this.#set(resolved, node);
+    this.#set(resolved, { ...node, ...(this.now !== undefined && { createdAt: this.now() }) });
   }
 
   #set(path: string, node: FakeNode): void {

@@ -135,12 +135,14 @@ export class FakeHost implements Host {
 
   #observation(question: HostQuestion): Reachable {
     const { machine, ready } = this.#connection;
-    const { files, supervisor } = machine;
+    const { files, supervisor, kubelet } = machine;
+    kubelet?.sync();
     const { process } = supervisor;
     const look = <T>(paths: readonly string[], one: (path: string) => T | undefined): Record<string, T> =>
       Object.fromEntries(
         paths.flatMap((path) => [one(path)].flatMap((value) => (value === undefined ? [] : [[path, value]]))),
       );
+    const texts = look(question.texts, (path) => files.text(path));
     const disk = {
       mount: machine.mount,
       freeBytes: machine.freeBytes,
@@ -158,7 +160,8 @@ export class FakeHost implements Host {
       memoryTotal: machine.memoryTotal,
       addresses: machine.addresses,
       userExists: machine.users.has(question.user),
-      texts: look(question.texts, (path) => files.text(path)),
+      texts,
+      ...kubelet?.nodeIn(texts),
       stats: look(question.stats, (path) =>
         statOf(machine, [...(question.folders ?? []), question.binaries].includes(path) ? files.place(path) : path),
       ),

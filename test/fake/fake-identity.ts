@@ -9,7 +9,14 @@ export interface FakeIdentity {
   readonly memberId: string;
   /** Voters of the cluster's first start. */
   readonly voters: readonly FakeVoter[];
+  /** Tells apart clusters that have the same ID and not the same log, as before and after a recovery. */
+  readonly history?: string | undefined;
+  /** Its log has no entry: it has joined under IDs that had data before. */
+  readonly isBlank?: true;
 }
+
+export const replicaKey = ({ clusterId, history }: Pick<FakeIdentity, "clusterId" | "history">): string =>
+  history === undefined ? clusterId : `${clusterId} ${history}`;
 
 export interface FakeVoter {
   readonly id: string;

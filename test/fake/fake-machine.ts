@@ -1,9 +1,12 @@
 /** A Linux machine in memory. It is kept between connections. Tests inject faults by setting fields. */
 import { dirname } from "node:path";
+import type { ListedMember } from "../../src/adapters/etcd/cluster.js";
 import type { HostAction, LockHolder, Reachable } from "../../src/adapters/host/host.js";
 import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
 import { FakeFiles } from "./fake-files.js";
+import type { FakeIdentity } from "./fake-identity.js";
 import { FakeSupervisor } from "./fake-supervisor.js";
+import { FakeKubelet } from "./kubeadm/fake-kubelet.js";
 
 export interface HeldLock {
   readonly holder: LockHolder;
@@ -17,7 +20,11 @@ export class FakeMachine {
   readonly member: MemberSpec;
   files: FakeFiles;
   readonly users = new Set(["root"]);
-  readonly supervisor: FakeSupervisor;
+  readonly supervisor: FakeSupervisor | FakeKubelet;
+  /** The supervisor of a node of kubeadm. */
+  readonly kubelet: FakeKubelet | undefined;
+  /** The member list in the files of this member. */
+  listedBy: (identity: FakeIdentity) => ListedMember[] = () => [];
   lock: HeldLock | undefined;
   /** Boots so far. */
   boots = 1;
@@ -84,10 +91,13 @@ export class FakeMachine {
     }
     const { kind, user, group } = spec.service;
     if (kind === "process") this.users.add(user);
-    this.supervisor = new FakeSupervisor(
-      { kind: kind === "process" ? kind : "systemd", name: member.unit, path: member.paths.unit, user, group },
-      { files: () => this.files, now, addresses: () => this.addresses },
-    );
+    const unit = { kind, name: member.unit, path: member.paths.unit, user, group };
+    if (kind === "static-pod") {
+      this.files.now = now;
+      this.kubelet = new FakeKubelet(unit, this, now);
+    }
+    this.supervisor =
+      this.kubelet ?? new FakeSupervisor(unit, { files: () => this.files, now, addresses: () => this.addresses });
   }
 
   get name(): string {

@@ -48,6 +48,8 @@ export interface Launch {
   readonly files: FakeFiles;
   /** Text of the unit or run script. */
   readonly text: string;
+  /** For a static pod, whose text is its manifest: the version of etcd in its image. */
+  readonly image?: string;
   readonly user: string;
   readonly group: string;
   readonly pid: number;
@@ -62,14 +64,11 @@ export type Join = (initial: readonly FakeVoter[], name: string) => FakeIdentity
 
 /** @throws LaunchFailure */
 export function launch(launching: Launch): FakeProcess {
-  const { files, text, user, group, pid, now } = launching;
-  const executable = executableIn(text);
+  const { files, text, image, user, group, pid, now } = launching;
+  const executable = image === undefined ? executableIn(text) : "/usr/local/bin/etcd";
   const config = /QUORATE_CONFIG=["']?([0-9a-z.+]+)/.exec(text)?.[1];
   if (executable === undefined) return { ...otherProgram, pid, config, startedAt: now };
-  if (files.read(executable) === undefined)
-    throw new LaunchFailure(`Failed to execute ${executable}: No such file or directory`);
-  if (files.stat(executable)?.mode !== "0755")
-    throw new LaunchFailure(`Failed to execute ${executable}: Permission denied`);
+  if (image === undefined) checkExecutable(files, executable);
   const flags = flagsIn(text);
   const flag = (name: string): string => flags.get(name) ?? "";
   const place = { data: flag("data-dir"), wal: flags.get("wal-dir") };
@@ -85,7 +84,7 @@ export function launch(launching: Launch): FakeProcess {
   return {
     pid,
     executable,
-    version: /etcd-v([^/]+)\//.exec(executable)?.[1] ?? "",
+    version: image ?? /etcd-v([^/]+)\//.exec(executable)?.[1] ?? "",
     config,
     name: flag("name"),
     identity,
@@ -127,6 +126,13 @@ function flagsIn(text: string): Map<string, string> {
   return new Map([...found].map(([, name = "", value = ""]) => [name, value]));
 }
 
+function checkExecutable(files: FakeFiles, executable: string): void {
+  if (files.read(executable) === undefined)
+    throw new LaunchFailure(`Failed to execute ${executable}: No such file or directory`);
+  if (files.stat(executable)?.mode !== "0755")
+    throw new LaunchFailure(`Failed to execute ${executable}: Permission denied`);
+}
+
 function checkFolder(files: FakeFiles, path: string, user: string): void {
   if (!files.isFolder(path)) throw new LaunchFailure(`cannot access data directory: mkdir ${path}: permission denied`);
   const owner = files.stat(files.place(path))?.owner;
@@ -166,14 +172,16 @@ function readTrust(files: FakeFiles, flag: (name: string) => string, user: strin
 const ownerOf = (files: FakeFiles, path: string): string => files.stat(path)?.owner ?? "";
 
 /** The identity of a member without data, from its bootstrap settings or from the existing cluster. */
-function bootstrap({ files, text, join }: Launch, name: string): { identity: FakeIdentity; joined: boolean } {
+function bootstrap(launching: Launch, name: string): { identity: FakeIdentity; joined: boolean } {
+  const { files, text, image, now, join } = launching;
+  const flags = flagsIn(text);
   const path = /(\/[^\s"'=]*bootstrap\.env)/.exec(text)?.[1];
   const settings = new Map(
     (files.text(path ?? "/none") ?? "")
       .split("\n")
       .map((line) => [line.slice(0, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]),
   );
-  const cluster = settings.get("ETCD_INITIAL_CLUSTER");
+  const cluster = flags.get("initial-cluster") ?? settings.get("ETCD_INITIAL_CLUSTER");
   const token = settings.get("ETCD_INITIAL_CLUSTER_TOKEN") ?? "etcd-cluster";
   if (cluster === undefined)
     throw new LaunchFailure(`couldn't find local name "${name}" in the initial cluster configuration`);
@@ -185,6 +193,8 @@ function bootstrap({ files, text, join }: Launch, name: string): { identity: Fak
   const self = voters.find((voter) => voter.name === name);
   if (self === undefined)
     throw new LaunchFailure(`couldn't find local name "${name}" in the initial cluster configuration`);
-  if (settings.get("ETCD_INITIAL_CLUSTER_STATE") === "existing") return { identity: join(voters, name), joined: true };
-  return { identity: { clusterId: clusterIdOf(voters.map(({ id }) => id)), memberId: self.id, voters }, joined: false };
+  const state = flags.get("initial-cluster-state") ?? settings.get("ETCD_INITIAL_CLUSTER_STATE");
+  if (state === "existing") return { identity: join(voters, name), joined: true };
+  const identity = { clusterId: clusterIdOf(voters.map(({ id }) => id)), memberId: self.id, voters };
+  return { identity: { ...identity, ...(image !== undefined && { history: `founded at ${now}` }) }, joined: false };
 }

@@ -40,7 +40,7 @@ export interface FakeReplica {
 }
 
 /** Long enough that a member can lag far behind. */
-const firstIndex = 20_000;
+export const firstIndex = 20_000;
 
 export function newReplica({ clusterId, voters }: FakeIdentity): FakeReplica {
   return {

@@ -1,10 +1,11 @@
 /** systemd or quorate's own supervisor, with the features that one unit needs. */
 import type { ServiceFact } from "../../src/adapters/host/host.js";
+import type { ServiceSpec } from "../../src/cluster-file/spec.js";
 import type { FakeFiles } from "./fake-files.js";
 import { launch, LaunchFailure, type FakeProcess, type Join } from "./fake-process.js";
 
 export interface FakeUnit {
-  readonly kind: "systemd" | "process";
+  readonly kind: ServiceSpec["kind"];
   readonly name: string;
   readonly path: string;
   readonly user: string;

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
 import type { KeyClient } from "../../src/adapters/etcd/keys/api.js";
+import { inWorkFolder } from "../../src/base/files/work-folder.js";
 import type { RestoreChoices } from "../../src/use-cases/restore/prepare-restore.js";
 import { restoreSurveyor } from "../../src/use-cases/restore/survey-restore.js";
 import type { Survey } from "../../src/use-cases/change/survey.js";
@@ -31,21 +32,21 @@ export async function running(options: SampleSpecOptions = {}): Promise<Counting
 
 type Options = AttemptOptions & Partial<Pick<RestoreChoices, "anew" | "fence" | "bumpRevision">> & { asked?: string };
 
-/** Adds the restore of an empty database to a survey. */
+/** Adds the restore of an empty database to a survey. @param kept the folder for files that the run will send */
 export const restoring =
-  (options: Options = {}) =>
+  (options: Options = {}, kept?: string) =>
   async (surveyed: Survey, session: FakeSession): Promise<Survey> => {
-    const folder = mkdtempSync(join(tmpdir(), "quorate-restore-"));
+    const folder = kept ?? mkdtempSync(join(tmpdir(), "quorate-restore-"));
     const file = join(folder, "empty.db");
     await writeBoltFile(file, new Map([["key", []]]));
     const fetched = { file, title: "a sample", at: 0, others: [], version: surveyed.version, keys: 0, provenMs: 1 };
     const source = { asked: options.asked ?? "", fetch: async () => fetched };
     const { closer } = restoreSurveyor(session, { source, folder, bumpRevision: 0n, ...options });
-    return closer(surveyed).finally(() => rmSync(folder, { recursive: true }));
+    return closer(surveyed).finally(() => kept ?? rmSync(folder, { recursive: true }));
   };
 
 export const restore = (world: FakeWorld, options: Options = {}): Promise<Attempt> =>
-  attempt(world, { ...options, goal: "restored", closer: restoring(options) });
+  inWorkFolder((folder) => attempt(world, { ...options, goal: "restored", closer: restoring(options, folder) }));
 
 export const undo = (world: FakeWorld, options: AttemptOptions = {}): Promise<Attempt> =>
   attempt(world, { ...options, goal: "restore-undone", closer: withWayBack });

@@ -1,0 +1,84 @@
+/**
+ * A restore and a recovery of nodes read and write etcd's own formats on the operator's machine. These functions
+ * translate between those and the identity that a fake member has on its disk. The data has no keys.
+ */
+import { mkdtempSync, readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, posix } from "node:path";
+import type { ListedMember } from "../../../src/adapters/etcd/cluster.js";
+import { readWalIdentity } from "../../../src/adapters/etcd/wal-identity.js";
+import { parseSnapshot, snapshotFile, snapshotName } from "../../../src/adapters/etcd/wal/raft-snapshot.js";
+import type { RaftSnapshot } from "../../../src/adapters/etcd/wal/raft-snapshot.js";
+import { emptyV2Store, membershipIn, parseV2Store } from "../../../src/adapters/etcd/wal/v2-store.js";
+import { v2StoreJson, withMembership } from "../../../src/adapters/etcd/wal/v2-store.js";
+import { firstSegment, segmentFrames } from "../../../src/adapters/etcd/wal/write-log.js";
+import type { HostAction } from "../../../src/adapters/host/host.js";
+import { inWorkFolder } from "../../../src/base/files/work-folder.js";
+import { makeDataFolder, setDatabaseState } from "../../../src/data/salvage/data-folder.js";
+import { writeEmptyDatabase, writeRaftFiles } from "../../../src/data/salvage/data-folder.js";
+import { filesOf } from "../../../src/data/salvage/salvage.js";
+import { storeIn } from "../../../src/engine/recovery/read-store.js";
+import type { World } from "../../../src/world/world.js";
+import { placeOf, readIdentity, writeIdentity } from "../fake-identity.js";
+import type { FakeMachine } from "../fake-machine.js";
+import { firstIndex } from "../fake-replica.js";
+
+const position = { term: 2n, index: BigInt(firstIndex) };
+
+export const emptyDatabase = await inWorkFolder(async (folder) => {
+  const path = join(folder, "db");
+  await writeEmptyDatabase(path);
+  const blank = readFileSync(path);
+  setDatabaseState(path, { ...position, membership: { members: [], removed: [], clusterVersion: undefined } });
+  return { blank, bytes: readFileSync(path), hash: storeIn(path).store?.hash ?? { hash: 0, compactRevision: 0n } };
+});
+
+function snapshotOf(members: readonly ListedMember[], term = position.term): RaftSnapshot {
+  const v2Store = v2StoreJson(withMembership(emptyV2Store, { members, removed: [], clusterVersion: undefined }));
+  const idsOf = (areLearners: boolean): string[] =>
+    members.filter(({ isLearner }) => isLearner === areLearners).map(({ id }) => id);
+  return { ...position, term, voters: idsOf(false), learners: idsOf(true), v2Store };
+}
+
+/** The files of a node's member, by path; none without data. */
+export function etcdFilesOn(machine: FakeMachine): Map<string, Uint8Array> {
+  const identity = readIdentity(machine.files, placeOf(machine.member));
+  if (identity === undefined) return new Map();
+  const folder = `${machine.member.paths.data}/member`;
+  if (identity.isBlank === true)
+    return new Map([
+      [`${folder}/wal/${firstSegment}`, Buffer.concat([...segmentFrames(identity, undefined, [])])],
+      [`${folder}/snap/db`, emptyDatabase.blank],
+    ]);
+  const snapshot = snapshotOf(machine.listedBy(identity));
+  return new Map([
+    [`${folder}/wal/${firstSegment}`, Buffer.concat([...segmentFrames(identity, snapshot, [])])],
+    [`${folder}/snap/${snapshotName(snapshot)}`, snapshotFile(snapshot)],
+    [`${folder}/snap/db`, emptyDatabase.bytes],
+  ]);
+}
+
+/** The log arrives last, and makes the staged folder that of a member. */
+export function receiveFile({ files }: FakeMachine, action: Extract<HostAction, { do: "receive-file" }>): void {
+  const { staged, name, source, owner, group } = action;
+  const [data, bytes] = [`${staged}/new`, readFileSync(source.file)];
+  files.makeFolder(posix.dirname(`${data}/${name}`), "0700", owner, group);
+  const kept = `${data}/member/snap/received.snap`;
+  if (name.endsWith(".snap")) files.write(kept, bytes, { mode: "0600", owner, group });
+  if (!name.endsWith(".wal")) return;
+  const [identity, snapshot] = [readWalIdentity(bytes), parseSnapshot(files.read(kept) ?? new Uint8Array())];
+  if (identity === undefined || snapshot === undefined) throw new Error(`etcd cannot start on ${data}`);
+  const { members } = membershipIn(parseV2Store(snapshot.v2Store));
+  const voters = members.map(({ id, name: member, peerUrls }) => ({ id, name: member, peerUrl: peerUrls[0] ?? "" }));
+  writeIdentity(files, { data, wal: undefined }, { ...identity, voters, history: `term ${snapshot.term}` }, action);
+}
+
+export const salvage: NonNullable<World["salvage"]> = async ({ name, peer }, order) => {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-salvaged-"));
+  const alone = { id: order.memberId, name, peerUrls: [peer.url], clientUrls: [], isLearner: false };
+  await makeDataFolder(folder);
+  await writeRaftFiles(folder, order, snapshotOf([alone], BigInt(order.term)));
+  const files = await filesOf(folder, false);
+  return { files, tryOut: async () => undefined, remove: () => rm(folder, { recursive: true }) };
+};
