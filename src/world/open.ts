@@ -245,8 +245,9 @@ async function clusterApi(
 ): Promise<Omit<ClusterApi, "ledger">> {
   const tunnels = openTunnels(everyone(withFormer(spec, knownMembers)));
   const through = tunnels && { through: tunnels.through };
-  const usual = openAuthority(spec, { ...options, ...through });
-  const authority = isKubeadm(spec) ? await openKubeadmAuthority(spec, usual, options) : usual;
+  const authority = isKubeadm(spec)
+    ? await openKubeadmAuthority(spec, options)
+    : openAuthority(spec, { ...options, ...through });
   const asClient = { tls: () => authority[identity](), userLogin: spec.login?.user, timeouts: transportTimeouts(spec) };
   const open = openCluster({
     ...through,
@@ -275,14 +276,14 @@ async function clusterApi(
   };
 }
 
-async function openKubeadmAuthority(spec: Spec, supplied: Authority, options: OpenOptions): Promise<Authority> {
+async function openKubeadmAuthority(spec: Spec, options: OpenOptions): Promise<Authority> {
   const [{ kubeadmAuthority }, { refreshNodeLogin }] = await Promise.all([
     import("../adapters/pki/kubeadm-authority.js"),
     import("../adapters/pki/node-login.js"),
   ]);
   const read = (): ReturnType<typeof readNodeLogins> => readNodeLogins(spec, nodeOpener(options));
   if (options.rereadLogin === true) await refreshNodeLogin(spec, read, clock.now(), true);
-  return kubeadmAuthority(spec, supplied, read, () => clock.now());
+  return kubeadmAuthority(spec, read, () => clock.now());
 }
 
 const nodeOpener =

@@ -29,16 +29,21 @@ beforeAll(async () => {
 }, 1_200_000);
 afterAll(() => lab?.destroy());
 
-const eventually = <T>(read: () => T | Promise<T>) => expect.poll(read, { timeout: 120_000, interval: 1_000 });
+const eventually = <T>(read: () => T | Promise<T>) => expect.poll(read, { timeout: 90_000, interval: 1_000 });
 
 /** Whatever the exit code is. */
 async function answer<T>(...args: string[]): Promise<T> {
   return JSON.parse((await operator.quorate([...args, "--json"])).stdout) as T;
 }
 
-const verdict = async () => (await answer<{ verdict: ClusterVerdict }>("status")).verdict;
+async function verdict(): Promise<ClusterVerdict> {
+  const status = await answer<{ verdict: ClusterVerdict }>("status");
+  expect(status).toHaveProperty("verdict");
+  return status.verdict;
+}
+
 const causes = async () => (await verdict()).causes.map(({ id, members }) => `${id} ${members.join(" ")}`);
-const doctor = () => answer<Diagnosis>("doctor", "--sample", "1");
+const doctor = async () => (await answer<{ diagnosis: Diagnosis }>("doctor", "--sample", "1")).diagnosis;
 const certificates = async () => (await answer<{ certificates: CertificateRow[] }>("certs")).certificates;
 const pkiDigests = () => Promise.all(lab.hosts.map((host) => host.must("cat /etc/kubernetes/pki/etcd/* | sha256sum")));
 
@@ -107,7 +112,7 @@ test("faults of nodes whose members serve show in status, health, doctor and ser
   await eventually(causes).toEqual(expected);
   expect([(await operator.quorate(["status"])).code, (await operator.quorate(["health"])).code]).toEqual([3, 3]);
   const found = (await doctor()).findings.map(({ id, members }) => `${id} ${members.join(" ")}`);
-  expect(found).toEqual(expect.arrayContaining(expected));
+  expect.soft(found).toEqual(expect.arrayContaining(expected));
   await eventually(readiness).toBe("1 0 1");
   await eventually(() => textNow(join(operator.folder, "notified"))).toContain(
     "the API server of etcd-host1 is not ready",
@@ -128,9 +133,10 @@ test("expired certificates are named with kubeadm's command, which mends them", 
     );
   await operator.quorate(["certs", "renew"]);
   const expected = { id: "certificate-expired", next: expect.stringContaining("`kubeadm certs renew all`") };
-  expect((await verdict()).causes).toMatchObject([expected]);
-  expect((await doctor()).findings[0]).toMatchObject(expected);
-  expect((await certificates()).filter(({ daysLeft }) => daysLeft < 0)).toHaveLength(9);
+  expect.soft((await verdict()).causes).toMatchObject([expected]);
+  expect.soft((await doctor()).findings[0]).toMatchObject(expected);
+  expect.soft(said(await operator.quorate(["plan"]))).toContain("E_CERT_EXPIRED");
+  expect.soft((await certificates()).filter(({ daysLeft }) => daysLeft < 0)).toHaveLength(9);
   await Promise.all(lab.hosts.map((host) => host.must("kubeadm certs renew all")));
   await eventually(causes).toEqual([]);
 });
@@ -143,7 +149,7 @@ test("a member that has founded a cluster of its own is named", async () => {
   await third.must("while kill -9 $(pidof etcd); do sleep 1; done");
   await third.must(`rm -r /var/lib/etcd/member && mv /root/etcd.yaml ${manifests}`);
   await eventually(causes).toEqual(["founded-anew etcd-host2"]);
-  expect((await doctor()).findings[0]).toMatchObject({ id: "founded-anew", next: "run `quorate recover`" });
+  expect.soft((await doctor()).findings[0]).toMatchObject({ id: "founded-anew", next: "run `quorate recover`" });
 });
 
 test("the stale member of a node that was reset is named, with the command that removes it", async () => {

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { kubeadmAuthority } from "../../src/adapters/pki/kubeadm-authority.js";
 import { refreshNodeLogin, type NodeLogin } from "../../src/adapters/pki/node-login.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import { parseSpec } from "../../src/cluster-file/load.js";
 import { kubeadmFile } from "../causes/nodes.js";
 import { testAuthority } from "../support/test-certificates.js";
@@ -33,9 +32,8 @@ test("a valid copy is replaced only on request, by the login that lasts longest"
 
 test("an expired login still serves for looking, and a run is refused with kubeadm's command", async () => {
   const { spec, login } = site();
-  const expired = login(1);
-  const later = () => Date.now() + 1.5 * 86_400_000;
-  const authority = kubeadmAuthority(spec, openAuthority(spec), async () => [expired], later);
+  const expired = login(-1);
+  const authority = kubeadmAuthority(spec, async () => [expired], Date.now);
   expect((await authority.storedClient())?.cert).toBe(expired.cert);
   await expect(authority.client()).rejects.toMatchObject({
     code: "E_CERT_EXPIRED",

@@ -146,7 +146,7 @@ function remembered(): (of: readonly string[], judge: () => boolean) => boolean 
 }
 
 /** An identity whose keys are redacted when it is printed or serialised. */
-const sealed = ({ probe, ...main }: ClientIdentity): ClientIdentity =>
+export const sealed = ({ probe, ...main }: ClientIdentity): ClientIdentity =>
   redacting({ ...main, probe: probe && redacting(probe) });
 
 function redacting<T extends { key: string }>(value: T): T {

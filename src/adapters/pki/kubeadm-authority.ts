@@ -4,7 +4,7 @@ import { kubeadmAdvice, keptByKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Authority, CertificateCheck, InstalledSet } from "./authority.js";
 import { dateFaults } from "./judge.js";
-import { refreshNodeLogin, type ReadNodeLogins } from "./node-login.js";
+import { copiedLogin, refreshNodeLogin, type ReadNodeLogins } from "./node-login.js";
 import { certificatesIn, validityOf } from "./pem.js";
 
 /** kubeadm renews certificates at each upgrade, so only their last weeks are worth a warning. Milliseconds. */
@@ -12,15 +12,14 @@ const dueWithinMs = 30 * 86_400_000;
 /** Milliseconds for which a check of the copy counts: each connection asks for the client certificate. */
 const checkedForMs = 60_000;
 
-/** @param supplied the usual authority, which reads the copy as a supplied client certificate */
-export function kubeadmAuthority(spec: Spec, supplied: Authority, read: ReadNodeLogins, now: () => number): Authority {
+export function kubeadmAuthority(spec: Spec, read: ReadNodeLogins, now: () => number): Authority {
   let last: { readonly at: number; readonly done: Promise<void> } | undefined;
   function refreshed(): Promise<void> {
     if (last === undefined || now() - last.at > checkedForMs)
       last = { at: now(), done: refreshNodeLogin(spec, read, now()) };
     return last.done;
   }
-  const client: Authority["client"] = () => refreshed().then(() => supplied.storedClient());
+  const client: Authority["client"] = () => refreshed().then(() => copiedLogin(spec));
   const evenIfExpired = (): Promise<void> =>
     refreshed().catch((error: unknown) => {
       if (!(error instanceof QuorateError) || error.code !== "E_CERT_EXPIRED") throw error;
@@ -30,10 +29,10 @@ export function kubeadmAuthority(spec: Spec, supplied: Authority, read: ReadNode
       new QuorateError("E_KUBEADM", keptByKubeadm("certificates"), { next: kubeadmAdvice("certificates") }),
     );
   return {
-    trusted: () => evenIfExpired().then(() => supplied.trusted()),
+    trusted: () => evenIfExpired().then(async () => (await copiedLogin(spec)).ca),
     trustAnchors: async () => ({ first: [], desired: [], trusted: [], signing: [], waiting: [] }),
     client,
-    storedClient: () => evenIfExpired().then(() => supplied.storedClient()),
+    storedClient: () => evenIfExpired().then(() => copiedLogin(spec)),
     stored: async () => undefined,
     judge: (_member, installed, at) => judgeDates(installed, at),
     judgeList: () => "foreign",

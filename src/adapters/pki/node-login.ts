@@ -9,6 +9,8 @@ import { ifThere } from "../../base/files/if-there.js";
 import { makeRecordsFolder } from "../../base/files/durable-file.js";
 import { kubeadmAdvice, nodeLoginFiles, nodeLoginFolder } from "../../cluster-file/kubeadm.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import type { ClientIdentity } from "./authority.js";
+import { sealed } from "./client-identity.js";
 import { certificatesIn, validityOf } from "./pem.js";
 import { publishSet, readLive } from "./sets.js";
 import { shareLeft, type Validity } from "./validity.js";
@@ -47,6 +49,25 @@ export async function refreshNodeLogin(spec: Spec, read: ReadNodeLogins, now: nu
     });
   }
   return store(spec, read, now);
+}
+
+/**
+ * The copy as it is. The members judge it, so that their refusal can be shown beside everything else.
+ * @throws QuorateError E_TLS_FILE when there is none
+ */
+export async function copiedLogin({ stateDir }: Spec): Promise<ClientIdentity> {
+  const folder = nodeLoginFolder(stateDir);
+  const { ca, cert, key } = nodeLoginFiles;
+  const texts = await readLive(folder, [ca, cert, key]);
+  if (texts === undefined)
+    throw new QuorateError("E_TLS_FILE", "the copy of healthcheck-client is missing or damaged", {
+      where: folder,
+      next: "remove that folder, and run the same command again",
+    });
+  const pair = { cert: texts[cert] ?? "", key: texts[key] ?? "" };
+  const files = { ca: join(folder, "live", ca), cert: join(folder, "live", cert), key: join(folder, "live", key) };
+  // It has no names, so the peer ports accept it from any address.
+  return sealed({ ca: texts[ca] ?? "", ...pair, probe: { ...pair }, files });
 }
 
 /** The time of the folder is that of the last attempt. */

@@ -1,10 +1,13 @@
 import { specBehind } from "../../cluster-file/connection.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Advice } from "../../diagnosis/advise/advise.js";
 import { adviceOf, adviceOfConnection } from "../../use-cases/inspect/advise.js";
 import type { Context } from "../context.js";
 
 /** Problems and risks of the cluster. Without a cluster file, a note says what was not checked. */
 export async function advise(context: Context): Promise<readonly Advice[]> {
-  if (specBehind(await context.readConnection()) === undefined) return context.inConnection(adviceOfConnection);
-  return context.inWorld({}, (spec, world) => adviceOf(spec, world));
+  const connection = await context.readConnection();
+  if (specBehind(connection) === undefined) return context.inConnection(adviceOfConnection);
+  // An expired login of kubeadm is a cause to show, and no reason to fail.
+  return context.inWorld({ observing: isKubeadm(connection) }, (spec, world) => adviceOf(spec, world));
 }

@@ -1,4 +1,5 @@
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Observation } from "../../engine/observe/observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import { observe } from "../../engine/observe/observe.js";
@@ -20,8 +21,10 @@ export interface Status {
 
 /** Observe the hosts, the members and the vaults. Without a cluster file there are no hosts. */
 export async function status(context: Context): Promise<Status> {
-  if (specBehind(await context.readConnection()) === undefined) return statusOfConnection(context);
-  return context.inWorld({}, async (spec, world) => {
+  const connection = await context.readConnection();
+  if (specBehind(connection) === undefined) return statusOfConnection(context);
+  // An expired login of kubeadm is a cause to show, and no reason to fail.
+  return context.inWorld({ observing: isKubeadm(connection) }, async (spec, world) => {
     const [observation, backup] = await Promise.all([observe(spec, world, []), backupSummary(spec, world)]);
     return { verdict: await observeVerdict(spec, world, observation), observation, backup };
   });
