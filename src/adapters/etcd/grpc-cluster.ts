@@ -10,6 +10,7 @@ import { peerLinks } from "./peer-links.js";
 import { openPeerProbe } from "./peer-probe.js";
 import { Caller, type UserCredentials } from "./transport/caller.js";
 import { Connection, type ConnectionOptions } from "./transport/connection.js";
+import { withLoadedIdentity } from "./transport/identity-time.js";
 
 export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "timeouts"> {
   /** Logs in with this password. Absent: etcd takes the user from the client certificate. */
@@ -39,10 +40,11 @@ export function openCluster(options: ClusterOptions): Cluster {
       return known.member;
     },
     ...openPeerProbe({ tls: options.probe ?? options.tls, through: options.through }),
-    peerLinks: (clientUrl, deadline) => peerLinks(clientUrl, options, deadline),
+    peerLinks: async (clientUrl, deadline) =>
+      peerLinks(clientUrl, await withLoadedIdentity(clientUrl, options), deadline),
     async listenerAt(clientUrl, deadline) {
       const { probeListener } = await import("./listener-probe.js");
-      return probeListener(clientUrl, options, deadline).catch(() => undefined);
+      return probeListener(clientUrl, await withLoadedIdentity(clientUrl, options), deadline).catch(() => undefined);
     },
     async close() {
       await Promise.all([...members.values()].map(({ connection }) => connection.close()));
@@ -50,19 +52,22 @@ export function openCluster(options: ClusterOptions): Cluster {
   };
 }
 
-const memberOf = (caller: Caller, options: ClusterOptions): Member => ({
-  ...memberState(caller),
-  ...memberChanges(caller),
-  defragmentOnly: (memberId, deadline) =>
-    defragmentOnly({ ...memberState(caller), ...memberChanges(caller) }, caller.connection, memberId, deadline),
-  async metrics(deadline) {
-    const text = await readMetricsText(caller.connection.address.url, options, deadline);
-    return text === undefined ? undefined : metricsIn(text);
-  },
-  httpAnswer: async (api, deadline) =>
-    (await import("./http-answer.js")).httpAnswer(caller.connection.address.url, api, options, deadline),
-  auth: memberAuth(caller),
-  keys: async () => (await import("./keys/client.js")).keyClient(caller),
-  v2Keys: async (deadline) =>
-    (await import("./v2/read-keys.js")).readV2Keys(caller.connection.address.url, options, deadline),
-});
+function memberOf(caller: Caller, options: ClusterOptions): Member {
+  const { url } = caller.connection.address;
+  const loaded = (): Promise<ClusterOptions> => withLoadedIdentity(url, options);
+  return {
+    ...memberState(caller),
+    ...memberChanges(caller),
+    defragmentOnly: (memberId, deadline) =>
+      defragmentOnly({ ...memberState(caller), ...memberChanges(caller) }, caller.connection, memberId, deadline),
+    async metrics(deadline) {
+      const text = await readMetricsText(url, await loaded(), deadline);
+      return text === undefined ? undefined : metricsIn(text);
+    },
+    httpAnswer: async (api, deadline) =>
+      (await import("./http-answer.js")).httpAnswer(url, api, await loaded(), deadline),
+    auth: memberAuth(caller),
+    keys: async () => (await import("./keys/client.js")).keyClient(caller),
+    v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(url, await loaded(), deadline),
+  };
+}

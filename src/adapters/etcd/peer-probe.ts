@@ -4,8 +4,11 @@ import { within } from "../../base/time/within.js";
 import { EtcdError, type Cluster } from "./cluster.js";
 import type { ConnectionOptions } from "./transport/connection.js";
 import { httpGet } from "./transport/http-get.js";
+import { withLoadedIdentity } from "./transport/identity-time.js";
 
 export type PeerProbe = Pick<Cluster, "peerServes" | "peerTlsError">;
+
+type Options = Pick<ConnectionOptions, "tls" | "through">;
 
 /** Milliseconds after which a probe without a response is closed, so that the next one opens a new connection. */
 const timeoutMs = 1500;
@@ -30,17 +33,17 @@ async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolea
  * A member accepts connections on its peer listener before it serves them, and responds once it does. So a probe
  * without a response stays open, and later calls for the same URL share it instead of opening more connections.
  */
-export function openPeerProbe(options: Pick<ConnectionOptions, "tls" | "through">): PeerProbe {
+export function openPeerProbe(options: Options): PeerProbe {
   const underWay = new Map<string, Promise<boolean>>();
   const tlsErrors = new Map<string, string>();
 
-  async function probe(peerUrl: string): Promise<boolean> {
+  async function probe(peerUrl: string, loaded: Options): Promise<boolean> {
     let isSecured = false;
     try {
-      await httpGet(peerUrl, "/members", options, timeoutMs, () => (isSecured = true));
+      await httpGet(peerUrl, "/members", loaded, timeoutMs, () => (isSecured = true));
     } catch (error) {
       if (error instanceof EtcdError && error.kind === "tls") tlsErrors.set(peerUrl, error.message);
-      if (!isSecured || !isUnanswered(error) || !(await hasNames(options).catch(() => false))) return false;
+      if (!isSecured || !isUnanswered(error) || !(await hasNames(loaded).catch(() => false))) return false;
     }
     tlsErrors.delete(peerUrl);
     return true;
@@ -48,7 +51,8 @@ export function openPeerProbe(options: Pick<ConnectionOptions, "tls" | "through"
 
   return {
     async peerServes(peerUrl, deadline) {
-      const current = underWay.get(peerUrl) ?? probe(peerUrl).finally(() => underWay.delete(peerUrl));
+      const loaded = underWay.has(peerUrl) ? options : await withLoadedIdentity(peerUrl, options);
+      const current = underWay.get(peerUrl) ?? probe(peerUrl, loaded).finally(() => underWay.delete(peerUrl));
       underWay.set(peerUrl, current);
       return within(deadline, current, false);
     },

@@ -19,8 +19,8 @@ export class Call {
   readonly #connection: Connection;
   readonly #path: string;
   readonly #options: CallOptions;
-  readonly #startedAt = now();
-  readonly #timer: NodeJS.Timeout | undefined;
+  readonly #startedAt: number;
+  #cancelTimer: (() => void) | undefined;
   #requestedAt = 0;
   #session: Session | undefined;
   #stream: ClientHttp2Stream | undefined;
@@ -34,10 +34,10 @@ export class Call {
     this.#connection = connection;
     this.#path = path;
     this.#options = options;
-    const { deadline, idleMs, signal } = options;
-    if (deadline !== undefined) this.#timer = setTimeout(() => this.#expire(deadline), deadline);
-    else if (idleMs !== undefined)
-      this.#timer = setTimeout(() => this.fail(new EtcdError("deadline", `no data for ${idleMs / 1000} s`)), idleMs);
+    this.#startedAt = connection.identityTime.now();
+    const { deadline, signal } = options;
+    if (deadline === undefined) this.#awaitData();
+    else this.#cancelTimer = connection.identityTime.after(deadline, () => this.#expire(deadline));
     if (signal?.aborted === true) this.cancel();
     else signal?.addEventListener("abort", this.cancel, { once: true });
   }
@@ -84,8 +84,17 @@ export class Call {
 
   /** Records that a part of the response has arrived, so that the session counts as alive. */
   heard(): void {
-    if (this.#options.idleMs !== undefined) this.#timer?.refresh();
+    if (this.#options.deadline === undefined && this.#cancelTimer !== undefined) this.#awaitData();
     this.#session?.heard();
+  }
+
+  #awaitData(): void {
+    const { idleMs } = this.#options;
+    if (idleMs === undefined) return;
+    this.#cancelTimer?.();
+    this.#cancelTimer = this.#connection.identityTime.after(idleMs, () =>
+      this.fail(new EtcdError("deadline", `no data for ${idleMs / 1000} s`)),
+    );
   }
 
   /** Ends the call with this error and notifies the server. */
@@ -115,7 +124,7 @@ export class Call {
   }
 
   #headers(): Record<string, string> {
-    const left = (this.#options.deadline ?? 0) - (now() - this.#startedAt);
+    const left = (this.#options.deadline ?? 0) - (this.#connection.identityTime.now() - this.#startedAt);
     return {
       ":method": "POST",
       ":path": this.#path,
@@ -168,7 +177,8 @@ export class Call {
   };
 
   #release(): void {
-    clearTimeout(this.#timer);
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
     this.#options.signal?.removeEventListener("abort", this.cancel);
   }
 }

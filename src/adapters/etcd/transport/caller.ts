@@ -1,5 +1,4 @@
 /** The calls of one client, with its connection, the token of its user and its default deadline. */
-import { milliseconds as now } from "../../../base/time/monotonic.js";
 import { EtcdError } from "../cluster.js";
 import { isStaleToken, refusalIn } from "../keys/error-names.js";
 import type { DeepPartial } from "../proto/rpc.js";
@@ -82,8 +81,9 @@ export class Caller {
   async authorized<Result>(options: CallOptions, send: Send<Result>, rules: LoginRules = {}): Promise<Result> {
     const tokens = this.#tokens;
     if (tokens === undefined) return send(options);
-    const end = now() + (options.deadline ?? this.deadline);
-    const left = (): number => Math.max(1, end - now());
+    const time = this.connection.identityTime;
+    const end = time.now() + (options.deadline ?? this.deadline);
+    const left = (): number => Math.max(1, end - time.now());
     for (let attempt = 1; ; attempt += 1) {
       await this.connection.established(left());
       const held = tokens.held;

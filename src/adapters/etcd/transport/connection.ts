@@ -1,11 +1,10 @@
 /** All calls to one endpoint share one HTTP/2 session. A call opens a new session when the old one is unusable. */
-import { milliseconds as now } from "../../../base/time/monotonic.js";
-import { within } from "../../../base/time/within.js";
 import { EtcdError } from "../cluster.js";
 import { parseAddress, type Address } from "./address.js";
 import type { Through } from "../cluster.js";
 import { type TlsMaterial, dial, readyEvent } from "./dial.js";
 import { deadlineError, notSent, closedEarly, connectFailure } from "./failure.js";
+import { IdentityTime } from "./identity-time.js";
 import { defaultTimeoutMs, type Timeouts, Session } from "./session.js";
 import { connect, type ClientHttp2Session } from "node:http2";
 import type { Socket } from "node:net";
@@ -24,6 +23,8 @@ export interface ConnectionOptions {
 export class Connection {
   readonly address: Address;
   readonly maxMessageBytes: number;
+  /** Deadlines of calls are measured with it. */
+  readonly identityTime = new IdentityTime();
   readonly #tls: ConnectionOptions["tls"];
   readonly #through: Through | undefined;
   readonly #timeouts: Timeouts;
@@ -64,10 +65,13 @@ export class Connection {
    */
   async established(deadline: number): Promise<number> {
     if (this.ready !== undefined) return deadline;
-    const begin = now();
-    if ((await within(deadline, this.session(), undefined)) === undefined)
-      throw deadlineError(this.address, deadline, false);
-    return Math.max(1, deadline - (now() - begin));
+    const time = this.identityTime;
+    const begin = time.now();
+    await new Promise((resolve, reject) => {
+      const cancel = time.after(deadline, () => reject(deadlineError(this.address, deadline, false)));
+      this.session().finally(cancel).then(resolve, reject);
+    });
+    return Math.max(1, deadline - (time.now() - begin));
   }
 
   async #open(): Promise<Session> {
@@ -97,7 +101,7 @@ export class Connection {
 
   async #material(): Promise<TlsMaterial | undefined> {
     try {
-      return await this.#tls();
+      return await this.identityTime.measure(this.#tls);
     } catch (error) {
       throw notSent("tls", `${this.address.url}: no certificates: ${(error as Error).message}`, error);
     }
