@@ -73,6 +73,7 @@ export const slowUnitFiles = [
   "scenarios/faults",
   "scenarios/killed",
   "scenarios/killed-changes",
+  "scenarios/kubeadm/killed",
   "scenarios/lost-host",
   "scenarios/not-connected",
   "scenarios/restore",
