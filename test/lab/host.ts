@@ -3,7 +3,7 @@ import { openSync, closeSync } from "node:fs";
 import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import { makeControlGroup, machineRunsSystemd } from "./cgroup.js";
+import { makeControlGroup, machineRunsSystemd, removeControlGroup } from "./cgroup.js";
 import { execute, must, until, type Ended, type ExecuteOptions } from "./execute.js";
 import { ipv6Of, namespaceOf } from "./network.js";
 import { childrenOf, isProcess, killHost } from "./process.js";
@@ -90,6 +90,8 @@ export class LabHost {
   /** Switch the host on and wait until its systemd has started everything and sshd answers. */
   async boot(): Promise<void> {
     if (this.isUp) return;
+    // Groups of the last boot would delay kubelet by a minute.
+    await removeControlGroup(this.machine);
     const groups = await makeControlGroup(this.machine);
     const console = openSync(join(this.folder, "console.log"), "a");
     const nspawn = [

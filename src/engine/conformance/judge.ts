@@ -15,7 +15,7 @@ import type { Goal } from "../plan/plan.js";
 import type { Evidence, Expectation } from "./expectation.js";
 import { markerDeviations } from "./marked.js";
 import { membershipDeviations } from "./membership.js";
-import { apiServerDeviations, givenBackDeviations, podDeviations } from "./nodes.js";
+import { apiServerDeviations, awaitsJoin, givenBackDeviations, podDeviations } from "./nodes.js";
 import { serviceDeviations } from "./members-serve.js";
 import {
   compactionDeviations,
@@ -78,11 +78,13 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   rebuilt: [service, membership, alarms, (_expected, evidence) => dataDeviations(evidence)],
 };
 
-/** A member that was removed on request waits for `kubeadm join`. */
+/** A node that was reset, or whose member was removed on request, waits for `kubeadm join`. The plan reports that. */
 const ofStaying =
   (check: Check): Check =>
   (expected, evidence) => {
-    const members = expected.spec.members.filter(({ name }) => expected.givenUp?.includes(name) !== true);
+    const members = expected.spec.members.filter(
+      (member) => expected.givenUp?.includes(member.name) !== true && !awaitsJoin(member, evidence.observation),
+    );
     return check({ ...expected, spec: { ...expected.spec, members } }, evidence);
   };
 
@@ -90,8 +92,8 @@ const ofStaying =
 const kubeadmJudges: Readonly<Partial<Record<Goal, readonly Check[]>>> = {
   running: [service, membership, alarms, podDeviations, apiServerDeviations].map(ofStaying),
   absent: [givenBackDeviations],
-  rebuilt: [...judges.rebuilt, apiServerDeviations],
-  recovered: [...judges.recovered, apiServerDeviations],
+  rebuilt: [...judges.rebuilt, apiServerDeviations].map(ofStaying),
+  recovered: [...judges.recovered, apiServerDeviations].map(ofStaying),
 };
 
 const judgesOf = ({ spec, goal }: Expectation): readonly Check[] =>

@@ -1,7 +1,7 @@
 /** The nodes of a cluster of kubeadm. Their manifests and certificates are not compared with anything. */
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
-import { reachableHost, type Observation } from "../observe/observation.js";
+import { reachableHost, servingIn, type Observation } from "../observe/observation.js";
 import { newNodeFile } from "../observe/new-node.js";
 import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
 import type { Evidence, Expectation } from "./expectation.js";
@@ -25,6 +25,13 @@ function ofControlPlane(member: MemberSpec, observation: Observation): Deviation
     return [{ ...deviates(name, "a registered node", "one that a restore has not finished"), next }];
   if (controlPlane.length === 0 || apiServer?.ready !== "no") return [];
   return [{ ...transient(deviates(name, "a ready API server", apiServer.why)), next }];
+}
+
+/** Its node has no manifest, and the member list is known not to have it. */
+export function awaitsJoin({ name, peer }: MemberSpec, observation: Observation): boolean {
+  const lists = servingIn(observation.etcd).flatMap(({ listing }) => listing ?? []);
+  const isListed = lists.some(({ members }) => members.some(({ peerUrls }) => peerUrls.includes(peer.url)));
+  return reachableHost(observation, name)?.node?.manifest === "absent" && lists.length > 0 && !isListed;
 }
 
 /** Every node has its manifest in place, and the member marker. */

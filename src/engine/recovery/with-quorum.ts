@@ -1,6 +1,7 @@
 /** The diagnosis of a cluster that has a leader: at most single members need a repair, and no write is lost. */
+import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import { factsAbout } from "../observe/facts.js";
-import { highest } from "../observe/observation.js";
+import { highest, reachableHost } from "../observe/observation.js";
 import { isVoter, quorumOf } from "../observe/quorum.js";
 import { stoppedMembers, unclear, type Diagnosis } from "./diagnosis.js";
 import { setAsideOf, type Kept } from "./set-aside.js";
@@ -8,7 +9,7 @@ import { isRunning, type Situation } from "./situation.js";
 import { describeDamage, isUsable, type Damage, type Survivor } from "./survivor.js";
 
 export function withQuorum(situation: Situation, survivors: readonly Survivor[], split: boolean): Diagnosis {
-  const { spec, facts } = situation;
+  const { spec, facts, observation } = situation;
   const all = Object.entries(facts.members);
   const voters = all.filter(([, member]) => isVoter(member));
   const silent = voters.filter(([, { serving }]) => serving !== "yes").map(([name]) => name);
@@ -40,9 +41,11 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
     };
   }
   const reachable = spec.members.filter((member) => factsAbout(facts, member).reachable === "yes");
+  // Only kubeadm can give a node a manifest.
+  const repairable = reachable.filter(({ name }) => reachableHost(observation, name)?.node?.manifest !== "absent");
   // etcd allows one learner at a time, so that one comes first.
   const ordered = survivors
-    .filter(({ name }) => reachable.some((member) => member.name === name))
+    .filter(({ name }) => repairable.some((member) => member.name === name))
     .sort((a, b) => Number(factsAbout(facts, b).learner) - Number(factsAbout(facts, a).learner));
   const rebuilding = (one: Survivor, damage: Damage): Diagnosis => {
     const summary = `${found} ${describeDamage(one.name, damage)}. It gets its data from the others, as by \`quorate rebuild\`.`;
@@ -63,8 +66,12 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
   if (suspect !== undefined)
     return rebuilding(suspect, { kind: "suspected", detail: "a CORRUPT alarm names it, so all writes are rejected" });
   const away = spec.members.filter((member) => !reachable.includes(member)).map(({ name }) => name);
-  const advice = `Bring back the host of ${away.join(", ")}, or replace it in the cluster file, and run \`quorate recover\` again.`;
-  return { case: "healthy", summary: `${found} ${away.length > 0 ? advice : "No damage was found."}`, members: [] };
+  const otherwise = isKubeadm(spec)
+    ? "remove its member with `quorate up --remove MEMBER`"
+    : "replace it in the cluster file";
+  const advice = `Bring back the host of ${away.join(", ")}, or ${otherwise}, and run \`quorate recover\` again.`;
+  const rest = `No damage was found${repairable.length < reachable.length ? " on the nodes that have a manifest" : ""}.`;
+  return { case: "healthy", summary: `${found} ${away.length > 0 ? advice : rest}`, members: [] };
 }
 
 function keptBy(survivors: readonly Survivor[]): Kept {

@@ -51,7 +51,7 @@ import { isNewNode, newNodeHazards, registerNodes } from "./new-nodes.js";
 import { forPods } from "./pod-steps.js";
 import { recoveryRules } from "./recover.js";
 import { restoreRules } from "./restore.js";
-import { unmetGoals } from "./unmet-goals.js";
+import { resetNodes, unmetGoals } from "./unmet-goals.js";
 
 type Variant = Partial<Pick<GoalKind, "rules" | "hazards" | "preconditions" | "unmetGoals">>;
 
@@ -147,6 +147,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
   "restore-undone": { rules: [noteUndoing, stopRestored, returnEverywhere] },
   recovered: {
     rules: recoveryRules,
+    unmetGoals: resetNodes,
     hazards: [(context) => hazardsOfDiagnosis(context, []), kubeletHazards(isInRecovery), apiServerHazards],
   },
 };

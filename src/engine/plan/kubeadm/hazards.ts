@@ -15,6 +15,7 @@ import { reachHazards } from "../hazards/reach.js";
 import { otherDataHazards } from "../hazards/restore-old.js";
 import { refuse, type Problem } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
+import { staleMember } from "./unmet-goals.js";
 
 interface Node {
   readonly member: MemberSpec;
@@ -116,13 +117,7 @@ export const staleHazards: HazardCheck = (context) => {
     ...serving.map(([name]) =>
       refuse("E_KUBEADM", name, `${name} serves, so quorate does not remove it`, kubeadmAdvice("nodes")),
     ),
-    ...reset.map(({ member: { name, paths } }): Problem => ({
-      code: "E_STALE_MEMBER",
-      member: name,
-      message: `etcd lists ${name}, and its node has no ${paths.unit}, as after \`kubeadm reset\``,
-      severity: "degraded",
-      next: `put the manifest back if it was moved; or run \`quorate up --remove ${adviceWord(name)}\`, so that \`kubeadm join\` works again`,
-    })),
+    ...reset.map(({ member }) => staleMember(member)),
   ];
 };
 

@@ -1,10 +1,37 @@
 /** What a finished plan does not reach in a cluster of kubeadm. */
+import { adviceWord } from "../../../base/errors/advice.js";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { factsAbout } from "../../observe/facts.js";
 import { formatQuorum, quorum } from "../../observe/quorum.js";
 import type { GoalKind } from "../goals/goal.js";
 import type { Problem } from "../plan.js";
 import { mayBeRemoved } from "../rules/remove-members.js";
 import { hasManifest } from "./members.js";
+
+const toJoin = (member: string): Problem => ({
+  code: "E_NOT_JOINED",
+  member,
+  message: `${member} is no member of the cluster`,
+  severity: "degraded",
+  limits: true,
+  next: "run `kubeadm join --control-plane` on its node, or take it out of the cluster file",
+});
+
+/** For a recovery: nodes without a manifest, which quorate cannot bring back. */
+export const resetNodes: NonNullable<GoalKind["unmetGoals"]> = ({ spec }, after) =>
+  spec.members.flatMap((member): Problem[] => {
+    const { unit, listed } = factsAbout(after, member);
+    if (unit !== "absent" || listed === "unknown") return [];
+    return [listed === "absent" ? toJoin(member.name) : staleMember(member)];
+  });
+
+export const staleMember = ({ name, paths }: MemberSpec): Problem => ({
+  code: "E_STALE_MEMBER",
+  member: name,
+  message: `etcd lists ${name}, and its node has no ${paths.unit}, as after \`kubeadm reset\``,
+  severity: "degraded",
+  next: `put the manifest back if it was moved; or run \`quorate up --remove ${adviceWord(name)}\`, so that \`kubeadm join\` works again`,
+});
 
 export const unmetGoals: NonNullable<GoalKind["unmetGoals"]> = (request, after, begun) => {
   const severity = begun ? "degraded" : "refuse";
@@ -22,8 +49,7 @@ export const unmetGoals: NonNullable<GoalKind["unmetGoals"]> = (request, after, 
     const problem = { code: "E_NOT_JOINED", member: name, message: `${name} is no voter of the cluster` } as const;
     if (hasManifest(after, member) && !request.remove.includes(name))
       return [{ ...problem, severity, next: "run `quorate recover`" }];
-    const next = "run `kubeadm join --control-plane` on its node, or take it out of the cluster file";
-    return [{ ...problem, severity: request.remove.includes(name) ? "warn" : "degraded", limits: true, next }];
+    return [{ ...toJoin(name), ...(request.remove.includes(name) && { severity: "warn" }) }];
   });
   return [...staying, ...outside];
 };

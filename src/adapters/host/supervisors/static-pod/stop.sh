@@ -17,11 +17,4 @@ shift 3
 for pod in "$@"; do
   park_manifest "$manifest_folder/${pod#*:}" "$stopped_folder/${pod#*:}"
 done
-ending=
-for pod in "$@"; do
-  end_pod "${pod%%:*}" "$stopped_folder/${pod#*:}" "$grace_tenths" &
-  ending="$ending $!"
-done
-for job in $ending; do
-  wait "$job"
-done
+end_pods "$grace_tenths" "$stopped_folder" "$@"
