@@ -37,8 +37,8 @@ export interface ForeignHost {
   readonly lacksBinary?: true;
   /** How it differs from a node that has only etcd, when it is observed as one. */
   readonly node?: Partial<NodeFact>;
-  /** Its member lists only itself. */
-  readonly isAlone?: true;
+  /** Its member lists only itself, with this ID. */
+  readonly foundedAs?: string;
 }
 
 export interface ForeignWorld {
@@ -82,6 +82,10 @@ export function foreignWorld(
       isLearner: false,
     })),
   };
+  const listingOfOne = (index: number, id: string): MemberListing => ({
+    ...listing,
+    members: listing.members.slice(index, index + 1).map((entry) => ({ ...entry, id })),
+  });
   const member = (url: string): Pick<Member, "status" | "memberList" | "alarms"> => {
     const index = known.findIndex(({ address }) => new URL(url).hostname === address);
     const host = hosts.find((each) => each === known[index]);
@@ -92,8 +96,7 @@ export function foreignWorld(
     return {
       status: () =>
         serve({ ...statusOf(index, host?.version ?? "3.5.30"), ...(host?.isLeaderless && { leaderId: "0" }) }),
-      memberList: () =>
-        serve(host?.isAlone ? { ...listing, members: listing.members.slice(index, index + 1) } : listing),
+      memberList: () => serve(host?.foundedAs === undefined ? listing : listingOfOne(index, host.foundedAs)),
       alarms: () => serve([]),
     };
   };
@@ -154,7 +157,7 @@ function answer(host: ForeignHost, index: number, question: HostQuestion, readPa
     dataOwners: host.dataOwners ?? [],
     processes: host.processes,
     units: host.units ?? {},
-    staticPods: among(Object.keys(host.files).filter((path) => path.startsWith("/etc/kubernetes/manifests/"))),
+    staticPods: among(Object.keys(host.files).filter((path) => path.includes("manifests/"))),
     ...(question.service.kind === "static-pod" && { node: { ...etcdNode, ...host.node } }),
     certificates: Object.fromEntries(
       Object.entries(among(question.certificates)).map(([path, text]) => [path, certificatesOnly(text)]),

@@ -57,6 +57,7 @@ export const slowUnitFiles = [
   "backup/age",
   "backup/unpack",
   "host/data-elsewhere",
+  "host/static-pod-readyz",
   "metrics/promtool",
   "pki/content",
   "pki/issue-client",

@@ -52,7 +52,9 @@ export async function readHost(
 ): Promise<DiscoveredMember> {
   const search: Search = { unit: unit ?? usual, choose: (observed) => choose(target.host, observed, unit, usual) };
   const { member } = await searchHost(host, target, search);
-  return kubeadmCertificates(member) === undefined ? member : withNode(host, member);
+  // An operator may give its certificates the same names.
+  const isOfCluster = member.process !== undefined && !isStaticPod(member.process);
+  return isOfCluster || kubeadmCertificates(member) === undefined ? member : withNode(host, member);
 }
 
 /** Observes the member once more, as the static pod that it is. */
