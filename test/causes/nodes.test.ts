@@ -89,13 +89,14 @@ test("without a quorum, a stale member is left to recover", () => {
   );
 });
 
-test("the member of a node that is gone can be removed", () => {
-  const { observation, ...answers } = answersWith(down);
+test.each([
+  ["is listed", listed, "`quorate up --remove c`"],
+  ["was removed", listed.slice(0, 2), "remove c from the cluster file"],
+])("the step for a node that is gone, whose member %s", (_, members, next) => {
+  const { observation, ...answers } = answersWith(down, members);
   const gone = { reach: "unreachable", error: new QuorateError("E_HOST_LOST", "no route") } as const;
   const hosts = { ...observation.hosts, c: gone };
-  expect(judgeCluster({ ...answers, observation: { ...observation, hosts } }).next).toContain(
-    "`quorate up --remove c`",
-  );
+  expect(judgeCluster({ ...answers, observation: { ...observation, hosts } }).next).toContain(next);
 });
 
 test("a silent member that the file does not name is removed by its ID", () => {

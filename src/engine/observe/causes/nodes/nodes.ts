@@ -2,6 +2,7 @@
 import type { NodeFact, Reachable } from "../../../../adapters/host/host.js";
 import { adviceWord } from "../../../../base/errors/advice.js";
 import type { MemberSpec } from "../../../../cluster-file/spec.js";
+import { readListing } from "../../member-list.js";
 import { reachableHost } from "../../observation.js";
 import type { Evidence } from "../cause.js";
 import { hasLeader } from "../symptoms.js";
@@ -21,8 +22,16 @@ export const nodesIn = ({ spec, observation }: Evidence): ObservedNode[] =>
 
 export const lacksData = ({ host: { data } }: ObservedNode): boolean => data.kind === "absent" || data.kind === "empty";
 
-/** Without a quorum, etcd removes no member. @param member its name or ID */
-export const removalStep = (evidence: Evidence, member: string): string =>
-  hasLeader(evidence)
-    ? `run \`quorate up --remove ${adviceWord(member)}\`, so that \`kubeadm join --control-plane\` works again`
-    : "run `quorate recover`";
+/** etcd has removed the member, and the cluster file still names it. */
+export function hasLeft({ spec, observation }: Evidence, name: string): boolean {
+  const { known, entries } = readListing(spec, { ...observation, trust: {} });
+  return known && !entries.has(name) && spec.members.some((member) => member.name === name);
+}
+
+/** For a node that is given up. Without a quorum, etcd removes no member. @param member its name or ID */
+export function removalStep(evidence: Evidence, member: string): string {
+  if (!hasLeader(evidence)) return "run `quorate recover`";
+  if (hasLeft(evidence, member))
+    return `run \`kubeadm join --control-plane\` on a node of that name and address, and then \`quorate up\`; or remove ${member} from the cluster file`;
+  return `run \`quorate up --remove ${adviceWord(member)}\`, so that \`kubeadm join --control-plane\` works again`;
+}

@@ -2,7 +2,7 @@ import { isKubeadm } from "../../../../cluster-file/kubeadm.js";
 import { readListing } from "../../member-list.js";
 import type { Cause, CauseFinder, Evidence } from "../cause.js";
 import { hasLeader, silenceOf } from "../symptoms.js";
-import { lacksData, nodesIn, removalStep, type ObservedNode } from "./nodes.js";
+import { hasLeft, lacksData, nodesIn, removalStep, type ObservedNode } from "./nodes.js";
 
 /** `kubeadm reset` empties both the manifests and the data folder. */
 export const isReset = (one: ObservedNode): boolean => one.node.manifest === "absent" && lacksData(one);
@@ -11,7 +11,7 @@ export const isReset = (one: ObservedNode): boolean => one.node.manifest === "ab
 export const staleMember: CauseFinder = (evidence) => [...ofResetNodes(evidence), ...ofUnknownNodes(evidence)];
 
 function ofResetNodes(evidence: Evidence): Cause[] {
-  const { known, entries } = readListing(evidence.spec, { ...evidence.observation, trust: {} });
+  const { known } = readListing(evidence.spec, { ...evidence.observation, trust: {} });
   const reset = nodesIn(evidence).filter((one) => isReset(one) && silenceOf(evidence, one.name) !== undefined);
   const isAll = reset.length === evidence.spec.members.length;
   return reset.map(({ name, member: { paths } }): Cause => {
@@ -19,12 +19,11 @@ function ofResetNodes(evidence: Evidence): Cause[] {
       members: [name],
       evidence: [`node ${name}: there is no ${paths.unit}, and nothing in ${paths.data}`],
     };
-    if (known && !entries.has(name)) {
-      const next = `run \`kubeadm join --control-plane\` there, and then \`quorate up\`; or remove ${name} from the cluster file`;
+    const next = isAll ? "run `quorate restore`" : removalStep(evidence, name);
+    if (hasLeft(evidence, name))
       return { id: "node-left", ...common, what: `${name} is no member any more, and its node was reset`, next };
-    }
     const what = `the node of ${name} was reset${known ? ", and etcd still lists its member" : ""}`;
-    return { id: "stale-member", ...common, what, next: isAll ? "run `quorate restore`" : removalStep(evidence, name) };
+    return { id: "stale-member", ...common, what, next };
   });
 }
 
