@@ -39,6 +39,8 @@ export function withUpkeep(facts: Facts, upkeep: Upkeep | undefined): Facts {
   if (upkeep === undefined) return facts;
   const { compacted, compactTo, tight, condemned, cleared } = upkeep;
   const spared = cleared.reduce((sum, name) => withMember(sum, name, { corrupt: undefined }), facts);
-  const marked = condemned.reduce((sum, name) => withMember(sum, name, { corrupt: true }), spared);
+  // Only a removal ends that verdict, so a member that an interrupted run has removed would be rebuilt twice.
+  const listed = condemned.filter((name) => facts.members[name]?.listed !== "absent");
+  const marked = listed.reduce((sum, name) => withMember(sum, name, { corrupt: true }), spared);
   return { ...marked, compactedTo: compacted ? compactTo : undefined, defragmented: tight };
 }

@@ -9,6 +9,7 @@ import type { PlanRequest, Rule, RuleFor } from "../request.js";
 import { mark } from "../rules/mark.js";
 import { keptOnDisk } from "../rules/move-foreign-data.js";
 import { isGivenUp } from "../rules/remove-members.js";
+import { isStopped } from "./control-plane.js";
 
 export const hasManifest = (now: Facts, member: MemberSpec): boolean =>
   !["absent", "unknown"].includes(factsAbout(now, member).unit);
@@ -86,13 +87,21 @@ export const stopOnForeignData: Rule = ({ spec }, now) => ({
     .map(({ name, unit }): Step => ({ kind: "stop-member", member: name, unit })),
 });
 
-/** For `destroy`. */
-export const giveNodesBack: Rule = ({ spec }, now) => ({
-  title: "give the nodes back to kubeadm",
-  steps: spec.members.flatMap((member): Step[] => {
-    const { reachable, marker, process, controlPlane = "started" } = factsAbout(now, member);
-    const starts = process === "stopped" && hasManifest(now, member);
-    if (reachable !== "yes" || (marker !== "yes" && !starts && controlPlane === "started")) return [];
-    return [{ kind: "give-back", member: member.name, unit: member.unit, state: member.paths.state, starts }];
-  }),
-});
+/** For `destroy`. All nodes or none: the lock creates quorate's folder again where an interrupted run has removed it. */
+export const giveNodesBack: Rule = ({ spec }, now) => {
+  const nodes = spec.members.filter((member) => factsAbout(now, member).reachable === "yes");
+  const starts = (member: MemberSpec): boolean =>
+    factsAbout(now, member).process === "stopped" && hasManifest(now, member);
+  if (!nodes.some((member) => factsAbout(now, member).marker === "yes" || starts(member) || isStopped(now, member)))
+    return undefined;
+  const steps = nodes.map((member): Step => {
+    return {
+      kind: "give-back",
+      member: member.name,
+      unit: member.unit,
+      state: member.paths.state,
+      starts: starts(member),
+    };
+  });
+  return { title: "give the nodes back to kubeadm", steps };
+};
