@@ -5,6 +5,7 @@ import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-worl
 import { rebuild, recover } from "../../fake/kubeadm/repairs.js";
 import { killedIn, restore, undo } from "../../fake/restoring.js";
 import { sampledPoints } from "../../support/sample.js";
+import { killedAtAction } from "../killed-at-action.js";
 import { codesOf, expectWhole, foundings, kubeadmFiles, upgradeAll } from "./expectations.js";
 
 interface Command {
@@ -66,4 +67,14 @@ describe.each(Object.entries(commands))("%s", (name, { prepare, run, tooLate, ex
       expect([kubeadmFiles(world), foundings(world)], `at ${at}`).toEqual([files, founded]);
     }
   });
+});
+
+it("a restart that is killed at any action leaves nothing stopped that `up` does not start", async () => {
+  for (let at = 1, isKilled = true; isKilled; at += 1) {
+    const world = await adoptedNodes();
+    isKilled = (await killedAtAction(world, at, { goal: "restarted", only: ["b"] })).killed;
+    await world.wait();
+    expect(codesOf(await attempt(world)), `at ${at}`).toEqual([]);
+    await expectWhole(world, `at ${at}`);
+  }
 });

@@ -85,6 +85,14 @@ describe("a rebuild", () => {
     expect(orderOf(run, ...kinds)).toEqual(kinds.map((kind) => `${kind} b`));
   });
 
+  it("that was killed after the removal is finished, and not done twice", async () => {
+    const world = await adoptedNodes();
+    await rebuild(world, "b", killedIn("stop the control plane"));
+    const run = await rebuild(world, "b");
+    expectDone(run);
+    expect(orderOf(run, "remove-member", "add-member")).toEqual(["add-member b"]);
+  });
+
   it("is refused while another member is down", async () => {
     const world = await adoptedNodes();
     world.machine("c").powerOff();
