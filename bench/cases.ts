@@ -13,6 +13,7 @@ import { formation } from "./cases/formation.js";
 import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
 import { hosts } from "./cases/hosts.js";
+import { kubeadm } from "./cases/kubeadm.js";
 import { page } from "./cases/page.js";
 import { planning } from "./cases/planning.js";
 import { recover } from "./cases/recover.js";
@@ -55,6 +56,7 @@ export const cases: readonly Case[] = [
   namespace,
   doctorLogs,
   hosts,
+  kubeadm,
   scaling,
   serve,
 ];

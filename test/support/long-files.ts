@@ -47,6 +47,15 @@ export const groups = {
   ],
 } as const;
 
+/** Lab files that no sample has: each needs both cores for minutes. `npm run test:lab` and `test:full` run them. */
+export const neverSampled = [
+  "lab/kubeadm-lost",
+  "lab/kubeadm-members",
+  "lab/kubeadm-quorum",
+  "lab/kubeadm-restore",
+  "lab/kubeadm-sight",
+] as const;
+
 export type Tier = keyof typeof groups;
 
 export const fileOf = (tier: Tier, name: string): string => `test/${name}.${tier === "e2e" ? "e2e" : "lab"}.test.ts`;

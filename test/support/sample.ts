@@ -4,7 +4,7 @@
  * directly, run all cells.
  */
 import { createHash } from "node:crypto";
-import { fileOf, groups, type Tier } from "./long-files.js";
+import { fileOf, groups, neverSampled, type Tier } from "./long-files.js";
 
 /** "all", a number of commits, or any other text, whose hash is used as the number of commits. */
 const runSeed = process.env["QUORATE_SAMPLE"] ?? "all";
@@ -68,3 +68,6 @@ export function leftOut(tier: Tier, seed?: string): string[] {
   const taken = sampled<readonly string[]>(`files/${tier}`, groups[tier], 1, seed);
   return groups[tier].flatMap((group) => (taken.includes(group) ? [] : group.map((name) => fileOf(tier, name))));
 }
+
+/** @returns the lab files that only a full run has, unless this is one */
+export const onlyInFullRuns = (): string[] => (runsEverything ? [] : neverSampled.map((name) => fileOf("lab", name)));

@@ -1,5 +1,6 @@
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { isEmpty } from "../../engine/plan/plan.js";
 import { keptOnDisk } from "../../engine/plan/rules/move-foreign-data.js";
 import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
@@ -72,7 +73,8 @@ async function repairOne(repairs: Repairs, options: RecoverOptions): Promise<End
   if (diagnosis.needsFence === true) return "needs-fence";
   options.onEvent?.({ type: "diagnosed", recovery, repairs: repaired.size });
   const key = [diagnosis.case, ...diagnosis.members].join(" ");
-  if (repaired.has(key))
+  // With sound members, there may still have been API servers to start.
+  if (repaired.has(key) && !(diagnosis.case === "healthy" && isEmpty(plan)))
     throw new QuorateError("E_NO_EFFECT", "the same trouble is back after its repair", {
       found: diagnosis.summary,
       next: "see `quorate logs MEMBER`",

@@ -1,0 +1,136 @@
+/** Trouble with one member of a cluster of kubeadm, while clients use another node. The tests build on each other. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { needClients } from "../recovery/real-clients.js";
+import { isApiReady, untilApiReady } from "./by-kubeadm.js";
+import { eventually, KubeadmCluster, loseData, manifests, nameOnlyItself } from "./kubeadm-cluster.js";
+import { joinNode } from "./kubeadm-install.js";
+import { openWatch } from "./kubeadm-watch.js";
+import { said } from "./operator.js";
+
+let cluster: KubeadmCluster;
+
+beforeAll(async () => {
+  needClients();
+  cluster = await KubeadmCluster.adopted();
+}, 1_800_000);
+afterAll(() => cluster?.lab.destroy());
+
+const long = 1_800_000;
+const names = ["etcd-host0", "etcd-host1", "etcd-host2"];
+
+test(
+  "a restart of all members never takes two API servers down",
+  async () => {
+    let isOver = false;
+    const restarting = cluster.must("restart", ...names, "--yes").finally(() => (isOver = true));
+    const counts = new Set<number>();
+    while (!isOver) counts.add((await Promise.all(cluster.nodes.map(isApiReady))).filter(Boolean).length);
+    await restarting;
+    expect(Math.min(...counts)).toBe(2);
+    await cluster.expectEverywhere([]);
+  },
+  long,
+);
+
+test(
+  "a drill kills the leader, and kubelet brings it back",
+  async () => {
+    await cluster.must("drill", "--yes");
+    await cluster.expectEverywhere([]);
+  },
+  long,
+);
+
+test("defrag keeps a watch open", async () => {
+  const watch = await openWatch(cluster.nodes[0]);
+  await cluster.must("defrag", "--force", "--yes");
+  await cluster.write("defragmented", cluster.nodes[2]);
+  await eventually(watch.seen).toContain("defragmented");
+});
+
+test(
+  "recover rebuilds a member whose data is lost, and a watch on another node misses nothing",
+  async () => {
+    const [first, second] = cluster.nodes;
+    const watch = await openWatch(first);
+    await loseData(second);
+    await eventually(() => second.must("cat /var/log/pods/*_etcd-*/etcd/*.log")).toContain("member count is unequal");
+    await cluster.write("meanwhile");
+    await cluster.must("recover", "--yes");
+    await cluster.expectEverywhere(["meanwhile"]);
+    await cluster.write("rebuilt", second);
+    await eventually(watch.seen).toEqual(expect.arrayContaining(["meanwhile", "rebuilt"]));
+    expect(watch.isOpen()).toBe(true);
+    expect(await cluster.voters(second)).toEqual(names);
+  },
+  long,
+);
+
+test(
+  "a member that lost its data after an upgrade founds a cluster, and recover brings it back",
+  async () => {
+    const [, , third] = cluster.nodes;
+    await third.must("kubeadm upgrade node", { timeout: long });
+    expect(await cluster.must("plan")).toContain("Nothing to do");
+    await loseData(third);
+    await eventually(() => cluster.voters(third)).toEqual([third.name]);
+    const status = await cluster.quorate("status");
+    expect(status.stdout, said(status)).toContain("founded a cluster of its own");
+    await cluster.must("recover", "--yes");
+    await cluster.expectEverywhere(["meanwhile", "rebuilt"]);
+    expect(await cluster.voters(third)).toEqual(names);
+  },
+  long,
+);
+
+test(
+  "rebuild gives the first node a new member, although its manifest names only itself",
+  async () => {
+    const [first] = cluster.nodes;
+    const idOf = async () => /^(\w+), started, etcd-host0/m.exec(await cluster.etcdctl(first, "member", "list"))?.[1];
+    const before = await idOf();
+    await cluster.must("rebuild", first.name, "--force", "--yes");
+    expect(await idOf()).not.toBe(before);
+    await cluster.expectEverywhere(["meanwhile", "rebuilt"]);
+  },
+  long,
+);
+
+test(
+  "a second manifest is refused before anything is stopped",
+  async () => {
+    const [, second] = cluster.nodes;
+    await second.must(`cp ${manifests}/etcd.yaml ${manifests}/etcd.yaml.bak`);
+    const refused = await cluster.quorate("restart", second.name, "--yes");
+    expect(said(refused)).toContain("E_STATIC_POD");
+    expect(refused.code).toBe(1);
+    await second.must(`rm ${manifests}/etcd.yaml.bak`);
+    await untilApiReady(cluster.nodes);
+  },
+  long,
+);
+
+test(
+  "the stale member of a node that is gone is removed on request, and the node joins again",
+  async () => {
+    const [first, , third] = cluster.nodes;
+    await third.powerLoss();
+    expect(said(await cluster.quorate("plan")).replace(/\s+/g, " ")).toContain("quorate up --remove etcd-host2");
+    await cluster.must("up", "--remove", third.name, "--yes");
+    expect(await cluster.voters()).toEqual(names.slice(0, 2));
+    await third.boot();
+    await third.must("kubeadm reset --force", { timeout: long });
+    await cluster.kubectl(`delete node ${third.name}`);
+    await joinNode(third, first);
+    await cluster.must("up", "--yes");
+    expect(await cluster.voters()).toEqual(names);
+    await cluster.expectEverywhere(["meanwhile", "rebuilt"]);
+  },
+  long,
+);
+
+test(
+  "afterwards the nodes reboot, and kubeadm renews and upgrades",
+  () => cluster.expectKubeadmStillWorks([cluster.nodes[0]]),
+  long,
+);
