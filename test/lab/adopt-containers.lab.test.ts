@@ -1,7 +1,7 @@
 /**
  * `adopt` refuses members in containers, static pods or a root directory of their own. Other commands can inspect them.
  */
-import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { trust } from "./adopt-each.js";
@@ -9,6 +9,7 @@ import { tutorialCertificates, type TutorialFiles } from "./by-hand.js";
 import { buildByKubelet } from "./by-kubelet.js";
 import { buildByRow, type Row } from "./by-row.js";
 import { containers, rows, staticPods } from "./rows.js";
+import { kubeletProgram } from "../recovery/real-clients.js";
 import { runsEverything } from "../support/sample.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
@@ -17,10 +18,8 @@ const byRow =
   (row: Row) =>
   (lab: Lab, certificates: TutorialFiles): Promise<void> =>
     buildByRow(lab, row, certificates, "3.5.30");
-// Building kubelet takes as long as all other tests of a sample together.
-const hasKubelet = runsEverything && spawnSync("go", ["version"]).status === 0;
-if (!hasKubelet)
-  console.log("skipped: static pods under kubelet; `npm run test:lab -- adopt-containers` builds it with Go");
+const hasKubelet = runsEverything && existsSync(kubeletProgram);
+if (!hasKubelet) console.log("skipped: static pods; they need `node scripts/test-clients.mjs`, and a run of all cells");
 const supervisors: Readonly<Record<string, (lab: Lab, certificates: TutorialFiles) => Promise<void>>> = {
   ...Object.fromEntries(Object.entries(containers).map(([name, row]) => [name, byRow(row)])),
   ...(hasKubelet && {

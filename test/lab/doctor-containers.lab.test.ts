@@ -84,7 +84,7 @@ test.runIf(hasKubelet)(
   async () => {
     const { lab, operator, members } = await labWithoutFile();
     const addresses = lab.hosts.map(({ address }) => address);
-    await buildByKubelet(lab, await tutorialCertificates(operator.folder, addresses), "3.5.30", kubeletProgram);
+    await buildByKubelet(lab, await tutorialCertificates(operator.folder, addresses), "3.5.30");
     const [broken] = lab.hosts as [LabHost];
     await broken.must(
       "sed -i 's/^\\( *\\)- --data-dir=.*/&\\n\\1- --no-such-flag/' /etc/kubernetes/manifests/etcd.yaml",

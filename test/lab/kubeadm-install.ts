@@ -53,8 +53,8 @@ async function copyInto(host: LabHost, folder: string, paths: readonly string[])
   for (const path of paths) await copyFile(path, join(host.root, folder, basename(path)));
 }
 
-/** @param flags more flags of `kubeadm init` */
-export async function initNode(host: LabHost, etcd: string, flags = ""): Promise<void> {
+/** @param settings replace those of the ClusterConfiguration */
+export async function initNode(host: LabHost, etcd: string, settings: object = {}): Promise<void> {
   const init = {
     apiVersion,
     kind: "InitConfiguration",
@@ -74,8 +74,9 @@ export async function initNode(host: LabHost, etcd: string, flags = ""): Promise
     proxy: { disabled: true },
     controllerManager: patient,
     scheduler: patient,
+    ...settings,
   };
-  await runKubeadm(host, `init --upload-certs ${flags}`, [init, cluster, kubelet]);
+  await runKubeadm(host, "init --upload-certs", [init, cluster, kubelet]);
 }
 
 /** @param through a node whose API server is ready */

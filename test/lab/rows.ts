@@ -84,7 +84,7 @@ export const containers: Rows = {
 };
 
 /** Not built by `buildByRow`. */
-export const staticPods = "static pods under kubelet, as kubeadm makes them";
+export const staticPods = "static pods without kubeadm's certificates";
 export const twoClusters = "two clusters on the same hosts, such as Kubernetes' main one and the one for events";
 
 /** Settings of etcd, and where they are set. */

@@ -49,6 +49,7 @@ export const groups = {
 
 /** Lab files that no sample has: each needs both cores for minutes. `npm run test:lab` and `test:full` run them. */
 export const neverSampled = [
+  "lab/kubeadm-external",
   "lab/kubeadm-lost",
   "lab/kubeadm-members",
   "lab/kubeadm-quorum",

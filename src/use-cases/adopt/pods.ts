@@ -40,5 +40,5 @@ export function podRefusal(member: Pick<DiscoveredMember, "supervisor" | "node" 
     return "RKE2 owns this etcd: it writes the manifest anew at each start, and manages members and restores itself";
   if (process !== undefined && !isStaticPod(process))
     return "it runs in a pod of the cluster, so an operator or a StatefulSet owns it, and would undo quorate's changes";
-  return "kubelet starts it from a static pod that kubeadm did not write: its certificates are not ca.crt, server.crt and peer.crt in one folder";
+  return "kubelet starts it from a static pod that kubeadm did not write: its certificates are not ca.crt, server.crt, peer.crt and healthcheck-client.crt in one folder";
 }

@@ -62,11 +62,13 @@ async function withNode(host: Host, member: DiscoveredMember): Promise<Discovere
   const { supervisor, flags } = member;
   if (supervisor.kind !== "static-pod") return member;
   const { path } = supervisor;
-  const { node, texts, staticPods } = await observe(host, "etcd", {
+  const login = posix.join(kubeadmCertificates(member) ?? "/", "healthcheck-client.crt");
+  const { node, texts, stats, staticPods } = await observe(host, "etcd", {
     ...questionsFor(member, []),
+    stats: [login],
     service: { kind: "static-pod", unit: "etcd", unitPath: path },
   });
-  if (node === undefined || dataFolderOf(flags) === undefined) return member;
+  if (node === undefined || stats[login] === undefined || dataFolderOf(flags) === undefined) return member;
   const copies = [...manifestCopies(path, texts[path], staticPods), ...node.manifestCopies];
   return { ...member, node, imageVersion: versionIn(texts[path] ?? ""), manifestCopies: copies };
 }
