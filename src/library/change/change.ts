@@ -131,7 +131,9 @@ export function demandNotAborted({ signal }: Pick<ChangeOptions, "signal">): voi
 export async function changeAndCheck(context: Context, change: Change, options: Options): Promise<ChangeResult> {
   const result = await makeChange(context, change, options);
   if (!hasEnded(result) || options.dryRun === true || options.checkHealth === false) return result;
-  return { ...result, health: await proveHealth(change.spec, change.world.cluster) };
+  // With kubeadm, a member that was removed on request stays in the file until its node joins again.
+  const members = change.spec.members.filter(({ name }) => change.planning.remove?.includes(name) !== true);
+  return { ...result, health: await proveHealth({ members }, change.world.cluster) };
 }
 
 export const applyQuestion = ({ name }: Spec): string => `Apply this plan to cluster "${name}"?`;
