@@ -1,6 +1,6 @@
 /**
  * quorate logs in to kubeadm's etcd as kubeadm does, with the client certificate `healthcheck-client`. It keeps a copy
- * in the operator's records, and reads it again from a node when it nears its end. The CA's key is never read.
+ * in the operator's records, and reads it again from a node when it nears its end. That needs no key of a CA.
  */
 import { stat, utimes } from "node:fs/promises";
 import { join } from "node:path";

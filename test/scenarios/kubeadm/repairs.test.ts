@@ -62,7 +62,6 @@ describe("a restore", () => {
     const clusterId = clusterIdIn(world);
     await restore(world, killedIn("end the restore"));
     expectDone(await undo(world));
-    await world.wait();
     expect(clusterIdIn(world)).toBe(clusterId);
     await expectWhole(world);
   });

@@ -37,10 +37,15 @@ export const startBesideVoters: Rule = ({ spec }, now) =>
   startControlPlanes(spec.members.filter((member) => servesApiServer(now, member) && isStopped(now, member)));
 
 /** The last rule of a goal. */
-export const awaitApiServers: Rule = ({ spec }, now) => ({
+export const awaitApiServers: Rule = ({ spec }, now) =>
+  bringBack(
+    spec.members.filter((member) => servesApiServer(now, member)),
+    now,
+  );
+
+export const bringBack = (members: readonly MemberSpec[], now: Facts): ProposedStage => ({
   title: "bring the API servers back",
-  steps: spec.members
-    .filter((member) => servesApiServer(now, member))
+  steps: members
     .filter((member) => isStopped(now, member) || factsAbout(now, member).apiServer === "no")
     .map(({ name }) => ({ kind: "start-control-plane", member: name, awaitsApiServer: true })),
 });

@@ -24,7 +24,6 @@ import { disarmCorrupt } from "../rules/disarm.js";
 import { victimOf } from "../rules/drill.js";
 import { ofRebuilt, removeCorruptMember, setAside } from "../rules/rebuild.js";
 import { removeFormerMembers, removeLostMembers } from "../rules/remove-members.js";
-import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.js";
 import { startRest } from "../rules/start.js";
 import { awaitApiServers } from "./control-plane.js";
 import {
@@ -50,7 +49,7 @@ import {
 import { isNewNode, newNodeHazards, registerNodes } from "./new-nodes.js";
 import { forPods } from "./pod-steps.js";
 import { recoveryRules } from "./recover.js";
-import { restoreRules } from "./restore.js";
+import { restoreRules, undoRules } from "./restore.js";
 import { resetNodes, unmetGoals } from "./unmet-goals.js";
 
 type Variant = Partial<Pick<GoalKind, "rules" | "hazards" | "preconditions" | "unmetGoals">>;
@@ -144,7 +143,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
       apiServerHazards,
     ],
   },
-  "restore-undone": { rules: [noteUndoing, stopRestored, returnEverywhere] },
+  "restore-undone": { rules: undoRules },
   recovered: {
     rules: recoveryRules,
     unmetGoals: resetNodes,

@@ -43,7 +43,9 @@ function forPod(step: Step, now: Facts): Step {
   const awaited = now.members[step.member]?.apiServer === "yes" && { awaitsApiServer: true as const };
   if (step.kind === "start-member") return { ...step, version: "" };
   if (step.kind === "restart-member" && step.file === undefined)
-    return now.members[step.member]?.controlPlane === undefined ? step : { ...step, ...awaited, withControlPlane: true };
+    return now.members[step.member]?.controlPlane === undefined
+      ? step
+      : { ...step, ...awaited, withControlPlane: true };
   if (step.kind === "kill-member") return { ...step, ...awaited, isPod: true };
   if (step.kind === "exchange-data") return { ...step, keepsUnit: true };
   invariant(harmless.has(step.kind) || kindOf(step).actsOn !== "host", `${step.kind} is planned for a node of kubeadm`);

@@ -8,7 +8,8 @@ import { isChecked, membersAt, restorationOf } from "../restoration.js";
 import { beginRestore, exchangeEverywhere, stopOld } from "../rules/restore-exchange.js";
 import { checkOpen, endRestore, noteChecked } from "../rules/restore-open.js";
 import { desiredNext } from "../goal-version.js";
-import { awaitApiServers, isStopped, startControlPlanes, stopControlPlanes } from "./control-plane.js";
+import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.js";
+import { awaitApiServers, bringBack, isStopped, startControlPlanes, stopControlPlanes } from "./control-plane.js";
 import { prepareNodes, registerNodes } from "./new-nodes.js";
 
 const sendEverywhere: Rule = (request, now) => {
@@ -65,3 +66,12 @@ export const restoreRules: readonly Rule[] = [
   awaitApiServers,
   registerNodes,
 ];
+
+/** An API server whose member did not serve before the restore will not be ready after the undoing either. */
+const awaitFormerApiServers: Rule = (request, now) =>
+  bringBack(
+    request.spec.members.filter(({ name }) => restorationOf(request).undoing?.[name]?.served === true),
+    now,
+  );
+
+export const undoRules: readonly Rule[] = [noteUndoing, stopRestored, returnEverywhere, awaitFormerApiServers];

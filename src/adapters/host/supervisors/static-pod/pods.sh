@@ -19,6 +19,12 @@ print_pod_uid() {
   sed -nE '/kubepods/{s,.*pod([0-9a-f]{32})[./].*,\1,p;T;q;}' "/proc/$1/cgroup" 2>/dev/null
 }
 
+# has_argument ARGUMENT
+# Reads one argument from each line. Any will do for an empty ARGUMENT.
+has_argument() {
+  if [ -n "$1" ]; then grep -q -x -F -e "$1"; else grep -q .; fi
+}
+
 # find_pod_process PROGRAM MANIFEST
 # Sets $pod_pid. Of several etcds, it is the one with the data folder of the manifest.
 find_pod_process() {
@@ -27,7 +33,7 @@ find_pod_process() {
   for candidate in $(print_pids "$1"); do
     [ -n "$(print_pod_uid "$candidate")" ] || continue
     # A zombie has an empty command line.
-    tr '\000' '\n' 2>/dev/null <"/proc/$candidate/cmdline" | grep -q -F -e "${own_flag:-$1}" || continue
+    tr '\000' '\n' 2>/dev/null <"/proc/$candidate/cmdline" | has_argument "$own_flag" || continue
     pod_pid=$candidate
     return 0
   done
