@@ -29,7 +29,7 @@ has_argument() {
 # Sets $pod_pid. Of several etcds, it is the one with the data folder of the manifest.
 find_pod_process() {
   pod_pid=
-  own_flag=$(grep -os -m 1 -e "--data-dir=[^\"' ]*" "$2") || :
+  own_flag=$(grep -os -m 1 -e "--data-dir=[^],\"'[:space:]]*" "$2") || :
   for candidate in $(print_pids "$1"); do
     [ -n "$(print_pod_uid "$candidate")" ] || continue
     # A zombie has an empty command line.
