@@ -147,7 +147,8 @@ test("a member that has founded a cluster of its own is named", async () => {
   await third.must(`sed '${alone}' ${manifests}/etcd.yaml >/root/etcd.yaml && rm ${manifests}/etcd.yaml`);
   await eventually(causes).toEqual(["manifest-missing etcd-host2"]);
   await third.must("while kill -9 $(pidof etcd); do sleep 1; done");
-  await third.must(`rm -r /var/lib/etcd/member && mv /root/etcd.yaml ${manifests}`);
+  // A new kubelet starts the pod without the pause that follows a failure.
+  await third.must(`rm -r /var/lib/etcd/member && mv /root/etcd.yaml ${manifests} && systemctl restart kubelet`);
   await eventually(causes).toEqual(["founded-anew etcd-host2"]);
   expect.soft((await doctor()).findings[0]).toMatchObject({ id: "founded-anew", next: "run `quorate recover`" });
 });
