@@ -35,7 +35,7 @@ test(
 test(
   "a drill kills the leader, and kubelet brings it back",
   async () => {
-    await cluster.must("drill", "--yes");
+    await cluster.must("drill", "--yes", "--name", "etcd");
     await cluster.expectEverywhere([]);
   },
   long,
@@ -62,6 +62,21 @@ test(
     await eventually(watch.seen).toEqual(expect.arrayContaining(["meanwhile", "rebuilt"]));
     expect(watch.isOpen()).toBe(true);
     expect(await cluster.voters(second)).toEqual(names);
+  },
+  long,
+);
+
+test(
+  "recover rebuilds the node that joined last, whose member starts under its old ID without data",
+  async () => {
+    const [, , third] = cluster.nodes;
+    await loseData(third);
+    await eventually(() => third.must("cat /var/log/pods/*_etcd-*/etcd/*.log")).toMatch(
+      /is out of range|already been bootstrapped/,
+    );
+    await cluster.must("recover", "--yes");
+    await cluster.expectEverywhere([]);
+    expect(await cluster.voters(third)).toEqual(names);
   },
   long,
 );
