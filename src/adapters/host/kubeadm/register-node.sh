@@ -10,7 +10,7 @@ set -eu
 
 folder=$1
 admin_login=/etc/kubernetes/admin.conf
-# The controller manager issues it, once the lease of its predecessor in the restored data has ended.
+# kubelet renews this certificate by itself, but not the one that kubeadm has put into its kubeconfig.
 rotated=/var/lib/kubelet/pki/kubelet-client-current.pem
 patience_seconds=240
 
@@ -30,7 +30,6 @@ if grep -q '^rotateCertificates: true' /var/lib/kubelet/config.yaml; then
     fi
     sleep 1
   done
-  # Otherwise kubelet would keep a certificate that ends in a year.
   run_phase "$folder/kubeadm.yaml" kubelet-finalize all
 fi
 rm -- "$folder/kubeadm.yaml"
