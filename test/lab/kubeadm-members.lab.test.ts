@@ -104,9 +104,14 @@ test(
     const [first] = cluster.nodes;
     const idOf = async () => /^(\w+), started, etcd-host0/m.exec(await cluster.etcdctl(first, "member", "list"))?.[1];
     const before = await idOf();
+    await loseData(first);
+    await eventually(() => cluster.quorate("status").then(said)).toMatch(/quorate\s+(rebuild|recover)/);
+    await cluster.must("rebuild", first.name, "--yes");
+    const rebuilt = await idOf();
+    await cluster.expectEverywhere([]);
     await cluster.must("rebuild", first.name, "--force", "--yes");
-    expect(await idOf()).not.toBe(before);
-    await cluster.expectEverywhere(["meanwhile", "rebuilt"]);
+    expect(new Set([before, rebuilt, await idOf()]).size).toBe(3);
+    await cluster.expectEverywhere([]);
   },
   long,
 );
