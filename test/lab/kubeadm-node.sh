@@ -53,11 +53,11 @@ systemctl daemon-reload
 systemctl enable containerd kubelet
 systemctl restart containerd
 
-# $1: the image's name, $2: its only program, $3: more of its configuration
+# $1: the image's name, $2: its program, $3: more of its configuration
 import_image() {
   work=$(mktemp -d /srv/image.XXXXXX)
   mkdir -p "$work/root/usr/local/bin"
-  cp "$2" "$work/root/usr/local/bin/"
+  cp "$2" /usr/bin/tini "$work/root/usr/local/bin/"
   # Programs that ldd calls static need the loader too.
   cp --parents --dereference /lib/x86_64-linux-gnu/libc.so.6 /lib64/ld-linux-x86-64.so.2 "$work/root"
   tar -C "$work/root" -cf "$work/layer.tar" .
@@ -71,7 +71,8 @@ END
   rm -r "$work"
 }
 
-import_image "$1/pause:3.10.1" /bin/sleep '"Entrypoint": ["sleep", "infinity"],'
+# As process 1, sleep would ignore SIGTERM, and hold up each reboot for 90 s.
+import_image "$1/pause:3.10.1" /bin/sleep '"Entrypoint": ["tini", "--", "sleep", "infinity"],'
 import_image "$1/etcd:$2" /srv/programs/etcd
 for program in kube-apiserver kube-controller-manager kube-scheduler; do
   import_image "$1/$program:$3" "/srv/programs/$program"
