@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
 import { isApiReady, untilApiReady } from "./by-kubeadm.js";
-import { eventually, KubeadmCluster, loseData, manifests, nameOnlyItself } from "./kubeadm-cluster.js";
+import { eventually, KubeadmCluster, loseData, manifests } from "./kubeadm-cluster.js";
 import { joinNode } from "./kubeadm-install.js";
 import { openWatch } from "./kubeadm-watch.js";
 import { said } from "./operator.js";

@@ -3,7 +3,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
-import { eventually, KubeadmCluster, manifests, nameOnlyItself } from "./kubeadm-cluster.js";
+import { eventually, KubeadmCluster, nameOnlyItself } from "./kubeadm-cluster.js";
 import { openWatch, resume } from "./kubeadm-watch.js";
 
 let cluster: KubeadmCluster;

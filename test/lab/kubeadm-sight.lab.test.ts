@@ -155,6 +155,8 @@ test("a member that has founded a cluster of its own is named", async () => {
 
 test("the stale member of a node that was reset is named, with the command that removes it", async () => {
   await third.must("kubeadm reset --force --skip-phases preflight,remove-etcd-member");
+  // The skipped phase would also have removed the data.
+  await third.must("rm -r /var/lib/etcd/member");
   await eventually(causes).toEqual(["stale-member etcd-host2"]);
   const [, command = ""] = /`quorate (.*?)`/.exec((await verdict()).next ?? "") ?? [];
   const removal = await operator.quorate([...command.split(" "), "--yes"]);

@@ -65,12 +65,19 @@ export const isFoundedAnew = (
 export const isFounder = (endpoint: EndpointObservation | undefined): boolean =>
   endpoint?.state === "silent" && endpoint.kind === foundedAnew;
 
-/** The observation in which such members are silent. */
-export function withoutFounders(connection: Connection, observation: Observation): Observation {
+/**
+ * The observation in which such members are silent.
+ * @param answered what their addresses have answered, where the observation has judged that already
+ */
+export function withoutFounders(
+  connection: Connection,
+  observation: Observation,
+  answered: Observation["etcd"] = observation.etcd,
+): Observation {
   const spec = specBehind(connection);
   if (spec === undefined || !isKubeadm(spec)) return observation;
   const founders = spec.members.flatMap((member): [string, EndpointObservation][] => {
-    const endpoint = observation.etcd[member.name];
+    const endpoint = answered[member.name];
     if (endpoint?.state !== "serving" || !isFoundedAnew(spec, observation, member, endpoint.listing?.members))
       return [];
     const why = `it was started without its data, and serves a new cluster of its own at revision ${endpoint.status.revision}`;

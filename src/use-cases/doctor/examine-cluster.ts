@@ -56,16 +56,23 @@ export async function examineCluster(
   const access = { ...ofSpec, flags: `${options.fileFlag ?? ""}${ofSpec.flags}` };
   const sampler = samplerOf(world, options);
   if (client !== undefined || !needsRecordedClient(spec)) for (const one of spec.members) void sampler(one.client.url);
-  const [{ asked, details }, hosts, examined] = await Promise.all([
+  const [{ asked, answered, details }, hosts, examined] = await Promise.all([
     askMembers(spec, world, access, { ...options, sampler }),
     observeLogs(spec, bounded),
     examineHosts(spec, bounded, { sinceMs: options.sinceMs }),
   ]);
-  const answers = { ...asked, observation: withoutFounders(spec, { ...asked.observation, hosts }) };
+  const answers = { ...asked, observation: withoutFounders(spec, { ...asked.observation, hosts }, answered) };
   const evidence = withDetails(evidenceOf(answers, judgeCluster(answers)), details);
   const members = evidence.members.map((member) => withFiles(member, spec, hosts));
   const at = world.clock.now();
   return withCollected({ ...evidence, members, access, at }, collectedOnHosts(examined, at));
+}
+
+interface Asked {
+  readonly asked: Answers;
+  /** What each address of the cluster file has answered, whichever member is there. */
+  readonly answered: Observation["etcd"];
+  readonly details: Details;
 }
 
 /** It waits for no host. */
@@ -74,7 +81,7 @@ async function askMembers(
   world: World,
   access: Access,
   options: ExamineOptions & { readonly sampler: Sampler },
-): Promise<{ readonly asked: Answers; readonly details: Details }> {
+): Promise<Asked> {
   const first = { at: world.clock.now(), hosts: {}, trust: {}, etcd: await observeEndpoints(spec, world) };
   const observation = await withPublished(spec, world, first);
   const [answers, linked, details] = await Promise.all([
@@ -85,7 +92,7 @@ async function askMembers(
   // The reads may have shown that a member denies the login.
   const denials = Object.entries(answers.observation.etcd).filter(([, { state }]) => state === "denied");
   const etcd = { ...linked.etcd, ...Object.fromEntries(denials) };
-  return { asked: { ...answers, observation: { ...linked, etcd } }, details };
+  return { asked: { ...answers, observation: { ...linked, etcd } }, answered: first.etcd, details };
 }
 
 function withFiles(member: MemberEvidence, spec: Spec, hosts: Observation["hosts"]): MemberEvidence {

@@ -1,5 +1,6 @@
 /** `restore`, `rebuild` and `recover` on nodes of kubeadm. */
 import { describe, expect, it } from "vitest";
+import { gatherEvidence } from "../../../src/engine/observe/causes/gather.js";
 import { attempt } from "../../fake/attempt.js";
 import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
 import { rebuild, recover } from "../../fake/kubeadm/repairs.js";
@@ -136,6 +137,12 @@ describe("a member that has founded a cluster of its own", () => {
     const { plan, report } = await attempt(await withLostData(["b"], true));
     expect(report).toBeUndefined();
     expect(plan?.problems).toContainEqual(expect.objectContaining({ code: "E_DATA_LOST", member: "b" }));
+  });
+
+  it("is no serving member in the evidence of an alert or a failed run", async () => {
+    const world = await withLostData(["b"], true);
+    const { observation } = await gatherEvidence(world.spec, world.session());
+    expect(observation.etcd["b"]).toMatchObject({ state: "silent", kind: "founded-anew" });
   });
 
   it("is not taken for the cluster when it is the first node, which has the cluster's ID", async () => {
