@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
 import { isApiReady, untilApiReady } from "./by-kubeadm.js";
+import type { LabHost } from "./host.js";
 import { eventually, KubeadmCluster, loseData, manifests } from "./kubeadm-cluster.js";
 import { joinNode } from "./kubeadm-install.js";
 import { openWatch } from "./kubeadm-watch.js";
@@ -17,6 +18,9 @@ afterAll(() => cluster?.lab.destroy());
 
 const long = 1_800_000;
 const names = ["etcd-host0", "etcd-host1", "etcd-host2"];
+
+const idOf = async (node: LabHost) =>
+  new RegExp(`^(\\w+), started, ${node.name},`, "m").exec(await cluster.etcdctl(node, "member", "list"))?.[1];
 
 test(
   "a restart of all members never takes two API servers down",
@@ -69,7 +73,9 @@ test(
 test(
   "recover rebuilds the node that joined last, whose member starts under its old ID without data",
   async () => {
-    const [, , third] = cluster.nodes;
+    const [first, , third] = cluster.nodes;
+    // A new leader would know nothing of its former log, and fill it again.
+    await cluster.etcdctl(third, "move-leader", (await idOf(first)) ?? "");
     await loseData(third);
     await eventually(() => third.must("cat /var/log/pods/*_etcd-*/etcd/*.log")).toMatch(
       /is out of range|already been bootstrapped/,
@@ -102,15 +108,14 @@ test(
   "rebuild gives the first node a new member, although its manifest names only itself",
   async () => {
     const [first] = cluster.nodes;
-    const idOf = async () => /^(\w+), started, etcd-host0/m.exec(await cluster.etcdctl(first, "member", "list"))?.[1];
-    const before = await idOf();
+    const before = await idOf(first);
     await loseData(first);
     await eventually(() => cluster.quorate("status").then(said)).toMatch(/quorate\s+(rebuild|recover)/);
     await cluster.must("rebuild", first.name, "--yes");
-    const rebuilt = await idOf();
+    const rebuilt = await idOf(first);
     await cluster.expectEverywhere([]);
     await cluster.must("rebuild", first.name, "--force", "--yes");
-    expect(new Set([before, rebuilt, await idOf()]).size).toBe(3);
+    expect(new Set([before, rebuilt, await idOf(first)]).size).toBe(3);
     await cluster.expectEverywhere([]);
   },
   long,
