@@ -60,6 +60,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   "backup verify": ["verifyBackup"],
   "backup schedule": ["installJob", "jobState", "removeJob"],
   "backup prune": ["pruneBackups"],
+  "backup control-plane": ["open"],
   backups: ["backupState"],
   restore: ["restoreSurveyor", "backupSource"],
   "backup ls": ["withBackupKeys"],

@@ -13,7 +13,7 @@ export const registerNode: StepKind<RegisterNode> = {
   risk: "none",
   actsOn: "host",
   timeoutMs: 60_000,
-  title: () => "let kubeadm mark the node as one of the control plane, and give kubelet its own certificate",
+  title: () => "mark the node as one of the control plane, and give kubelet its own certificate",
   effect: ({ member }, now) => withMember(now, member, { unregistered: undefined }),
   run: ({ member, folder }, { world }) =>
     world
