@@ -80,6 +80,9 @@ test(
     await eventually(() => third.must("cat /var/log/pods/*_etcd-*/etcd/*.log")).toMatch(
       /is out of range|already been bootstrapped/,
     );
+    const examined = said(await cluster.quorate("doctor", "--sample", "1"));
+    expect(examined).toContain("without data");
+    expect(examined).not.toContain("is damaged");
     await cluster.must("recover", "--yes");
     await cluster.expectEverywhere([]);
     expect(await cluster.voters(third)).toEqual(names);
@@ -107,10 +110,11 @@ test(
 test(
   "rebuild gives the first node a new member, although its manifest names only itself",
   async () => {
-    const [first] = cluster.nodes;
+    const [first, second] = cluster.nodes;
     const before = await idOf(first);
+    await cluster.etcdctl(first, "move-leader", (await idOf(second)) ?? "");
     await loseData(first);
-    await eventually(() => cluster.quorate("status").then(said)).toMatch(/quorate\s+(rebuild|recover)/);
+    await eventually(() => first.must("ls /var/lib/etcd")).toContain("member");
     await cluster.must("rebuild", first.name, "--yes");
     const rebuilt = await idOf(first);
     await cluster.expectEverywhere([]);

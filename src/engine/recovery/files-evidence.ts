@@ -60,6 +60,8 @@ export async function filesEvidence({ files, memberId, version, copy }: FilesRea
 function damageOf({ damage, log, store, snapshot }: Found, hasDatabase: boolean): DamageEvidence | undefined {
   if (damage === undefined) return undefined;
   const { kind, detail } = damage;
+  // The files that etcd has made in an empty folder are sound.
+  if (kind === "lost-disk") return undefined;
   if (kind === "unknown-format") return { part: kind, detail };
   if (kind === "damaged-wal" && log?.damage === undefined)
     return { part: "no-log", detail: "there is no file of a log" };
