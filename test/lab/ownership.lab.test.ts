@@ -11,6 +11,7 @@ import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
 
 const manifest = "/etc/kubernetes/manifests/etcd.yaml";
+const slice = `kubepods-pod${"1f".repeat(16)}.slice`;
 const destroy = ["destroy", "--yes", "--name", "etcd"];
 let lab: Lab;
 let operator: Operator;
@@ -51,9 +52,9 @@ beforeAll(async () => {
       await writeFile(join(host.root, path), text, { mode: 0o600 });
     }
     await copyFile(join(etcdFolder("3.5.30"), "etcd"), join(host.root, "usr/local/bin/etcd"));
-    // kubelet's part: the manifest's command, in a control group below `kubepods`.
+    // kubelet's part: the manifest's command, in the control group of a static pod.
     const command = pods[index]?.processes[0]?.arguments.join(" ");
-    await host.must(`setsid -f systemd-run --scope --unit=pod --slice=kubepods ${command} >/dev/null 2>&1 </dev/null`);
+    await host.must(`setsid -f systemd-run --scope --unit=pod --slice=${slice} ${command} >/dev/null 2>&1 </dev/null`);
   }
   await until("the pods to serve", 60_000, async () => (await etcdctl("put", "kept", "yes")).code === 0);
   const look = await operator.quorate(["--json", "adopt", "10.64.3.7", "--ssh-user", "root", ...trust, "--look"]);
@@ -84,7 +85,7 @@ test("a copy of the manifest counts, since kubelet reads it", async () => {
 
 test("a process without a manifest counts", async () => {
   await everywhere(`mv ${manifest}.bak /root/etcd.yaml.bak`);
-  expect(await refusal(destroy)).toContain("outside of unit etcd (control group /kubepods.slice/pod.scope)");
+  expect(await refusal(destroy)).toContain(`outside of unit etcd (control group /kubepods.slice/${slice}/pod.scope)`);
 });
 
 test("data that nothing uses is not removed, and `up` starts it after the advised command", async () => {
