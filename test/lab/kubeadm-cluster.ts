@@ -113,6 +113,9 @@ export class KubeadmCluster {
   /** Every node reboots and gets new certificates, kubeadm upgrades these, and the controllers still work. */
   async expectKubeadmStillWorks(upgraded: readonly LabHost[] = this.nodes): Promise<void> {
     for (const node of this.nodes) {
+      // A host cannot end while a command from outside, such as a watch, still runs in it.
+      await node.exec("kill $(cat /run/watched-*.pid)");
+      await eventually(() => node.must("find /run -maxdepth 1 -name 'watched-*.pid'")).toBe("");
       await node.reboot();
       await untilApiReady([node]);
       await node.must("kubeadm certs renew all", { timeout });

@@ -23,7 +23,8 @@ export async function openWatch(node: LabHost): Promise<Watch> {
   const from = list.metadata.resourceVersion;
   const name = `watched-${(opened += 1)}`;
   let isOpen = true;
-  const watching = kubectl(node, `get --raw '${path}?watch=1&resourceVersion=${from}' >/root/${name}`, {
+  const notePid = `echo $! >/run/${name}.pid; wait; rm /run/${name}.pid`;
+  const watching = kubectl(node, `get --raw '${path}?watch=1&resourceVersion=${from}' >/root/${name} & ${notePid}`, {
     timeout: 1_800_000,
   });
   void watching.finally(() => (isOpen = false));
