@@ -42,7 +42,9 @@ export const startMember: StepKind<StartMember> = {
     const listed =
       started.members[step.member]?.listed === "unstarted" ? { listed: "started" as const, added: undefined } : {};
     return withMember(started, step.member, {
-      ...{ serving: "yes", caughtUp: "yes", connected: "yes" },
+      serving: "yes",
+      caughtUp: "yes",
+      connected: "yes",
       ...(step.version !== "" && { version: step.version }),
       ...file(started.members[step.member]),
       ...listed,

@@ -47,7 +47,9 @@ export const hostRules: readonly AlertRule[] = [
       "it prints why SSH fails.",
   },
   {
-    ...{ alert: "QuorateApiServerNotReady", severity: "warning", minutes: 5 },
+    alert: "QuorateApiServerNotReady",
+    severity: "warning",
+    minutes: 5,
     ...when(perMember, "quorate_member_api_server_ready", "== 0", 0, 1),
     summary: "the API server on the node of <member> is not ready",
     runbook: "Only with `hosts: kubeadm`. Run `quorate status`, which names the cause and the next step.",
