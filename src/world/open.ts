@@ -124,7 +124,11 @@ async function openEndpoints(connection: Connection): Promise<ConnectionApi> {
   // Later, a file that cannot be used would look like members that do not answer.
   await authority.storedClient();
   login?.user?.password.reveal();
-  const cluster = openCluster({ ...clusterOptionsOf(login, authority), timeouts: transportTimeouts(connection) });
+  const cluster = openCluster({
+    ...clusterOptionsOf(login, authority),
+    timeouts: transportTimeouts(connection),
+    mayBeBalanced: true,
+  });
   return { cluster, authority, clock, close: () => cluster.close() };
 }
 

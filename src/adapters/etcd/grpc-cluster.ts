@@ -12,7 +12,7 @@ import { Caller, type UserCredentials } from "./transport/caller.js";
 import { Connection, type ConnectionOptions } from "./transport/connection.js";
 import { withLoadedIdentity } from "./transport/identity-time.js";
 
-export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "timeouts"> {
+export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "timeouts" | "mayBeBalanced"> {
   /** Logs in with this password. Absent: etcd takes the user from the client certificate. */
   readonly userLogin?: UserLogin | undefined;
   /** Certificate and CA for peer listeners; `tls` unless set. */

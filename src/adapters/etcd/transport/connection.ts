@@ -5,6 +5,7 @@ import type { Through } from "../cluster.js";
 import { type TlsMaterial, dial, readyEvent } from "./dial.js";
 import { deadlineError, notSent, closedEarly, connectFailure } from "./failure.js";
 import { IdentityTime } from "./identity-time.js";
+import { firstSession } from "./redial.js";
 import { defaultTimeoutMs, type Timeouts, Session } from "./session.js";
 import { connect, type ClientHttp2Session } from "node:http2";
 import type { Socket } from "node:net";
@@ -16,6 +17,8 @@ export interface ConnectionOptions {
   /** For endpoints that cannot be reached over the network. */
   readonly through?: Through | undefined;
   readonly timeouts?: Partial<Timeouts>;
+  /** The URL may be a balancer's, so one failed connection shows nothing. */
+  readonly mayBeBalanced?: boolean | undefined;
   /** Largest message in bytes that is accepted from the server; 256 MiB by default. */
   readonly maxMessageBytes?: number;
 }
@@ -28,6 +31,7 @@ export class Connection {
   readonly #tls: ConnectionOptions["tls"];
   readonly #through: Through | undefined;
   readonly #timeouts: Timeouts;
+  readonly #mayBeBalanced: boolean;
   #session: Session | undefined;
   #opening: Promise<Session> | undefined;
   readonly #closing = new AbortController();
@@ -39,6 +43,7 @@ export class Connection {
     this.#tls = options.tls;
     this.#through = options.through;
     this.#timeouts = { ...defaultTimeoutMs, ...options.timeouts };
+    this.#mayBeBalanced = options.mayBeBalanced ?? false;
   }
 
   /**
@@ -76,13 +81,10 @@ export class Connection {
 
   async #open(): Promise<Session> {
     const material = this.address.secure ? await this.#material() : undefined;
-    const session = await openSession({
-      address: this.address,
-      material,
-      timeouts: this.#timeouts,
-      path: await this.#path(),
-      signal: this.#closing.signal,
-    });
+    const request = { address: this.address, material, timeouts: this.#timeouts, path: await this.#path() };
+    const open = (signal: AbortSignal): Promise<Session> => openSession({ ...request, signal });
+    const { signal } = this.#closing;
+    const session = await (this.#mayBeBalanced ? firstSession(open, signal) : open(signal));
     if (this.#closing.signal.aborted) {
       session.close();
       throw this.#closedError();
