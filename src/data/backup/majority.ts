@@ -1,6 +1,15 @@
 /** Finds the members that belong to the cluster's present majority. Their data is not compared here. */
 import { asEtcdError } from "../../adapters/etcd/cluster.js";
-import { deadline, lastResorts, NoSoundSource, reaches, type Answers, type PassedOver, type Source } from "./source.js";
+import {
+  deadline,
+  isSlow,
+  lastResorts,
+  NoSoundSource,
+  reaches,
+  type Answers,
+  type PassedOver,
+  type Source,
+} from "./source.js";
 
 /** The part of the cluster that has the quorum. */
 export interface Majority {
@@ -26,6 +35,8 @@ export async function majorityAmong(answers: Answers, { isPartial = false } = {}
   const together = largestGroup(answers);
   const passedOver = [...answers.silent, ...outsiders(answers, together)];
   const [first] = together;
+  if (first === undefined && answers.isolated.some(isSlow))
+    throw new NoSoundSource("E_SNAPSHOT", "there is a leader, but no member has answered a read in time", passedOver);
   if (first === undefined) {
     const why = "no member answers a linearizable read";
     throw new NoSoundSource("E_NO_QUORUM", why, passedOver, lastResorts(answers).length > 0);

@@ -50,18 +50,31 @@ export class NoSoundSource extends QuorateError {
 /** Milliseconds for each request. */
 export const deadline = 5_000;
 
-/** Never rejects because of a member. */
+/** Milliseconds when a request is repeated. Slow is not down: copying and hashing a large database keeps it busy. */
+export const patientDeadline = 60_000;
+
+type Answer = Source | Answers["isolated"][number] | PassedOver;
+
+/** Without most of the answers, it asks the slow members again. Never rejects because of a member. */
 export async function askMembers(candidates: readonly Candidate[]): Promise<Answers> {
-  const answers = await Promise.all(candidates.map((candidate) => ask(candidate)));
+  let answers = await Promise.all(candidates.map((candidate) => ask(candidate, deadline)));
+  if (2 * answers.filter(isServing).length <= answers.length)
+    answers = await Promise.all(answers.map(async (one) => (isSlow(one) ? ask(one, patientDeadline) : one)));
   return {
-    serving: answers.flatMap((answer) => ("status" in answer && !("failure" in answer) ? [answer] : [])),
+    serving: answers.filter(isServing),
     isolated: answers.filter((answer) => "failure" in answer),
     silent: answers.filter((answer) => "reason" in answer),
   };
 }
 
-async function ask({ name, member }: Candidate): Promise<Source | Answers["isolated"][number] | PassedOver> {
-  const read = await member.proveQuorum(deadline).catch(asEtcdError);
+const isServing = (answer: Answer): answer is Source => "status" in answer && !("failure" in answer);
+
+/** Its read has timed out, and it still knows a leader afterwards. One without a quorum does not. */
+export const isSlow = (answer: Answer): answer is Answers["isolated"][number] =>
+  "failure" in answer && answer.failure.kind === "deadline" && answer.status.leaderId !== "0";
+
+async function ask({ name, member }: Candidate, readDeadline: number): Promise<Answer> {
+  const read = await member.proveQuorum(readDeadline).catch(asEtcdError);
   try {
     if (read instanceof EtcdError && !read.sent) throw read;
     const status = await member.status(deadline);
@@ -73,9 +86,9 @@ async function ask({ name, member }: Candidate): Promise<Source | Answers["isola
 }
 
 /** Whether a member has this revision once it has applied all that its cluster has acknowledged. @throws EtcdError */
-export async function reaches({ member }: Candidate, revision: bigint): Promise<boolean> {
-  await member.proveQuorum(deadline);
-  return (await member.status(deadline)).revision >= revision;
+export async function reaches({ member }: Candidate, revision: bigint, within: number = deadline): Promise<boolean> {
+  await member.proveQuorum(within);
+  return (await member.status(within)).revision >= revision;
 }
 
 /** The sources of a stale copy: voters that answer at all, the one that has applied the most first. */

@@ -1,7 +1,14 @@
 /** Checks that the source of a backup has the same data as a majority of the cluster's voters. */
 import { currentHash } from "../../data/backup/fingerprint.js";
 import type { Majority } from "../../data/backup/majority.js";
-import { deadline, NoSoundSource, reaches, type PassedOver, type Source } from "../../data/backup/source.js";
+import {
+  deadline,
+  NoSoundSource,
+  patientDeadline,
+  reaches,
+  type PassedOver,
+  type Source,
+} from "../../data/backup/source.js";
 import { asEtcdError, EtcdError, type KvHash } from "../../adapters/etcd/cluster.js";
 import { judgeHashes, type HashComparison, type MemberHash } from "../../engine/observe/hashes.js";
 import type { Clock } from "../../base/time/clock.js";
@@ -34,7 +41,7 @@ export async function compareSources(
   let compared = await compareAt(majority, majority.revision, first);
   for (let attempt = 1; attempt < attempts && isOpen(compared, known.source); attempt += 1) {
     await clock.sleep(pauseMs);
-    const { revision } = await known.source.member.status(deadline);
+    const { revision } = await known.source.member.status(patientDeadline);
     compared = await compareAt(majority, revision, async (one) => {
       await one.member.proveQuorum(deadline);
       return currentHash(one.member, revision);
@@ -59,7 +66,16 @@ export async function hasMajorityReached(
   revision: bigint,
 ): Promise<boolean> {
   if (revision <= compared) return true;
-  const answers = await Promise.all(agreeing.map((one) => reaches(one, revision).catch(asEtcdError)));
+  let answers = await Promise.all(agreeing.map((one) => reaches(one, revision).catch(asEtcdError)));
+  // The snapshot is in the vault by now, and a missed answer is no reason to copy it again.
+  if (answers.filter((answer) => answer === true).length < quorum)
+    answers = await Promise.all(
+      agreeing.map(async (one, index) =>
+        answers[index] instanceof EtcdError
+          ? reaches(one, revision, patientDeadline).catch(asEtcdError)
+          : answers[index] === true,
+      ),
+    );
   if (answers.filter((answer) => answer !== false).length < quorum) return false;
   if (answers.filter((answer) => answer === true).length >= quorum) return true;
   throw answers.find((answer) => answer instanceof EtcdError);
