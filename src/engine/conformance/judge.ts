@@ -48,11 +48,17 @@ const files: Check<Connection> = (_expected, { observation }) => [
   ...unseenFileDeviations(observation),
 ];
 
+/** What goes through Raft reaches a member that is down when it returns, so the others need not wait for it. */
+const serviceOfLive: Check<Connection> = ({ spec }, { observation }) => {
+  const live = spec.members.filter(({ name }) => observation.etcd[name]?.state !== "silent");
+  return serviceDeviations(live.length === 0 ? spec : { ...spec, members: live }, observation);
+};
+
 /** The goals whose checks need no hosts. */
 const upkeepJudges = {
-  compacted: [service, alarms, compactionDeviations],
+  compacted: [serviceOfLive, alarms, compactionDeviations],
   defragmented: [service, alarms, files],
-  "keys-written": [service, alarms, (_expected, evidence) => keyDeviations(evidence)],
+  "keys-written": [serviceOfLive, alarms, (_expected, evidence) => keyDeviations(evidence)],
   writable: [service, alarms],
 } satisfies Partial<Record<Goal, readonly Check<Connection>[]>>;
 

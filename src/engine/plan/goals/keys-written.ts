@@ -1,6 +1,6 @@
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { HazardCheck } from "../hazards.js";
-import { accessHazards, soundHazards } from "../hazards/upkeep.js";
+import { accessHazards, downMemberHazards, soundHazards } from "../hazards/upkeep.js";
 import { refuse } from "../plan.js";
 import type { Rule } from "../request.js";
 import { fitMembers, isFull } from "../rules/reliable-members.js";
@@ -20,7 +20,7 @@ const fullHazards: HazardCheck<Connection> = ({ facts }) =>
 export const keysWritten: GoalKind<"keys-written", Connection> = {
   goal: "keys-written",
   rules: [write],
-  hazards: [accessHazards, soundHazards, fullHazards],
+  hazards: [accessHazards, soundHazards, downMemberHazards, fullHazards],
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} already has these keys${but}.`,
   changesNoHost: true,
 };
