@@ -6,14 +6,17 @@ import { wrap } from "./wrap.js";
 
 export function hashLines(compared: HashComparison, width: number, { hasHosts = true } = {}): string[] {
   const { members, odd } = compared;
-  const rows = members.map(({ name, hash, compactRevision, why }) => [
+  const hasRevisions = members.some(({ own }) => own !== undefined && own.lacks.length > 0);
+  const rows = members.map(({ name, hash, compactRevision, own, why }) => [
     name,
     hash === undefined ? "-" : hash.toString(16).padStart(8, "0"),
     compactRevision?.toString() ?? "-",
+    ...(hasRevisions ? [own?.revision.toString() ?? "-"] : []),
     why ?? (odd.includes(name) ? "differs from the majority" : ""),
   ]);
   return [
-    ...table([["MEMBER", "HASH", "COMPACTED", ""], ...rows], width),
+    ...table([["MEMBER", "HASH", "COMPACTED", ...(hasRevisions ? ["REVISION"] : []), ""], ...rows], width),
+    ...(hasRevisions ? wrap("They have applied the same Raft entries, and have different revisions.", width) : []),
     ...hashSummary(compared, hasHosts).flatMap((sentence) => wrap(sentence, width)),
   ];
 }
@@ -22,6 +25,8 @@ function hashSummary({ revision, members, verdict: is, odd, majority }: HashComp
   if (is === "equal") return [`All ${members.length} members have the same data at revision ${revision}.`];
   if (is === "open") return ["Not every member could be compared; no difference between members was proven."];
   if (!majority) return ["The members have different data, and no majority of them agrees on any."];
+  if (members.some(({ own }) => odd.some((name) => own?.lacks.includes(name))))
+    return [`${odd.join(", ")} has revisions that the majority lacks. Save its data before you replace it.`];
   if (!hasHosts)
     return [
       `${odd.join(", ")} differs from the majority; remove it from the cluster, and add it again with an empty data folder.`,
@@ -41,7 +46,7 @@ export const hashJson = (
   odd,
   majority,
   revision: revision?.toString() ?? null,
-  members: members.map(({ name, url, memberId, version, hash, compactRevision, why }) => ({
+  members: members.map(({ name, url, memberId, version, hash, compactRevision, own, why }) => ({
     member: name,
     url,
     // Deprecated name of `url`.
@@ -50,6 +55,7 @@ export const hashJson = (
     version: version ?? null,
     hash: hash ?? null,
     compactRevision: compactRevision?.toString() ?? null,
+    revision: own?.revision.toString() ?? null,
     ...(why !== undefined && { why }),
   })),
 });

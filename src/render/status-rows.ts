@@ -2,7 +2,15 @@
 import { alarmsOf } from "../diagnosis/advise/of-observation.js";
 import { isFragmented, quotaOf } from "../engine/observe/database.js";
 import { readListing } from "../engine/observe/member-list.js";
-import { apiServerOf, servingUrl, type Observation, servingIn, highest, lagOf } from "../engine/observe/observation.js";
+import {
+  apiServerOf,
+  servingUrl,
+  type Observation,
+  type ServingEndpoint,
+  servingIn,
+  highest,
+  lagOf,
+} from "../engine/observe/observation.js";
 import type { MemberStatus } from "../adapters/etcd/cluster.js";
 import type { ApiServerFact } from "../adapters/host/node.js";
 import type { CrlCheck } from "../adapters/pki/authority.js";
@@ -17,8 +25,9 @@ export interface StatusRow extends Partial<Pick<MemberStatus, OwnStatus>> {
   readonly url: string;
   /**
    * "silent": its client API does not answer. "unknown": quorate has no client certificate, or may not read the status.
+   * "proxy": a gRPC proxy, whose numbers are those of any one member.
    */
-  readonly role: "leader" | "follower" | "learner" | "silent" | "unknown";
+  readonly role: "leader" | "follower" | "learner" | "silent" | "unknown" | "proxy";
   readonly why: string | undefined;
   /** Only without a cluster file: no endpoint leads to it, so its role is "unknown" unless the others follow it. */
   readonly unseen?: "connected" | "unconfirmed" | undefined;
@@ -85,7 +94,7 @@ function endpointPart(
   const { memberId, version, dbSize, dbSizeInUse, revision, raftTerm, raftIndex } = status;
   return {
     ...named,
-    role: status.isLearner ? "learner" : status.leaderId === status.memberId ? "leader" : "follower",
+    role: roleOf(endpoint),
     why: undefined,
     memberId,
     version,
@@ -99,6 +108,12 @@ function endpointPart(
     rttMilliseconds: status.tookMilliseconds,
     alarms: alarmsOf(endpoint),
   };
+}
+
+function roleOf({ status, isProxy }: ServingEndpoint): StatusRow["role"] {
+  if (isProxy === true) return "proxy";
+  if (status.isLearner) return "learner";
+  return status.leaderId === status.memberId ? "leader" : "follower";
 }
 
 /** Without a cluster file, the member list and the other members tell a little about one that gives no status. */

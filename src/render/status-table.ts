@@ -12,6 +12,7 @@ const paint = {
   learner: "yellow",
   silent: "red",
   unknown: "yellow",
+  proxy: "green",
 } as const;
 
 /** @param now milliseconds since the epoch. @param wide print all columns. @param arePods the members are kubeadm's */

@@ -1,5 +1,6 @@
 /** A verdict for people: the state, its causes with their evidence, and the next step. */
-import type { ClusterVerdict } from "../engine/observe/verdict/verdict.js";
+import { adviceWord } from "../base/errors/advice.js";
+import type { ClusterVerdict, UnfinishedRun } from "../engine/observe/verdict/verdict.js";
 import type { TextLayout } from "./error-text.js";
 import { hanging } from "./wrap.js";
 
@@ -26,8 +27,12 @@ export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: T
       ...labelled("next", own, layout),
     ]),
     ...(causes.some((cause) => cause.next === next) ? [] : labelled("next", next ?? "", layout)),
+    ...labelled("note", verdict.unfinishedRun === undefined ? "" : unfinishedText(verdict.unfinishedRun), layout),
   ];
 }
+
+const unfinishedText = ({ run, command }: UnfinishedRun): string =>
+  `the last run has not finished: ${command}. \`quorate log ${adviceWord(run)}\` shows how far it is`;
 
 function labelled(label: string, text: string, { style, width }: TextLayout): string[] {
   if (text === "") return [];

@@ -20,7 +20,7 @@ export type BackupWorld = Pick<World, "backups" | "scratchEtcd" | "clock">;
 export interface ConnectionWorld extends Pick<World, "cluster" | "through" | "clock" | "openNode"> {
   authority: ClientTrust;
   /** Absent without a cluster file. */
-  ledger?: Pick<Ledger, "knownMembers">;
+  ledger?: Pick<Ledger, "knownMembers" | "runs" | "read">;
 }
 
 /** What a job gets with a connection, whether that is from a cluster file or not. */

@@ -40,18 +40,25 @@ test.each<[string, EndpointObservation[], string]>([
   [
     "one is cut off with quorate",
     [answering("1", "0"), hanging, hanging],
-    "down: 1 of 3 voters answers, and none of these knows a leader",
+    "unknown: 1 of 3 voters answers, and none of these knows a leader",
   ],
-  ["all hang", [hanging, hanging, hanging], "down: no member answers"],
+  ["all hang", [hanging, hanging, hanging], "unknown: no member answers"],
   ["etcd refuses the login", [denied, denied, denied], "unknown: quorate cannot ask any member"],
   ["SSH refuses the login", [sshDenied, sshDenied, sshDenied], "unknown: quorate cannot ask any member"],
   ["SSH refuses one login", [leader, follower, sshDenied], "unknown: 2 of 3 voters serve; quorate cannot ask c"],
-  ["all refuse connections, as behind a fence", [refusing, refusing, refusing], "down: no member answers"],
+  ["all refuse connections, as behind a fence", [refusing, refusing, refusing], "unknown: no member answers"],
   ["the database is full", alarm("NOSPACE"), "degraded: the cluster rejects writes under the alarm NOSPACE"],
   ["two lead", [leader, follower, answering("3", "3")], "degraded: a and c lead separate clusters"],
 ])("when %s", (_, endpoints, expected) => {
   const { state, summary } = verdictOn(endpoints);
   expect(`${state}: ${summary}`).toBe(expected);
+});
+
+test("members that do not respond are down only where something shows that they do not run", () => {
+  expect(verdictOn([hanging, hanging, hanging], {})).toMatchObject({ state: "unknown", unreachable: true });
+  expect(verdictOn([refusing, refusing, hanging], {})).toMatchObject({ state: "unknown", unreachable: true });
+  expect(verdictOn([refusing, refusing, refusing], {}).state).toBe("down");
+  expect(verdictOn([denied, denied, denied]).unreachable).toBeUndefined();
 });
 
 test("two stopped members are a lost quorum, although the third cannot be asked", () => {
@@ -148,6 +155,16 @@ describe("members that were stopped on purpose", () => {
     const a = hostWith("1", { state: "stopped" }, { texts });
     return verdictOn([refusing, refusing, refusing], { a, b: stopped, c: stopped });
   }
+
+  test.each([
+    ["restore", restore],
+    ["recovery", recovery],
+  ])("may serve again before the %s has finished, and the cluster is not healthy then", (kind, record) => {
+    const texts = { [`${spec.members[0]!.paths.state}/${kind}.json`]: JSON.stringify({ ...record, phase: "begun" }) };
+    const { state, summary, causes } = verdictOn(all("1"), { ...running, a: hostWith("1", {}, { texts }) });
+    expect([state, summary]).toEqual(["degraded", `a ${kind} is unfinished; 3 of 3 voters serve, 1 to spare`]);
+    expect(causes[0]?.id).toBe(`unfinished-${kind}`);
+  });
 
   test.each([
     ["restore", restore, "quorate restore"],

@@ -8,6 +8,8 @@ export const unseen = z.enum(["connected", "unconfirmed"]);
 
 export const verdict = z.strictObject({
   state: z.enum(["healthy", "degraded", "down", "unknown"]),
+  unreachable: z.literal(true).optional(),
+  unfinishedRun: z.strictObject({ run: text, command: text }).optional(),
   summary: text,
   causes: z.array(
     z.strictObject({

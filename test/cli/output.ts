@@ -95,7 +95,7 @@ export const answers = {
     ...{ cluster: text, clusterId: maybe, leader: maybe },
     members: z.array(
       z.strictObject({
-        ...{ member: text, url: text, role: z.enum(["leader", "follower", "learner", "silent", "unknown"]) },
+        ...{ member: text, url: text, role: z.enum(["leader", "follower", "learner", "silent", "unknown", "proxy"]) },
         ...{ why: text.optional(), memberId: text.optional(), version: text.optional(), host: text.optional() },
         ...{ dbSize: maybe, dbSizeInUse: maybe, dbSizeQuota: maybe, fragmented: z.boolean() },
         ...{ revision: maybe, raftTerm: maybe, raftIndex: maybe, lag: maybe },
@@ -126,7 +126,9 @@ export const answers = {
     members: z.array(
       z.strictObject({
         ...{ member: text, url: text, memberId: maybe, version: maybe, hash: z.number().nullable() },
-        ...{ compactRevision: maybe, why: text.optional() },
+        compactRevision: maybe,
+        revision: maybe,
+        why: text.optional(),
         endpoint: deprecated(text),
       }),
     ),

@@ -47,8 +47,8 @@ export interface Member {
   /** Waits until the connection is open, and opens it when needed. @throws EtcdError with `sent` false */
   connect(deadline: number): Promise<void>;
   /**
-   * Reads the key "health" linearizably, which `etcdctl endpoint health` reports as a committed proposal. Only the read
-   * is timed; the deadline also covers connecting, where that is needed.
+   * Reads the key "health" linearizably. That shows a quorum, but not that the member can commit. Only the read is
+   * timed; the deadline also covers connecting, where that is needed.
    */
   proveQuorum(deadline: number): Promise<{ tookMilliseconds: number }>;
   status(deadline: number): Promise<MemberStatus>;
@@ -57,6 +57,7 @@ export interface Member {
   /** What a client of the v2 API or of the HTTP gateway gets for a read; undefined without an answer. Never throws. */
   httpAnswer?(api: "v2" | "gateway", deadline: number): Promise<HttpAnswer | undefined>;
   memberList(deadline: number, linearizable?: boolean): Promise<MemberListing>;
+  /** A Raft proposal that changes nothing. The member answers when it has applied it. */
   alarms(deadline: number): Promise<readonly Alarm[]>;
   moveLeader(toMemberId: string, deadline: number): Promise<void>;
   /** Changes of the member list. Each is one raft entry, and rejects with etcd's own error when etcd refuses it. */
@@ -192,6 +193,9 @@ export interface MemberListing {
 }
 
 export type { ListedMember };
+
+/** `etcd grpc-proxy` lists itself and its fellows, without IDs, in place of the members. */
+export const isProxyListing = ({ members }: MemberListing): boolean => members.every(({ id }) => id === "0");
 
 export interface Alarm {
   readonly memberId: string;

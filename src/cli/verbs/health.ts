@@ -27,7 +27,8 @@ export const verb: Verb = {
     ]);
     notes(
       command,
-      "Exit codes: 0 every member is healthy and all agree on the leader, 1 otherwise; 3 they are, but a node of kubeadm has a fault.",
+      "Exit codes: 0 every member has committed a proposal and all agree on the leader, 1 otherwise; " +
+        "3 they have, but their data differs, a restore or recovery is unfinished, or a node of kubeadm has a fault.",
     );
   },
 
@@ -58,5 +59,5 @@ export const verb: Verb = {
 
 function codeFor({ healthy, verdict }: Health): number {
   if (!healthy) return exit.trouble;
-  return verdict === undefined ? exit.done : exit.degraded;
+  return verdict === undefined || verdict.state === "healthy" ? exit.done : exit.degraded;
 }

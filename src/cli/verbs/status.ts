@@ -1,6 +1,7 @@
 /** `quorate status`: the verdict with the next step, then one line per member. */
 import { connectionFlags } from "../../cluster-file/connection.js";
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
+import { isServing } from "../../engine/observe/verdict/members.js";
 import { status } from "../../library/inspect/status.js";
 import { latestLine, troubleLines } from "../../render/backup-text.js";
 import { statusRows, unexpectedRows } from "../../render/status-rows.js";
@@ -27,7 +28,7 @@ export const verb: Verb = {
     notes(
       command,
       "Exit codes: 0 there is a leader and every member serves, 1 otherwise; " +
-        "3 they serve, but a backup is overdue, a vault has a problem, or a cluster of kubeadm is degraded. " +
+        "3 they serve, but the cluster is degraded, as under an alarm, or a backup is overdue or a vault has a problem. " +
         "A member that no endpoint leads to counts only when its peers have lost it.",
     );
   },
@@ -48,12 +49,10 @@ export const verb: Verb = {
     session.print(...fitted(unexpectedLines(unexpected), session.layout.width));
     const trouble = backup === undefined ? [] : troubleLines(backup, session.layout);
     if (backup !== undefined) session.print("", latestLine(backup), ...trouble);
-    const led = rows.filter(({ role }) => role === "leader").length === 1;
-    const all = rows.every(({ role, unseen }) => unseen !== undefined || (role !== "silent" && role !== "unknown"));
-    // A leader that was not seen may have lost its quorum.
-    const isDown = members !== undefined && verdict.state === "down";
-    if (!led || !all || isDown) return exit.trouble;
-    if (isKubeadm(given) && verdict.state !== "healthy") return exit.degraded;
-    return trouble.length === 0 ? exit.done : exit.degraded;
+    const own = verdict.members.filter(({ name }) => rows.some(({ member }) => member === name));
+    const doAllServe = own.every((member) => isServing(member) || member.unseen !== undefined);
+    const leaders = rows.filter(({ role }) => role === "leader").length;
+    if (!doAllServe || leaders > 1 || verdict.state === "down" || verdict.unreachable === true) return exit.trouble;
+    return verdict.state === "degraded" || trouble.length > 0 ? exit.degraded : exit.done;
   },
 };

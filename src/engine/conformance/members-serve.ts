@@ -1,6 +1,6 @@
 /** Whether the desired members serve as one cluster: they answer, have caught up, have one leader and are connected. */
 import type { MemberStatus } from "../../adapters/etcd/cluster.js";
-import { type EndpointObservation, type Observation, highest } from "../observe/observation.js";
+import { type EndpointObservation, type Observation, highest, servingIn } from "../observe/observation.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
 
@@ -12,9 +12,10 @@ export function serviceDeviations(spec: Connection, observation: Observation): D
     const endpoint = observation.etcd[name];
     return endpoint?.state === "serving" ? [{ name, status: endpoint.status }] : [];
   });
+  const isProxied = servingIn(observation.etcd).some(({ isProxy }) => isProxy);
   return [
     ...spec.members.flatMap(({ name }) => answerDeviations(name, observation.etcd[name])),
-    ...agreementDeviations(statuses, Object.keys(observation.unseen ?? {}).length === 0),
+    ...agreementDeviations(statuses, Object.keys(observation.unseen ?? {}).length === 0 && !isProxied),
     ...statuses.flatMap(({ name, status }) => lagDeviations(name, status, statuses)),
     ...connectionDeviations(statuses, observation),
   ];

@@ -21,12 +21,13 @@ export interface ConnectionHealth extends Health {
 /** @param whyNot for a check of every member: why one was not reached. Each such member then fails the check. */
 export function withMembers(
   health: Health,
-  listed: readonly ListedMember[] | undefined,
+  listed: readonly ListedMember[] | "hidden" | undefined,
   whyNot?: (entry: ListedMember) => string,
 ): ConnectionHealth {
-  if (listed === undefined) {
+  if (listed === undefined || listed === "hidden") {
     const hasAnswers = health.members.some(({ status }) => status !== undefined);
-    const remarks = [...health.remarks, ...(hasAnswers ? ["no endpoint returned the member list"] : [])];
+    const why = listed === "hidden" ? "a gRPC proxy hides the members" : "no endpoint returned the member list";
+    const remarks = [...health.remarks, ...(hasAnswers ? [why] : [])];
     return { ...health, healthy: health.healthy && whyNot === undefined, remarks, unseen: "unknown" };
   }
   const unseen = listed
@@ -38,7 +39,11 @@ export function withMembers(
     ...health,
     healthy: health.healthy && (whyNot === undefined || unseen.length === 0),
     leader: leader === undefined ? health.leader : labelOf(leader),
-    remarks: [...health.remarks, ...sameMember(health.members, listed), ...notSeen(unseen, listed.length)],
+    remarks: [
+      ...health.remarks,
+      ...(health.healthy ? sameMember(health.members, listed) : []),
+      ...notSeen(unseen, listed.length),
+    ],
     unseen,
   };
 }

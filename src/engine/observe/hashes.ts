@@ -1,6 +1,7 @@
 /**
  * Checks whether all members have the same data, by the hash of all keys up to one revision. Hashes are comparable only
- * at the same revision and with the same history compacted, so they are requested again until both match.
+ * at the same revision and with the same history compacted, so they are requested again until both match. A hash says
+ * nothing about later revisions, so the members' own revisions are compared too.
  */
 import {
   asEtcdError,
@@ -14,6 +15,7 @@ import { withFlags } from "../../base/errors/advice.js";
 import type { Clock } from "../../base/time/clock.js";
 import type { Endpoints } from "./health.js";
 import { quorumOf } from "./quorum.js";
+import { compareRevisions, type MemberRevision } from "./revisions.js";
 
 export interface MemberHash {
   readonly name: string;
@@ -24,6 +26,8 @@ export interface MemberHash {
   readonly compactRevision: bigint | undefined;
   /** Why there is no hash, or why the hash is not comparable. */
   readonly why: string | undefined;
+  /** Its own revision, beside those of the others; absent when they were not compared. */
+  readonly own?: Omit<MemberRevision, "name"> | undefined;
 }
 
 export interface HashComparison {
@@ -58,7 +62,12 @@ export async function compareHashes(
     const asked = await Promise.all(members.map((member) => askStatus(member, cluster)));
     const revision = lowest(asked);
     const hashes = await Promise.all(asked.map((one) => askHash(one, revision, cluster)));
-    if (areComparable(hashes) || attempt === attempts) return judgeHashes(revision, hashes.map(plain), flags);
+    if (areComparable(hashes) || attempt === attempts) {
+      const answering = members.filter((_, index) => !(asked[index]?.status instanceof EtcdError));
+      const revisions = await compareRevisions(answering, cluster, () => clock.sleep(pause));
+      const compared = hashes.map((one) => ({ ...plain(one), own: revisions.find(({ name }) => name === one.name) }));
+      return judgeHashes(revision, compared, flags);
+    }
     await clock.sleep(pause);
   }
 }
@@ -115,11 +124,14 @@ function plain({ answer, ...rest }: Answer): MemberHash {
  */
 export function judgeHashes(revision: bigint | undefined, members: readonly MemberHash[], flags = ""): HashComparison {
   const hashed = members.filter(({ hash }) => hash !== undefined);
-  const alike = (one: MemberHash): readonly MemberHash[] => hashed.filter(({ hash }) => hash === one.hash);
+  const alike = (one: MemberHash): readonly MemberHash[] =>
+    hashed.filter((other) => other.hash === one.hash && !differInRevision(one, other));
   const right = hashed.map(alike).find((group) => group.length >= quorumOf(members.length)) ?? [];
   const odd = hashed.filter((one) => right.some((other) => areProvenDifferent(one, other)));
   const different = hashed.some((one) => hashed.some((other) => areProvenDifferent(one, other)));
-  const equal = members.length > 0 && members.every(({ hash }) => hash !== undefined && hash === members[0]?.hash);
+  const isAsFirst = ({ hash, own }: MemberHash): boolean =>
+    hash !== undefined && hash === members[0]?.hash && own?.isBehind !== true;
+  const equal = members.length > 0 && members.every(isAsFirst);
   return {
     revision,
     members: members.map((one) => withReason(one, right.length > 0 ? right : hashed, flags)),
@@ -131,11 +143,16 @@ export function judgeHashes(revision: bigint | undefined, members: readonly Memb
 }
 
 const areProvenDifferent = (a: MemberHash, b: MemberHash): boolean =>
-  a.hash !== b.hash && a.compactRevision === b.compactRevision && a.version === b.version;
+  differInRevision(a, b) || (a.hash !== b.hash && a.compactRevision === b.compactRevision && a.version === b.version);
+
+const differInRevision = (a: MemberHash, b: MemberHash): boolean =>
+  a.own?.lacks.includes(b.name) === true || b.own?.lacks.includes(a.name) === true;
 
 /** @param others members of the majority; all members with a hash when there is no majority */
 function withReason(member: MemberHash, others: readonly MemberHash[], flags: string): MemberHash {
   const other = others.find(({ hash }) => hash !== member.hash);
+  if (other === undefined && member.hash !== undefined && member.own?.isBehind === true)
+    return { ...member, why: `not compared in full: it has only reached revision ${member.own.revision}` };
   if (member.hash === undefined || other === undefined || others.some((one) => areProvenDifferent(member, one)))
     return member;
   const why =

@@ -1,4 +1,4 @@
-/** Checks health: a linearizable read through every member, then its alarms and the leader that it reports. */
+/** Checks health: a read and a proposal through every member, its alarms, and the leader that it reports. */
 import type { Connection } from "../../cluster-file/connection.js";
 import { milliseconds as now } from "../../base/time/monotonic.js";
 import { within } from "../../base/time/within.js";
@@ -6,11 +6,15 @@ import {
   asEtcdError,
   EtcdError,
   hasFullStatus,
+  ifEtcdFails,
   type Alarm,
   type Cluster,
   type Member,
   type MemberStatus,
 } from "../../adapters/etcd/cluster.js";
+import { ProposalFailed, proveCommit } from "./commit.js";
+import { compareRevisions, doRevisionsDiffer } from "./revisions.js";
+import { findTwins } from "./twins.js";
 import type { ClusterVerdict } from "./verdict/verdict.js";
 
 export interface MemberHealth {
@@ -36,7 +40,7 @@ export interface Health {
   readonly leader: string | undefined;
   /** Findings about the cluster as a whole or about single members: learners, disagreement, members that lag behind. */
   readonly remarks: readonly string[];
-  /** The state of the cluster with its causes, when `health` finds it not healthy. */
+  /** The state of the cluster with its causes, when something is wrong, or a run is unfinished. */
   readonly verdict?: ClusterVerdict;
 }
 
@@ -70,8 +74,32 @@ export async function proveHealth(
   });
   await within(assembly, Promise.all(asked.map(({ reached }) => reached)), undefined);
   const proofs = await Promise.all(asked.map((one) => proveMember(one, deadline)));
-  const alarms = await alarmsOf(proofs, cluster, deadline);
-  return judgeHealth(proofs.map((proof) => heeding(proof, alarms)));
+  const settled = await withSettledLeader(proofs, cluster, deadline);
+  const answering = settled.flatMap(({ url, status }) => (status === undefined ? [] : [{ url, status }]));
+  return judgeHealth(settled, await findTwins(answering, cluster, deadline));
+}
+
+/** The statuses are older than the proposals, which may have waited for an election. */
+async function withSettledLeader(
+  proofs: readonly MemberHealth[],
+  cluster: Cluster,
+  deadline: number,
+): Promise<readonly MemberHealth[]> {
+  const leaders = new Set(proofs.flatMap(({ healthy, status }) => (healthy ? (status?.leaderId ?? []) : [])));
+  if (leaders.size <= 1 && !leaders.has("0")) return proofs;
+  return Promise.all(
+    proofs.map(async (proof) => {
+      if (!proof.healthy) return proof;
+      return { ...proof, status: await cluster.member(proof.url).status(deadline).catch(ifEtcdFails(proof.status)) };
+    }),
+  );
+}
+
+/** Healthy, and without a sign that the members' data differs. Asks nothing when they have the same revision. */
+export async function isSound({ healthy, members }: Health, cluster: Cluster): Promise<boolean> {
+  if (!healthy || new Set(members.map(({ status }) => status?.revision)).size <= 1) return healthy;
+  const endpoints = members.map(({ name, url }) => ({ name, client: { url } }));
+  return !doRevisionsDiffer(await compareRevisions(endpoints, cluster));
 }
 
 interface Asked {
@@ -90,45 +118,25 @@ async function proveMember(
 ): Promise<MemberHealth> {
   const unreached = await reached;
   const left = Math.max(1, deadline - (now() - startedAt));
-  const read = unreached ?? member.proveQuorum(left).catch(asEtcdError);
+  const read = unreached ?? proveCommit(member, left);
   const statusAnswer = await status;
   const base = { name, url, alarms: [], status: statusAnswer instanceof EtcdError ? undefined : statusAnswer };
   const failed = (error: EtcdError): MemberHealth => ({
     ...base,
     healthy: false,
     tookMilliseconds: now() - startedAt,
-    error: withoutUrl(error.message, url),
+    // etcdctl has only these words for a proposal that fails.
+    error: error instanceof ProposalFailed ? "Unable to fetch the alarm list" : withoutUrl(error.message, url),
   });
   // A refusal is an answer too: the member runs, and may still allow the read.
   if (statusAnswer instanceof EtcdError && statusAnswer.kind !== "status")
     return { ...failed(statusAnswer), unreached: statusAnswer };
   const proof = await read;
   if (proof instanceof EtcdError) return failed(proof);
-  return { ...base, healthy: true, tookMilliseconds: proof.tookMilliseconds, error: undefined };
-}
-
-/** All members have the same alarms, so one list is enough. @returns undefined when no member lists them */
-async function alarmsOf(
-  proofs: readonly MemberHealth[],
-  cluster: Cluster,
-  deadline: number,
-): Promise<readonly Alarm[] | undefined> {
-  const proven = proofs.filter(({ healthy }) => healthy);
-  const statuses = proofs.flatMap(({ status }) => status ?? []);
-  if (statuses.length > 0 && !statuses.some(mentionsAlarm)) return [];
-  for (const { url } of proven) {
-    const alarms = await cluster.member(url).alarms(deadline).catch(asEtcdError);
-    if (!(alarms instanceof EtcdError)) return alarms;
-  }
-  return undefined;
-}
-
-/** Like etcdctl, treats every member as unhealthy while the cluster has an alarm. */
-function heeding(proof: MemberHealth, alarms: readonly Alarm[] | undefined): MemberHealth {
-  if (!proof.healthy) return proof;
-  if (alarms === undefined) return { ...proof, healthy: false, error: "Unable to fetch the alarm list" };
-  if (alarms.length === 0) return proof;
-  return { ...proof, healthy: false, error: formatAlarms(alarms), alarms };
+  const { tookMilliseconds, alarms } = proof;
+  // Like etcdctl, this treats every member as unhealthy while the cluster has an alarm.
+  const error = alarms.length === 0 ? undefined : formatAlarms(alarms);
+  return { ...base, healthy: error === undefined, tookMilliseconds, error, alarms };
 }
 
 /** With the trailing space that etcdctl prints (etcdctl/ctlv3/command/ep_command.go). */
@@ -138,8 +146,8 @@ const formatAlarms = (alarms: readonly Alarm[]): string =>
 const withoutUrl = (message: string, url: string): string =>
   message.startsWith(`${url}: `) ? message.slice(url.length + 2) : message;
 
-/** Pure: combines the answers of all members. */
-export function judgeHealth(members: readonly MemberHealth[]): Health {
+/** Pure: combines the answers of all members. @param twins as from `findTwins` */
+export function judgeHealth(members: readonly MemberHealth[], twins: ReadonlyMap<string, string> = new Map()): Health {
   const answers = members.flatMap(({ name, status }) => (status === undefined ? [] : [{ name, status }]));
   const nameOf = (id: string): string => answers.find(({ status }) => status.memberId === id)?.name ?? `member ${id}`;
   const leaders = new Set(answers.map(({ status }) => status.leaderId));
@@ -159,6 +167,7 @@ export function judgeHealth(members: readonly MemberHealth[]): Health {
         ]
       : []),
     ...(leaders.size === 1 && only === "0" ? ["there is no leader"] : []),
+    ...[...twins].map(([twin, first]) => `${twin} and ${first} are two processes with one member ID`),
   ];
   const remarks = answers.flatMap(({ name, status }) => [
     ...(status.isLearner ? [`${name} is a learner and has no vote`] : []),
@@ -176,7 +185,7 @@ export function judgeHealth(members: readonly MemberHealth[]): Health {
 }
 
 /**
- * Whether the alarm list must be requested. That request is a Raft proposal: every member writes it to disk, and reads
+ * Whether an observation must request the alarm list. That is a Raft proposal: every member writes it to disk, and reads
  * wait for it. The status is cheap, and lists alarms as errors (server/etcdserver/api/v3rpc/maintenance.go).
  */
 export const mentionsAlarm = (status: MemberStatus): boolean =>

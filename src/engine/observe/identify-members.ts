@@ -41,8 +41,12 @@ interface Identified {
   readonly unseen?: Unseen;
 }
 
+/** Neither a proxy nor a twin speaks for the member whose ID it reports. */
 export const isFrom = ({ endpoint }: UrlAnswer, id: string): boolean =>
-  endpoint.state === "serving" && endpoint.status.memberId === id;
+  endpoint.state === "serving" &&
+  endpoint.status.memberId === id &&
+  endpoint.isProxy !== true &&
+  endpoint.twinOf === undefined;
 
 export const newestListing = (answers: readonly UrlAnswer[]): MemberListing | undefined =>
   freshest({ at: 0, hosts: {}, trust: {}, etcd: Object.fromEntries(answers.map((one) => [one.url, one.endpoint])) });
@@ -89,7 +93,13 @@ function identify(entry: ListedMember, entries: readonly ListedMember[], answers
   const leads = all.some(({ endpoint }) => endpoint.state === "serving" && endpoint.status.leaderId === entry.id);
   const connected = isConnectedPeer(entry.id, answers.metrics) ?? (leads ? true : undefined);
   if (connected === false) return { member: at(), endpoint: silence(`its peers have no connection to it; ${why}`) };
-  return { member: at(), unseen: { why, connected: connected === true } };
+  const isDirect = all.some((one) =>
+    entries.some(({ id, clientUrls }) => isFrom(one, id) && clientUrls.includes(one.url)),
+  );
+  const isRefused =
+    isDirect &&
+    all.some(({ url, endpoint }) => isOwnUrl(url) && endpoint.state === "silent" && endpoint.kind === "refused");
+  return { member: at(), unseen: { why, connected: connected === true, ...(isRefused && { isRefused }) } };
 }
 
 const silence = (why: string): EndpointObservation => ({ state: "silent", why, kind: "unreachable" });

@@ -4,13 +4,14 @@ import type { Connection } from "../../cluster-file/connection.js";
 import { alarmsOf, downgradeOf, endpointFacts, isSuspect } from "./facts-of.js";
 import type { Facts, MemberFacts, TriState } from "./facts.js";
 import { unknownHost } from "./host-facts.js";
+import { servingIn } from "./observation.js";
 import type { ListedObservation } from "./observe-listed.js";
 
 export function listedFacts(connection: Connection, observation: ListedObservation): Facts {
   const { listing, entries = {}, reading = [] } = observation.listed ?? {};
   const members = Object.entries(entries);
   return {
-    formed: listing?.clusterId ?? "no",
+    formed: listing?.clusterId ?? servingIn(observation.etcd)[0]?.status.clusterId ?? "no",
     alarms: alarmsOf(observation, members),
     downgrade: downgradeOf(observation),
     saved: [],

@@ -47,6 +47,7 @@ function entryAt(
 ): ListedMember | undefined {
   if (peer !== undefined) return entries.find(({ peerUrls }) => peerUrls.includes(peer.url));
   const endpoint = etcd[name];
+  if (endpoint?.state === "serving" && (endpoint.isProxy === true || endpoint.twinOf !== undefined)) return undefined;
   if (endpoint?.state === "serving") return entries.find(({ id }) => id === endpoint.status.memberId);
   const answering = servingIn(etcd).map(({ status }) => status.memberId);
   return entries.find(({ id, clientUrls }) => clientUrls.includes(client.url) && !answering.includes(id));

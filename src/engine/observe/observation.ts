@@ -35,6 +35,8 @@ export interface Unseen {
   readonly why: string;
   /** Another member reports a connection to it, or follows it. false: that is not known. */
   readonly connected: boolean;
+  /** Its own URL refuses connections, while other members answer at theirs. */
+  readonly isRefused?: boolean;
 }
 
 /** The host of a member; undefined when it could not be reached. */
@@ -87,6 +89,10 @@ export type EndpointObservation =
       readonly alarms: readonly Alarm[] | "unknown";
       /** Connections with its peers; absent when not observed, or when the metrics could not be read. */
       readonly links?: readonly PeerLink[] | undefined;
+      /** A gRPC proxy, which hides the members. The status is that of any one of them, and there is no `listing`. */
+      readonly isProxy?: true;
+      /** URL of another process that has the same member ID, and counts as the member. */
+      readonly twinOf?: string;
     }
   | {
       readonly state: "silent";

@@ -3,7 +3,7 @@ import { ifEtcdFails, type Cluster, type ListedMember, type MemberListing } from
 import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { healthDeadline } from "./health.js";
-import type { EndpointObservation, Observation, ServingEndpoint } from "./observation.js";
+import { servingIn, type EndpointObservation, type Observation, type ServingEndpoint } from "./observation.js";
 import { observeMembers } from "./observe-members.js";
 import { perMember } from "./observe.js";
 
@@ -13,6 +13,8 @@ export interface ListedObservation extends Observation {
   readonly listed?: {
     /** undefined when no endpoint returns it. */
     readonly listing: MemberListing | undefined;
+    /** Only a gRPC proxy answers. It then stands for the one member in `entries`. */
+    readonly isHidden?: boolean;
     /** By the member's name. */
     readonly entries: Readonly<Record<string, ListedMember>>;
     /** Members that have answered a linearizable read: they are not paused, and reach a leader with a quorum. */
@@ -38,9 +40,13 @@ export async function observeListed(
   const unmatched: Record<string, EndpointObservation> = {};
   const serving: (MemberEndpoint & { readonly endpoint: ServingEndpoint })[] = [];
   const etcd: Record<string, EndpointObservation> = {};
+  const proxy = listing === undefined ? servingIn(observation.etcd).find(({ isProxy }) => isProxy) : undefined;
   for (const member of seen.connection.members) {
     const endpoint = observation.etcd[member.name];
-    const entry = listing?.members.find(({ peerUrls }) => (peerUrls[0] ?? "") === member.peer?.url);
+    const entry =
+      member.name === proxy?.name
+        ? { id: proxy.status.memberId, name: "", peerUrls: [], clientUrls: [member.client.url], isLearner: false }
+        : listing?.members.find(({ peerUrls }) => (peerUrls[0] ?? "") === member.peer?.url);
     if (entry !== undefined) entries[member.name] = entry;
     if (endpoint === undefined) continue;
     if (entry === undefined) unmatched[member.client.url] = endpoint;
@@ -56,7 +62,7 @@ export async function observeListed(
     ...observation,
     etcd: { ...etcd, ...linked },
     peers: peersOf(linked),
-    listed: { listing, entries, reading, unmatched },
+    listed: { listing, entries, reading, unmatched, ...(proxy && { isHidden: true }) },
   };
 }
 
@@ -70,8 +76,8 @@ export const servingVoters = ({ etcd }: Observation): MemberEndpoint[] =>
 
 /** Behind a balancer the metrics may be another member's, and a proxy has none. The connections are unknown then. */
 async function withOwnLinks(cluster: Cluster, url: string, endpoint: ServingEndpoint): Promise<ServingEndpoint> {
-  const isAlone = endpoint.listing?.members.length === 1;
-  const links = isAlone ? [] : ((await cluster.peerLinks(url, healthDeadline)) ?? []);
+  const hasNoLinks = endpoint.listing?.members.length === 1 || endpoint.isProxy === true;
+  const links = hasNoLinks ? [] : ((await cluster.peerLinks(url, healthDeadline)) ?? []);
   const areOwn = links.length > 0 && links.every(({ from }) => from === endpoint.status.memberId);
   return { ...endpoint, url, links: areOwn ? links : undefined };
 }

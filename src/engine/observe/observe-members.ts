@@ -13,6 +13,7 @@ import { deadlineOf } from "./health.js";
 import { identifyMembers, isFrom, newestListing, type UrlAnswer, type SeenMembers } from "./identify-members.js";
 import { reporterOf, withMetrics } from "./member-metrics.js";
 import { observeEndpoint, observeEndpoints } from "./observe.js";
+import { findTwins } from "./twins.js";
 
 /** Milliseconds to connect to an advertised URL. It is short, since packets to another network are often dropped. */
 const dialDeadline = 2_000;
@@ -34,17 +35,21 @@ export async function observeMembers(
 ): Promise<SeenMembers> {
   const at = world.clock.now();
   const byName = await observeEndpoints(connection, world);
-  const endpoints = connection.members.map(({ name, client }): UrlAnswer => ({
-    url: client.url,
-    endpoint: byName[name] ?? { state: "not-asked" },
-  }));
+  const asking = { cluster: world.cluster, deadline: deadlineOf(connection) };
+  const endpoints = await withTwins(
+    asking,
+    connection.members.map(({ name, client }) => ({
+      url: client.url,
+      endpoint: byName[name] ?? { state: "not-asked" },
+    })),
+  );
   const listed = (newestListing(endpoints) ?? earlier)?.members ?? [];
   const others = listed.filter(({ id }) => !endpoints.some((answer) => isFrom(answer, id)));
-  const asking = { cluster: world.cluster, deadline: deadlineOf(connection) };
   const advertised = await Promise.all(others.map((entry) => askAdvertised(asking, entry, endpoints)));
   const metrics: MemberMetrics[] = [];
   const complete = async ({ url, endpoint }: UrlAnswer): Promise<UrlAnswer> => {
-    if (endpoint.state !== "serving") return { url, endpoint };
+    // A proxy reports its own metrics, or those of any member.
+    if (endpoint.state !== "serving" || endpoint.isProxy === true) return { url, endpoint };
     const read = await readMetrics(asking, url, endpoint.status.memberId, listed.length);
     metrics.push(...read);
     return { url, endpoint: { ...endpoint, status: withMetrics(endpoint.status, read) } };
@@ -54,6 +59,17 @@ export async function observeMembers(
     Promise.all(advertised.flat().map(complete)),
   ]);
   return identifyMembers(connection, { at, atEndpoints, atAdvertised, metrics, earlier });
+}
+
+async function withTwins({ cluster, deadline }: Asking, answers: readonly UrlAnswer[]): Promise<UrlAnswer[]> {
+  const direct = answers.flatMap(({ url, endpoint }) =>
+    endpoint.state === "serving" && endpoint.isProxy !== true ? [{ url, status: endpoint.status }] : [],
+  );
+  const twins = await findTwins(direct, cluster, deadline);
+  return answers.map(({ url, endpoint }) => {
+    const twinOf = twins.get(url);
+    return { url, endpoint: endpoint.state === "serving" && twinOf !== undefined ? { ...endpoint, twinOf } : endpoint };
+  });
 }
 
 /** With TLS at the endpoints no URL without it is asked, so that a password is never sent in the clear. */

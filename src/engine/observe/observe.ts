@@ -1,6 +1,6 @@
 /** Observes all hosts and members in parallel: one round trip per host, one burst of requests per member. */
 import { basename } from "node:path";
-import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
+import { EtcdError, ifEtcdFails, isProxyListing, type Member } from "../../adapters/etcd/cluster.js";
 import type { HostQuestion, Reachable } from "../../adapters/host/host.js";
 import type { CrlCheck, CertificateCheck, InstalledSet } from "../../adapters/pki/authority.js";
 import {
@@ -169,6 +169,8 @@ export async function observeEndpoint(member: Member, deadline: number = healthD
       member.memberList(deadline).catch(ifEtcdFails(undefined)),
     ]);
     const alarms = mentionsAlarm(status) ? await member.alarms(deadline).catch(ifEtcdFails("unknown")) : [];
+    if (listing !== undefined && isProxyListing(listing))
+      return { state: "serving", status, listing: undefined, alarms, isProxy: true };
     return { state: "serving", status, listing, alarms };
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;

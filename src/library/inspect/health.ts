@@ -1,8 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { specBehind } from "../../cluster-file/connection.js";
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
 import type { HashComparison } from "../../engine/observe/hashes.js";
 import { hashCheck as compareMembers, health as askMembers } from "../../use-cases/inspect/health.js";
+import { unfinishedRun } from "../../use-cases/inspect/unfinished-run.js";
 import type { Context } from "../context.js";
 
 export interface HealthOptions {
@@ -44,8 +46,13 @@ async function withCheck(
 ): Promise<ConnectionHealth> {
   const given = await context.readConnection();
   const deadline = timeoutMs ?? given.timeouts?.commandMs;
-  if (!isKubeadm(given))
-    return context.inConnection((connection, api) => work(() => askMembers(connection, api, deadline)));
+  if (!isKubeadm(given)) {
+    const found = await context.inConnection(async (connection, api) => {
+      const needsHosts = specBehind(connection) !== undefined && (await unfinishedRun(api)) !== undefined;
+      return needsHosts ? undefined : work(() => askMembers(connection, api, deadline));
+    });
+    if (found !== undefined) return found;
+  }
   const { healthWithNodes } = await import("../../use-cases/inspect/node-health.js");
   return context.inWorld({ observing: true, connectSeconds }, (spec, world) =>
     work(() => healthWithNodes(spec, world, deadline)),

@@ -6,6 +6,7 @@ import { observe } from "../../engine/observe/observe.js";
 import { observeVerdict } from "../../engine/observe/verdict/observe-answers.js";
 import { verdictOnMembers } from "../../engine/observe/verdict/of-members.js";
 import { backupSummary } from "../../use-cases/backup/backup-summary.js";
+import { withUnfinishedRun } from "../../use-cases/inspect/unfinished-run.js";
 import type { Context } from "../context.js";
 
 export interface Status {
@@ -26,7 +27,8 @@ export async function status(context: Context): Promise<Status> {
   // An expired login of kubeadm is a cause to show, and no reason to fail.
   return context.inWorld({ observing: isKubeadm(connection) }, async (spec, world) => {
     const [observation, backup] = await Promise.all([observe(spec, world, []), backupSummary(spec, world)]);
-    return { verdict: await observeVerdict(spec, world, observation), observation, backup };
+    const verdict = await withUnfinishedRun(await observeVerdict(spec, world, observation), world);
+    return { verdict, observation, backup };
   });
 }
 

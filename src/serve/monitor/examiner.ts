@@ -2,6 +2,7 @@
  * Collects what `quorate doctor` does (logs, hosts, sizes by prefix) while something is wrong, and on request. It has
  * its own loop, so no observation and no alert waits for it.
  */
+import { isOutage } from "./outage.js";
 import { milliseconds } from "../../base/time/monotonic.js";
 import type { ClusterEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
 import { withMaskedKeys } from "../../engine/observe/evidence/mask-keys.js";
@@ -122,7 +123,7 @@ export class Examiner {
     const pausedMs = this.#now() - this.#endedAt;
     if (this.#isRequested) return pausedMs >= settleMs;
     if (observed === undefined || this.#now() - since < settleMs) return false;
-    const isAiling = observed.health === "down" || observed.health === "degraded";
+    const isAiling = isOutage(observed) || observed.health === "degraded";
     if (!isAiling && weightOf(this.diagnosis) === 0) return false;
     // Nothing else shows when a fault is over that only an examination has found.
     const isUnconfirmed = !isAiling && weightOf(this.diagnosis) === 2 && weightOf(observed.diagnosis) < 2;

@@ -24,7 +24,7 @@ export interface ClusterState {
   readonly withoutHosts?: { readonly flags: string } | undefined;
   /** Why the cluster file cannot be used. The last usable one is still observed, but nothing is run. */
   readonly fileProblems: readonly ProblemView[];
-  /** down: no member answers a linearizable read. unknown: not observed, not lately, or without permission. */
+  /** down: no member commits. unknown: not observed, not lately, without permission, or without any response. */
   readonly health: ClusterVerdict["state"];
   /** What `quorate status` begins with. Its state is `health`. */
   readonly verdict?: VerdictState | undefined;
@@ -60,7 +60,7 @@ export interface ClusterState {
   readonly duty: Duty;
 }
 
-export type VerdictState = Pick<ClusterVerdict, "summary" | "causes" | "next">;
+export type VerdictState = Pick<ClusterVerdict, "summary" | "causes" | "next" | "unreachable">;
 
 export type Source = "api" | "hosts" | "hashes" | "backups";
 

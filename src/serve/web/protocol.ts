@@ -12,7 +12,7 @@ export interface User {
   readonly role: Role;
 }
 
-export interface FleetRow extends Pick<ClusterState, "id" | "health" | "leader" | "quorum"> {
+export interface FleetRow extends Pick<ClusterState, "id" | "health" | "leader" | "quorum" | "alarms"> {
   readonly alerts: number;
   readonly versions: readonly string[];
   readonly drifted: boolean | undefined;

@@ -58,7 +58,7 @@ function demandOneCluster({ etcd, listed }: ListedObservation): void {
         where,
         next: "check --user and its password, or --cert; the user needs the role root",
       });
-  if (listed?.listing !== undefined) return;
+  if (listed?.listing !== undefined || listed?.isHidden === true) return;
   const reasons = unmatched.map(([url, endpoint]) => ("why" in endpoint ? endpoint.why : `${url}: no member list`));
   throw new QuorateError("E_NOT_SERVING", "no endpoint returns the list of members", {
     found: reasons.join("\n"),

@@ -109,6 +109,7 @@ const member = object({
 
 const verdict = object({
   state: z.enum(["healthy", "degraded", "down", "unknown"]),
+  unreachable: z.optional(z.literal(true)),
   summary: text,
   causes: z.array(object({ id: text, members: texts, what: text, evidence: texts, next: text })).max(mostMembers),
   next: text.optional(),

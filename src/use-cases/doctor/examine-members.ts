@@ -73,6 +73,7 @@ const urlOf = ({ api }: MemberEvidence): string | undefined =>
   api?.url === undefined || api.state === "unseen" || !URL.canParse(api.url) ? undefined : api.url;
 
 async function withSample(member: MemberEvidence, sampler: Sampler): Promise<MemberEvidence> {
+  if (member.api?.state === "serving" && member.api.isProxy === true) return member;
   const url = urlOf(member);
   // A member that was found silent at a URL that it only advertises would cause the same wait again.
   const isTried = member.api?.state !== "silent" || member.api.kind !== "unreachable";
@@ -102,7 +103,7 @@ async function withPorts(
   const url = urlOf(member);
   if (url === undefined) return member;
   const endpoint = { name, client: { url }, ...(peerUrl !== undefined && { peer: { url: peerUrl } }) };
-  const asked = api?.state === "serving" ? world.cluster.member(url) : undefined;
+  const asked = api?.state === "serving" && api.isProxy !== true ? world.cluster.member(url) : undefined;
   const [served, v2, gateway] = await Promise.all([
     presentedCertificates(endpoint, world, portMs),
     asked?.httpAnswer?.("v2", portMs),
@@ -122,6 +123,8 @@ function reportsOn({ name, api, metrics }: MemberEvidence): SourceReport[] {
   if (api.state === "unseen") return [{ kind: "api", of: name, state: "skipped", why: "no endpoint leads there" }];
   if (api.state !== "serving") return [{ kind: "api", of: name, state: "failed", why: api.why }];
   const ofApi: SourceReport = { kind: "api", of: name, state: "read" };
+  if (api.isProxy === true)
+    return [ofApi, { kind: "metrics", of: name, state: "skipped", why: "a gRPC proxy hides the members" }];
   if (metrics === undefined) return [ofApi, { kind: "metrics", of: name, state: "failed", why: "/metrics gives none" }];
   const why = metrics.second === undefined ? "only one reading, so no rates" : undefined;
   return [ofApi, { kind: "metrics", of: name, state: "read", why }];

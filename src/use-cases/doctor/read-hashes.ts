@@ -20,7 +20,7 @@ export async function readHashes(
   world: ConnectionWorld,
   deadlineMs: number,
 ): Promise<Hashes> {
-  const voters = servingMembers(evidence).filter(({ api }) => !api.isLearner);
+  const voters = servingMembers(evidence).filter(({ api }) => !api.isLearner && api.isProxy !== true);
   if (voters.length < 2) return { byMember: new Map(), sources: [] };
   const check = withFlags("`quorate hash-check`", evidence.access.flags);
   const without = (state: SourceReport["state"], why: string): Hashes => ({

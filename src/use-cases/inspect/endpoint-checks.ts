@@ -1,11 +1,12 @@
 /** The checks of health and hashes without a cluster file, where only the ID in an answer tells whose it is. */
-import { ifEtcdFails, type Cluster, type ListedMember } from "../../adapters/etcd/cluster.js";
+import { ifEtcdFails, isProxyListing, type Cluster, type ListedMember } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { connectionFlags, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
 import { withMembers, type ConnectionHealth } from "../../engine/observe/endpoint-health.js";
 import { compareHashes, judgeHashes, type HashComparison, type MemberHash } from "../../engine/observe/hashes.js";
-import { healthDeadline, proveHealth, type Health } from "../../engine/observe/health.js";
+import { healthDeadline, isSound, proveHealth, type Health } from "../../engine/observe/health.js";
 import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import type { ServingEndpoint } from "../../engine/observe/observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import { verdictOnMembers } from "../../engine/observe/verdict/of-members.js";
 import type { ConnectionWorld } from "../../world/world.js";
@@ -26,15 +27,15 @@ export async function endpointHealth(
     const members = seen.connection.members.filter((member) => isEndpoint(member) || serves(seen, member));
     const proved = await proveHealth({ members }, api.cluster, deadline);
     const found = withMembers(proved, seen.listing.members, (entry) => whyUnseen(seen, memberOf(seen, entry)));
-    return found.healthy ? found : { ...found, verdict: await verdictOnMembers(seen, api) };
+    return (await isSound(found, api.cluster)) ? found : { ...found, verdict: await verdictOnMembers(seen, api) };
   }
   const proved = await proveHealth(connection, api.cluster, deadline);
   const found = withMembers(proved, await listAt(proved, api.cluster, deadline), seen && (() => "it was not listed"));
-  if (found.healthy) return found;
-  const verdict =
-    Array.isArray(found.unseen) && found.unseen.length > 0
-      ? await verdictOnMembers(await observeMembers(connection, api), api)
-      : await verdictOnHealth(connection, api, found, deadline);
+  if (await isSound(found, api.cluster)) return found;
+  const hasAnswers = found.members.some(({ status }) => status !== undefined);
+  const verdict = hasAnswers
+    ? await verdictOnMembers(await observeMembers(connection, api), api)
+    : await verdictOnHealth(connection, api, found, deadline);
   return { ...found, verdict };
 }
 
@@ -42,34 +43,44 @@ async function listAt(
   health: Health,
   cluster: Cluster,
   deadline: number,
-): Promise<readonly ListedMember[] | undefined> {
+): Promise<readonly ListedMember[] | "hidden" | undefined> {
+  let isHidden = false;
   for (const { url, status } of health.members) {
     const listing = status && (await cluster.member(url).memberList(deadline, false).catch(ifEtcdFails(undefined)));
-    if (listing !== undefined) return listing.members;
+    if (listing === undefined) continue;
+    if (!isProxyListing(listing)) return listing.members;
+    isHidden = true;
   }
-  return undefined;
+  return isHidden ? "hidden" : undefined;
 }
 
 /**
  * Compares every member of etcd's list, once. One that is not reached leaves the result open.
- * @throws QuorateError E_NOT_SERVING when there is no hash at all
+ * @throws QuorateError E_NOT_SERVING when there is no hash at all, E_NOT_SEEN behind a proxy
  */
 export async function endpointHashes(connection: Connection, api: Api): Promise<HashComparison> {
   const seen = await observeMembers(connection, api);
   const { listing } = seen;
   const flags = connectionFlags(connection);
   const isListed = ({ peer }: MemberEndpoint): boolean => peer !== undefined;
-  const reached = seen.connection.members.filter((member) => isListed(member) && serves(seen, member));
+  const reached = seen.connection.members.filter(
+    (member) => (isListed(member) && serves(seen, member)) || servingAt(seen, member)?.twinOf !== undefined,
+  );
   const compared = await compareHashes({ members: reached }, api.cluster, api.clock, flags);
   const rows = seen.connection.members.flatMap((member): MemberHash[] => {
     const hash = compared.members.find(({ name }) => name === member.name);
     const id = listing?.members.find((entry) => memberOf(seen, entry) === member)?.id;
-    if (hash !== undefined && (hash.memberId ?? id) === id) return [hash];
+    if (hash !== undefined && (!isListed(member) || (hash.memberId ?? id) === id)) return [hash];
     if (hash !== undefined) return [withoutHash(member, id, "another member answered at its endpoint")];
     if (isListed(member)) return [withoutHash(member, id, `not seen: ${whyUnseen(seen, member)}`)];
     if (!serves(seen, member)) return listing ? [] : [withoutHash(member, id, whyUnseen(seen, member))];
+    if (servingAt(seen, member)?.isProxy === true) return [];
     return [withoutHash(member, id, listing ? "it is not in the member list" : "it did not return the member list")];
   });
+  if (rows.length === 0)
+    throw new QuorateError("E_NOT_SEEN", "a gRPC proxy hides the members, so their data cannot be compared", {
+      next: "name the members' own endpoints",
+    });
   if (rows.every(({ hash }) => hash === undefined))
     throw new QuorateError("E_NOT_SERVING", "no member gives the hash of its keys", {
       found: rows.map(({ name, why }) => `${name}: ${why}`).join("\n"),
@@ -88,8 +99,12 @@ const withoutHash = ({ name, client }: MemberEndpoint, memberId: string | undefi
   why,
 });
 
-const serves = ({ observation }: SeenMembers, { name }: MemberEndpoint): boolean =>
-  observation.etcd[name]?.state === "serving";
+function servingAt({ observation }: SeenMembers, { name }: MemberEndpoint): ServingEndpoint | undefined {
+  const endpoint = observation.etcd[name];
+  return endpoint?.state === "serving" ? endpoint : undefined;
+}
+
+const serves = (seen: SeenMembers, member: MemberEndpoint): boolean => servingAt(seen, member) !== undefined;
 
 /** Peer URLs are unique in a member list. */
 const memberOf = ({ connection }: SeenMembers, entry: ListedMember): MemberEndpoint | undefined =>

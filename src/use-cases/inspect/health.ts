@@ -2,7 +2,7 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
 import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
-import { proveHealth, type Endpoints } from "../../engine/observe/health.js";
+import { isSound, proveHealth, type Endpoints } from "../../engine/observe/health.js";
 import { endpointsIn, servingUrl, type EndpointObservation } from "../../engine/observe/observation.js";
 import { observeEndpoint, perMember, withPublished } from "../../engine/observe/observe.js";
 import { withFormer } from "../../cluster-file/former-members.js";
@@ -13,7 +13,7 @@ import type { ConnectionWorld } from "../../world/world.js";
 type Api = Pick<ConnectionWorld, "cluster" | "authority" | "ledger" | "clock">;
 
 /**
- * Ask every member for a linearizable read, its status and the alarms.
+ * Ask every member for its status, a linearizable read and a proposal.
  * @param deadline milliseconds per member
  * @throws QuorateError E_NOT_SERVING when there is no client certificate yet, as before the first `up`
  */
@@ -25,7 +25,7 @@ export async function health(connection: Connection, api: Api, deadline?: number
   const silent = proved.members.filter(({ status }) => status === undefined);
   const elsewhere = await endpointsElsewhere(connection, api, silent);
   const found = elsewhere === undefined ? proved : await proveHealth(elsewhere, api.cluster, deadline);
-  if (found.healthy) return found;
+  if (await isSound(found, api.cluster)) return found;
   const { verdictOnHealth } = await import("./health-verdict.js");
   return { ...found, verdict: await verdictOnHealth(connection, api, found, deadline) };
 }

@@ -1,4 +1,5 @@
 /** The number of members, and whether they serve, follow one leader and have caught up. */
+import { verdictCauseNamed } from "../../../engine/observe/causes/verdict-causes.js";
 import { quorumOf } from "../../../engine/observe/quorum.js";
 import { adviseIf, ofMembers, type Advice, type Check } from "../advice.js";
 import type { AdvisedCluster, AdvisedMember } from "../input.js";
@@ -27,6 +28,7 @@ export const quorumAndMembers: Check = (cluster) => [
     source: "tried on etcd 3.4.23 and 3.5.30",
   }),
   agreement(cluster),
+  ...despiteAnswers(cluster),
   ...adviseIf(cluster, ({ status }) => status?.isLearner === true, {
     ...{ id: "learner-left", severity: "warn", what: "is a learner and has no vote" },
     why: "a learner adds no tolerance, and there can be no second one beside it",
@@ -34,6 +36,26 @@ export const quorumAndMembers: Check = (cluster) => [
   }),
   ...lag(cluster),
 ];
+
+/** What the verdict has found in members that give their status and know a leader. */
+function despiteAnswers({ members, verdict }: AdvisedCluster): Advice[] {
+  if (verdict === undefined) return [];
+  const faults = verdict.causes.filter(({ id }) => verdictCauseNamed(id)?.degrades === true);
+  const hasLeader = (name: string): boolean =>
+    members.some((one) => one.name === name && one.status?.errors.length === 0 && one.status.leaderId !== "0");
+  const failing = verdict.members.filter(({ name, state }) => state === "failing" && hasLeader(name));
+  const common = { severity: "critical", why: verdict.summary, source: "quorate" } as const;
+  return [
+    ...faults.map(({ id, what, next }) => ({ ...common, id, what, do: next })),
+    ...failing.map(({ name, why }) => ({
+      ...common,
+      id: "member-failing",
+      member: name,
+      what: `does not serve: ${why}`,
+      do: verdict.causes.find((one) => one.members.includes(name))?.next ?? verdict.next ?? "read its log",
+    })),
+  ];
+}
 
 /** The number of voters on the member list or, without one, among the known members. */
 const votersOf = ({ listed, members }: AdvisedCluster): number =>

@@ -61,7 +61,7 @@ function ofVerdict(
     .map((cause): Finding => ({
       ...cause,
       symptom: verdict.summary,
-      impact: verdict.state === "down" ? "down" : "member",
+      impact: verdict.state === "down" || verdict.unreachable === true ? "down" : "member",
       certainty: verdictCauseNamed(cause.id)?.isCertain === true ? "certain" : "likely",
       explains: verdictCauseNamed(cause.id)?.explains?.map((id) => ({ id, members: cause.members })),
       restoreIsUseless: verdictCauseNamed(cause.id)?.restoreIsUseless,

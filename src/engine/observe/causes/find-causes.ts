@@ -16,6 +16,7 @@ import { withKubeadmStep } from "./nodes/kubeadm-steps.js";
 import { manifestStopped } from "./nodes/manifest-stopped.js";
 import { ofKubelet, ofPods, withoutExplained } from "./nodes/node-causes.js";
 import { notRunning } from "./not-running.js";
+import { logBehindDatabase, revisionsDiffer, sharedMemberId } from "./of-answers.js";
 import { peerUnreachable } from "./peer-unreachable.js";
 import { processFailed } from "./process-failed.js";
 import { proxy } from "./proxy.js";
@@ -34,6 +35,8 @@ const ofLogins: readonly CauseFinder<Connection>[] = [
   certificateRefused,
 ];
 
+const ofAnswers: readonly CauseFinder<Connection>[] = [sharedMemberId, revisionsDiffer, logBehindDatabase];
+
 /** Why members cannot be asked, or cannot reach each other. */
 const ofConnections: readonly CauseFinder[] = [
   noClientCertificate,
@@ -50,6 +53,7 @@ const ofMembers: readonly CauseFinder[] = [
   unfinishedRestore,
   unfinishedRecovery,
   ...ofPods,
+  ...ofAnswers,
   dataMissing,
   manifestStopped,
   processFailed,
@@ -66,10 +70,11 @@ export const findCauses = (evidence: Evidence<Connection>): Cause[] =>
 /** The same without the members that do not run, for a command that stops and starts members itself. */
 export const findConnectionCauses = (evidence: Evidence<Connection>): Cause[] => findWith(ofConnections, evidence);
 
-/** Without a cluster file there are no hosts, so only the causes of logins and endpoints can be found. */
+/** Without a cluster file there are no hosts, so only the causes of logins, endpoints and answers can be found. */
 function findWith(finders: readonly CauseFinder[], evidence: Evidence<Connection>): Cause[] {
   const spec = specBehind(evidence.spec);
-  if (spec === undefined) return [...ofLogins, wrongEndpoint, loginNeedsQuorum].flatMap((find) => find(evidence));
+  if (spec === undefined)
+    return [...ofLogins, wrongEndpoint, loginNeedsQuorum, ...ofAnswers].flatMap((find) => find(evidence));
   const causes = finders.flatMap((find) => find({ ...evidence, spec }));
   return isKubeadm(spec) ? withoutExplained(causes).map(withKubeadmStep) : causes;
 }

@@ -54,6 +54,8 @@ export interface VerdictCause extends Omit<Judge, "judge"> {
   readonly isOnlySign?: true;
   /** It was observed, and not concluded. */
   readonly isCertain?: true;
+  /** While it holds, the cluster is not healthy, even if all members serve. */
+  readonly degrades?: true;
   /** IDs of the causes and findings about the same members that are only its consequences. */
   readonly explains?: readonly string[];
   readonly restoreIsUseless?: Finding["restoreIsUseless"];

@@ -28,6 +28,10 @@ export function isStopped({ observation }: Evidence<Connection>, name: string): 
   return host?.listeners.length === 0 && (host.service.state === "stopped" || host.service.state === "failed");
 }
 
+/** Nothing listens at its own address. A fence or a firewall refuses connections too. */
+export const isRefused = (evidence: Evidence<Connection>, name: string): boolean =>
+  silenceOf(evidence, name)?.kind === "refused" || evidence.observation.unseen?.[name]?.isRefused === true;
+
 /** The ID that the member reports, or else the one in its data. */
 export function idOf({ observation }: Evidence<Connection>, name: string): string | undefined {
   const endpoint = observation.etcd[name];

@@ -36,7 +36,7 @@ export function unexplainedSigns({ verdict, members }: ClusterEvidence, faults: 
 }
 
 const isAiling = (verdict: ClusterVerdict | undefined): verdict is ClusterVerdict =>
-  verdict?.state === "down" || verdict?.state === "degraded";
+  verdict?.state === "down" || verdict?.state === "degraded" || verdict?.unreachable === true;
 
 function signOfEnd(member: MemberEvidence): string | undefined {
   const [fatal] = eventsOfLastRun(member, "fatal");
@@ -75,7 +75,8 @@ function signsOfSlowness({ name, api }: MemberEvidence): string[] {
 const withLogs = "run doctor again with the members' logs (--logs) or hosts (--ssh)";
 
 export function stepToKnowMore({ access, members, verdict }: ClusterEvidence): string {
-  if (verdict?.state === "unknown" && verdict.causes.length === 0 && verdict.next !== undefined) return verdict.next;
+  const isUnasked = verdict?.state === "unknown" && verdict.unreachable !== true;
+  if (isUnasked && verdict.causes.length === 0 && verdict.next !== undefined) return verdict.next;
   if (members.length === 0) return "name etcd's log with --logs, or the cluster with --endpoints";
   if (verdict === undefined) return "run doctor with the logs of all members, and with their --endpoints";
   const check = verdict.causes.find(({ id }) => verdictCauseNamed(id)?.isOnlySign === true)?.next;

@@ -6,13 +6,14 @@ import { heldMembers } from "./nodes/manifest-stopped.js";
 /** During a recovery, members are stopped on purpose, and other commands refuse. */
 export const unfinishedRecovery: CauseFinder = (evidence) => {
   const observation = { ...evidence.observation, trust: {} };
-  const isBegun = evidence.spec.members.some(({ name }) => {
+  const begun = evidence.spec.members.filter(({ name }) => {
     const data = reachableHost(observation, name)?.data;
     const record = data?.kind === "member" ? latestRecovery(observation, data.clusterId) : undefined;
     return record !== undefined && record.phase !== "done";
   });
-  const members = heldMembers(evidence);
-  if (!isBegun || members.length === 0) return [];
+  if (begun.length === 0) return [];
+  const held = heldMembers(evidence);
+  const members = held.length > 0 ? held : begun.map(({ name }) => name);
   return [
     {
       id: "unfinished-recovery",

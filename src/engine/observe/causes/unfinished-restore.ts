@@ -5,9 +5,10 @@ import { heldMembers } from "./nodes/manifest-stopped.js";
 /** During a restore, members are stopped or fenced on purpose, and other commands refuse. */
 export const unfinishedRestore: CauseFinder = (evidence) => {
   const observation = { ...evidence.observation, trust: {} };
-  const isBegun = evidence.spec.members.some((member) => restoreFacts(observation, member).restore !== undefined);
-  const members = heldMembers(evidence);
-  if (!isBegun || members.length === 0) return [];
+  const begun = evidence.spec.members.filter((member) => restoreFacts(observation, member).restore !== undefined);
+  if (begun.length === 0) return [];
+  const held = heldMembers(evidence);
+  const members = held.length > 0 ? held : begun.map(({ name }) => name);
   return [
     {
       id: "unfinished-restore",

@@ -5,6 +5,7 @@ import { nodeCauses } from "./nodes/node-causes.js";
 const ending = "A member ends, or does not start";
 const rejected = "Connections are rejected";
 const noLeader = "There is no leader";
+const answering = "Members answer, but cannot be trusted";
 const noAccess = "quorate cannot ask the members";
 
 export const verdictCauses: readonly VerdictCause[] = [
@@ -14,6 +15,7 @@ export const verdictCauses: readonly VerdictCause[] = [
     texts: [],
     cause: "the hosts have the record of a restore that was interrupted",
     remedy: "continue it with `quorate restore`, or undo it",
+    degrades: true,
   },
   {
     id: "unfinished-recovery",
@@ -21,6 +23,34 @@ export const verdictCauses: readonly VerdictCause[] = [
     texts: [],
     cause: "the hosts have the record of a recovery that was interrupted",
     remedy: "continue it with `quorate recover`",
+    degrades: true,
+  },
+  {
+    id: "shared-member-id",
+    heading: answering,
+    texts: [],
+    cause: "two processes have one member ID: a disk was copied, or separate clusters have the same flags",
+    remedy: "give clients only one of them",
+    isCertain: true,
+    degrades: true,
+  },
+  {
+    id: "revisions-differ",
+    heading: answering,
+    texts: [],
+    cause: "members have different revisions at the same Raft index, as after restores from different snapshots",
+    remedy: "compare them with `quorate hash-check`",
+    isCertain: true,
+    degrades: true,
+    explains: ["data-inconsistent"],
+  },
+  {
+    id: "log-behind-database",
+    heading: answering,
+    texts: ["Unable to fetch the alarm list"],
+    cause:
+      "the write-ahead log was lost or replaced, so etcd takes new entries for old ones, and every write times out",
+    remedy: "take a backup, and restore it",
   },
   {
     id: "data-missing",

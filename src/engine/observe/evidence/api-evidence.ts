@@ -8,6 +8,8 @@ export interface StatusEvidence {
   /** Absent when it knows no leader. */
   readonly leaderId?: string | undefined;
   readonly isLearner: boolean;
+  /** A gRPC proxy: the status is that of any one member, and the port is not a member's. */
+  readonly isProxy?: true | undefined;
   readonly raftTerm: number;
   readonly raftIndex: number;
   readonly appliedIndex?: number | undefined;

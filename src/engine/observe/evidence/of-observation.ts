@@ -73,12 +73,14 @@ function apiOf(
 
 const ifReported = (value: bigint): number | undefined => (value > 0n ? Number(value) : undefined);
 
-function statusOf({ status, alarms, links }: ServingEndpoint, url: string, read: Read | undefined): StatusEvidence {
+function statusOf(endpoint: ServingEndpoint, url: string, read: Read | undefined): StatusEvidence {
+  const { status, alarms, links, isProxy } = endpoint;
   return {
     state: "serving",
     url,
     leaderId: status.leaderId === "0" ? undefined : status.leaderId,
     isLearner: status.isLearner,
+    ...(isProxy && { isProxy }),
     raftTerm: Number(status.raftTerm),
     raftIndex: Number(status.raftIndex),
     appliedIndex: ifReported(status.raftAppliedIndex),

@@ -6,7 +6,7 @@ import type { Observation } from "../observation.js";
 
 export interface Answers extends Evidence<Connection> {
   readonly observation: Observation;
-  /** The result of a linearizable read by member; none is sent to a learner, or to a member without a leader. */
+  /** The result of a read and a proposal by member; none is sent to a learner, or where no leader can be expected. */
   readonly reads: Readonly<Record<string, Read | undefined>>;
 }
 

@@ -1,12 +1,21 @@
 /** The one function that decides the state of a cluster, for the command line, the page, metrics and alerts. Pure. */
 import { findCauses } from "../causes/find-causes.js";
-import { servingIn } from "../observation.js";
+import { isRefused, isStopped } from "../causes/symptoms.js";
+import { reachableHost, servingIn } from "../observation.js";
 import { quorumOf } from "../quorum.js";
 import { raisedAlarms } from "./alarms.js";
 import { isServing, judgeMembers } from "./members.js";
 import type { Answers } from "./answers.js";
 import type { ClusterVerdict, MemberVerdict, VerdictQuorum } from "./verdict.js";
-import { areVotersKnown, isQuorumLost, nextStepOf, nodeFaults, summaryOf, type Findings } from "./wording.js";
+import {
+  areVotersKnown,
+  isQuorumLost,
+  nextStepOf,
+  nodeFaults,
+  standingFaults,
+  summaryOf,
+  type Findings,
+} from "./wording.js";
 
 export function judgeCluster(answers: Answers): ClusterVerdict {
   const { spec, observation } = answers;
@@ -17,12 +26,15 @@ export function judgeCluster(answers: Answers): ClusterVerdict {
   const learners = serving.filter(({ status }) => status.isLearner).map(({ name }) => name);
   const voters = members.filter(({ name, voter }) => voter ?? !learners.includes(name));
   const leaders = serving
-    .filter(({ name, status }) => status.leaderId === status.memberId && hasRead(answers, name))
+    .filter(({ name, status, isProxy }) => !isProxy && status.leaderId === status.memberId && hasRead(answers, name))
     .map(({ name }) => name);
-  const findings: Findings = { answers, causes, alarms, members, voters, leaders, quorum: countVoters(voters) };
+  const quorum = countVoters(voters);
+  const isServed = quorum.live > 0 || serving.some(({ name, isProxy }) => isProxy === true && hasRead(answers, name));
+  const findings: Findings = { answers, causes, alarms, members, voters, leaders, quorum, isServed };
   const state = stateOf(findings);
   return {
     state,
+    ...(state === "unknown" && isUnreachable(findings) && { unreachable: true }),
     summary: summaryOf(findings),
     causes: state === "healthy" ? [] : causes,
     next: state === "healthy" ? undefined : nextStepOf(findings),
@@ -52,11 +64,27 @@ function countVoters(voters: readonly MemberVerdict[]): VerdictQuorum {
 }
 
 function stateOf(findings: Findings): ClusterVerdict["state"] {
-  const { members, voters, alarms, leaders, quorum } = findings;
-  // Members that were not seen do not help a client of these endpoints.
-  const mayServe = voters.some((voter) => isUnknown(voter) && voter.unseen === undefined);
-  if (quorum.live === 0) return mayServe && !isQuorumLost(findings) ? "unknown" : "down";
+  const { members, alarms, leaders } = findings;
+  if (!findings.isServed) return isDown(findings) ? "down" : "unknown";
   const isAiling = members.some((member) => member.state !== "healthy" && !isUnknown(member));
-  if (isAiling || nodeFaults(findings).length > 0 || alarms === undefined || leaders.length > 1) return "degraded";
+  const faults = [...nodeFaults(findings), ...standingFaults(findings)];
+  if (isAiling || faults.length > 0 || alarms === undefined || leaders.length > 1) return "degraded";
   return members.some((member) => isUnknown(member) && member.unseen !== "connected") ? "unknown" : "healthy";
+}
+
+/** Silence is no evidence: quorate itself may be cut off. */
+function isDown(findings: Findings): boolean {
+  const { answers, voters, alarms = [] } = findings;
+  if (isQuorumLost(findings) || alarms.some(({ kind }) => kind === "CORRUPT")) return true;
+  // A process that its host has shown may listen at another address, or behind a firewall.
+  const mayRun = (name: string): boolean => reachableHost(answers.observation, name) !== undefined;
+  const isOut = ({ name, state }: MemberVerdict): boolean =>
+    state === "failing" || isStopped(answers, name) || (isRefused(answers, name) && !mayRun(name));
+  // An endpoint is not a member, so its refusal says nothing about the cluster.
+  return areVotersKnown(findings) && voters.every(isOut);
+}
+
+/** A member that quorate may not ask does serve, or may; one that no endpoint leads to helps no client here. */
+function isUnreachable({ isServed, voters }: Findings): boolean {
+  return !isServed && !voters.some((voter) => isUnknown(voter) && voter.unseen === undefined);
 }

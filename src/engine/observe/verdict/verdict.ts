@@ -2,8 +2,10 @@
 
 /** Plain JSON. The texts may contain text from hosts. */
 export interface ClusterVerdict {
-  /** down: no member answers a linearizable read. unknown: quorate cannot ask enough to tell. */
+  /** down: there is evidence that no member commits. unknown: quorate cannot ask enough to tell. */
   readonly state: "healthy" | "degraded" | "down" | "unknown";
+  /** The state is unknown since members do not respond. They serve no client here, and may serve those elsewhere. */
+  readonly unreachable?: true;
   /** A clause without a full stop, such as "no quorum: 1 of 3 voters answers, 2 are needed". */
   readonly summary: string;
   /** Empty when the cluster is healthy, and when the cause is not known. */
@@ -14,6 +16,14 @@ export interface ClusterVerdict {
   readonly quorum?: VerdictQuorum | undefined;
   /** The members of the cluster file, then the unexpected ones. Without a file: etcd's, then endpoints of none. */
   readonly members: readonly MemberVerdict[];
+  /** The last run from this machine, if it began within a day and its journal has no end. It may still be running. */
+  readonly unfinishedRun?: UnfinishedRun | undefined;
+}
+
+export interface UnfinishedRun {
+  /** Its name, for `quorate log`. */
+  readonly run: string;
+  readonly command: string;
 }
 
 /** Why members do not serve, or cannot be asked. Plain JSON; the texts may contain text from hosts. */
@@ -37,9 +47,9 @@ export interface VerdictQuorum {
   readonly needed: number;
   /** Voters that report their status, with or without a leader. */
   readonly answering: number;
-  /** Voters that answer a linearizable read. */
+  /** Voters that answer a linearizable read, and commit a proposal. */
   readonly live: number;
-  /** `live - needed`, but negative only when no voter answers such a read. */
+  /** `live - needed`, but negative only when no voter does that. */
   readonly spare: number;
 }
 
@@ -47,7 +57,7 @@ export interface MemberVerdict {
   readonly name: string;
   /** Absent when no member returned the member list. */
   readonly voter?: boolean | undefined;
-  /** read-only: an alarm stops all writes. failing: it reports its status, but serves no linearizable read. */
+  /** read-only: an alarm stops all writes. failing: it reports its status, but fails a read or a proposal. */
   readonly state: "healthy" | "read-only" | "failing" | "silent" | "unknown";
   /** Why it is not healthy, or why that is unknown. */
   readonly why?: string | undefined;

@@ -5,7 +5,9 @@ import { isKubeadm } from "../../../cluster-file/kubeadm.js";
 import type { Cause } from "../causes/cause.js";
 import { readLogStep } from "../causes/explain.js";
 import { isOfNode } from "../causes/nodes/node-causes.js";
-import { hasLeader, isStopped, namesText, silenceOf } from "../causes/symptoms.js";
+import { hasLeader, isRefused, isStopped, namesText, silenceOf } from "../causes/symptoms.js";
+import { verdictCauseNamed } from "../causes/verdict-causes.js";
+import { servingIn } from "../observation.js";
 import { alarmKinds, type RaisedAlarm } from "./alarms.js";
 import { isServing } from "./members.js";
 import type { Answers } from "./answers.js";
@@ -21,15 +23,18 @@ export interface Findings {
   readonly quorum: VerdictQuorum;
   /** Members that lead, each with a quorum behind it. */
   readonly leaders: readonly string[];
+  /** A proposal was committed through a voter or a proxy. */
+  readonly isServed: boolean;
 }
 
 export function summaryOf(findings: Findings): string {
   const { alarms, members, leaders, quorum } = findings;
   if (leaders.length > 1) return `${namesText(leaders)} lead separate clusters`;
   const isAlarmed = alarms !== undefined && alarms.length > 0;
-  if (quorum.live === 0 && !(isAlarmed && hasLeader(findings.answers)))
+  if (!findings.isServed && !(isAlarmed && hasLeader(findings.answers)))
     return [withoutService(findings), ...unseenClause(members)].join("; ");
   return [
+    ...standingFaults(findings).map(({ what }) => what),
     isAlarmed ? `the cluster rejects writes under the alarm ${alarmKinds(alarms)}` : counted(findings),
     ...clause(members, "silent", "no answer from"),
     ...(quorum.live > 0 ? clause(members, "failing", "no current data from") : []),
@@ -44,6 +49,10 @@ export function summaryOf(findings: Findings): string {
 export const nodeFaults = ({ answers, causes }: Findings): Cause[] =>
   isKubeadm(answers.spec) ? causes.filter((cause) => isOfNode(cause) || cause.id === "certificate-expired") : [];
 
+/** Causes that make a cluster degraded although all its members serve. */
+export const standingFaults = ({ causes }: Findings): Cause[] =>
+  causes.filter(({ id }) => verdictCauseNamed(id)?.degrades === true);
+
 function nodesClause(findings: Findings): string[] {
   const faulty = nodeFaults(findings).flatMap(({ members }) => members);
   const names = findings.members.filter((one) => isServing(one) && faulty.includes(one.name)).map(({ name }) => name);
@@ -53,7 +62,11 @@ function nodesClause(findings: Findings): string[] {
   ];
 }
 
-function counted({ quorum: { live, voters, spare }, members }: Findings): string {
+function counted(findings: Findings): string {
+  const { answers, members, quorum } = findings;
+  const { live, voters, spare } = quorum;
+  if (!areVotersKnown(findings) && servingIn(answers.observation.etcd).some(({ isProxy }) => isProxy))
+    return "a proposal was committed through a gRPC proxy, which hides the members";
   const serving = `${live} of ${voters} ${voters === 1 ? "voter" : "voters"} ${live === 1 ? "serves" : "serve"}`;
   if (members.some(({ voter, unseen }) => voter === true && unseen !== undefined))
     return `there is a quorum, and ${live} of ${voters} voters ${live === 1 ? "was" : "were"} seen to serve`;
@@ -87,23 +100,26 @@ function withoutService(findings: Findings): string {
   const answer = `${answering} of ${quorum.voters} voters ${answering === 1 ? "answers" : "answer"}`;
   if (isQuorumLost(findings))
     return `no quorum: ${answer}, ${answering < needed ? `${needed} ${needed === 1 ? "is" : "are"} needed` : "and none knows a leader"}`;
-  if (answering > 0)
-    return `${answer}, and none ${hasLeader(answers) ? "serves a linearizable read" : "of these knows a leader"}`;
+  const fault = hasLeader(answers) ? "commits a proposal" : "of these knows a leader";
+  if (answering > 0) return `${areVotersKnown(findings) ? answer : "endpoints answer"}, and none ${fault}`;
   if (voters.every(({ state }) => state === "unknown")) return "quorate cannot ask any member";
   return areVotersKnown(findings) ? "no member answers" : "no endpoint answers";
 }
 
 /** So many voters are known to be without a leader or a process that the others are too few. */
-export function isQuorumLost({ answers, voters, quorum }: Findings): boolean {
+export function isQuorumLost(findings: Findings): boolean {
+  const { answers, voters, quorum } = findings;
   // A fence or a firewall refuses connections too, so a refusal counts only beside a member without a leader.
   const missesLeader = quorum.answering > 0 && !hasLeader(answers);
   const isOut = (name: string): boolean => {
     const endpoint = answers.observation.etcd[name];
     if (endpoint?.state === "serving") return endpoint.status.leaderId === "0";
-    const silence = silenceOf(answers, name);
-    return silence !== undefined && (isStopped(answers, name) || (missesLeader && silence.kind === "refused"));
+    const isSilent = silenceOf(answers, name) !== undefined;
+    return (isSilent && isStopped(answers, name)) || (missesLeader && isRefused(answers, name));
   };
-  return quorum.live === 0 && voters.filter(({ name }) => !isOut(name)).length < quorum.needed;
+  // An endpoint is not a member.
+  if (!areVotersKnown(findings)) return false;
+  return !findings.isServed && voters.filter(({ name }) => !isOut(name)).length < quorum.needed;
 }
 
 export function nextStepOf(findings: Findings): string {

@@ -18,6 +18,10 @@ const notSeen = (member: string | undefined, message: string, next: string): Pro
 /** Members that no endpoint leads to, and endpoints that lead to no member. */
 export const unseenHazards: HazardCheck<Connection> = ({ goal, observation }) => {
   const { unseen = {}, listed }: ListedObservation = observation;
+  if (listed?.isHidden === true && (goal === "defragmented" || goal === "writable")) {
+    const message = "the endpoint is a gRPC proxy, which hides the members; they are defragmented one by one";
+    return [{ ...notSeen(undefined, message, "name the members' own endpoints"), severity: "refuse" }];
+  }
   const names = Object.keys(unseen);
   const unanswered = Object.entries(listed?.unmatched ?? {}).map(([url, endpoint]) =>
     notSeen(

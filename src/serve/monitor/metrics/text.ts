@@ -1,4 +1,5 @@
 /** The text that `quorate serve` answers with at /metrics. */
+import { isOutage } from "../outage.js";
 import type { ClusterState } from "../state.js";
 import { labelled, ofCluster, oneOf, seconds, type Metric } from "./metric.js";
 import { dataMetrics } from "./of-data.js";
@@ -8,8 +9,8 @@ import { memberMetrics } from "./of-members.js";
 export const metricsContentType = "text/plain; version=0.0.4; charset=utf-8";
 
 export const metrics: readonly Metric[] = [
-  labelled("health", "1 for the state that the cluster is in.", ({ health }) =>
-    oneOf("state", ["healthy", "degraded", "down", "unknown"], health),
+  labelled("health", "1 for the state that the cluster is in; down also when no member responds.", (state) =>
+    oneOf("state", ["healthy", "degraded", "down", "unknown"], isOutage(state) ? "down" : state.health),
   ),
   ofCluster("leader_changes_total", "Changes of the leader that were observed.", ({ leaderChanges }) => leaderChanges),
   ...memberMetrics,

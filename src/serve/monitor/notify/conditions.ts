@@ -1,6 +1,7 @@
 /** What is worth a notification. Pure. */
 import { expiryLimits, type ExpiryLimit } from "../../../use-cases/certificates/expiry-limits.js";
 import { driftLine } from "../drift.js";
+import { isOutage } from "../outage.js";
 import type { Alert, CertificateState, ClusterState, MemberState } from "../state.js";
 
 /** A message: the condition holds. false: it does not. undefined: unknown, so an alert neither starts nor ends. */
@@ -51,12 +52,13 @@ export const commandOf = ({ next }: Condition, { withoutHosts }: ClusterState): 
   withoutHosts === undefined ? next : `${insteadOf[next] ?? next}${withoutHosts.flags}`;
 
 export const conditions: Readonly<Record<string, Condition>> = {
-  "cluster-down": critical("quorate status", ({ health, verdict }) =>
-    health === "unknown" ? undefined : health === "down" && withCauses(verdict?.summary ?? "no member serves", verdict),
-  ),
+  "cluster-down": critical("quorate status", (state) => {
+    if (isOutage(state)) return withCauses(state.verdict?.summary ?? "no member serves", state.verdict);
+    return state.health === "unknown" ? undefined : false;
+  }),
   "member-down": warning("quorate status", (state, now) =>
     // While the cluster is down, a message for each member would add nothing.
-    state.health === "down"
+    isOutage(state)
       ? undefined
       : ofMembers(({ name, healthy, readOnly, why, unseen }) => {
           if (unseen === "connected") return false;

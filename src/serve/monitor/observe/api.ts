@@ -1,4 +1,4 @@
-/** The frequent observation: status, member list and one linearizable read of each member. It needs no host. */
+/** The frequent observation: status, member list, a read and a proposal of each member. It needs no host. */
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { ClusterEvidence } from "../../../engine/observe/evidence/cluster-evidence.js";
 import { evidenceOf } from "../../../engine/observe/evidence/of-observation.js";
@@ -63,7 +63,7 @@ function withClues(observation: Observation, { at, hosts, etcd: earlier }: Clues
 function apiStateOf(answers: Answers, diagnosing: Diagnosing): ApiState {
   const { spec, observation } = answers;
   const whole = judgeCluster(answers);
-  const { state, summary, causes, next, quorum, members: verdicts } = whole;
+  const { state, summary, causes, next, unreachable, quorum, members: verdicts } = whole;
   const { entries, unexpectedMembers } = readListing(spec, observation);
   const members = verdicts.map((verdict): MemberState => {
     const desired = spec.members.find(({ name }) => name === verdict.name);
@@ -78,7 +78,7 @@ function apiStateOf(answers: Answers, diagnosing: Diagnosing): ApiState {
   });
   return {
     health: state,
-    verdict: { summary, causes, next },
+    verdict: { summary, causes, next, ...(unreachable && { unreachable }) },
     diagnosis: diagnosing(evidenceOf(answers, whole)),
     clusterId: freshest(observation)?.clusterId,
     leader: members.find(({ healthy, readOnly, role }) => role !== "learner" && (readOnly ?? healthy))?.follows,

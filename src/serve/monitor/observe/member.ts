@@ -1,7 +1,7 @@
 /** The answers of one member as its state. */
 import { EtcdError } from "../../../adapters/etcd/cluster.js";
 import { quotaOf } from "../../../engine/observe/database.js";
-import { highest, lagOf, servingIn } from "../../../engine/observe/observation.js";
+import { highest, lagOf, servingIn, type ServingEndpoint } from "../../../engine/observe/observation.js";
 import { nameOfId } from "../../../engine/observe/verdict/alarms.js";
 import type { Answers } from "../../../engine/observe/verdict/answers.js";
 import type { MemberVerdict } from "../../../engine/observe/verdict/verdict.js";
@@ -34,7 +34,7 @@ export function memberState(
     why,
     healthy: state === "healthy",
     ...(state === "read-only" && { readOnly: true }),
-    role: status.isLearner ? "learner" : leaderId === memberId ? "leader" : "follower",
+    role: roleOf(endpoint),
     follows: leaderId === "0" ? undefined : nameOfId(spec, observation, leaderId),
     versionVerdict: verdictOn(version),
     latencyMs: read instanceof EtcdError ? undefined : read && Math.round(read.tookMilliseconds * 100) / 100,
@@ -45,6 +45,13 @@ export function memberState(
     revision: String(status.revision),
     raftTerm: String(status.raftTerm),
   };
+}
+
+/** Behind a proxy, each status may be another member's. */
+function roleOf({ status, isProxy }: ServingEndpoint): MemberState["role"] {
+  if (isProxy === true) return "unknown";
+  if (status.isLearner) return "learner";
+  return status.leaderId === status.memberId ? "leader" : "follower";
 }
 
 /** Remembered, since judging a version costs more than the rest of a member's state. */

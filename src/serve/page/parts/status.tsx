@@ -1,6 +1,6 @@
 /** States. Each has a word and a sign besides its colour. */
 import type { ComponentChildren } from "preact";
-import type { MemberState, ProblemView, QuorumState, Refusal } from "../../web/protocol.js";
+import type { FleetRow, MemberState, ProblemView, QuorumState, Refusal } from "../../web/protocol.js";
 import { t, type Word } from "../words.js";
 import { Message } from "./layout.js";
 
@@ -82,6 +82,10 @@ export const healthOf = ({ healthy, readOnly, unseen }: MemberState): Word => {
   if (readOnly === true) return "rejects writes";
   return healthy ? "healthy" : "unhealthy";
 };
+
+/** Under an alarm the members still serve reads, but for most clients that is an outage. */
+export const clusterHealthOf = ({ health, alarms = [] }: Pick<FleetRow, "health" | "alarms">): Word =>
+  health === "degraded" && alarms.length > 0 ? "rejects writes" : health;
 
 export const readinessOf = ({ apiServer }: MemberState): Word => {
   if (apiServer?.ready === undefined) return "unknown";

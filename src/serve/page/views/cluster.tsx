@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import type { Action } from "../../web/protocol.js";
 import { actionNames, Consent } from "../parts/consent.js";
-import { problemNotice, Status } from "../parts/status.js";
+import { clusterHealthOf, problemNotice, Status } from "../parts/status.js";
 import { linkTo } from "../route.js";
 import { t } from "../words.js";
 import { Advice } from "./advice.js";
@@ -40,7 +40,7 @@ export function Cluster({ tab, ...props }: ViewProps & { tab: string | undefined
       <div class="row">
         <h1>{cluster.id}</h1>
         <span role="status">
-          <Status is={live.lost ? "unknown" : cluster.health} />
+          <Status is={live.lost ? "unknown" : clusterHealthOf(cluster)} />
         </span>
         {live.user?.role === "operator" && (
           <div class="row end">{(Object.keys(actionNames) as Action[]).filter(isOffered).map(button)}</div>

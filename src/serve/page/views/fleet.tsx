@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { FleetRow } from "../../web/protocol.js";
 import { ifKnown } from "../format.js";
 import { Facts, when } from "../parts/layout.js";
-import { driftStatus, quorumText, Status } from "../parts/status.js";
+import { clusterHealthOf, driftStatus, quorumText, Status } from "../parts/status.js";
 import { linkTo } from "../route.js";
 import { t } from "../words.js";
 
@@ -50,7 +50,7 @@ const card = (row: FleetRow) => (
         <a href={linkTo(row.id)}>{row.id}</a>
       </h2>
       <span class="end">
-        <Status is={row.health} />
+        <Status is={clusterHealthOf(row)} />
       </span>
     </div>
     <Facts
