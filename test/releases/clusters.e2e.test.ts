@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { said } from "../cli/quorate.js";
+import { sampled } from "../support/sample.js";
 import { valuePaths } from "./json-keys.js";
 import { ReleasedCluster } from "./released-cluster.js";
 import { buildReleases, releases } from "./releases.js";
@@ -24,7 +25,9 @@ const valuesIn = (output: string): unknown[] =>
         .split("\n")
         .map((line) => JSON.parse(line));
 
-describe.each(releases)("the cluster of $name", (release) => {
+const inTurn = [...sampled("releases/clusters", releases.slice(0, -1)), ...releases.slice(-1)];
+
+describe.each(inTurn)("the cluster of $name", (release) => {
   const cluster = new ReleasedCluster(release);
   afterAll(() => cluster.leave());
 
@@ -89,13 +92,16 @@ describe.each(releases)("the cluster of $name", (release) => {
     expect(plan.problems).toEqual([]);
   });
 
-  it("keeps its processes when the example of the release's README runs with today's library", async () => {
+  it("runs the example of the release's README with today's library, and restarts only for a restore", async () => {
     const pids = cluster.pids();
     const readme = readFileSync(join(release.folder, "README.md"), "utf8");
     const [, example] = /^```\w*\n(import [^\n]* from "quorate";[^`]*)```/m.exec(readme)!;
-    const ended = await cluster.runProgram(`${example}\nconsole.log(report.outcome);`);
-    expect(ended.stdout, said(ended)).toBe("done\n");
-    expect(cluster.pids()).toEqual(pids);
+    // From the third release on, the example ends with a restore, which starts new processes.
+    const restores = example!.includes("cluster.restore(");
+    const ended = await cluster.runProgram(restores ? example! : `${example}\nconsole.log(report.outcome);`);
+    expect(ended.code, said(ended)).toBe(0);
+    expect(ended.stdout).toMatch(restores ? /^planned\n.*^result\n$/ms : /^done\n$/);
+    expect(cluster.pids().filter((pid) => pids.includes(pid))).toEqual(restores ? [] : pids);
     await cluster.must("plan");
   });
 

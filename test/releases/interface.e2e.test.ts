@@ -80,7 +80,7 @@ describe.each(releases.slice(1))("of $name", ({ folder }) => {
   });
 
   it("serve has the same routes", async () => {
-    const released = await importBuilt<{ appOf: typeof appOf }>(folder, "web/app.js");
+    const released = await importBuilt<{ appOf: typeof appOf }>(folder, "web/app.js", "serve/web/app.js");
     const routesOf = (open: typeof appOf) =>
       open({ config: { names: [] } } as never).routes.map(({ method, path }) => `${method} ${path}`);
     expect(routesOf(released.appOf)).toContain("POST /api/sign-in");

@@ -1,7 +1,7 @@
 /** The released commits. Each is built once from the history of this checkout, into `.cache/releases`. */
 import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { mkdir, mkdtemp, rename, rm } from "node:fs/promises";
+import { cp, mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,6 +13,7 @@ const run = promisify(execFile);
 export const releasedCommits = [
   "b5d89d3fe1db37295f927ca2fc5f2d27c7ec7dce",
   "dc419e5c415fcfbe74c084406d521b30e286bf35",
+  "3ee41af68de7040e93038bf7baae7cf503a1354e",
 ] as const;
 
 export const checkout = fileURLToPath(new URL("../../", import.meta.url));
@@ -69,11 +70,27 @@ async function requireCommit(commit: string): Promise<void> {
 async function compile(folder: string): Promise<void> {
   const compiler = join(checkout, "node_modules", "typescript-7", "bin", "tsc");
   await run(process.execPath, [compiler, "-p", "tsconfig.build.json", "--noCheck"], { cwd: folder });
-  if (!existsSync(join(folder, "src", "page"))) return;
+  await copyShellScripts(folder);
+  await bundlePage(folder);
+}
+
+async function copyShellScripts(folder: string): Promise<void> {
+  const adapters = join(folder, "src", "adapters");
+  if (!existsSync(adapters)) return;
+  const paths = await readdir(adapters, { recursive: true });
+  for (const path of paths.filter((one) => one.endsWith(".sh")))
+    await cp(join(adapters, path), join(folder, "dist", "shell", path));
+}
+
+async function bundlePage(folder: string): Promise<void> {
+  const source = ["src/page", "src/serve/page"].map((path) => join(folder, path)).find((path) => existsSync(path));
+  if (source === undefined) return;
   const bundler = join(checkout, "node_modules", "rolldown", "bin", "cli.mjs");
-  const files = ["--input", "src/page/main.tsx", "--file", "dist/page/page.js"];
-  await run(process.execPath, [bundler, ...files], { cwd: folder });
-  await run("cp", ["-R", "src/page/static/.", "dist/page"], { cwd: folder });
+  for (const [input, output] of Object.entries({ "main.tsx": "page.js", "report.ts": "report.js" })) {
+    const files = ["--input", join(source, input), "--file", `dist/page/${output}`];
+    if (existsSync(join(source, input))) await run(process.execPath, [bundler, ...files], { cwd: folder });
+  }
+  await cp(join(source, "static"), join(folder, "dist", "page"), { recursive: true });
 }
 
 function hasTodaysDependencies(folder: string): boolean {
@@ -90,8 +107,10 @@ function lockedIn(folder: string) {
   return lock.packages;
 }
 
-/** A module of a build. @param path below `dist` */
-export function importBuilt<T>(folder: string, path: string): Promise<T> {
+/** A module of a build. @param paths below `dist`: each place that the module has had in a release */
+export function importBuilt<T>(folder: string, ...paths: readonly string[]): Promise<T> {
+  const found = paths.map((path) => join(folder, "dist", path)).find((path) => existsSync(path));
+  if (found === undefined) throw new Error(`the build in ${folder} has no ${paths.join(" or ")}`);
   const nodeImport = createRequire(import.meta.url)("./node-import.cjs") as (path: string) => Promise<T>;
-  return nodeImport(join(folder, "dist", path));
+  return nodeImport(found);
 }

@@ -103,6 +103,8 @@ describe.each(releases.slice(1))("of $name", (release) => {
     await cluster.kill("etcd-0", "etcd-1", "etcd-2");
     cluster.wipe("etcd-1", "etcd-2");
     await cluster.releasedUntil("remove-others", ...recover);
+    const record = readFileSync(cluster.at(".quorate/trial/members/etcd-0/state/recovery.json"), "utf8");
+    if (release.name !== "dc419e5") expect(JSON.parse(record)).toMatchObject({ format: 2 });
     await cluster.must(...recover);
     expect(await cluster.content()).toEqual(content);
     await cluster.must("plan");

@@ -160,11 +160,12 @@ class Comparison {
     return property !== undefined && this.checker.isTypeAssignableTo(tag.type, this.checker.getTypeOfSymbol(property));
   }
 
-  /** How many properties only one of the two has. */
+  /** How many properties only one of the two has. Arrays have the same ones, so their printed types count too. */
   #distance(released: ts.Type, today: ts.Type): number {
     const lacking = (one: ts.Type, other: ts.Type) =>
       one.getProperties().filter(({ name }) => !other.getProperty(name));
-    return lacking(released, today).length * 100 + lacking(today, released).length;
+    const printed = this.checker.typeToString(released) === this.checker.typeToString(today) ? 0 : 0.5;
+    return lacking(released, today).length * 100 + lacking(today, released).length + printed;
   }
 }
 

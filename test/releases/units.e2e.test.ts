@@ -26,7 +26,11 @@ const specOf = (text: string) => parseSpec(text, { file: "/srv/cluster.yaml" });
 describe.each(releases)("a member that $name has started", ({ folder, name }) => {
   async function releasedUnits(text: string, version: string, arch = "amd64") {
     const library = await importBuilt<{ parseSpec: typeof parseSpec }>(folder, "index.js");
-    const planner = await importBuilt<{ desiredOf: typeof desiredOf }>(folder, "plan/desired.js");
+    const planner = await importBuilt<{ desiredOf: typeof desiredOf }>(
+      folder,
+      "plan/desired.js",
+      "engine/plan/desired.js",
+    );
     const spec = library.parseSpec(text, { file: "/srv/cluster.yaml" });
     return spec.members.map((member) => planner.desiredOf(spec, member, version, arch));
   }
