@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { LocalOperator, said, type Ended } from "../cli/quorate.js";
 import { openClient, type EtcdClient } from "../etcd-client/client.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
+import { releasePorts, reservePorts } from "../support/free-ports.js";
 import { until } from "../support/until.js";
 import { clientOptions } from "../workload/child.js";
 import type { RescueCase } from "./cases.js";
@@ -16,18 +16,6 @@ import type { MemberFiles } from "./damage.js";
 const run = promisify(execFile);
 
 export const login = "root:rescue";
-
-/** The ports of stopped members are free, and yet no other case of this process may take them. */
-const taken = new Set<number>();
-
-async function reservePorts(count: number): Promise<number[]> {
-  for (;;) {
-    const ports = await freePorts(count);
-    if (ports.some((port) => taken.has(port))) continue;
-    for (const port of ports) taken.add(port);
-    return ports;
-  }
-}
 
 export class RescueCluster extends LocalOperator {
   /** One "KEY VALUE" for each key whose write was acknowledged. */
@@ -193,7 +181,7 @@ export class RescueCluster extends LocalOperator {
   /** Ends all members, and frees their ports. */
   async close(): Promise<void> {
     if (existsSync(this.folder)) await this.end([0, 1, 2], "SIGKILL");
-    for (const port of this.#ports) taken.delete(port);
+    releasePorts(this.#ports);
   }
 }
 

@@ -20,3 +20,19 @@ export async function freePorts(count: number): Promise<number[]> {
   await Promise.all(held.map((server) => new Promise((resolve) => server.close(resolve))));
   return ports;
 }
+
+const taken = new Set<number>();
+
+/** Free ports that no other caller in this process gets, even while their members are stopped. */
+export async function reservePorts(count: number): Promise<number[]> {
+  for (;;) {
+    const ports = await freePorts(count);
+    if (ports.some((port) => taken.has(port))) continue;
+    for (const port of ports) taken.add(port);
+    return ports;
+  }
+}
+
+export function releasePorts(ports: readonly number[]): void {
+  for (const port of ports) taken.delete(port);
+}

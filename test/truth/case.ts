@@ -1,0 +1,97 @@
+/** What a case of the outside judge consists of. It is plain data, so that one that has failed can be stored. */
+import type { Damage } from "../rescue/damage.js";
+
+/** Members are named by their index. */
+type Members = readonly number[];
+
+export type Part = "member" | "member/wal" | "member/snap/db";
+
+export type Change =
+  | "force a new cluster"
+  | "another name"
+  | "the next member's name"
+  | "another client port"
+  | "another peer port"
+  | "a wrong advertised URL"
+  | "an empty data folder"
+  | "no data and no peers";
+
+export type Primitive =
+  | { readonly kind: "kill" | "pause" | "restart" | "remove"; readonly members: Members }
+  | { readonly kind: "damage"; readonly members: Members; readonly damage: Damage; readonly starts: boolean }
+  | { readonly kind: "copy" | "swap"; readonly members: Members; readonly part: Part; readonly starts: boolean }
+  | {
+      readonly kind: "restore";
+      readonly members: Members;
+      /** The first member gets this snapshot, from 0 to 2. With `each`, the others get the following ones. */
+      readonly snapshot: number;
+      readonly each: boolean;
+      readonly peers: "all" | "itself" | "default";
+    }
+  | { readonly kind: "change"; readonly members: Members; readonly change: Change }
+  | { readonly kind: "drop"; readonly members: Members; readonly traffic: "peer" | "client" }
+  | { readonly kind: "fill" }
+  | { readonly kind: "proxy" | "balancer" };
+
+/** With `writes`, a client then offers a new key to every member. */
+export type Disturbance = Primitive & { readonly writes: boolean };
+
+export type Act =
+  | { readonly verb: "none" | "recover" }
+  | { readonly verb: "rebuild"; readonly member: number; readonly force: boolean }
+  /** Without `restores`, a restore follows only when the newest backup lacks keys. */
+  | { readonly verb: "backup"; readonly restores: boolean };
+
+/** The sound cluster that a case begins with. */
+export interface Layout {
+  readonly version: string;
+  readonly size: number;
+  /** Entries between two Raft snapshots; by default the history is too short for one. */
+  readonly snapshotCount?: number | undefined;
+}
+
+export interface TruthCase extends Layout {
+  readonly seed: number;
+  readonly disturbances: readonly Disturbance[];
+  /** How quorate is pointed at the cluster: its file, or the endpoints of all members, of the first, or of a front. */
+  readonly access: "file" | "all" | "first" | "front";
+  readonly act: Act;
+}
+
+export const nameOf = (member: number): string => `m${member}`;
+
+export const dropsTraffic = (one: TruthCase): boolean => one.disturbances.some(({ kind }) => kind === "drop");
+
+function describePrimitive(one: Primitive): string {
+  if (!("members" in one)) return one.kind === "fill" ? "fill the quota" : `add a ${one.kind}`;
+  const names = one.members.map(nameOf);
+  const stays = "starts" in one && !one.starts ? ", left stopped" : "";
+  switch (one.kind) {
+    case "damage":
+      return `${one.damage} on ${names.join("+")}${stays}`;
+    case "copy":
+      return `copy ${one.part} from ${names[0]} to ${names.slice(1).join("+")}${stays}`;
+    case "swap":
+      return `swap ${one.part} among ${names.join("+")}${stays}`;
+    case "restore":
+      return `restore ${names.join("+")} from snapshot ${one.snapshot}${one.each ? " on" : ""} (peers: ${one.peers})`;
+    case "change":
+      return `${one.change} for ${names.join("+")}`;
+    case "drop":
+      return `drop ${one.traffic} traffic of ${names.join("+")}`;
+    default:
+      return `${one.kind} ${names.join("+")}`;
+  }
+}
+
+function describeAct(act: Act): string {
+  if (act.verb === "rebuild") return `rebuild ${nameOf(act.member)}${act.force ? " --force" : ""}`;
+  return act.verb === "backup" && act.restores ? "backup, restore" : act.verb;
+}
+
+export function describeCase(one: TruthCase): string {
+  const steps = one.disturbances.map((step) => `${describePrimitive(step)}${step.writes ? ", write" : ""}`);
+  const snapshots = one.snapshotCount === undefined ? "" : " with Raft snapshots";
+  const cluster = `${one.size} of etcd ${one.version}${snapshots}`;
+  return `${one.seed}: ${cluster} | ${steps.join("; ")} | by ${one.access} | ${describeAct(one.act)}`;
+}

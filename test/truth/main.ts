@@ -1,0 +1,85 @@
+/** `npm run test:truth`: runs many cases, prints each result as it comes, and counts the broken rules. */
+import { appendFileSync, mkdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { parseArgs } from "node:util";
+import { buildReleases, checkout, releases } from "../releases/releases.js";
+import { describeCase, type TruthCase } from "./case.js";
+import { caseOf } from "./generate.js";
+import { rules } from "./rules.js";
+import { Runner, type Result } from "./runner.js";
+
+const { values } = parseArgs({
+  options: {
+    cases: { type: "string", default: "10" },
+    from: { type: "string", default: "1" },
+    only: { type: "string" },
+    stored: { type: "string" },
+    jobs: { type: "string", default: "6" },
+    release: { type: "string" },
+    results: { type: "string", default: join(checkout, ".cache", "truth", "results.jsonl") },
+    list: { type: "boolean", default: false },
+  },
+});
+const seeds =
+  values.only?.split(",").map(Number) ??
+  Array.from({ length: Number(values.cases) }, (_, index) => Number(values.from) + index);
+const jobs = Number(values.jobs);
+if (seeds.length === 0 || jobs < 1 || ![...seeds, jobs].every((one) => Number.isSafeInteger(one) && one >= 0))
+  throw new Error("--cases, --from and --jobs take whole numbers, and --only takes seeds such as 3,17");
+
+const cases =
+  values.stored === undefined ? seeds.map(caseOf) : (JSON.parse(readFileSync(values.stored, "utf8")) as TruthCase[]);
+
+async function folderOfBuild(commit: string | undefined): Promise<string> {
+  if (commit === undefined) return checkout;
+  const release = releases.find(({ name }) => commit.startsWith(name));
+  if (release === undefined) throw new Error(`--release takes one of ${releases.map(({ name }) => name).join(", ")}`);
+  await buildReleases();
+  return release.folder;
+}
+
+function describeResult(one: TruthCase, { outcome, summary, breaches, folder }: Result): string {
+  const broken = breaches.map(({ rule, what }) => `rule ${rule}: ${what}`);
+  return [describeCase(one), `${outcome}: ${summary}`, ...broken, ...(folder ? [`kept: ${folder}`] : [])].join("\n  ");
+}
+
+async function runAll(): Promise<Map<TruthCase, Result>> {
+  const runner = new Runner(join(await folderOfBuild(values.release), "dist", "cli", "main.js"));
+  if (!runner.isIsolated) console.log("Without root, each case builds its own cluster, and none drops traffic.");
+  mkdirSync(dirname(values.results), { recursive: true });
+  const waiting = [...cases];
+  const results = new Map<TruthCase, Result>();
+  // The cases that have begun are finished first, so that they end their members.
+  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => void waiting.splice(0));
+  async function work(): Promise<void> {
+    for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
+      const result = await runner.run(one);
+      results.set(one, result);
+      console.log(describeResult(one, result));
+      appendFileSync(values.results, `${JSON.stringify({ release: values.release, case: one, ...result })}\n`);
+    }
+  }
+  await Promise.all(Array.from({ length: jobs }, work)).finally(() => runner.close());
+  return results;
+}
+
+function summarize(results: Map<TruthCase, Result>): void {
+  const seedsWhere = (holds: (result: Result) => boolean): number[] =>
+    [...results].flatMap(([{ seed }, result]) => (holds(result) ? [seed] : [])).sort((one, other) => one - other);
+  const counted = (found: readonly number[]): string =>
+    found.length === 0 ? "0" : `${found.length} (${found.join()})`;
+  const failed = [...results].filter(([, { folder }]) => folder !== undefined);
+  if (failed.length > 0) console.log(`\nFailed:\n${failed.map((entry) => describeResult(...entry)).join("\n")}`);
+  console.log(`\ncases: ${results.size}; passed: ${seedsWhere(({ outcome }) => outcome === "passed").length}`);
+  for (const wanted of ["unstable", "left out", "error"] as const)
+    console.log(`${wanted}: ${counted(seedsWhere(({ outcome }) => outcome === wanted))}`);
+  for (const [number, text] of Object.entries(rules)) {
+    const found = seedsWhere(({ breaches }) => breaches.some(({ rule }) => rule === Number(number)));
+    console.log(`rule ${number}, ${text}: ${counted(found)}`);
+  }
+  const hasVerdict = [...results.values()].some(({ outcome }) => outcome === "passed");
+  process.exitCode = failed.length === 0 && hasVerdict && results.size === cases.length ? 0 : 1;
+}
+
+if (values.list) console.log(cases.map(describeCase).join("\n"));
+else summarize(await runAll());

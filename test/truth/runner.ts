@@ -1,0 +1,110 @@
+/**
+ * Runs cases. As root, each has its own network, processes and mounts, and finds a copy of a prepared cluster at the
+ * path where that was built. Otherwise each builds its cluster on free ports.
+ */
+import { execFile, spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { etcdVersionsHere } from "../support/etcd-binaries.js";
+import { releasePorts, reservePorts } from "../support/free-ports.js";
+import { dropsTraffic, type Layout, type TruthCase } from "./case.js";
+import { portsPerSite } from "./site.js";
+import type { Judgement } from "./trial.js";
+import type { Order } from "./worker.js";
+
+const run = promisify(execFile);
+
+export interface Result extends Omit<Judgement, "outcome"> {
+  /** left out: this machine cannot run the case. error: the harness could not finish it. */
+  readonly outcome: Judgement["outcome"] | "left out" | "error";
+  /** Only of a case that is broken or has an error. Its `transcript.txt` has everything that quorate printed. */
+  readonly folder?: string;
+}
+
+const namespaces = ["--net", "--pid", "--mount-proc", "--kill-child"];
+
+/** bash stays as the first process, which collects the members that have ended. */
+const inNamespaces = 'ip link set lo up && mount --bind "$1" "$2" && "${@:3}"; exit $?';
+
+const caseLimitMs = 600_000;
+
+export class Runner {
+  readonly isIsolated: boolean = spawnSync("unshare", [...namespaces, "ip", "link", "set", "lo", "up"]).status === 0;
+  readonly #canDrop = this.isIsolated && spawnSync("unshare", [...namespaces, "nft", "list", "ruleset"]).status === 0;
+  readonly #main: string;
+  readonly #work = mkdtempSync(join(tmpdir(), "quorate-truth-"));
+  readonly #prepared = new Map<string, Promise<string>>();
+
+  /** @param main the script of the build that is judged */
+  constructor(main: string) {
+    this.#main = main;
+    mkdirSync(join(this.#work, "site"));
+  }
+
+  /** @returns what this machine lacks for the case, if anything */
+  lacks(one: TruthCase): string | undefined {
+    if (etcdVersionsHere([one.version]).length === 0) return `it needs etcd ${one.version}`;
+    return dropsTraffic(one) && !this.#canDrop ? "dropping traffic needs root, unshare, ip and nft" : undefined;
+  }
+
+  async run(one: TruthCase): Promise<Result> {
+    const lacks = this.lacks(one);
+    if (lacks !== undefined) return { outcome: "left out", breaches: [], summary: lacks };
+    const folder = mkdtempSync(join(tmpdir(), `quorate-truth-case-${one.seed}-`));
+    try {
+      if (this.isIsolated) await this.#copyPrepared(one, folder);
+      const judgement = JSON.parse(
+        await this.#inWorker(folder, { layout: one, prepares: !this.isIsolated, case: one }),
+      ) as Judgement;
+      if (judgement.outcome === "broken") return { ...judgement, folder };
+      rmSync(folder, { recursive: true, force: true });
+      return judgement;
+    } catch (error) {
+      const { stderr, message } = error as Error & { stderr?: string };
+      return { outcome: "error", breaches: [], summary: stderr?.trim() || message, folder };
+    }
+  }
+
+  close(): void {
+    rmSync(this.#work, { recursive: true, force: true });
+  }
+
+  async #copyPrepared({ version, size, snapshotCount }: Layout, folder: string): Promise<void> {
+    const name = `${version}-${size}-${snapshotCount ?? 0}`;
+    if (!this.#prepared.has(name)) this.#prepared.set(name, this.#prepare(name, { version, size, snapshotCount }));
+    const prepared = await this.#prepared.get(name)!;
+    await run("cp", ["-a", "--sparse=always", `${prepared}/.`, folder]);
+    await run("cp", ["-al", `${prepared}-bin`, join(folder, ".quorate", "trial", "bin")]);
+  }
+
+  async #prepare(name: string, layout: Layout): Promise<string> {
+    const folder = join(this.#work, name);
+    mkdirSync(folder);
+    await this.#inWorker(folder, { layout, prepares: true });
+    // The binaries are large, and are shared by links.
+    await run("mv", [join(folder, ".quorate", "trial", "bin"), `${folder}-bin`]);
+    return folder;
+  }
+
+  async #inWorker(folder: string, order: Omit<Order, "place">): Promise<string> {
+    const { isIsolated } = this;
+    const seenAt = isIsolated ? join(this.#work, "site") : folder;
+    const ports = isIsolated
+      ? Array.from({ length: portsPerSite }, (_, index) => 20_000 + index)
+      : await reservePorts(portsPerSite);
+    const place = { folder: seenAt, main: this.#main, ports, isIsolated };
+    const loader = join(import.meta.dirname, "../support/typescript-loader.mjs");
+    const worker = ["--import", loader, join(import.meta.dirname, "worker.ts"), JSON.stringify({ ...order, place })];
+    const isolated = [...namespaces, "bash", "-c", inNamespaces, "bash", folder, seenAt, process.execPath, ...worker];
+    try {
+      const ended = isIsolated
+        ? await run("unshare", isolated, { timeout: caseLimitMs, killSignal: "SIGKILL" })
+        : await run(process.execPath, worker);
+      return ended.stdout;
+    } finally {
+      releasePorts(ports);
+    }
+  }
+}

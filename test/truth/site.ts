@@ -1,0 +1,185 @@
+/** The folder of a local cluster: its members' files and processes, and the commands that are run in it. */
+import { execFile, spawn } from "node:child_process";
+import { appendFileSync, closeSync, existsSync, openSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Ended } from "../cli/quorate.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { plainOutput } from "../support/plain-output.js";
+import { until } from "../support/until.js";
+import { nameOf, type Layout } from "./case.js";
+
+export interface Place {
+  readonly folder: string;
+  /** The script of the build that is judged. */
+  readonly main: string;
+  /** `portsPerSite` ports that nothing else uses. */
+  readonly ports: readonly number[];
+  /** Whether this process is root in namespaces of its own. */
+  readonly isIsolated: boolean;
+}
+
+const mostMembers = 5;
+const uses = ["client", "peer", "other client", "other peer", "tool"] as const;
+export const portsPerSite = uses.length * mostMembers;
+
+/** A command that still runs then is killed. */
+const commandLimitMs = 120_000;
+
+export const urlAt = (port: number): string => `http://127.0.0.1:${port}`;
+
+/** Packets have no sender on loopback, so a firewall tells the members by the group of their processes. */
+export const groupOf = (member: number): number => 61_000 + member;
+
+export class Site {
+  readonly place: Place;
+  readonly layout: Layout;
+  readonly members: readonly number[];
+  /** The URL of the proxy or balancer that was added last. */
+  front: string | undefined;
+
+  constructor(place: Place, layout: Layout) {
+    this.place = place;
+    this.layout = layout;
+    this.members = Array.from({ length: layout.size }, (_, member) => member);
+  }
+
+  at(...path: readonly string[]): string {
+    return join(this.place.folder, ...path);
+  }
+
+  of(member: number, ...path: readonly string[]): string {
+    return this.at(".quorate", "trial", "members", nameOf(member), ...path);
+  }
+
+  port(use: (typeof uses)[number], index: number): number {
+    return this.place.ports[uses.indexOf(use) * mostMembers + index]!;
+  }
+
+  /** As the cluster file has it. */
+  clientUrl(member: number): string {
+    return urlAt(this.port("client", member));
+  }
+
+  /** The value of a flag in the member's start script. The last one counts, as for etcd. */
+  flag(member: number, name: string): string | undefined {
+    const script = readFileSync(this.of(member, "run"), "utf8");
+    return [...script.matchAll(new RegExp(`'--${name}=([^']*)'`, "g"))].at(-1)?.[1];
+  }
+
+  setFlag(member: number, name: string, value: string): void {
+    const script = readFileSync(this.of(member, "run"), "utf8").trimEnd();
+    const old = this.flag(member, name);
+    const flag = `'--${name}=${value}'`;
+    const changed = old === undefined ? `${script} \\\n  ${flag}` : script.replace(`'--${name}=${old}'`, flag);
+    writeFileSync(this.of(member, "run"), `${changed}\n`);
+  }
+
+  note(text: string): void {
+    appendFileSync(this.at("transcript.txt"), `[${new Date().toISOString().slice(11, 23)}] ${text}\n`);
+  }
+
+  /** etcd 3.4 has no etcdutl; its etcdctl does that work. */
+  program(name: "etcd" | "etcdctl" | "etcdutl"): string {
+    const folder = etcdFolder(this.layout.version);
+    return existsSync(join(folder, name)) ? join(folder, name) : join(folder, "etcdctl");
+  }
+
+  run(program: string, args: readonly string[], input = ""): Promise<Ended> {
+    const own = { TMPDIR: this.at("tmp"), XDG_STATE_HOME: this.at("state"), QUORATE_CACHE: this.at("cache") };
+    const env = { PATH: process.env["PATH"], HOME: process.env["HOME"], ...plainOutput, ...own };
+    const limits = { maxBuffer: 64 << 20, timeout: commandLimitMs, killSignal: "SIGKILL" } as const;
+    return new Promise((resolve) => {
+      const child = execFile(program, args, { cwd: this.place.folder, env, ...limits }, (error, stdout, stderr) =>
+        resolve({ code: error === null ? 0 : (child.exitCode ?? 255), stdout, stderr }),
+      );
+      child.stdin?.on("error", () => undefined).end(input);
+    });
+  }
+
+  async must(program: string, args: readonly string[], input = ""): Promise<void> {
+    const { code, stderr } = await this.run(program, args, input);
+    if (code !== 0) throw new Error(`${program} ${args.join(" ")} ended with ${code}: ${stderr}`);
+  }
+
+  async quorate(...args: readonly string[]): Promise<Ended> {
+    const ended = await this.run(process.execPath, [this.place.main, ...args]);
+    this.note(`$ quorate ${args.join(" ")}\nexit ${ended.code}\n${ended.stdout}${ended.stderr}`);
+    return ended;
+  }
+
+  /** Starts a program that outlives the call. @returns its process ID */
+  launch(program: string, args: readonly string[], log: string, gid?: number): number {
+    const output = openSync(log, "a");
+    const child = spawn(program, args, {
+      cwd: this.place.folder,
+      detached: true,
+      stdio: ["ignore", output, output],
+      gid,
+    });
+    closeSync(output);
+    child.unref();
+    if (child.pid === undefined) throw new Error(`${program} did not start`);
+    return child.pid;
+  }
+
+  /** @returns undefined when the member has no process */
+  pidOf(member: number): number | undefined {
+    const [pid, began] = textOf(this.of(member, "state", "etcd.pid")).split(" ");
+    return pid && startOf(Number(pid)) === began ? Number(pid) : undefined;
+  }
+
+  /** Starts the members that do not run, as a host does at boot: by their script, and with the record of the process. */
+  start(members: readonly number[]): void {
+    const boot = readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();
+    for (const member of members.filter((one) => this.pidOf(one) === undefined)) {
+      const gid = this.place.isIsolated ? groupOf(member) : undefined;
+      const pid = this.launch("sh", [this.of(member, "run")], this.of(member, "state", "etcd.log"), gid);
+      writeFileSync(this.of(member, "state", "etcd.pid"), `${pid} ${startOf(pid)} ${boot}\n`);
+    }
+  }
+
+  signal(members: readonly number[], signal: NodeJS.Signals): void {
+    for (const pid of members.flatMap((member) => this.pidOf(member) ?? [])) send(pid, signal);
+  }
+
+  async kill(members: readonly number[]): Promise<void> {
+    const pids = members.flatMap((member) => this.pidOf(member) ?? []);
+    await end(pids);
+  }
+
+  /** Ends every other process that works in this folder. */
+  async close(): Promise<void> {
+    const pids = readdirSync("/proc").map(Number).filter(Number.isInteger);
+    const isHere = (pid: number): boolean => textOf(`/proc/${pid}/cmdline`).includes(`${this.place.folder}/`);
+    await end(pids.filter((pid) => pid !== process.pid && pid !== process.ppid && isHere(pid)));
+  }
+}
+
+/** Kills these processes, and waits until all their threads have ended and so have freed their ports. */
+export async function end(pids: readonly number[]): Promise<void> {
+  for (const pid of pids) send(pid, "SIGKILL");
+  const threadsOf = (pid: number): number => Number(/^Threads:\s+(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1] ?? 0);
+  await until(() => pids.every((pid) => startOf(pid) === undefined && threadsOf(pid) <= 1));
+}
+
+function send(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // It has ended by itself.
+  }
+}
+
+function textOf(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return "";
+  }
+}
+
+/** The start time of a process in ticks; undefined when it has ended. */
+function startOf(pid: number): string | undefined {
+  const fields = textOf(`/proc/${pid}/stat`).split(") ").at(-1)!.split(" ");
+  return fields[0] === "Z" ? undefined : fields[19];
+}
