@@ -14,6 +14,7 @@ export interface NamespaceOptions extends IntoLivingOptions {
   readonly namespace?: string;
   readonly etcdPrefix?: string;
   readonly keepUids?: boolean;
+  readonly catchUp?: boolean;
   readonly acceptKey?: readonly string[];
 }
 
@@ -27,13 +28,14 @@ export function declareNamespace(command: Command): void {
     command
       .addOption(option.conflicts([...forClusters, ...forFolders, ...forKeys]))
       .option("--keep-uids", "with --namespace: give no owner a new UID")
+      .option("--catch-up", "with --namespace: CronJobs start their last run since the backup, perhaps again")
       .option("--accept-key <key>", "with --namespace: the API servers have this PROVIDER:NAME; repeatable", collect),
   );
 }
 
 /** Any of these options must keep the whole cluster from being replaced. */
-export const choosesNamespace = ({ namespace, etcdPrefix, keepUids, acceptKey }: NamespaceOptions): boolean =>
-  (namespace ?? etcdPrefix ?? keepUids ?? acceptKey) !== undefined;
+export const choosesNamespace = ({ namespace, etcdPrefix, keepUids, catchUp, acceptKey }: NamespaceOptions): boolean =>
+  (namespace ?? etcdPrefix ?? keepUids ?? catchUp ?? acceptKey) !== undefined;
 
 /** @returns the exit code */
 export async function intoNamespace(
@@ -41,9 +43,12 @@ export async function intoNamespace(
   name: string | undefined,
   options: NamespaceOptions,
 ): Promise<number> {
-  const { namespace, etcdPrefix, keepUids, acceptKey, revision, time, snapshot, skipHashCheck } = options;
+  const { namespace, etcdPrefix, keepUids, catchUp, acceptKey, revision, time, snapshot, skipHashCheck } = options;
   if (namespace === undefined)
-    throw new QuorateError("E_USAGE", "--keep-uids, --accept-key and --etcd-prefix are only for --namespace");
+    throw new QuorateError(
+      "E_USAGE",
+      "--keep-uids, --catch-up, --accept-key and --etcd-prefix are only for --namespace",
+    );
   const source = { ...choiceOf({ name, revision, time, snapshot }), skipHashCheck };
   const { restoreNamespace } = await import("../library/keys/restore-namespace.js");
   return followKeys(session, options, (context, chosen) =>
@@ -53,6 +58,7 @@ export async function intoNamespace(
       namespace,
       etcdPrefix,
       keepUids,
+      catchUp,
       acceptKeys: acceptKey,
       onEvent(event) {
         printSnapshotNotes(session, event);

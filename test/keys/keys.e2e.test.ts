@@ -71,7 +71,7 @@ it("compares a backup with the cluster, and two moments", async () => {
   expect(await cluster.operator.json("backup", "diff", "1@2", "@3")).toMatchObject({ key: "/app/b", change: "added" });
 });
 
-it("writes nothing of a transaction when one of its keys has changed since the plan", async () => {
+it("writes nothing when one of the keys has changed since the plan", async () => {
   const { spec, world, store, kv } = cluster;
   await withBackupKeys(store, {}, async (keys) => {
     const surveyed = await surveyKeys(await survey(spec, world), world, keys, { prefix: "/app" });
@@ -125,6 +125,8 @@ it("copies keys into another version with lower limits, also after a kill", asyn
   expect((await other.operator.killedAt(1, "import", "keys", file, "--yes")).code).toBe(255);
   shell(`q export keys | q import keys --yes -f ${other.spec.file}`);
   expect(await content(other)).toEqual(await content(cluster));
+  const { kvs } = await other.kv.range("\0", { rangeEnd: "\0", keysOnly: true });
+  expect(new Set(kvs.map(({ modRevision }) => modRevision)).size, "keys share a revision").toBe(kvs.length);
 });
 
 it("deletes only within the exported prefix, and reports what etcd refuses", async () => {

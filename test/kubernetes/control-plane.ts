@@ -64,14 +64,19 @@ export async function startControlPlane(encrypted: readonly string[]) {
     etcd,
     folder,
     send: server.send,
+    server,
     remove,
     /** quorate's flags for this etcd. */
     connection: `--endpoints ${endpoints.join(",")} --cacert ${files.ca} --cert ${files.cert} --key ${files.key}`,
     startControllers(): void {
       const log = openSync(join(folder, "controllers.log"), "a");
       const flags = [`--kubeconfig=${kubeconfig}`, "--leader-elect=false", "--secure-port=0", "--kube-api-qps=200"];
+      flags.push(`--service-account-private-key-file=${join(folder, "accounts.key")}`);
       const more = [`--root-ca-file=${server.caFile}`, `--flex-volume-plugin-dir=${join(folder, "plugins")}`];
       children.push(spawn(clients.controllerManager, [...flags, ...more], { env: {}, stdio: ["ignore", log, log] }));
+    },
+    signalControllers(signal: NodeJS.Signals): void {
+      for (const child of children.slice(1)) child.kill(signal);
     },
     /** @returns what it printed @throws Error when it fails */
     async kubectl(line: string, input = ""): Promise<string> {

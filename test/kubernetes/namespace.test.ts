@@ -43,14 +43,17 @@ const emptied = plus(
 async function plan(source: Values, living: Values, choice: Partial<NamespaceChoice> = {}) {
   const now = Date.parse("2030-01-01");
   const planned = await planNamespace(keysOf(source), keysOf(living), { namespace: "shop", ...choice }, now);
-  const written = new Map(planned.waves.flat().map(({ kv }) => [Buffer.from(kv.key).toString(), kv.value]));
+  const written = new Map(planned.waves.flat(2).map(({ kv }) => [Buffer.from(kv.key).toString(), kv.value]));
   const find = (part: string): string => [...written.keys()].find((key) => key.includes(part)) ?? "";
   return {
     written,
+    groups: planned.waves.flat().map((group) => group.map(({ kv }) => String(kv.key))),
+    shortfalls: planned.shortfalls,
     objects: planned.report.objects,
     object: (part: string) => decodeObject(written.get(find(part)) ?? Buffer.of()).object,
     row: (part: string) => planned.report.objects.find(({ key }) => key.includes(part)),
-    waveOf: (part: string) => planned.waves.findIndex((wave) => wave.some(({ kv }) => String(kv.key).includes(part))),
+    waveOf: (part: string) =>
+      planned.waves.findIndex((wave) => wave.flat().some(({ kv }) => String(kv.key).includes(part))),
   };
 }
 
@@ -84,8 +87,20 @@ test("after a run that ended behind any key, a second run writes the rest, with 
   }
 });
 
+test("after a run that ended with any one key of a group, a second run writes the rest, with the right owners", async () => {
+  const { written, groups } = await plan(shop, emptied);
+  for (const [index, group] of groups.entries())
+    for (const last of group) {
+      const done = [...groups.slice(0, index).flat(), last];
+      const half = new Map([...emptied, ...only(written, (key) => done.includes(key))]);
+      const rest = (await plan(shop, half)).written;
+      expect([...done, ...rest.keys()].sort()).toEqual([...written.keys()].sort());
+      expectOwnersPresent(new Map([...half, ...rest]));
+    }
+});
+
 test("where UIDs stay, pods wait for their ReplicaSet, encrypted objects for owners, and the Namespace for all", async () => {
-  const { waveOf, objects } = await plan(stored, emptied, { acceptKeys: ["aescbc:first"] });
+  const { waveOf, objects } = await plan(stored, emptied, { acceptKeys: ["aescbc:first"], catchUp: true });
   const parts = ["/deployments/", "/replicasets/", "/pods/shop/web", "/vaults/", "/namespaces/"];
   expect(parts.map(waveOf)).toEqual([0, 0, 1, 1, 2]);
   expect(objects.flatMap(({ changedFields }) => changedFields)).toEqual([]);
@@ -131,12 +146,76 @@ test("a pod that ran loses its address, and one of a node that is gone is left t
   expect((await plan(source, emptied)).row("/pods/shop/db-0")?.notes).toEqual(["its node a is gone"]);
 });
 
-test("a claim is told to have lost its volume", async () => {
-  const { row } = await plan(
-    shop,
-    only(emptied, (key) => !key.includes("/persistentvolumes/")),
-  );
+test("a claim whose volume is gone is a shortfall with both choices, also in a second run", async () => {
+  const living = only(emptied, (key) => !key.includes("/persistentvolumes/"));
+  const { row, shortfalls, written } = await plan(shop, living);
   expect(row("/persistentvolumeclaims/")?.notes).toEqual(["its volume disk is gone, and etcd has none of its data"]);
+  expect(shortfalls).toHaveLength(1);
+  expect(shortfalls[0]?.next).toMatch(
+    /backup cat \/registry\/persistentvolumes\/disk .*kubectl -n shop delete pvc data/,
+  );
+  expect((await plan(shop, new Map([...living, ...written]))).shortfalls).toEqual(shortfalls);
+  expect((await plan(shop, emptied)).shortfalls).toEqual([]);
+});
+
+test("an object that cannot be decoded is a shortfall", async () => {
+  const { shortfalls } = await plan(new Map(shop).set("/registry/configmaps/shop/odd", Buffer.from("?")), emptied);
+  expect(shortfalls.map(({ message }) => message)).toEqual([
+    "configmaps/odd is not restored: not decoded: it is neither protobuf nor JSON",
+  ]);
+});
+
+test("a CronJob repeats neither a later run nor an unfinished one, unless it is to catch up", async () => {
+  const owner = { apiVersion: "batch/v1", kind: "CronJob", name: "report", uid: "u", controller: true };
+  const job = manifest("batch/v1 Job", "shop/report-1");
+  const source = plus(shop, {
+    "cronjobs/shop/report": withUid(manifest("batch/v1 CronJob", "shop/report"), "u"),
+    "jobs/shop/report-1": { ...job, metadata: { ...job.metadata, ownerReferences: [owner] } },
+  });
+  const careful = await plan(source, emptied);
+  expect(valueAt(careful.object("/cronjobs/"), "status", "lastScheduleTime")).toBe("2030-01-01T00:00:00Z");
+  expect(careful.row("/report-1")?.action).toBe("leave-out");
+  const asked = await plan(source, emptied, { catchUp: true });
+  expect(valueAt(asked.object("/cronjobs/"), "status")).toBeUndefined();
+  expect(asked.row("/report-1")?.action).toBe("restore");
+});
+
+test("a token follows its account, and is a shortfall when the account was created again", async () => {
+  const account = withUid(manifest("v1 ServiceAccount", "shop/robot"), "old");
+  const annotations = { "kubernetes.io/service-account.name": "robot", "kubernetes.io/service-account.uid": "old" };
+  const metadata = { name: "token", namespace: "shop", annotations };
+  const source = plus(shop, {
+    "serviceaccounts/shop/robot": account,
+    "secrets/shop/token": { apiVersion: "v1", kind: "Secret", type: "kubernetes.io/service-account-token", metadata },
+  });
+  const { groups } = await plan(source, emptied);
+  const groupOf = (key: string): number => groups.findIndex((group) => group.includes(`/registry/${key}`));
+  expect(groupOf("secrets/shop/token")).toBe(groupOf("serviceaccounts/shop/robot") + 1);
+  const { shortfalls } = await plan(source, plus(emptied, { "serviceaccounts/shop/robot": withUid(account, "new") }));
+  expect(shortfalls).toMatchObject([{ message: expect.stringContaining("robot was created again") }]);
+});
+
+test("a pod that claims devices is scheduled again", async () => {
+  const spec = { nodeName: "a", resourceClaims: [{ name: "gpu", resourceClaimName: "gpu" }] };
+  const source = plus(shop, { "pods/shop/train": manifest("v1 Pod", "shop/train", { spec }) });
+  const { object } = await plan(source, plus(emptied, { "minions/a": manifest("v1 Node", "a") }));
+  expect(valueAt(object("/pods/shop/train"), "spec")).toEqual({ resourceClaims: spec.resourceClaims });
+});
+
+test.each([
+  ["aescbc:v1:aescbckey", "aescbc:v1:aescbckey", "other", "may be of another cluster", "aescbc:aescbckey"],
+  ["kms:v1:vault", "kms:v2:vault", "own", "unlike any in the cluster", "kms:vault"],
+])("Secrets under %s need --accept-key beside %s in the %s cluster", async (ofSource, ofCluster, uid, why, key) => {
+  const cluster = (values: Values, id: string, place: string, label: string): Values =>
+    new Map(plus(values, { "namespaces/kube-system": withUid(manifest("v1 Namespace", "kube-system"), id) })).set(
+      `/registry/secrets/${place}`,
+      Buffer.from(`k8s:enc:${label}:${place}`),
+    );
+  const source = cluster(shop, "own", "shop/login", ofSource);
+  const living = cluster(emptied, uid, "a/b", ofCluster);
+  await expect(plan(source, living)).rejects.toThrow(why);
+  expect((await plan(source, living, { acceptKeys: [key] })).row("/secrets/")?.action).toBe("restore");
+  expect((await plan(source, cluster(emptied, "own", "a/b", ofSource))).row("/secrets/")?.action).toBe("restore");
 });
 
 test("a missing definition is written in a wave before its objects", async () => {
@@ -181,7 +260,7 @@ test("a source without the namespace, and a cluster without Kubernetes, are refu
   await expect(plan(shop, new Map())).rejects.toThrow("no Kubernetes uses it");
 });
 
-test.each(["--keep-uids", "--etcd-prefix /a", "-n shop --undo", "-n shop --prefix /a", "-n Shop"])(
+test.each(["--keep-uids", "--catch-up", "--etcd-prefix /a", "-n shop --undo", "-n shop --prefix /a", "-n Shop"])(
   "`restore %s` replaces no cluster",
   async (flags) => {
     expect(await quorate(`restore --yes ${flags}`.split(" "))).toMatchObject({

@@ -1,4 +1,8 @@
-/** Writes keys into a running cluster, in transactions that fail when a key is no longer as it was shown. */
+/**
+ * Writes keys into a running cluster, each in a transaction of its own that fails when the key is no longer as it was
+ * shown. Keys must not share a revision: Kubernetes takes it for the version of one object, and its watches skip
+ * the other events of a revision that they have seen.
+ */
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import type { KeyClient, KeyValue } from "../../adapters/etcd/keys/api.js";
@@ -17,67 +21,123 @@ export interface KeyWrites {
   readonly differences: readonly KeyDifference[];
 }
 
-/** What a commit needs of `KeyWrites`. */
-export interface KeyCommit extends Pick<KeyWrites, "differences"> {
+/** Keys that may be written in any order. */
+export type KeyGroup = readonly KeyDifference[];
+
+export interface KeyCommit {
   readonly source: Pick<KeySet, "ttlOf"> & { get(key: Uint8Array): Promise<KeyValue | undefined> };
+  /** A group begins when the one before it is written. */
+  readonly waves: readonly (readonly KeyGroup[])[];
+  afterWave?(): Promise<void>;
 }
 
-/** Parts of the differences that share no transaction. */
-export interface Waves {
-  /** The number of keys in each. */
-  readonly sizes: readonly number[];
-  /** Awaited after each. */
-  after?(): Promise<void>;
-}
+/** Transactions that are sent before the first is answered, and their bytes. etcd syncs many of them at once. */
+const mostInFlight = 256;
+const mostBytesInFlight = 8 << 20;
+/** etcd's default limit for one transaction. A check that exceeds a lower limit is halved. */
+const mostComparisons = 128;
 
-/** Within etcd's default limits. A transaction that exceeds lower limits is halved. */
-const [mostOperations, mostBytes] = [128, 1 << 20];
-
-/** @throws QuorateError E_KEYS_CHANGED, E_KEYS_WRITE; both report how many keys were written before */
+/** @throws QuorateError E_KEYS_CHANGED, E_KEYS_WRITE; both report how many keys were written */
 export async function commitKeys(
   member: Member,
-  { source, differences }: KeyCommit,
+  commit: KeyCommit,
   progress: (bytes: number, total: number) => void,
-  waves: Waves = { sizes: [differences.length] },
 ): Promise<void> {
+  const { source, waves } = commit;
   const client = await member.keys();
+  const differences = waves.flat(2);
   const total = differences.reduce((sum, one) => sum + sizeOf(one), 0);
-  const granted = new Set([0n]);
-  let [done, sent] = [0, 0];
-  const soFar = (): string => `${done} of ${differences.length} keys were written before`;
-  const commit = async (batch: readonly KeyDifference[]): Promise<void> => {
-    const success = [];
-    for (const { key, after } of batch) {
-      const kv = await source.get(key);
-      invariant((kv === undefined) === (after === undefined), "the source of keys does not change");
-      if (kv !== undefined && !granted.has(kv.lease)) granted.add(await grant(client, source, kv));
-      success.push(kv === undefined ? op.deleteRange(key) : op.put(key, kv.value, { lease: kv.lease }));
+  const grants = new Map<bigint, Promise<void>>([[0n, Promise.resolve()]]);
+  let written = 0;
+  let sent = 0;
+
+  /** @returns false when the key has changed */
+  async function write(difference: KeyDifference): Promise<boolean> {
+    const { key, after } = difference;
+    const kv = await source.get(key);
+    invariant((kv === undefined) === (after === undefined), "the source of keys does not change");
+    if (kv !== undefined && !grants.has(kv.lease)) grants.set(kv.lease, grant(client, source, kv));
+    await grants.get(kv?.lease ?? 0n);
+    const operation = kv === undefined ? op.deleteRange(key) : op.put(key, kv.value, { lease: kv.lease });
+    const { succeeded } = await client.kv.txn({ compare: [guardOf(difference)], success: [operation] });
+    if (!succeeded) return false;
+    written += 1;
+    sent += sizeOf(difference);
+    if (written % mostInFlight === 0 || written === differences.length) progress(sent, total);
+    return true;
+  }
+
+  function errorOf({ key, error }: Failure): QuorateError {
+    const soFar = `${written} of ${differences.length} keys were written`;
+    return error === undefined
+      ? new QuorateError("E_KEYS_CHANGED", `${keyText(key)} changed after the plan was made; ${soFar}`)
+      : new QuorateError("E_KEYS_WRITE", `${asEtcdError(error).message}; ${soFar}`, { found: keyText(key) });
+  }
+
+  // The operator may have read the plan for minutes. What has changed meanwhile is found before the first write.
+  for (let start = 0; start < differences.length; start += mostComparisons) {
+    const failure = await checkUnchanged(client, differences.slice(start, start + mostComparisons));
+    if (failure !== undefined) throw errorOf(failure);
+  }
+  for (const wave of waves) {
+    for (const group of wave) {
+      const failure = await pipelined(group, write);
+      if (failure !== undefined) throw errorOf(failure);
     }
-    const guards = batch.map(({ key, before }) => compare.modRevision(key, "=", before?.modRevision ?? 0n));
-    const answer = await client.kv.txn({ compare: guards, success }).catch(asEtcdError);
-    if (answer instanceof EtcdError) {
-      if (!isTooLarge(answer) || batch.length === 1) throw answer;
-      await commit(batch.slice(0, batch.length >> 1));
-      return commit(batch.slice(batch.length >> 1));
-    }
-    if (!answer.succeeded)
-      throw new QuorateError(
-        "E_KEYS_CHANGED",
-        `${await changedKey(client, batch)} changed after the plan was made; ${soFar()}`,
-      );
-    done += batch.length;
-    sent = batch.reduce((sum, one) => sum + sizeOf(one), sent);
-    return progress(sent, total);
-  };
-  for (const size of waves.sizes) {
-    for (const batch of batchesOf(differences.slice(done, done + size)))
-      await commit(batch).catch((error: unknown) => {
-        const found = `the transaction that begins with ${keyText(differences[done]?.key ?? Buffer.of())}`;
-        throw new QuorateError("E_KEYS_WRITE", `${asEtcdError(error).message}; ${soFar()}`, { found });
-      });
-    await waves.after?.();
+    await commit.afterWave?.();
   }
 }
+
+interface Failure {
+  readonly key: Uint8Array;
+  /** undefined: the key has changed. */
+  readonly error?: unknown;
+}
+
+/** Sends nothing more after a failure, and waits for what was sent. @returns the first failure */
+async function pipelined(
+  group: KeyGroup,
+  write: (difference: KeyDifference) => Promise<boolean>,
+): Promise<Failure | undefined> {
+  const inFlight: { readonly ended: Promise<void>; readonly bytes: number }[] = [];
+  let bytes = 0;
+  let failure: Failure | undefined;
+  for (const difference of group) {
+    while (inFlight.length >= mostInFlight || bytes > mostBytesInFlight) {
+      const oldest = inFlight.shift();
+      await oldest?.ended;
+      bytes -= oldest?.bytes ?? 0;
+    }
+    if (failure !== undefined) break;
+    const { key } = difference;
+    const ended = write(difference).then(
+      (isWritten) => {
+        if (!isWritten) failure ??= { key };
+      },
+      (error: unknown) => void (failure ??= { key, error }),
+    );
+    inFlight.push({ ended, bytes: sizeOf(difference) });
+    bytes += sizeOf(difference);
+  }
+  await Promise.all(inFlight.map(({ ended }) => ended));
+  return failure;
+}
+
+/** Only reads. @returns the first key that has changed, or cannot be compared */
+async function checkUnchanged(client: KeyClient, batch: KeyGroup): Promise<Failure | undefined> {
+  const [first] = batch;
+  if (first === undefined) return undefined;
+  const answer = await client.kv.txn({ compare: batch.map(guardOf), success: [] }).catch(asEtcdError);
+  if (answer instanceof EtcdError) {
+    if (!isTooLarge(answer) || batch.length === 1) return { key: first.key, error: answer };
+  } else if (answer.succeeded) return undefined;
+  if (batch.length === 1) return { key: first.key };
+  const half = batch.length >> 1;
+  return (await checkUnchanged(client, batch.slice(0, half))) ?? checkUnchanged(client, batch.slice(half));
+}
+
+const guardOf = ({ key, before }: KeyDifference): ReturnType<typeof compare.modRevision> =>
+  compare.modRevision(key, "=", before?.modRevision ?? 0n);
 
 /** Reads the cluster again. @returns the planned keys that differ from the source @throws QuorateError E_KEYS_READ */
 export async function unwrittenKeys(member: Member, { source, prefix, differences }: KeyWrites): Promise<string[]> {
@@ -90,29 +150,9 @@ export async function unwrittenKeys(member: Member, { source, prefix, difference
 
 const sizeOf = ({ key, after }: KeyDifference): number => 2 * key.length + (after?.bytes ?? 0);
 
-function* batchesOf(differences: readonly KeyDifference[]): Generator<KeyDifference[]> {
-  let [batch, bytes]: [KeyDifference[], number] = [[], 0];
-  for (const one of differences) {
-    if (batch.length === mostOperations || (batch.length > 0 && bytes + sizeOf(one) > mostBytes)) {
-      yield batch;
-      [batch, bytes] = [[], 0];
-    }
-    batch.push(one);
-    bytes += sizeOf(one);
-  }
-  if (batch.length > 0) yield batch;
-}
-
 /** A lease keeps its ID, so that its owner can keep it alive. */
-async function grant(client: KeyClient, source: Pick<KeySet, "ttlOf">, { lease }: KeyValue): Promise<bigint> {
+async function grant(client: KeyClient, source: Pick<KeySet, "ttlOf">, { lease }: KeyValue): Promise<void> {
   await client.lease.grant(await source.ttlOf(lease), lease).catch((error: unknown) => {
     if (etcdErrorName(asEtcdError(error)) !== "LeaseExist") throw error;
   });
-  return lease;
-}
-
-async function changedKey({ kv }: KeyClient, batch: readonly KeyDifference[]): Promise<string> {
-  for (const { key, before } of batch)
-    if ((await kv.range(key, { keysOnly: true })).kvs[0]?.modRevision !== before?.modRevision) return keyText(key);
-  return "a key";
 }

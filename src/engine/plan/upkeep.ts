@@ -20,7 +20,9 @@ export interface Upkeep {
   /** Why the others cannot be relied on to have the right data; "" when they can. */
   readonly doubt: string;
   /** The keys to write; absent when none differs. */
-  readonly keys?: KeySummary;
+  readonly keys?: KeySummary | undefined;
+  /** What will still be missing from a namespace once the keys are written. */
+  readonly shortfalls?: readonly { readonly message: string; readonly next: string }[];
 }
 
 export const noUpkeep: Upkeep = {

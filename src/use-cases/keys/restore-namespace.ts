@@ -12,6 +12,7 @@ import {
   type NamespaceChoice,
   type NamespacePlan,
 } from "../../data/kubernetes/restore/plan-namespace.js";
+import type { PlannedKey } from "../../data/kubernetes/restore/planned-key.js";
 import { nameOfKey } from "../../data/kubernetes/selection.js";
 import { noUpkeep } from "../../engine/plan/upkeep.js";
 import type { KeyWriter, World } from "../../world/world.js";
@@ -38,35 +39,32 @@ export async function surveyNamespace<C extends Connection>(
   const root = rootOf(choice.etcdPrefix);
   const living = await clusterKeys(surveyed.spec, world, undefined, root);
   const plan = await planNamespace(from, living, choice, world.clock.now());
-  const planned = plan.waves.flat();
-  const values = new Map(planned.map(({ kv }) => [nameOfKey(kv.key), kv]));
-  const differences = planned.map(({ kv, before }): KeyDifference => ({
-    key: kv.key,
-    change: before === undefined ? "added" : "value",
-    before: before && stateOf(before),
-    after: stateOf(kv),
-  }));
+  const values = new Map(plan.waves.flat(2).map(({ kv }) => [nameOfKey(kv.key), kv]));
+  const waves = plan.waves.map((wave) => wave.map((group) => group.map(differenceOf)));
+  const differences = waves.flat(2);
   const source = { get: async (key: Uint8Array) => values.get(nameOfKey(key)), ttlOf: from.ttlOf };
-  const keys = summaryOf(from.source, Buffer.from(root), differences);
-  const upkeep = differences.length === 0 ? noUpkeep : { ...noUpkeep, keys };
+  const keys = differences.length === 0 ? undefined : summaryOf(from.source, Buffer.from(root), differences);
   return {
-    survey: { ...surveyed, upkeep },
+    survey: { ...surveyed, upkeep: { ...noUpkeep, keys, shortfalls: plan.shortfalls } },
     plan,
-    keyWriter: writerOf({ source, differences }, plan, root, world.clock),
+    keyWriter: writerOf({ source, waves }, root, world.clock),
   };
 }
 
-function writerOf(writes: KeyCommit, { waves }: NamespacePlan, root: string, clock: Clock): KeyWriter {
+const differenceOf = ({ kv, before }: PlannedKey): KeyDifference => ({
+  key: kv.key,
+  change: before === undefined ? "added" : "value",
+  before: before && stateOf(before),
+  after: stateOf(kv),
+});
+
+function writerOf(commit: KeyCommit, root: string, clock: Clock): KeyWriter {
   return {
     // The pause after the last wave lets the check see what the garbage collector does.
-    write: (member, progress) =>
-      commitKeys(member, writes, progress, {
-        sizes: waves.map(({ length }) => length),
-        after: () => clock.sleep(pauseMs),
-      }),
+    write: (member, progress) => commitKeys(member, { ...commit, afterWave: () => clock.sleep(pauseMs) }, progress),
     // Controllers write the status of objects at once, so only their presence counts.
     async unwritten(member) {
-      const absent = new Map(writes.differences.map(({ key }) => [nameOfKey(key), keyText(key)]));
+      const absent = new Map(commit.waves.flat(2).map(({ key }) => [nameOfKey(key), keyText(key)]));
       const planned = new Set(absent.keys());
       const living = await livingKeys(member, "the cluster", undefined, root);
       for await (const { key } of living.list(root, (name) => planned.has(name))) absent.delete(nameOfKey(key));

@@ -3,7 +3,7 @@ import type { Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Report } from "../../engine/apply/apply.js";
 import type { KeySet } from "../../data/keys/key-set.js";
-import { commitKeys, unwrittenKeys, type KeyWrites } from "../../data/keys/key-writes.js";
+import { commitKeys, unwrittenKeys, type KeyGroup, type KeyWrites } from "../../data/keys/key-writes.js";
 import { noUpkeep } from "../../engine/plan/upkeep.js";
 import type { KeyWriter, World } from "../../world/world.js";
 import { applyPlan, type ApplyPlanOptions } from "../change/apply-plan.js";
@@ -36,6 +36,13 @@ export function applyKeys(options: ApplyPlanOptions & { readonly survey: KeySurv
 }
 
 export const keyWriterOf = (writes: KeyWrites): KeyWriter => ({
-  write: (member, progress) => commitKeys(member, writes, progress),
+  write: (member, progress) =>
+    commitKeys(member, { source: writes.source, waves: [accountsFirst(writes.differences)] }, progress),
   unwritten: (member) => unwrittenKeys(member, writes),
 });
+
+/** Kubernetes deletes a token whose ServiceAccount is missing, and the order of the keys has tokens first. */
+function accountsFirst(differences: KeyGroup): KeyGroup[] {
+  const isAccount = ({ key }: KeyGroup[number]): boolean => Buffer.from(key).includes("/serviceaccounts/");
+  return [differences.filter(isAccount), differences.filter((one) => !isAccount(one))];
+}

@@ -9,7 +9,7 @@ import { bytesAt, wireFields, wireMessage, type WireField } from "./wire.js";
 export interface Edit {
   /** As in JSON. It leads through no inlined message, and into a map only to a string that is there. */
   readonly path: JsonPath;
-  /** Bytes in base64. undefined removes the field or the item. */
+  /** Bytes in base64, and a time as in JSON. undefined removes the field or the item. */
   readonly value: string | number | undefined;
 }
 
@@ -69,6 +69,8 @@ const delimited = (number: number, bytes: Uint8Array): WireField => ({
 });
 
 function scalarField(number: number, type: string, value: string | number): WireField {
+  if (type === "meta.v1.Time")
+    return delimited(number, wireMessage([scalarField(1, "int64", Date.parse(String(value)) / 1000)]));
   if (typeof value === "string") return delimited(number, Buffer.from(value, type === "bytes" ? "base64" : "utf8"));
   return { number, wireType: WireType.Varint, bytes: new BinaryWriter().int64(value).finish() };
 }

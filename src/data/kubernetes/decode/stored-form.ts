@@ -11,7 +11,7 @@ export interface Encryption {
 export type StoredForm =
   | { readonly form: "protobuf"; readonly apiVersion: string; readonly kind: string; readonly message: Uint8Array }
   | { readonly form: "json" }
-  | ({ readonly form: "encrypted" } & Encryption)
+  | ({ readonly form: "encrypted"; readonly version: string } & Encryption)
   | { readonly form: "unknown"; readonly reason: string };
 
 /** It is followed by a `runtime.Unknown`, whose field 1 names the type, and whose field 2 is the object. */
@@ -19,8 +19,8 @@ export const protobufMagic = "k8s\0";
 
 export function storedFormOf(value: Uint8Array): StoredForm {
   const start = Buffer.from(value.subarray(0, 300)).toString("latin1");
-  const [, provider, keyName] = /^k8s:enc:(\w+):v\d+:([ -9;-~]*):/.exec(start) ?? [];
-  if (provider !== undefined && keyName !== undefined) return { form: "encrypted", provider, keyName };
+  const [, provider, version = "", keyName] = /^k8s:enc:(\w+):(v\d+):([ -9;-~]*):/.exec(start) ?? [];
+  if (provider !== undefined && keyName !== undefined) return { form: "encrypted", provider, version, keyName };
   if (start.startsWith("{")) return { form: "json" };
   if (start.startsWith("\xd9\xd9\xf7")) return { form: "unknown", reason: "it is CBOR, which quorate does not read" };
   if (!start.startsWith(protobufMagic)) return { form: "unknown", reason: "it is neither protobuf nor JSON" };

@@ -1,7 +1,7 @@
 /** A custom resource needs its definition. One of a version that the definition lacks would break lists of its kind. */
 import { listAt, textAt } from "../json.js";
 import { keyOf } from "../object-key.js";
-import { deletionOf, isRestored, leaveOut, readItem, type Item, type Sides } from "./item.js";
+import { deletionOf, giveUp, isRestored, readItem, type Item, type Sides } from "./item.js";
 
 const definitionResource = "customresourcedefinitions.apiextensions.k8s.io";
 
@@ -19,7 +19,7 @@ export async function missingDefinitions(items: readonly Item[], { root, source,
     const objects = custom.filter(({ resource }) => resource === name);
     for (const item of objects) {
       const reason = whyNotServed(item, definition);
-      if (reason !== undefined) leaveOut(item, reason);
+      if (reason !== undefined) giveUp(item, reason);
     }
     if (present !== undefined || !objects.some(isRestored)) continue;
     definition.notes.push("it is missing, and objects of the namespace need it");

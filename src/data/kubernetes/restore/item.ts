@@ -18,6 +18,13 @@ export interface Item extends ObjectKey {
   action: RestoredObject["action"];
   readonly edits: Edit[];
   readonly notes: string[];
+  shortfall?: Shortfall;
+}
+
+/** Something of an object that the operator expects back, and will not get. */
+export interface Shortfall {
+  readonly message: string;
+  readonly next: string;
 }
 
 /** The two sides of a restore. */
@@ -67,3 +74,11 @@ export function leaveOut(item: Item, reason: string): void {
   item.action = "leave-out";
   item.notes.push(reason);
 }
+
+/** Leaves out an object that nothing in Kubernetes makes again, so that the restore is incomplete. */
+export function giveUp(item: Item, reason: string, next = createByHand): void {
+  leaveOut(item, reason);
+  item.shortfall = { message: `${item.resource}/${item.name} is not restored: ${reason}`, next };
+}
+
+const createByHand = "create it from your own manifest; `quorate backup cat` prints the stored value";

@@ -4,16 +4,20 @@ import type { KeySet } from "../../keys/key-set.js";
 import { editedValue } from "../decode/edit-value.js";
 import { pathText, textAt } from "../json.js";
 import { rootOf } from "../object-key.js";
+import { fitCronJobs } from "./cron-jobs.js";
 import { missingDefinitions } from "./definitions.js";
+import { releaseDevices } from "./devices.js";
 import { demandKeysInUse } from "./encryption-keys.js";
-import { isRestored, leaveOut, type Item, type Sides } from "./item.js";
+import { giveUp, isRestored, leaveOut, type Item, type Shortfall, type Sides } from "./item.js";
 import { leaveOutOrphans, ownersOf, referencesOf } from "./ownership.js";
 import type { PlannedKey } from "./planned-key.js";
 import { outerOwners, readNamespace } from "./read-namespace.js";
 import type { NamespaceReport, RestoredObject } from "./restored-object.js";
 import { fitServices } from "./services.js";
+import { leaveOutVoidTokens } from "./tokens.js";
 import { editOwnership, uidChangesOf } from "./uids.js";
 import { isDerived, whyUnwanted } from "./unwanted.js";
+import { checkVolumes } from "./volumes.js";
 import { wavesOf } from "./waves.js";
 import { fitWorkloads } from "./workloads.js";
 
@@ -25,12 +29,15 @@ export interface NamespaceChoice {
   readonly keepUids?: boolean | undefined;
   /** Keys that the API servers have although no value of the cluster shows it: "aescbc:key1", or "identity". */
   readonly acceptKeys?: readonly string[] | undefined;
+  /** Let CronJobs make up for their last run since the backup, although it may have taken place. */
+  readonly catchUp?: boolean | undefined;
 }
 
 export interface NamespacePlan {
   readonly report: NamespaceReport;
-  /** The keys to write. Kubernetes needs time to see one wave before the next. */
-  readonly waves: readonly (readonly PlannedKey[])[];
+  /** Kubernetes needs time to see one wave before the next. A wave has groups, within which no order matters. */
+  readonly waves: readonly (readonly (readonly PlannedKey[])[])[];
+  readonly shortfalls: readonly Shortfall[];
 }
 
 /** @param now milliseconds since the epoch @throws QuorateError E_NO_KEY, E_NAMESPACE; the errors of the keys */
@@ -50,17 +57,22 @@ export async function planNamespace(
       .some((owner) => textAt(owner, "kind") === "Namespace" && textAt(owner, "name") === choice.namespace);
   for (const item of items.filter(isRestored)) {
     const reason = whyUnwanted(item, { items, isOpen, now });
-    if (reason !== undefined) leaveOut(item, reason);
+    if (item.json === undefined && item.encryption === undefined) giveUp(item, `not decoded: ${item.problem}`);
+    else if (reason !== undefined) leaveOut(item, reason);
   }
   const all = [...(await missingDefinitions(items, sides)), ...items];
+  if (choice.catchUp !== true) fitCronJobs(items, now);
   await fitWorkloads(items, sides);
+  releaseDevices(items);
 
   const stored = [...all, ...(await outerOwners(source, root, all))];
   const owners = ownersOf(all, stored, [...present, ...(await outerOwners(living, root, all))]);
   leaveOutOrphans(owners);
   const reservations = await fitServices(items, sides, now);
-  // A Service may have been left out, and be an owner too.
+  leaveOutVoidTokens(items, present);
+  // What was left out since may be an owner too.
   leaveOutOrphans(owners);
+  await checkVolumes(items, present, sides);
   await demandKeysInUse(all.filter(isRestored), sides, choice.acceptKeys ?? []);
 
   const keepsUids = choice.keepUids === true || items.some(({ encryption }) => encryption !== undefined);
@@ -68,11 +80,12 @@ export async function planNamespace(
   const changes = uidChangesOf(owners, dependents, present);
   editOwnership(owners, changes);
   const waves = wavesOf(owners, changes, isOpen).map((wave, index) => [
-    ...(index === 0 ? reservations : []),
-    ...wave.map(writeOf),
+    ...(index === 0 ? [reservations] : []),
+    ...wave.map((group) => group.map(writeOf)),
   ]);
   const allocations = reservations.map(({ kv }) => Buffer.from(kv.key).toString());
-  return { report: { objects: all.map(reportOf), allocations, keepsUids }, waves };
+  const shortfalls = all.flatMap(({ shortfall }) => shortfall ?? []);
+  return { report: { objects: all.map(reportOf), allocations, keepsUids }, waves, shortfalls };
 }
 
 const writeOf = ({ kv, edits }: Item): PlannedKey => ({

@@ -1,7 +1,7 @@
 /** A Service gets its addresses and node ports back, or free ones where another Service has them by now. */
 import { listAt, textAt, valueAt, type JsonPath } from "../json.js";
 import { addressObjectOf, bitmapWith, readAllocations, type Allocations } from "./allocations.js";
-import { isRestored, leaveOut, readItems, type Item, type Sides } from "./item.js";
+import { giveUp, isRestored, readItems, type Item, type Sides } from "./item.js";
 import type { PlannedKey } from "./planned-key.js";
 import { addressNumber, addressText, freeIn, includes, isIpv6Number, type Range } from "./ranges.js";
 
@@ -65,9 +65,9 @@ export async function fitServices(items: readonly Item[], sides: Sides, now: num
   const records = [...others, ...addressObjects, ...addressBitmaps, ...(portBitmap ? [portBitmap] : [])];
   const unread = records.find(({ json }) => json === undefined);
   for (const service of wanted) {
-    if (service.json === undefined) leaveOut(service, "it is encrypted, so its addresses cannot be checked");
+    if (service.json === undefined) giveUp(service, "it is encrypted, so its addresses cannot be checked");
     else if (unread !== undefined)
-      leaveOut(service, `its addresses cannot be checked, since ${unread.key} is not decoded`);
+      giveUp(service, `its addresses cannot be checked, since ${unread.key} is not decoded`);
   }
   const [addresses, ports] = scarceOf(allocations);
   const givenAddresses = giveOut(addresses, wanted.filter(isRestored), others);
@@ -98,7 +98,7 @@ function giveOut(scarce: Scarce, services: readonly Item[], others: readonly Ite
       const why = isOutside ? "is outside of the cluster's range" : `belongs to ${holders.get(number)} now`;
       const free = freeIn(ranges, (one) => isHeld(one) || wishes.has(one) || given.has(one));
       if (free === undefined) {
-        leaveOut(service, `its ${noun} ${valueOf(number)} ${why}, and no other is free`);
+        giveUp(service, `its ${noun} ${valueOf(number)} ${why}, and no other is free`);
         break;
       }
       given.set(free, service);

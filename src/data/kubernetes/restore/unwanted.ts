@@ -30,7 +30,6 @@ export function isDerived(item: Item, items: readonly Item[]): boolean {
 
 /** @returns undefined for an object that is wanted */
 export function whyUnwanted(item: Item, { items, isOpen, now }: Surroundings): string | undefined {
-  if (item.json === undefined && item.encryption === undefined) return `not decoded: ${item.problem}`;
   if (deletionOf(item) !== "") return `it was being deleted, since ${deletionOf(item)}`;
   if (isDerived(item, items)) return "Kubernetes makes it again";
   if (item.resource === "jobs" && expiryOf(item) <= now) return "its ttlSecondsAfterFinished is over";

@@ -5,6 +5,7 @@
  */
 import { isRestored, type Item } from "./item.js";
 import { isGone, restoredOwner, type Owner, type Owners } from "./ownership.js";
+import { accountOf } from "./tokens.js";
 import type { UidChanges } from "./uids.js";
 
 interface Place {
@@ -26,9 +27,13 @@ function depthOfEncrypted({ resource }: Item): number {
 const isCreatedAtOnce = ({ resource, name }: Item): boolean =>
   ["serviceaccounts default", "configmaps kube-root-ca.crt"].includes(`${resource} ${name}`);
 
-/** @param isOpen the Namespace cannot wait, since it owns objects */
-export function wavesOf(owners: Owners, changes: UidChanges, isOpen: boolean): Item[][] {
+/**
+ * @param isOpen the Namespace cannot wait, since it owns objects
+ * @returns for each wave its groups, in order. No object needs another one of its group
+ */
+export function wavesOf(owners: Owners, changes: UidChanges, isOpen: boolean): Item[][][] {
   const restored = [...owners.keys()].filter(isRestored);
+  const accounts = restored.filter(({ resource }) => resource === "serviceaccounts");
   const isRenewed = (owner: Owner): boolean => restoredOwner(owner, owners) !== undefined && changes.has(owner.uid);
   const isExposed = (item: Item): boolean =>
     item.encryption === undefined
@@ -49,15 +54,28 @@ export function wavesOf(owners: Owners, changes: UidChanges, isOpen: boolean): I
     if (item.resource === "namespaces") return { wave: isOpen ? 0 : Infinity, depth: -2 };
     // Until the API server serves a definition, it answers "not found" for the owners of that kind.
     if (item.namespace === undefined) return { wave: -1, depth: 0 };
-    if (item.encryption !== undefined)
-      return { wave: needsWaves ? depthOfEncrypted(item) : 0, depth: depthOfEncrypted(item) };
+    if (item.encryption !== undefined) {
+      const depth = depthOfEncrypted(item);
+      // A Secret may be the token of an account that is encrypted too.
+      return { wave: needsWaves ? depth : 0, depth: item.resource === "secrets" ? depth + 1 : depth };
+    }
+    const account = accountOf(item, accounts);
     const above = (owners.get(item) ?? []).flatMap((owner) => restoredOwner(owner, owners) ?? []);
+    const before = account === undefined ? above : [account, ...above];
     return {
-      wave: Math.max(0, ...above.map((owner) => placeOf(owner).wave + Number(isExposed(owner)))),
-      depth: Math.max(isCreatedAtOnce(item) ? -1 : 0, ...above.map((owner) => placeOf(owner).depth + 1)),
+      wave: Math.max(
+        account === undefined ? 0 : placeOf(account).wave,
+        ...above.map((owner) => placeOf(owner).wave + Number(isExposed(owner))),
+      ),
+      depth: Math.max(isCreatedAtOnce(item) ? -1 : 0, ...before.map((other) => placeOf(other).depth + 1)),
     };
   }
-  const waves = [...new Set(restored.map((item) => placeOf(item).wave))].sort((one, other) => one - other);
-  restored.sort((one, other) => placeOf(one).depth - placeOf(other).depth);
-  return waves.map((wave) => restored.filter((item) => placeOf(item).wave === wave));
+  const waves = groupsOf(restored, (item) => placeOf(item).wave);
+  return waves.map((wave) => groupsOf(wave, (item) => placeOf(item).depth));
+}
+
+/** The items of each rank, from the lowest. */
+function groupsOf(items: readonly Item[], rankOf: (item: Item) => number): Item[][] {
+  const ranks = [...new Set(items.map(rankOf))].sort((one, other) => one - other);
+  return ranks.map((rank) => items.filter((item) => rankOf(item) === rank));
 }

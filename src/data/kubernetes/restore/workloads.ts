@@ -1,7 +1,7 @@
-/** What the deletion has ended outside of etcd: containers, and perhaps volumes. */
-import { objectAt, textAt } from "../json.js";
+/** What the deletion has ended outside of etcd: containers, and their hold on devices. */
+import { listAt, objectAt, textAt, valueAt } from "../json.js";
 import { keyOf } from "../object-key.js";
-import { deletionOf, isRestored, leaveOut, readItem, type Item, type Sides } from "./item.js";
+import { isRestored, leaveOut, readItem, type Item, type Sides } from "./item.js";
 import { controllerOf, endOfJob } from "./unwanted.js";
 
 const isUnfinishedPod = (item: Item): boolean =>
@@ -18,6 +18,7 @@ const ofFormerRun: readonly string[] = [
   "containerStatuses",
   "initContainerStatuses",
   "ephemeralContainerStatuses",
+  "extendedResourceClaimStatus",
 ];
 
 export async function fitWorkloads(items: readonly Item[], { root, living }: Sides): Promise<void> {
@@ -30,20 +31,28 @@ export async function fitWorkloads(items: readonly Item[], { root, living }: Sid
   for (const item of items.filter((one) => isRestored(one) && one.json !== undefined)) {
     const node = item.resource === "pods" ? textAt(item.json, "spec", "nodeName") : "";
     if (node !== "" && (await ofCluster("nodes", node)) === undefined) unbind(item, node);
+    else if (node !== "" && isUnfinishedPod(item) && claimsDevices(item))
+      reschedule(item, "only the scheduler allocates its devices");
     if (isRestored(item) && isUnfinishedPod(item)) startAnew(item);
     if (item.resource === "jobs" && endOfJob(item) === undefined)
       item.notes.push("it had not finished, and runs again");
-    const volume = item.resource === "persistentvolumeclaims" ? textAt(item.json, "spec", "volumeName") : "";
-    if (volume !== "") noteVolume(item, volume, await ofCluster("persistentvolumes", volume));
   }
 }
 
 /** Kubernetes deletes the pods of a node that does not exist. */
 function unbind(pod: Item, node: string): void {
   if (controllerOf(pod) !== undefined || !isUnfinishedPod(pod)) return leaveOut(pod, `its node ${node} is gone`);
-  pod.edits.push({ path: ["spec", "nodeName"], value: undefined });
-  pod.notes.push(`to be scheduled again, since its node ${node} is gone`);
+  reschedule(pod, `its node ${node} is gone`);
 }
+
+function reschedule(pod: Item, reason: string): void {
+  pod.edits.push({ path: ["spec", "nodeName"], value: undefined });
+  pod.notes.push(`to be scheduled again, since ${reason}`);
+}
+
+const claimsDevices = ({ json }: Item): boolean =>
+  listAt(json, "spec", "resourceClaims").length > 0 ||
+  valueAt(json, "status", "extendedResourceClaimStatus") !== undefined;
 
 function startAnew(pod: Item): void {
   const status = objectAt(pod.json, "status");
@@ -52,14 +61,4 @@ function startAnew(pod: Item): void {
   for (const name of fields) pod.edits.push({ path: ["status", name], value: undefined });
   pod.edits.push({ path: ["status", "phase"], value: "Pending" });
   pod.notes.push("Pending again");
-}
-
-function noteVolume(claim: Item, name: string, volume: Item | undefined): void {
-  if (volume === undefined || deletionOf(volume) !== "") {
-    claim.notes.push(`its volume ${name} is gone, and etcd has none of its data`);
-    return;
-  }
-  const holder = textAt(volume.json, "spec", "claimRef", "uid");
-  if (holder !== "" && holder !== textAt(claim.json, "metadata", "uid"))
-    claim.notes.push(`its volume ${name} belongs to another claim now`);
 }

@@ -8,6 +8,7 @@ export const compacted: GoalKind<"compacted", Connection> = {
   goal: "compacted",
   rules: [compact],
   hazards: [accessHazards, soundHazards, downMemberHazards],
-  nothingToDo: (cluster, but) => `Nothing to do: history of ${cluster} is already compacted${but}.`,
+  nothingToDo: (cluster, but) =>
+    `Nothing to do: ${cluster} has no history before the revisions that are kept${but}; --keep sets their number, by default 1000.`,
   changesNoHost: true,
 };

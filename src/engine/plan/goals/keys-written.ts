@@ -16,11 +16,20 @@ const write: Rule<Connection> = ({ spec, upkeep }, now) => {
 const fullHazards: HazardCheck<Connection> = ({ facts }) =>
   isFull(facts) ? [refuse("E_FULL", undefined, "the alarm NOSPACE is raised", "run `quorate recover-space`")] : [];
 
+const shortfallHazards: HazardCheck<Connection> = ({ request }) =>
+  (request.upkeep?.shortfalls ?? []).map(({ message, next }) => ({
+    code: "E_NAMESPACE",
+    member: undefined,
+    message,
+    severity: "degraded",
+    next,
+  }));
+
 /** Chosen keys have the values and leases of a backup or an export. */
 export const keysWritten: GoalKind<"keys-written", Connection> = {
   goal: "keys-written",
   rules: [write],
-  hazards: [accessHazards, soundHazards, downMemberHazards, fullHazards],
+  hazards: [accessHazards, soundHazards, downMemberHazards, fullHazards, shortfallHazards],
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} already has these keys${but}.`,
   changesNoHost: true,
 };

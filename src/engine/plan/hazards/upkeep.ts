@@ -67,12 +67,19 @@ export const pauseHazards: HazardCheck<Connection> = ({ spec, request, facts }) 
   const members = Object.entries(facts.members).filter(([, member]) => isVoter(member));
   const unsafe = members.flatMap(([name, { version }]): Problem[] => {
     if (request.upkeep?.force === true) return [];
-    const faults = hazardsOf({ trigger: "defragment", running: [version] });
-    return faults
-      .filter(({ severity }) => severity === "refuse")
-      .map(({ text, source, next }) =>
-        refuse("E_DEFRAGMENT_UNSAFE", name, `${name} runs ${version}: ${text} (${source})`, `${next}; or give --force`),
-      );
+    const accepted = specBehind(spec)?.etcd.accept;
+    return hazardsOf({ trigger: "defragment", running: [version] })
+      .filter(({ severity, id }) => severity === "refuse" && accepted?.includes(id) !== true)
+      .map(({ text, source, next }) => {
+        // Only a cluster file can accept a hazard.
+        const remedy = accepted === undefined ? "upgrade to the newest patch release first" : next;
+        return refuse(
+          "E_DEFRAGMENT_UNSAFE",
+          name,
+          `${name} runs ${version}: ${text} (${source})`,
+          `${remedy}; or give --force`,
+        );
+      });
   });
   const unseen = members.find(([, member]) => member.unseen === true)?.[0];
   if (unseen !== undefined && request.goal === "writable") {

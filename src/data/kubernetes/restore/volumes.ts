@@ -1,0 +1,39 @@
+/**
+ * A claim without its volume is written all the same. It becomes `Lost`, and its pods wait; without it, a StatefulSet
+ * would start them on a new, empty volume.
+ */
+import { adviceWord } from "../../../base/errors/advice.js";
+import { textAt } from "../json.js";
+import { keyOf } from "../object-key.js";
+import { deletionOf, readItem, uidOf, type Item, type Sides } from "./item.js";
+
+/** Also judges the claims that exist, since an earlier run may have written them. */
+export async function checkVolumes(items: readonly Item[], present: readonly Item[], sides: Sides): Promise<void> {
+  const { root, source, living } = sides;
+  for (const item of items) {
+    if (item.resource !== "persistentvolumeclaims" || item.action === "leave-out") continue;
+    const claim = present.find(({ key }) => key === item.key) ?? item;
+    const name = textAt(claim.json, "spec", "volumeName");
+    if (name === "" || !["Bound", "Lost"].includes(textAt(claim.json, "status", "phase"))) continue;
+    const key = keyOf(root, { resource: "persistentvolumes", namespace: undefined, name });
+    const volume = await readItem(living, root, key);
+    const loss = lossOf(claim, name, volume);
+    if (loss === undefined) continue;
+    const deletion = `kubectl -n ${adviceWord(item.namespace ?? "")} delete pvc ${adviceWord(item.name)}`;
+    const anew = `for a new, empty volume, run \`${deletion}\` and create the claim again`;
+    const again = `if the storage still exists, give \`quorate backup cat ${adviceWord(key)} -o yaml\`, with the same source, to \`kubectl apply -f -\``;
+    const canReturn = volume === undefined && (await source.get(key)) !== undefined;
+    item.notes.push(loss);
+    item.shortfall = {
+      message: `the claim ${item.name} is Lost, and its pods cannot start: ${loss}`,
+      next: canReturn ? `${again}; or, ${anew}` : anew,
+    };
+  }
+}
+
+function lossOf(claim: Item, name: string, volume: Item | undefined): string | undefined {
+  if (volume === undefined || deletionOf(volume) !== "")
+    return `its volume ${name} is gone, and etcd has none of its data`;
+  const holder = textAt(volume.json, "spec", "claimRef", "uid");
+  return holder === "" || holder === uidOf(claim) ? undefined : `its volume ${name} belongs to another claim now`;
+}
