@@ -11,6 +11,7 @@
 # Exit codes: 0
 
 . ./runtimes.sh
+. ../supervisors/static-pod/pod-logs.sh
 
 lines=$1
 bytes=$2
@@ -58,7 +59,7 @@ print_unit_log() {
 # kubelet keeps a file for each start of the container, in a folder for each version of the manifest.
 print_pod_log() {
   # shellcheck disable=SC2012 # kubelet chooses these names, and they have no spaces
-  pod_files=$(ls -tr /var/log/pods/*_etcd-*/etcd/*.log 2>/dev/null | tail -n 4)
+  pod_files=$(ls -tr "$pod_logs"/*_etcd-*/etcd/*.log 2>/dev/null | tail -n 4)
   # shellcheck disable=SC2086 # split into paths on purpose
   [ -z "$pod_files" ] || print_files $pod_files
 }

@@ -10,4 +10,7 @@ set -eu
 
 demand_root
 [ -e "$1" ] || exit 0
-find -L "$1" -type f -printf '%m %s %p\0' | head -z -n "$2"
+# shellcheck disable=SC2016 # the inner shell expands these
+describe='for file; do printf "%s %s\000" "$(stat -L -c "%a %s" -- "$file")" "$file"; done'
+# NUL and newline change places for `head`, which has no -z everywhere.
+find -L "$1" -type f -exec sh -c "$describe" sh {} + | tr '\n\000' '\000\n' | head -n "$2" | tr '\n\000' '\000\n'

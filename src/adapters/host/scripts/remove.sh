@@ -40,7 +40,8 @@ if [ "$kind" = data ]; then
   fi
 fi
 
-complaint=$(rm -rf --one-file-system -- "$entry" 2>&1) && exit 0
+[ -e "$entry" ] || [ -L "$entry" ] || exit 0
+complaint=$(find "$entry" -xdev -depth -delete 2>&1) && exit 0
 if is_empty_folder && may_stay; then
   set -e
   # The owner of the parent folder may have replaced the entry with a link since the check.

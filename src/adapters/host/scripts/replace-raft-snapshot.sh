@@ -16,6 +16,8 @@ sha256=$3
 
 enter_folder "$folder"
 [ -f "./$name" ] || fail "etcd's tool has not written $name"
+dd if=/dev/null of=/dev/null oflag=nofollow status=none 2>/dev/null ||
+  fail_missing_program "this dd cannot refuse a link; install the coreutils of GNU or uutils"
 dd of="./$name" oflag=nofollow conv=nocreat,fsync bs=64K status=none
 received=$(sha256sum <"./$name")
 [ "$received" = "$sha256  -" ] || fail_digest_mismatch "$received"

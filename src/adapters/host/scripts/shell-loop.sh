@@ -28,18 +28,30 @@ failed_chain=
 echo "$nonce 0" >&2
 echo "$nonce ready $$"
 
-# `head -c` reads no more bytes than requested, and `read` no more than a line: the next frame stays complete.
+# read_bytes COUNT
+# Reads no more bytes than requested, as `read` reads no more than a line: the next frame stays complete. The `head` of
+# BusyBox reads ahead.
+if [ "$(printf ab | (head -c 1 && cat))" = ab ]; then
+  read_bytes() {
+    head -c "$1"
+  }
+else
+  read_bytes() {
+    [ "$1" = 0 ] || dd bs=65536 count="$1" iflag=count_bytes,fullblock status=none
+  }
+fi
+
 while read -r frame_id frame_chain script_bytes payload_bytes; do
-  frame_script=$(head -c "$script_bytes")
+  frame_script=$(read_bytes "$script_bytes")
   case $frame_script in
     *"#$nonce") ;;
     *) exit 1 ;;
   esac
   if [ "$frame_chain" = "$failed_chain" ]; then
-    head -c "$payload_bytes" >/dev/null
+    read_bytes "$payload_bytes" >/dev/null
     frame_status=skip
   elif [ "$payload_bytes" -gt 0 ]; then
-    head -c "$payload_bytes" | {
+    read_bytes "$payload_bytes" | {
       (eval "$frame_script")
       frame_status=$?
       cat >/dev/null

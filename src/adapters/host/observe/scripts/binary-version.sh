@@ -7,4 +7,9 @@
 # Exit codes: none; the next part follows
 
 section version
-timeout -s KILL 10 chroot --userspec="$1" / env -i "$2" --version </dev/null 2>/dev/null | head -c 1024
+# The chroot of BusyBox has no --userspec, and that of early uutils needs a group.
+if chroot --userspec="$1" / true 2>/dev/null; then
+  timeout -s KILL 10 chroot --userspec="$1" / env -i "$2" --version
+else
+  timeout -s KILL 10 setpriv --reuid="$1" --regid="$(id -g -- "$1")" --init-groups env -i "$2" --version
+fi </dev/null 2>/dev/null | head -c 1024

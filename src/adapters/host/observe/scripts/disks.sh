@@ -23,7 +23,7 @@ done
 section disks
 stat -f -c '%a %S %c %d' -- "$@" 2>/dev/null
 section real
-real_paths=$(readlink -f -- "$@" 2>/dev/null)
+real_paths=$(realpath "$@" 2>/dev/null)
 echo "$real_paths"
 
 # Collect these paths and all folders above them, each once. The lists are split at line ends, and hold no patterns.

@@ -15,7 +15,7 @@ log_lines=$3
 cd "$folder"
 cat >run.sh
 : >log
-timeout --signal=KILL "$limit_seconds" sh run.sh >>log 2>&1 </dev/null &
+timeout -s KILL "$limit_seconds" sh run.sh >>log 2>&1 </dev/null &
 member=$!
 # timeout leads a process group of its own.
 trap 'kill -KILL "-$member" 2>/dev/null || :; wait' EXIT

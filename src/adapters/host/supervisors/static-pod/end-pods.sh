@@ -11,6 +11,12 @@
 restart_kubelet_after=80
 give_up_after=500
 
+# Sets $tenths to the tenths of a second since the boot. Only GNU's `date` cuts nanoseconds to a width.
+read_tenths() {
+  read -r since_boot _ </proc/uptime
+  tenths=$((${since_boot%.*} * 10 + 1${since_boot#*.} / 10 - 10))
+}
+
 # kubelet_holds PROGRAM STOPPED_MANIFEST
 # kubelet removes a pod's volumes when it has given the pod up.
 kubelet_holds() {
@@ -53,10 +59,12 @@ end_pods() {
   shift
   running_uids=
   is_kubelet_new=
-  begun=$(date +%s%1N)
+  read_tenths
+  begun=$tenths
   signal_pods TERM "$@"
   while [ -n "$remaining" ]; do
-    late=$(($(date +%s%1N) - begun - grace))
+    read_tenths
+    late=$((tenths - begun - grace))
     [ "$late" -le "$give_up_after" ] || fail "the pod of $remaining does not end without its manifest"
     if [ "$late" -gt "$restart_kubelet_after" ] && [ -z "$is_kubelet_new" ] && [ -n "$(print_pids kubelet)" ]; then
       systemctl restart kubelet || fail "kubelet keeps the pod of $remaining, and could not be restarted"

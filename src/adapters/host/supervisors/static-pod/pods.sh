@@ -1,11 +1,7 @@
 # shellcheck shell=sh
 # Functions that find static pods without the container runtime, by their processes and kubelet's log files.
 
-pod_logs=/var/log/pods
-if [ -f /var/lib/kubelet/config.yaml ]; then
-  configured_logs=$(sed -n "s,^podLogsDir: *[\"']*\(/[^\"' ]*\).*,\1,p" /var/lib/kubelet/config.yaml)
-  pod_logs=${configured_logs:-$pod_logs}
-fi
+. ./pod-logs.sh
 
 # print_pids PROGRAM
 # The kernel keeps 15 characters of a program's name.
@@ -106,6 +102,6 @@ is_about_to_start() {
 # It was written after the manifest got its place, and after kubelet's own start.
 is_recent_log() {
   [ -f "$1" ] && [ -f "$2" ] && [ -n "$kubelet_pid" ] || return 1
-  [ -z "$(find "$2" -cnewer "$1")" ] || return 1
+  { TZ=UTC0 stat -c %z -- "$2" && TZ=UTC0 stat -c %y -- "$1"; } | sort -c 2>/dev/null || return 1
   [ "$(($(date +%s) - $(stat -c %Y -- "$1")))" -le "$(print_process_age "$kubelet_pid")" ]
 }

@@ -1,0 +1,58 @@
+/**
+ * Runs the tests of the hosts' scripts again with the tools of uutils and of BusyBox. The scripts set their own PATH, so
+ * links to those tools are mounted over its first directory, in a mount namespace.
+ */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { needProgram } from "../support/programs.js";
+
+const tools = `cat chmod chown chroot cp cut date dd env find grep head id ln ls mkdir mktemp mv nice readlink realpath rm
+  rmdir sed sha256sum sleep sort stat sync tail tee timeout tr truncate uname wc`.split(/\s+/);
+
+const files = [
+  "host/data-elsewhere",
+  "host/end-pods",
+  "host/exchange-data",
+  "host/file-scripts",
+  "host/link-actions",
+  "host/links",
+  "host/local-files",
+  "host/local-host",
+  "host/local-observation",
+  "host/local-process",
+  "host/lock",
+  "host/process-scripts",
+  "host/shell",
+  "host/static-pod-start",
+].map((name) => `test/${name}.test.ts`);
+
+const asRoot = ["--mount"];
+const asUser = ["--mount", "--map-current-user", "--keep-caps"];
+const inNamespace = `mount --bind "$0" /usr/local/sbin && export PATH="/usr/local/sbin:$PATH" &&
+  exec setpriv --inh-caps=-all --ambient-caps=-all "$@"`;
+
+test.each([
+  ["uutils", process.env["QUORATE_TEST_UUTILS"] ?? needProgram("coreutils"), "--help"],
+  ["BusyBox", needProgram("busybox"), "--list"],
+])("the hosts' scripts work with the tools of %s", (_, program, listFlag) => {
+  const links = mkdtempSync(join(tmpdir(), "quorate-tools-"));
+  onTestFinished(() => rmSync(links, { recursive: true }));
+  const offered = execFileSync(program, [listFlag], { encoding: "utf8" }).split(/[\s,]+/);
+  const replaced = tools.filter((tool) => offered.includes(tool));
+  expect(replaced).toEqual(expect.arrayContaining(["date", "dd", "head", "mv", "stat", "timeout"]));
+  for (const tool of replaced) symlinkSync(program, join(links, tool));
+
+  const vitest = ["npx", "vitest", "run", "--project=unit", "--maxWorkers=1", "--reporter=dot", ...files];
+  const flags = process.getuid?.() === 0 ? asRoot : asUser;
+  const { status, stdout, stderr } = spawnSync("unshare", [...flags, "sh", "-c", inNamespace, links, ...vitest], {
+    cwd: join(import.meta.dirname, "../.."),
+    env: { PATH: process.env["PATH"], HOME: process.env["HOME"], TMPDIR: tmpdir(), NO_COLOR: "1" },
+    encoding: "utf8",
+    maxBuffer: 64 << 20,
+  });
+  expect(status, stdout + stderr).toBe(0);
+  expect(stdout).toContain(`Test Files  ${files.length} passed`);
+});
