@@ -110,7 +110,6 @@ test("a snapshot with a changed value needs the flag too, and is reported as cha
 });
 
 test.each([
-  ["head -c -1 a > in", "is cut"],
   ["head -c -4096 a > in", "is cut"],
   ["head -c 65536 a > in", "is cut"],
   ["head -c 65536 a | gzip > in", "is cut"],
@@ -144,6 +143,22 @@ test.each(["tar czf in zeros a", zip("in", "zeros", "a")])("ends at the limits: 
   const within = (limits: object) => unpacked(files, script, { limits: { ...unpackLimits, ...limits } });
   await expect(within({ bytes: 1 << 20 })).rejects.toThrow("more than 1048576 bytes");
   await expect(within({ entries: 1 })).rejects.toThrow("more than 1 entries");
+});
+
+test.each([
+  "gzip < zeros > in",
+  "tar czf in zeros",
+  zip("in", "zeros"),
+  "tar cf - a | cat - zeros | gzip > in",
+  "cat a zeros | gzip > in",
+])("a gibibyte of zeros is refused before its end: %s", async (script) => {
+  const packing = `truncate -s 1G zeros; ${script}; rm zeros`;
+  await expect(unpacked({ a: snapshot }, packing, skip)).rejects.toThrow("more than 200 times its size");
+});
+
+test("a snapshot whose digest is cut needs the flag", async () => {
+  await expect(unpacked({ a: snapshot }, "head -c -1 a > in")).rejects.toThrow("is cut, but has every page");
+  expect((await unpacked({ a: snapshot }, "head -c -1 a > in", skip)).bytes.equals(snapshot)).toBe(true);
 });
 
 const pending = "in/member/snap/0000000000000046.snap.db";

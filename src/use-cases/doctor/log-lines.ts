@@ -13,6 +13,10 @@ type Chunks = AsyncIterable<Buffer>;
 
 const newline = 0x0a;
 
+/** gzip packs zeros a thousandfold, and lines with times in them far less. The first bytes may be packed at will. */
+const mostRatio = 200;
+const freeBytes = 16 << 20;
+
 /** Other archives, by their first bytes in hex. */
 const unreadable: readonly (readonly [string, string])[] = [
   ["28b52ffd", "it is compressed with zstd; pass it through zstdcat"],
@@ -77,8 +81,14 @@ async function* unpacked(bytes: Chunks): Chunks {
   if (why !== undefined) throw new Error(why);
   if (!magic.startsWith("1f8b")) return yield* all;
   const gunzip = createGunzip({ chunkSize: 256 * 1024 });
+  let length = 0;
   // An error of the pipeline also ends the reading of `gunzip`.
-  yield* pipeline(Readable.from(all), gunzip, () => undefined);
+  for await (const chunk of pipeline(Readable.from(all), gunzip, () => undefined) as Chunks) {
+    length += chunk.length;
+    if (length > freeBytes + mostRatio * gunzip.bytesWritten)
+      throw new Error(`it unpacks to more than ${mostRatio} times its size; if it is a log, pass it through zcat`);
+    yield chunk;
+  }
 }
 
 async function* asUtf8(bytes: Chunks): Chunks {

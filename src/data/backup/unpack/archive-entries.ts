@@ -12,6 +12,8 @@ export interface ArchiveEntry {
   readonly at: number | undefined;
   /** undefined for anything but a regular file, such as a link. It has to be read to its end. */
   readonly content: AsyncIterable<Buffer> | undefined;
+  /** Packed bytes for each byte of the content, where entries are packed one by one. */
+  readonly packedShare?: number;
 }
 
 export type Visit = (entry: ArchiveEntry) => Promise<void>;
@@ -66,7 +68,8 @@ export async function visitZip(path: string, visit: Visit): Promise<void> {
       zip.readEntry();
       const [entry] = (await next) as [Entry];
       const content = isRegular(entry) ? contentOf(zip, entry) : undefined;
-      await visit({ name: entry.fileName, at: entry.getLastModDate().getTime(), content });
+      const packedShare = Math.min(1, entry.compressedSize / Math.max(1, entry.uncompressedSize));
+      await visit({ name: entry.fileName, at: entry.getLastModDate().getTime(), content, packedShare });
     }
   } finally {
     zip.close();

@@ -19,6 +19,8 @@ export interface CheckedDatabase {
   readonly index: bigint;
   /** It is as long as a snapshot, so its last bytes were meant as a digest. */
   readonly hasDigestBytes: boolean;
+  /** It ends early, but has every page that is in use. */
+  readonly isCut: boolean;
   /** Why only its keys could be checked; undefined when all pages were. */
   readonly unchecked: string | undefined;
 }
@@ -31,11 +33,12 @@ export async function checkDatabase(file: FoundFile): Promise<CheckedDatabase | 
   let meta: BoltMeta | undefined;
   try {
     meta = metaIn(await readHead(file.path));
-    const { index, unchecked } = await readWhole(file.path);
+    const { index, unchecked, missingBytes } = await readWhole(file.path);
     const rest = (await stat(file.path)).size % sectorBytes;
-    if (rest !== 0 && rest !== digestBytes)
-      return new DamagedDatabase("truncated", "the file ends neither with a page nor with a digest");
-    return { file, meta, index, unchecked, hasDigestBytes: rest === digestBytes };
+    const isCut = missingBytes > 0 || (rest !== 0 && rest !== digestBytes);
+    if (isCut && unchecked !== undefined)
+      return new DamagedDatabase("truncated", "the file ends early, and not all of its pages can be checked");
+    return { file, meta, index, unchecked, isCut, hasDigestBytes: !isCut && rest === digestBytes };
   } catch (error) {
     if (!(error instanceof DamagedDatabase)) throw error;
     if (meta !== undefined) await demandUnchanged(file, meta);
@@ -43,16 +46,19 @@ export async function checkDatabase(file: FoundFile): Promise<CheckedDatabase | 
   }
 }
 
-async function readWhole(path: string): Promise<Pick<CheckedDatabase, "index" | "unchecked">> {
+async function readWhole(
+  path: string,
+): Promise<Pick<CheckedDatabase, "index" | "unchecked"> & Pick<BoltFile, "missingBytes">> {
   const { authIn } = await import("../../../adapters/etcd/database/stored-auth.js");
-  return withBoltFile(path, (bolt) => {
+  const read = (bolt: BoltFile) => {
     demandEtcdBuckets(bolt);
     const unchecked = checkPages(bolt);
     scanChanges(bolt, () => undefined);
     leasesIn(bolt);
     authIn(bolt);
-    return { index: storeState(bolt).consistentIndex, unchecked };
-  });
+    return { index: storeState(bolt).consistentIndex, unchecked, missingBytes: bolt.missingBytes };
+  };
+  return withBoltFile(path, read, { mayBeCut: true });
 }
 
 /** @throws DamagedDatabase */
@@ -73,7 +79,8 @@ function checkPages(bolt: BoltFile): string | undefined {
 }
 
 /**
- * Append the digest to the pages in use, as etcd does. A file outside the work folder is copied for that.
+ * Append the digest to the pages in use, as etcd does. Free pages that are cut off become zeros. A file outside the work
+ * folder is copied for that.
  * @param copy where to write that copy, in `folder`
  * @returns the path of the snapshot
  */
@@ -81,13 +88,20 @@ export async function makeSnapshot({ file, meta }: CheckedDatabase, folder: stri
   const length = meta.pages * meta.pageBytes;
   const hash = createHash("sha256");
   async function* hashed(): AsyncGenerator<Buffer> {
+    let missing = length;
     for await (const chunk of createReadStream(file.path, { end: length - 1, highWaterMark: 1 << 20 })) {
+      missing -= (chunk as Buffer).length;
       hash.update(chunk as Buffer);
       yield chunk as Buffer;
     }
+    for (; missing > 0; missing -= 1 << 20) {
+      const zeros = Buffer.alloc(Math.min(missing, 1 << 20));
+      hash.update(zeros);
+      yield zeros;
+    }
   }
   if (file.isCopy) {
-    for await (const _ of hashed());
+    for await (const _ of withinRoom(hashed(), folder));
     await truncate(file.path, length);
   } else {
     await writeStream(copy, withinRoom(hashed(), folder));

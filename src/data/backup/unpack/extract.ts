@@ -2,12 +2,13 @@
 import { createReadStream } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
-import { pipeline } from "node:stream";
+import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { writeStream } from "../../../base/files/write-stream.js";
 import { visitTar, visitZip, type ArchiveEntry } from "./archive-entries.js";
 import { formOf, peek } from "./form.js";
 import { hasEtcdName, Unusable, type FoundFile } from "./found-file.js";
+import { Inflation } from "./inflation.js";
 
 export interface UnpackLimits {
   /** Of all archives and their entries together, uncompressed. */
@@ -27,6 +28,7 @@ const moreRoom = "set TMPDIR to a folder with more room";
 export class Extraction {
   readonly #folder: string;
   readonly #limits: UnpackLimits;
+  readonly #inflation = new Inflation();
   #entries = 0;
   #bytes = 0;
   #depth = 0;
@@ -61,8 +63,7 @@ export class Extraction {
   ): Promise<void> {
     const file = createReadStream(path, { highWaterMark: 1 << 20 });
     try {
-      // An error of either stream ends the iteration with that error.
-      const plain = form === "gzip" ? pipeline(file, createGunzip({ chunkSize: 1 << 18 }), () => undefined) : file;
+      const plain = form === "gzip" ? this.#gunzipped(file) : file;
       const { head, whole } = await peek(plain);
       if (formOf(head) === "tar") await visitTar(this.#bounded(whole), visit);
       else await visit({ name: name.replace(/\.gz$/, ""), at, content: whole });
@@ -71,26 +72,38 @@ export class Extraction {
     }
   }
 
-  async #keep({ name, at, content }: ArchiveEntry, archiveAt: number): Promise<FoundFile | undefined> {
+  async *#gunzipped(file: Readable): AsyncGenerator<Buffer> {
+    const gunzip = createGunzip({ chunkSize: 1 << 18 });
+    let packed = 0;
+    // An error of either stream ends the iteration with that error.
+    for await (const chunk of pipeline(file, gunzip, () => undefined) as AsyncIterable<Buffer>) {
+      this.#inflation.add(gunzip.bytesWritten - packed, chunk.length);
+      packed = gunzip.bytesWritten;
+      yield chunk;
+    }
+  }
+
+  async #keep({ name, at, content, packedShare }: ArchiveEntry, archiveAt: number): Promise<FoundFile | undefined> {
     this.#entries += 1;
     if (this.#entries > this.#limits.entries)
       throw new Unusable(`has more than ${this.#limits.entries} entries`, byHand);
     if (content === undefined) return undefined;
-    const { head, whole } = await peek(this.#counted(content));
+    const { head, whole } = await peek(this.#counted(content, packedShare));
     const form = formOf(head);
     if (form === "other" && !hasEtcdName(name)) {
       for await (const _ of whole);
       return undefined;
     }
     const path = join(this.#folder, String(this.#entries));
-    await writeStream(path, withinRoom(whole, this.#folder));
+    await writeStream(path, withinRoom(this.#inflation.exemptingPages(head, whole), this.#folder));
     return { name, path, form, at: Math.min(at ?? archiveAt, archiveAt), isCopy: true };
   }
 
-  async *#counted(content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  async *#counted(content: AsyncIterable<Buffer>, packedShare: number | undefined): AsyncGenerator<Buffer> {
     for await (const chunk of content) {
       this.#bytes += chunk.length;
       this.#demandWithin(this.#bytes);
+      if (packedShare !== undefined) this.#inflation.add(packedShare * chunk.length, chunk.length);
       yield chunk;
     }
   }

@@ -54,7 +54,12 @@ const notHashed = "the SHA-256 was not checked, so a changed value would not be 
 const howToHash = "--check-hash checks it in a file of this size too";
 
 /** @returns the note for the operator @throws Unusable when such a database is not accepted */
-function withoutDigest({ hasDigestBytes, unchecked }: CheckedDatabase, { accepts }: Demands): string {
+function withoutDigest({ hasDigestBytes, isCut, unchecked }: CheckedDatabase, { accepts }: Demands): string {
+  if (isCut) {
+    const risk = "no digest confirms it, so a changed byte in a key or value would not be noticed";
+    if (accepts === "any") return `the database is cut, but has every page that is in use; ${risk}`;
+    throw new Unusable("is cut, but has every page that is in use", `add --skip-hash-check to use it; ${risk}`);
+  }
   const [lack, risk] = hasDigestBytes
     ? ["does not end with its SHA-256", "it has changed since it was saved, so keys or values may be wrong"]
     : ["has no SHA-256 of etcd, as a copied database", "a changed byte in a key or value would not be noticed"];

@@ -28,7 +28,7 @@ export const readInPlace = <T>(
     };
     let file: BoltFile | undefined;
     try {
-      file = openBoltFile(found.file.path);
+      file = openBoltFile(found.file.path, { mayBeCut: found.checked?.isCut === true });
       demandEtcdBuckets(file);
       return await work({ source: found.title, file, confirm }, withoutHostAdvice(found.notes));
     } catch (error) {
