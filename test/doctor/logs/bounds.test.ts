@@ -1,4 +1,5 @@
 /** Long and damaged logs give a result of bounded size that loses no count. */
+import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { readLogs } from "../../../src/use-cases/doctor/read-logs.js";
@@ -107,4 +108,24 @@ test("a field of any type ends no reading", async () => {
     expect(sources[0]?.why ?? "").toMatch(ownReasons);
   };
   await fc.assert(fc.asyncProperty(fc.nat(60), value, holds), settings);
+});
+
+test("a gzip that unpacks to zeros without end is given up within its first megabyte", async () => {
+  const member = gzipSync(Buffer.alloc(16 << 20));
+  let sent = 0;
+  async function* endless(): AsyncGenerator<Buffer> {
+    for (; ; sent += member.length) yield member;
+  }
+  const { sources } = await readLogs([{ name: "etcd.log.gz", bytes: endless() }]);
+  expect(sources).toMatchObject([{ state: "failed", why: expect.stringContaining("more than 200 times its size") }]);
+  expect(sent).toBeLessThan(1 << 20);
+});
+
+test("etcd 3.7's texts for a trace and for a damaged log are read", async () => {
+  const steps = ["'process raft request'  (duration: 359.218342ms)"];
+  const log =
+    line(0, "trace", { caller: "traceutil/trace.go:195", operation: "put", duration: "359.624554ms", steps }) +
+    line(1, "discovery failed", { level: "fatal", error: "proto:\u00a0cannot parse invalid wire-format data" });
+  const [member] = (await read(log)).members;
+  expect(member && ["raft-wait", "damaged-log"].map((kind) => linesOfKind(member, kind))).toEqual([1, 1]);
 });

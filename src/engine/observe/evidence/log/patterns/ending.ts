@@ -42,7 +42,14 @@ const fatalPatterns: readonly LogPattern[] = [
   },
   {
     kind: "damaged-log",
-    texts: ["crc mismatch", "illegal wireType", "cannot use none as id", "wal: max entry size limit exceeded"],
+    texts: [
+      "crc mismatch",
+      "illegal wireType",
+      "cannot use none as id",
+      "max entry size limit exceeded",
+      "cannot parse invalid wire-format data",
+      "unexpected block type",
+    ],
     label: "ended: damaged write-ahead log",
     read: ifFatal(),
   },

@@ -31,8 +31,9 @@ export const slowPatterns: readonly LogPattern[] = [
   { kind: "defragmentation-failed", texts: ["failed to defragment"], label: "failed to defragment" },
   { kind: "large-read", texts: ["apply request took too long", ") to execute"], read: readLargeRead },
   { kind: "large-answer", texts: ["request stats"], read: readLargeAnswer },
-  { kind: "raft-wait", texts: ["trace["], read: (line) => readTrace(line, waitingStep, leastWaitMs) },
-  { kind: "read-work", texts: ["trace["], read: (line) => readTrace(line, readingStep, 0) },
+  // The message is "trace[ID] OPERATION", and since 3.7 only "trace".
+  { kind: "raft-wait", texts: ["trace"], read: (line) => readTrace(line, waitingStep, leastWaitMs) },
+  { kind: "read-work", texts: ["trace"], read: (line) => readTrace(line, readingStep, 0) },
   { kind: "failed-probe", texts: ["prober detected unhealthy status", "health check for peer"], read: readProbe },
   {
     kind: "clock-drift",
