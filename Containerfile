@@ -2,7 +2,7 @@
 #
 #   docker build -f Containerfile --build-arg ETCD_IMAGE=IMAGE -t quorate .cache/release
 #
-# IMAGE has etcd in /usr/local/bin, of the same minor version as the cluster. Best take the one that the members run.
+# IMAGE has etcd in /usr/local/bin, of the same minor version as the cluster. Since 3.6 it needs etcdutl there too.
 ARG ETCD_IMAGE
 # Any image with glibc, libstdc++, sh, rm and sleep.
 ARG BASE_IMAGE=debian:12-slim
@@ -16,5 +16,9 @@ COPY quorate-*.licenses.txt /usr/share/doc/quorate/licenses.txt
 COPY quorate-*-linux-*64 /usr/local/bin/quorate
 # With a volume at /tmp, the root file system can be read-only.
 ENV PATH=/usr/local/bin:/usr/bin:/bin HOME=/tmp TMPDIR=/tmp
+# Since 3.6, only etcdutl restores a snapshot, and some images of etcd lack it. Every test restore would fail.
+RUN set -e; version=$(etcd --version); \
+  case $version in *"etcd Version: 3."[45].*) tool=etcdctl ;; *) tool=etcdutl ;; esac; \
+  etcdutl version || "$tool" version || { echo "ETCD_IMAGE has no $tool: take etcd's own image of that version" >&2; exit 1; }
 USER 65532:65532
 ENTRYPOINT ["quorate"]

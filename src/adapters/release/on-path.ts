@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { delimiter, isAbsolute, join } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { compareVersions, lineOf } from "../../base/versions/versions.js";
 import { versionOf } from "./binaries.js";
 
 /** An etcd, and the program of the same version that restores its snapshots. */
@@ -23,7 +24,9 @@ async function programsIn(path: string): Promise<EtcdPrograms | undefined> {
   const tool = existsSync(join(path, "etcdutl")) ? "etcdutl" : "etcdctl";
   try {
     const [version, ofTool] = await Promise.all([versionOf(join(path, "etcd")), versionOf(join(path, tool))]);
-    return version === ofTool ? { version, path, tool } : undefined;
+    // The etcdctl of 3.6 has no `snapshot restore` any more.
+    const canRestore = tool === "etcdutl" || compareVersions(`${lineOf(version)}.0`, "3.6.0") < 0;
+    return version === ofTool && canRestore ? { version, path, tool } : undefined;
   } catch (error) {
     if (error instanceof QuorateError) return undefined;
     throw error;
