@@ -138,9 +138,13 @@ export function isFreePort(port: number): Promise<boolean> {
   });
 }
 
+/** From here on, Linux gives ports to outgoing connections, which then keep a member from starting. */
+const firstEphemeralPort = 32_768;
+const newPorts: readonly number[] = [2379, 22379, 32379, 23379, 24379, 25379, 12379];
+
 /**
- * Client ports for members; the peer port is the next number. Starts from the defaults (2379, 22379, 32379 …) and goes
- * up in steps of 10 until both ports are free. @throws Error when none are free within 2000 ports.
+ * Client ports for members; the peer port is the next number. Starts from 2379, 22379, 32379 … and goes on in steps of
+ * 10 until both ports are free. @throws Error when none are free within 2000 ports.
  */
 export async function freeClientPorts(
   count: number,
@@ -148,7 +152,7 @@ export async function freeClientPorts(
 ): Promise<number[]> {
   const ports: number[] = [];
   for (let index = 0; index < count; index += 1)
-    ports.push(await nextPort(localPorts[index % localPorts.length] ?? 2379, ports, isFree));
+    ports.push(await nextPort(newPorts[index % newPorts.length] ?? 2379, ports, isFree));
   return ports;
 }
 
@@ -157,7 +161,9 @@ async function nextPort(
   taken: readonly number[],
   isFree: (port: number) => Promise<boolean>,
 ): Promise<number> {
-  for (let port = start; port < start + 2000; port += 10)
+  for (let next = start; next < start + 2000; next += 10) {
+    const port = next + 1 < firstEphemeralPort ? next : next - 2000;
     if (!taken.includes(port) && (await isFree(port)) && (await isFree(port + 1))) return port;
-  throw new Error(`no two free ports from ${start} to ${start + 2000} on 127.0.0.1`);
+  }
+  throw new Error(`no two free ports within 2000 of ${start} on 127.0.0.1`);
 }

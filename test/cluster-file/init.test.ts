@@ -65,7 +65,15 @@ test("writes ports only for members whose default ports are in use", async () =>
 });
 
 test("fails when there are no free ports", async () => {
-  await expect(freeClientPorts(1, () => Promise.resolve(false))).rejects.toThrow("no two free ports from 2379");
+  await expect(freeClientPorts(1, () => Promise.resolve(false))).rejects.toThrow(
+    "no two free ports within 2000 of 2379",
+  );
+});
+
+test("new clusters get no port that an outgoing connection may have", async () => {
+  expect(Math.max(...(await freeClientPorts(7, free)))).toBeLessThan(32_767);
+  const [, , third] = await freeClientPorts(3, async (port) => port < 32_000 || port > 32_767);
+  expect(third).toBeLessThan(32_000);
 });
 
 test("a port with a listener is not free", async () => {

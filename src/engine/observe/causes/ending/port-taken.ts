@@ -1,5 +1,8 @@
 import type { Ending } from "./ending.js";
 
+/** From here on, Linux gives ports to outgoing connections. */
+const firstEphemeralPort = 32_768;
+
 export const portTaken: Ending = {
   id: "port-taken",
   texts: ["bind: address already in use"],
@@ -10,6 +13,15 @@ export const portTaken: Ending = {
     const listener = host?.state === "reached" ? host.listeners?.find((one) => one.port === Number(port)) : undefined;
     const holder =
       listener?.pid === undefined ? undefined : `process ${listener.pid} (${listener.command ?? "unknown"})`;
+    const mayBeConnection = listener === undefined && Number(port) >= firstEphemeralPort;
+    if (mayBeConnection)
+      return {
+        clause: `${address} is in use`,
+        what: `${name} cannot listen at ${address}: another process does, or an outgoing connection has that port`,
+        signs: [],
+        next: `see what has the port (ss -tanp names it); a closed connection frees it within a minute. Then ${start}. Ports below ${firstEphemeralPort} are safe from connections`,
+        restoreIsUseless: true,
+      };
     return {
       clause: `another process listens at ${address}`,
       what: `${name} cannot listen at ${address}: another process does`,
