@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { nextAlerts, notificationOf } from "../../src/serve/monitor/notify/alerts.js";
+import { withCause } from "../../src/serve/monitor/notify/causes.js";
+import type { AlertCause } from "../../src/serve/monitor/state.js";
 import { mailText } from "../../src/serve/monitor/notify/mail.js";
 import type { Alert, ClusterState, MemberState } from "../../src/serve/monitor/state.js";
 
@@ -67,4 +69,20 @@ test("text of a host adds no header to a mail", () => {
   const mail = mailText(notificationOf("c", after(hostile, hostile, hostile)[0]!, "firing"), ["ops"], undefined);
   expect(mail).not.toMatch(/^Bcc/m);
   expect(mail).not.toContain("\u001b");
+});
+
+test.each([
+  ["quota-reached likely, no-compaction likely, free-pages certain, alarm-armed certain", "no-compaction"],
+  ["live-data certain, no-compaction certain, alarm-armed certain", "live-data"],
+  ["rewritten-keys possible, live-data certain, free-pages certain", "live-data"],
+  ["free-pages certain, alarm-armed certain", "free-pages"],
+  ["port-taken likely, damaged-log certain, port-taken possible", "damaged-log"],
+])("after the causes %s, that of the incident is %s", (story, expected) => {
+  const causes = story.split(", ").map((text): AlertCause => {
+    const [id = "", certainty] = text.split(" ");
+    return { id, certainty: certainty as AlertCause["certainty"], what: id, evidence: [], next: "", test: undefined };
+  });
+  const raised = { kind: "alarm", subject: "NOSPACE", severity: "critical", message: "", next: "", since: 0 } as const;
+  const alert = causes.reduce(withCause, raised);
+  expect([alert.incidentCause?.id, alert.cause]).toEqual([expected, causes.at(-1)]);
 });

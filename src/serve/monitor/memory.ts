@@ -19,7 +19,13 @@ const cause = z.object({
   test: z.optional(text),
 });
 const problem = { kind: text, subject: text, severity: z.enum(["critical", "warning"]), message: text };
-const alert = z.object({ ...problem, next: text, since: number, cause: z.optional(cause) });
+const alert = z.object({
+  ...problem,
+  next: text,
+  since: number,
+  cause: z.optional(cause),
+  incidentCause: z.optional(z.object({ id: text, what: text, certainty })),
+});
 const pastAlert = z.object({
   ...problem,
   since: number,

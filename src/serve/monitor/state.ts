@@ -251,6 +251,8 @@ export interface Alert {
   readonly since: number;
   /** The finding that explains it; absent when there is none. */
   readonly cause?: AlertCause | undefined;
+  /** What caused the incident, while `cause` follows the stages of its repair. */
+  readonly incidentCause?: Pick<AlertCause, "id" | "what" | "certainty"> | undefined;
 }
 
 export type AlertCause = Pick<Finding, "id" | "what" | "certainty" | "evidence" | "next" | "test">;

@@ -3,7 +3,7 @@ import type { Alert, PastAlert } from "../state.js";
 import { stateOf } from "../state-of.js";
 import type { Watched } from "../watched.js";
 import { nextAlerts, notificationOf, without } from "./alerts.js";
-import { causeOf } from "./causes.js";
+import { causeOf, withCause } from "./causes.js";
 
 export { deliver } from "./deliver.js";
 
@@ -19,7 +19,7 @@ export async function raiseAlerts(watched: Watched): Promise<void> {
   // An alert outlasts its problem by a while, and keeps its cause meanwhile.
   const isEnding = ({ kind, subject }: Alert): boolean => watched.turning.has(`${kind} ${subject}`);
   memory.alerts = nextAlerts(state, watched.turning, Date.now(), shared.paces.alertAfter).map((alert) =>
-    isEnding(alert) ? alert : { ...alert, cause: causeOf(alert, state) },
+    isEnding(alert) ? alert : withCause(alert, causeOf(alert, state)),
   );
   for (const { severity, message, next } of without(memory.alerts, before))
     watched.log(severity === "critical" ? "error" : "warn", `${message}; next: ${next}`);
@@ -47,7 +47,8 @@ export async function raiseAlerts(watched: Watched): Promise<void> {
   watched.wake(...shared.channels.map(({ key }) => key));
 }
 
-function pastAlertOf({ kind, subject, severity, message, since, cause }: Alert): PastAlert {
+function pastAlertOf({ kind, subject, severity, message, since, cause: last, incidentCause }: Alert): PastAlert {
+  const cause = incidentCause ?? last;
   const short = cause && { what: cause.what, certainty: cause.certainty };
   return { kind, subject, severity, message, since, until: Date.now(), cause: short };
 }
