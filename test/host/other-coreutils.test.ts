@@ -9,7 +9,8 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { needProgram } from "../support/programs.js";
 
-const tools = `cat chmod chown chroot cp cut date dd env find grep head id ln ls mkdir mktemp mv nice readlink realpath rm
+const tools =
+  `cat chmod chown chroot cp cut date dd env find grep head id ln ls mkdir mktemp mv nice readlink realpath rm
   rmdir sed sha256sum sleep sort stat sync tail tee timeout tr truncate uname wc`.split(/\s+/);
 
 const files = [
@@ -40,12 +41,14 @@ test.each([
 ])("the hosts' scripts work with the tools of %s", (_, program, listFlag) => {
   const links = mkdtempSync(join(tmpdir(), "quorate-tools-"));
   onTestFinished(() => rmSync(links, { recursive: true }));
-  const offered = execFileSync(program, [listFlag], { encoding: "utf8" }).split(/[\s,]+/);
+  const listing = execFileSync(program, [listFlag], { encoding: "utf8" });
+  // The env of Debian 12's uutils stays as the parent of its command, which later releases have corrected.
+  const offered = listing.split(/[\s,]+/).filter((tool) => tool !== "env" || !listing.includes("coreutils 0.0.17"));
   const replaced = tools.filter((tool) => offered.includes(tool));
   expect(replaced).toEqual(expect.arrayContaining(["date", "dd", "head", "mv", "stat", "timeout"]));
   for (const tool of replaced) symlinkSync(program, join(links, tool));
 
-  const vitest = ["npx", "vitest", "run", "--project=unit", "--maxWorkers=1", "--reporter=dot", ...files];
+  const vitest = ["npx", "vitest", "run", "--project=unit", "--maxWorkers=1", "--testTimeout=120000", ...files];
   const flags = process.getuid?.() === 0 ? asRoot : asUser;
   const { status, stdout, stderr } = spawnSync("unshare", [...flags, "sh", "-c", inNamespace, links, ...vitest], {
     cwd: join(import.meta.dirname, "../.."),

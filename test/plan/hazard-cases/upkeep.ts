@@ -1,6 +1,7 @@
 import { noUpkeep, type Upkeep } from "../../../src/engine/plan/upkeep.js";
 import type { Goal } from "../../../src/engine/plan/plan.js";
 import type { Situation } from "../observed.js";
+import { otherwise } from "../world-of.js";
 
 const asked = (goal: Goal, upkeep: Partial<Upkeep> = {}, more: Situation = {}): Situation => ({
   ...more,
@@ -52,6 +53,14 @@ export const upkeepHazards: Readonly<Record<string, Situation>> = {
   "defragmentation of a version that a crash can corrupt": {
     ...asked("defragmented", {}, { of: { all: fragmented, a: { ...fragmented, version: "3.5.5" } } }),
   },
+  "defragmentation of a version that a crash can corrupt, accepted in the file": asked(
+    "defragmented",
+    {},
+    {
+      of: { all: fragmented, a: { ...fragmented, version: "3.5.5" } },
+      spec: { etcd: { ...otherwise({}).request.spec.etcd, accept: ["defragment-crash-3.5"] } },
+    },
+  ),
   "defragmentation of a version that a crash can corrupt, forced": asked("defragmented", force, {
     of: { a: { version: "3.5.5" } },
   }),
