@@ -1,5 +1,8 @@
 /** `quorate restore`: replace the whole cluster by one with the data of a backup. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { Option } from "commander";
+import { QuorateError } from "../../base/errors/errors.js";
 import { declareConnection } from "../connection/flags.js";
 import { restoreCluster } from "../restore-cluster.js";
 import { choosesKeys, declareIntoLiving, intoLiving } from "../restore-into-living.js";
@@ -8,6 +11,7 @@ import { choosesFolder, declareToFolder, toFolder, type ToFolderOptions } from "
 import { undoRestore } from "../restore-undo.js";
 import { declareMoment } from "../moment-options.js";
 import { declareSecrets } from "../secrets.js";
+import type { Session } from "../session.js";
 import { declareVault } from "../vault-options.js";
 import { collect, declareChange, examples, revision, type Verb } from "../verb.js";
 
@@ -17,17 +21,28 @@ export const verb: Verb = {
       "--snapshot <file>",
       "restore this snapshot, db or data folder, also in a gz, zip or tar",
     );
+    const from = new Option("--from <vault>", "as --vault; without a cluster file, either writes that of the backup");
     const undo = new Option("--undo", "give up an unfinished restore, and return to the old data and units");
     command
       .argument("[backup]", "its name or number, or `latest`; by default the latest proven one")
-      .option("--from <vault>", "read this vault; without a cluster file, write that of the backup")
-      .addOption(snapshot.conflicts(["from", "time"]))
+      .addOption(from.conflicts("vault"))
+      .addOption(snapshot.conflicts(["from", "vault", "time"]))
       .option("--skip-hash-check", "with --snapshot: accept a database without etcd's digest")
       .option("--dry-run", "check the backup, and print the plan with its expected time")
       .option("--drop-v2", "leave out the backup's keys of the v2 API")
       .option("--anew", "give up an unfinished restore, and begin again")
       .addOption(
-        undo.conflicts(["anew", "from", "snapshot", "revision", "time", "bumpRevision", "prefix", "intoLiving"]),
+        undo.conflicts([
+          "anew",
+          "from",
+          "vault",
+          "snapshot",
+          "revision",
+          "time",
+          "bumpRevision",
+          "prefix",
+          "intoLiving",
+        ]),
       )
       .option(
         "--bump-revision <number>",
@@ -47,7 +62,7 @@ export const verb: Verb = {
     declareNamespace(command);
     declareToFolder(command);
     declareChange(command);
-    declareVault(command, { vault: false });
+    declareVault(command);
     declareSecrets(command, { ca: "make" });
     declareConnection(command);
     examples(command, [
@@ -56,7 +71,7 @@ export const verb: Verb = {
       ["quorate restore --revision 4711", "any moment that the archive has"],
       ["quorate restore --snapshot a.db", "a file of `etcdctl snapshot save`"],
       ["quorate restore --undo", "back to the old data, if the new cluster fails"],
-      ["quorate restore --from /mnt/vault", "on a new machine, with --signing-key"],
+      ["quorate restore --vault /mnt/vault", "on a new machine, with --signing-key"],
       ["quorate restore --snapshot a.db --into-living --prefix /app/", "only these keys; nothing restarts"],
       ["quorate restore --namespace shop --dry-run", "the missing objects of one namespace of Kubernetes"],
       ["quorate restore --to-folder new --initial-cluster a=https://a:2380", "to start etcd yourself"],
@@ -64,7 +79,8 @@ export const verb: Verb = {
   },
 
   async run(session, [name], flags: ToFolderOptions & NamespaceOptions) {
-    const options = { ...flags, vault: flags.from === undefined ? undefined : [flags.from] };
+    demandVault(session, flags.from);
+    const options = { ...flags, vault: flags.from === undefined ? flags.vault : [flags.from] };
     if (choosesNamespace(options)) return intoNamespace(session, name, options);
     if (choosesFolder(options)) return toFolder(session, name, options);
     if (options.undo === true) return undoRestore(session, name, options);
@@ -72,3 +88,12 @@ export const verb: Verb = {
     return restoreCluster(session, name, options);
   },
 };
+
+/** In other verbs `--from` names a backup. @throws QuorateError E_USAGE */
+function demandVault(session: Session, from: string | undefined): void {
+  if (from === undefined || !/^(?:latest|proven|\d+(?:-[\w.-]+)?)$/.test(from)) return;
+  if (existsSync(resolve(session.terminal.cwd, from))) return;
+  throw new QuorateError("E_USAGE", `here --from names a backup location, and there is no directory ${from}`, {
+    next: `to restore the backup ${from}, leave out the word --from: \`quorate restore ${from}\``,
+  });
+}
