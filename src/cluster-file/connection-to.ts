@@ -2,8 +2,9 @@
 import { resolve } from "node:path";
 import { QuorateError } from "../base/errors/errors.js";
 import type { Connection, Login, MemberEndpoint } from "./connection.js";
+import { demandMetricsUrls } from "./metrics-urls.js";
 
-export interface ConnectionRequest extends Login, Pick<Connection, "timeouts" | "everyMember"> {
+export interface ConnectionRequest extends Login, Pick<Connection, "timeouts" | "everyMember" | "metricsUrls"> {
   /** URLs, or HOST:PORT, which means https:// when the request has a setting for TLS, and http:// otherwise. */
   readonly endpoints: readonly string[];
   /** False: HOST:PORT means https:// also without a certificate file, as with etcdctl's flag. */
@@ -22,7 +23,7 @@ export const mostEndpoints = 100;
 
 /** @throws QuorateError E_USAGE */
 export function connectionTo(request: ConnectionRequest): Connection {
-  const { endpoints, name = defaultName, timeouts, everyMember } = request;
+  const { endpoints, name = defaultName, timeouts, everyMember, metricsUrls } = request;
   if (!/^\w[\w.-]*$/.test(name))
     throw new QuorateError("E_USAGE", `${JSON.stringify(name)} cannot be the name of a cluster`, {
       next: "use letters, digits, dots and dashes, and begin with a letter or a digit",
@@ -38,7 +39,8 @@ export function connectionTo(request: ConnectionRequest): Connection {
   const repeated = members.find((one, index) => members.findIndex((other) => other.name === one.name) < index);
   if (repeated !== undefined)
     throw new QuorateError("E_USAGE", `the endpoint ${repeated.name} is named twice`, { next: "name it once" });
-  return { name, members, login, timeouts, everyMember };
+  demandMetricsUrls(metricsUrls ?? []);
+  return { name, members, login, timeouts, everyMember, metricsUrls };
 }
 
 /** The flags that select a connection on a command line, without its password. */

@@ -21,6 +21,8 @@ export interface Connection {
   /** Absent: no client certificate, and the system's CAs. A spec has none: its login is in the operator's records. */
   readonly login?: Login | undefined;
   readonly timeouts?: ConnectionTimeouts | undefined;
+  /** As etcd's `--listen-metrics-urls`. Absent: the client ports serve the metrics. */
+  readonly metricsUrls?: readonly string[] | undefined;
   /** etcdctl's `--cluster`: a health check asks every member, not only the endpoints. Other work always does. */
   readonly everyMember?: boolean | undefined;
   /** These three are known only from a file, and `maintenance` only from a cluster file. */

@@ -18,6 +18,8 @@ export interface Login {
 export interface UserLogin {
   readonly name: string;
   readonly password: Password;
+  /** `--auth-jwt-token`: the password is a token, which is sent as it is. */
+  readonly isToken?: boolean | undefined;
 }
 
 /** A `Secret`, so that printing a login does not show it. */

@@ -29,6 +29,7 @@ import { chosenRelease } from "../cluster-file/connection-backup.js";
 import type { ReleaseSpec } from "../cluster-file/release-spec.js";
 import { followingStore } from "../data/backup/following-store.js";
 import { clusterIdOf } from "./cluster-id.js";
+import { metricsUrlAt } from "../cluster-file/metrics-urls.js";
 import { readNodeLogins } from "./node-logins.js";
 import type { BackupWorld, ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
@@ -128,6 +129,7 @@ async function openEndpoints(connection: Connection): Promise<ConnectionApi> {
     ...clusterOptionsOf(login, authority),
     timeouts: transportTimeouts(connection),
     mayBeBalanced: true,
+    metricsUrlAt: (clientUrl) => metricsUrlAt(connection, clientUrl),
   });
   return { cluster, authority, clock, close: () => cluster.close() };
 }

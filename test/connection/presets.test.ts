@@ -67,3 +67,15 @@ it.each<[Preset, Files, RegExp]>([
 ])("%s: refuses a node with %j", (preset, files, message) => {
   expect(() => found(preset, files)).toThrow(message);
 });
+
+it("k3s: takes the data-dir of the last drop-in", () => {
+  const paths = trio("/last/server/tls/etcd", "server-ca", "server-client");
+  const files = {
+    "/etc/rancher/k3s/config.yaml": "data-dir: /first\n",
+    "/etc/rancher/k3s/config.yaml.d/10-a.yaml": "data-dir: /second\n",
+    "/etc/rancher/k3s/config.yaml.d/20-b.yml": "data-dir: /last\n",
+    "/etc/rancher/k3s/config.yaml.d/30-c.yaml": "token: a\n",
+    "/etc/rancher/k3s/config.yaml.d/40-d.yaml.old": "data-dir: /old\n",
+  };
+  expect(found("k3s", { ...files, ...empty(paths) }).slice(1)).toEqual(paths);
+});

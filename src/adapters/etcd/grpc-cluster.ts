@@ -15,6 +15,8 @@ import { withLoadedIdentity } from "./transport/identity-time.js";
 export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "timeouts" | "mayBeBalanced"> {
   /** Logs in with this password. Absent: etcd takes the user from the client certificate. */
   readonly userLogin?: UserLogin | undefined;
+  /** Where the member at a client URL serves its metrics; by default there. */
+  readonly metricsUrlAt?: (clientUrl: string) => string;
   /** Certificate and CA for peer listeners; `tls` unless set. */
   readonly probe?: ConnectionOptions["tls"];
 }
@@ -26,6 +28,7 @@ export function openCluster(options: ClusterOptions): Cluster {
   const userAt = (own: Connection): UserCredentials | undefined =>
     userLogin && {
       name: userLogin.name,
+      isToken: userLogin.isToken,
       password: async () => userLogin.password.reveal(),
       others: () => [...members.values()].map(({ connection }) => connection).filter((other) => other !== own),
     };
@@ -41,7 +44,7 @@ export function openCluster(options: ClusterOptions): Cluster {
     },
     ...openPeerProbe({ tls: options.probe ?? options.tls, through: options.through }),
     peerLinks: async (clientUrl, deadline) =>
-      peerLinks(clientUrl, await withLoadedIdentity(clientUrl, options), deadline),
+      peerLinks(options.metricsUrlAt?.(clientUrl) ?? clientUrl, await withLoadedIdentity(clientUrl, options), deadline),
     async listenerAt(clientUrl, deadline) {
       const { probeListener } = await import("./listener-probe.js");
       return probeListener(clientUrl, await withLoadedIdentity(clientUrl, options), deadline).catch(() => undefined);
@@ -61,7 +64,7 @@ function memberOf(caller: Caller, options: ClusterOptions): Member {
     defragmentOnly: (memberId, deadline) =>
       defragmentOnly({ ...memberState(caller), ...memberChanges(caller) }, caller.connection, memberId, deadline),
     async metrics(deadline) {
-      const text = await readMetricsText(url, await loaded(), deadline);
+      const text = await readMetricsText(options.metricsUrlAt?.(url) ?? url, await loaded(), deadline);
       return text === undefined ? undefined : metricsIn(text);
     },
     httpAnswer: async (api, deadline) =>

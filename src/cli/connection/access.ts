@@ -52,12 +52,14 @@ export function accessOf(session: Session): Access {
 }
 
 /**
- * The connection of a file, with the user and the timeouts of the flags. No variable changes what a file says.
+ * The connection of a file, with the user and the timeouts of the flags. No variable changes what a file says, but the
+ * variables give the login that a file lacks.
  * @throws QuorateError E_USAGE for a flag whose subject the file decides; E_NO_TERMINAL
  */
 export async function withAccessFlags<C extends Connection>(session: Session, ofFile: C): Promise<C> {
   const flags = session.access;
-  if (Object.keys(flags).length === 0) return ofFile;
+  const variables = loginVariables(session, ofFile);
+  if (Object.keys(flags).length === 0 && (variables.user ?? variables.authJwtToken) === undefined) return ofFile;
   const { cacert, cert, key, insecureTransport, insecureSkipTlsVerify, insecureDiscovery, discoverySrvName } = flags;
   const [flag] = wordsOf({
     cacert,
@@ -67,13 +69,14 @@ export async function withAccessFlags<C extends Connection>(session: Session, of
     insecureSkipTlsVerify,
     insecureDiscovery,
     discoverySrvName,
+    listenMetricsUrls: flags.listenMetricsUrls,
   });
   if (flag !== undefined)
     throw new QuorateError("E_USAGE", `${flag} does not apply to the cluster of a file`, {
       where: ofFile.file,
       next: "leave it out, or name the cluster with --endpoints",
     });
-  const user = await (memoryOf(session).user ??= userLoginOf(session, flags, ownVariables(session)));
+  const user = await (memoryOf(session).user ??= userLoginOf(session, flags, variables));
   return {
     ...ofFile,
     ...(user !== undefined && { login: { ...ofFile.login, user } }),
@@ -83,11 +86,34 @@ export async function withAccessFlags<C extends Connection>(session: Session, of
   };
 }
 
-/** These only supply the password for a `--user` on the command line. */
-const ownVariables = ({ terminal: { env } }: Session): AccessFlags => ({
-  password: env["ETCDCTL_PASSWORD"] || undefined,
-  passwordFile: env["QUORATE_PASSWORD_FILE"] || undefined,
-});
+/**
+ * A password serves a `--user` on the command line too. A user counts only with a password, so that nothing is asked for
+ * where etcd may need none, and only for a file without a login.
+ */
+function loginVariables(session: Session, ofFile: Connection): AccessFlags {
+  const { env } = session.terminal;
+  const password = env["ETCDCTL_PASSWORD"] || undefined;
+  const passwordFile = env["QUORATE_PASSWORD_FILE"] || undefined;
+  if (hasLogin(ofFile) || variablesNameOther(session, ofFile)) return { password, passwordFile };
+  const user = env["ETCDCTL_USER"] || undefined;
+  const hasPassword = (password ?? passwordFile) !== undefined || user?.includes(":") === true;
+  const authJwtToken = env["ETCDCTL_AUTH_JWT_TOKEN"] || undefined;
+  return { password, passwordFile, authJwtToken, user: hasPassword ? user : undefined };
+}
+
+/** Without `--client-cert-auth`, etcd takes no user from a certificate. */
+function hasLogin(connection: Connection): boolean {
+  const tls = specBehind(connection)?.tls;
+  return (
+    (connection.login?.user ?? connection.login?.cert) !== undefined || (tls !== undefined && tls.anyClient !== true)
+  );
+}
+
+function variablesNameOther({ terminal: { env } }: Session, { members }: Connection): boolean {
+  const listed = (env["ETCDCTL_ENDPOINTS"] ?? "").split(",").filter((text) => text !== "");
+  const own = members.map(({ client }) => endpointIn(client.url)?.name);
+  return listed.length > 0 && !listed.some((text) => own.includes(endpointIn(text)?.name));
+}
 
 async function connectAndName(session: Session): Promise<Connection> {
   const { connection, origin } = await connectionFromFlags(session);
@@ -99,9 +125,7 @@ async function connectAndName(session: Session): Promise<Connection> {
 /** A cluster file is named only when a variable suggests another cluster: the output has its members' names. */
 function nameFile(session: Session, connection: Connection): void {
   const memory = memoryOf(session);
-  const listed = (session.terminal.env["ETCDCTL_ENDPOINTS"] ?? "").split(",").filter((text) => text !== "");
-  const own = connection.members.map(({ client }) => endpointIn(client.url)?.name);
-  const isOther = listed.length > 0 && !listed.some((text) => own.includes(endpointIn(text)?.name));
+  const isOther = variablesNameOther(session, connection);
   if (memory.isFileNamed === true || (specBehind(connection) !== undefined && !isOther)) return;
   memory.isFileNamed = true;
   const origin = `${session.file}${isOther ? ", not ETCDCTL_ENDPOINTS" : ""}`;

@@ -15,6 +15,9 @@ export interface ConnectionFlags {
   readonly key?: string | undefined;
   readonly password?: string | undefined;
   readonly passwordFile?: string | undefined;
+  readonly authJwtToken?: string | undefined;
+  /** A list with commas. */
+  readonly listenMetricsUrls?: string | undefined;
   readonly discoverySrv?: string | undefined;
   readonly discoverySrvName?: string | undefined;
   readonly insecureDiscovery?: boolean | undefined;
@@ -53,6 +56,7 @@ const userOption = (): Option => shown("--user <name[:password]>", "log in as th
 const passwordOptions = (): Option[] => [
   shown("--password-file <path>", "file with that user's password (QUORATE_PASSWORD_FILE); else it is asked for"),
   rare("--password <password>").conflicts("passwordFile"),
+  rare("--auth-jwt-token <token>").conflicts(["user", "password", "passwordFile"]),
 ];
 
 const endpointOptions = (): Option[] => [
@@ -61,6 +65,7 @@ const endpointOptions = (): Option[] => [
   shown("--cacert <path>", "CA certificates that verify the servers"),
   shown("--cert <path>", "client certificate"),
   shown("--key <path>", "key of the client certificate"),
+  rare("--listen-metrics-urls <list>"),
   rare("--cluster [bool]").argParser(parseBoolean),
   rare("-d, --discovery-srv <domain>").conflicts("preset"),
   rare("--discovery-srv-name <name>"),
@@ -77,8 +82,9 @@ export const accessOptions = (): Option[] => [...endpointOptions(), userOption()
 
 const rareOnes = `
 Also as in etcdctl: --cluster, --password, --discovery-srv[-name],
---dial-timeout, --command-timeout, --keepalive-time[out], --insecure-*, and
-the ETCDCTL_* variables. See docs/guides/any-etcd.md.`;
+--dial-timeout, --command-timeout, --keepalive-time[out], --insecure-*,
+--auth-jwt-token, and the ETCDCTL_* variables. As in etcd:
+--listen-metrics-urls. See docs/guides/any-etcd.md.`;
 
 /** @param options user: false for a verb in which `--user` has another meaning */
 export function declareConnection(command: Command, { user = true }: { readonly user?: boolean } = {}): Command {

@@ -32,10 +32,13 @@ export async function connectionFromFlags(session: Session, name?: string): Prom
   const preset = flags.preset && (await findPreset(flags.preset));
   const settings: AccessFlags = { ...variables, ...preset, ...flags };
   const { endpoints, origin, serverName } = await findEndpoints(session, settings);
+  // The metrics of a preset are those of its own endpoint.
+  const metricsUrls = flags.endpoints === undefined ? settings.listenMetricsUrls : flags.listenMetricsUrls;
   const request = {
     name,
     cwd,
     endpoints,
+    metricsUrls: metricsUrls?.split(","),
     serverName,
     ca: settings.cacert,
     cert: settings.cert,
@@ -78,10 +81,10 @@ export function timeoutsOf(flags: AccessFlags): ConnectionTimeouts {
   );
 }
 
-/** The flags again as words, without a password. */
+/** The flags again as words, without a password or a token. */
 export function wordsOf({ password, user, ...flags }: AccessFlags): string[] {
   const name = password || flags.passwordFile ? user : user?.split(":")[0];
-  const values: Record<string, unknown> = { ...flags, user: name };
+  const values: Record<string, unknown> = { ...flags, user: name, authJwtToken: undefined };
   return accessOptions().flatMap((option) => {
     const value = values[option.attributeName()];
     const flag = `--${option.name()}`;

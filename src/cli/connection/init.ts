@@ -53,7 +53,11 @@ function demandOnlyAccessFlags(session: Session, options: object): void {
 
 /** @returns an absolute path; undefined without a user */
 function passwordFileOf({ access, terminal: { cwd, env } }: Session): string | undefined {
-  const { user, passwordFile } = { ...flagsInVariables(env, access), ...access };
+  const { user, passwordFile, authJwtToken } = { ...flagsInVariables(env, access), ...access };
+  if (authJwtToken !== undefined && access.user === undefined)
+    throw new QuorateError("E_USAGE", "a connection file cannot hold a token", {
+      next: "give --user NAME --password-file FILE; or give the token to each command instead",
+    });
   if (!user) return undefined;
   const path = passwordFile && resolve(cwd, passwordFile);
   const isPipe = path && statSync(path, { throwIfNoEntry: false })?.isFile() === false;

@@ -12,7 +12,7 @@ export const withoutPasswords = (words: readonly string[]): string[] =>
 
 /** The value of an option, as it may be printed. */
 export function shownValue(flag: string | undefined, value: string): string {
-  if (flag === "--password") return redacted;
+  if (flag === "--password" || flag === "--auth-jwt-token") return redacted;
   if (flag === "--user") return value.replace(/:.*/s, `:${redacted}`);
   return flag === "--endpoints" ? value.replace(/[^/]*@/s, `${redacted}@`) : value;
 }

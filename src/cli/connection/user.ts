@@ -1,4 +1,4 @@
-/** The login by password, from flags, variables, a file or a prompt. */
+/** The login by password or token, from flags, variables, a file or a prompt. */
 import { Secret } from "../../adapters/pki/secret.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { UserLogin } from "../../cluster-file/login.js";
@@ -15,6 +15,8 @@ export async function userLoginOf(
   flags: AccessFlags,
   variables: AccessFlags = {},
 ): Promise<UserLogin | undefined> {
+  const token = flags.authJwtToken ?? (flags.user === undefined ? variables.authJwtToken : undefined);
+  if (token !== undefined) return tokenLogin(token);
   const user = flags.user ?? variables.user;
   const hasPasswordFlag = (flags.password || flags.passwordFile) !== undefined;
   if (!user && hasPasswordFlag)
@@ -25,6 +27,17 @@ export async function userLoginOf(
   const colon = user.indexOf(":");
   if (passwordFile === undefined && colon !== -1) return login(user.slice(0, colon), new Secret(user.slice(colon + 1)));
   return login(user, await obtainSecret(session, passwordFile, `Password of the user ${user}: `, "--password-file"));
+}
+
+/** The name is only for messages: etcd reads it from the token itself. */
+function tokenLogin(token: string): UserLogin {
+  if (!/^[\w.=-]+$/.test(token))
+    throw new QuorateError("E_USAGE", "the value of --auth-jwt-token is no token", {
+      next: "give the token alone, without spaces or quotes",
+    });
+  const claims = Buffer.from(token.split(".")[1] ?? "", "base64url").toString();
+  const name = /"username":\s*"([\w.@:-]{1,128})"/.exec(claims)?.[1] ?? "of the token";
+  return { name, password: new Secret(token), isToken: true };
 }
 
 function login(name: string, password: Secret): UserLogin {

@@ -6,12 +6,16 @@ import { accessOptions, type AccessFlags } from "./flags.js";
 
 const variableOf = (option: Option): string | undefined => {
   if (option.name() === "password-file") return "QUORATE_PASSWORD_FILE";
-  return option.name() === "preset" ? undefined : `ETCDCTL_${option.name().toUpperCase().replaceAll("-", "_")}`;
+  return ["preset", "listen-metrics-urls"].includes(option.name())
+    ? undefined
+    : `ETCDCTL_${option.name().toUpperCase().replaceAll("-", "_")}`;
 };
 
 /** Whether the variables are about a cluster, and not only about timeouts or etcdctl's output. */
 export const variablesNameCluster = (env: Terminal["env"]): boolean =>
-  ["ENDPOINTS", "DISCOVERY_SRV", "CACERT", "CERT", "USER"].some((name) => (env[`ETCDCTL_${name}`] ?? "") !== "");
+  ["ENDPOINTS", "DISCOVERY_SRV", "CACERT", "CERT", "USER", "AUTH_JWT_TOKEN"].some(
+    (name) => (env[`ETCDCTL_${name}`] ?? "") !== "",
+  );
 
 /** @param flags their variables are not read @throws QuorateError E_USAGE */
 export function flagsInVariables(env: Terminal["env"], flags: AccessFlags): AccessFlags {

@@ -39,6 +39,7 @@ export function resolveConnection(file: ConnectionFile, context: FileContext): C
   const connection = connectionTo({
     name: file.name,
     endpoints: endpointTexts(file).map(({ text }) => text),
+    metricsUrls: file["listen-metrics-urls"]?.split(","),
     ca: absolute(file.cacert),
     cert: absolute(file.cert),
     key: absolute(file.key),

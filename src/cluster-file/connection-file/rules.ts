@@ -1,6 +1,7 @@
 /** The rules for a connection file. Its files are checked when they are used, so that reading backups needs none. */
 import { defaultName, endpointForms, endpointIn, mostEndpoints, shownEndpoint } from "../connection-to.js";
 import type { FileContext } from "../file-context.js";
+import { isMetricsUrl, metricsUrlForms } from "../metrics-urls.js";
 import type { Problem, YamlPath } from "../problem.js";
 import { parseDuration } from "../quantities.js";
 import { backup } from "../rules/backup.js";
@@ -15,6 +16,7 @@ export function judgeConnectionFile(file: ConnectionFile, context: FileContext):
   return [
     clusterName(file.name ?? defaultName),
     ...endpoints(file),
+    metricsUrls(file),
     lacking(file, "cert", "key"),
     lacking(file, "key", "cert"),
     passwordInUser(file) ?? lacking(file, "user", "password-file"),
@@ -42,6 +44,12 @@ function endpoints(file: ConnectionFile): Problem[] {
     if (names.indexOf(name) === position) return [];
     return [{ code: "E_SPEC_DUPLICATE", path, message: `the endpoint ${name} is listed twice`, next: "remove one" }];
   });
+}
+
+function metricsUrls(file: ConnectionFile): Problem | undefined {
+  if (file["listen-metrics-urls"]?.split(",").every(isMetricsUrl) !== false) return undefined;
+  const message = "this is not a list of URLs with ports";
+  return { code: "E_SPEC_URL", path: ["listen-metrics-urls"], message, expected: metricsUrlForms };
 }
 
 function lacking(file: ConnectionFile, field: keyof ConnectionFile, needed: keyof ConnectionFile): Problem | undefined {

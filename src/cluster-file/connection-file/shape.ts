@@ -8,6 +8,7 @@ export const connectionFileSchema = z.strictObject({
   name: text("name", "Name of the cluster in messages, backups and metrics. Default: etcd."),
   // A single value may be a list with commas, as ETCDCTL_ENDPOINTS is.
   endpoints: several(one("text", "As etcdctl's --endpoints."), /\n/),
+  "listen-metrics-urls": text("text", "As etcd's flag, where the client ports serve no metrics."),
   cacert: text("path", "CA certificates that verify the servers. Default: those of the system."),
   cert: text("path", "The client certificate."),
   key: text("path", "Its key."),

@@ -12,7 +12,10 @@ const suggestion = `# For \`quorate serve\` and \`quorate backup schedule\`:
 #   keep: { last: 24, daily: 7 }`;
 
 /** @param passwordFile absolute path; the password itself is never written */
-export function writeConnection({ name, members, login, timeouts }: Connection, passwordFile?: string): string {
+export function writeConnection(
+  { name, members, login, timeouts, metricsUrls }: Connection,
+  passwordFile?: string,
+): string {
   const times = Object.entries(timeoutFields).map(([key, field]) => {
     const milliseconds = timeouts?.[key as keyof typeof timeoutFields];
     return [field, milliseconds === undefined ? undefined : `${milliseconds / 1000}s`];
@@ -20,6 +23,7 @@ export function writeConnection({ name, members, login, timeouts }: Connection, 
   const fields: Record<string, Emittable> = {
     name,
     endpoints: members.map(({ client }) => client.url),
+    "listen-metrics-urls": metricsUrls?.join(","),
     cacert: login?.ca,
     cert: login?.cert,
     key: login?.key,

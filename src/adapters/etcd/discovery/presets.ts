@@ -1,5 +1,5 @@
 /** Finds etcd on a node of kubeadm, k3s or RKE2, in the files that these write. Dials nothing. */
-import { statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as z from "zod/mini";
 import { QuorateError } from "../../../base/errors/errors.js";
@@ -14,6 +14,8 @@ export interface PresetFlags {
   readonly cacert?: string | undefined;
   readonly cert?: string | undefined;
   readonly key?: string | undefined;
+  /** As etcd's flag, where the client port has only gRPC. */
+  readonly listenMetricsUrls?: string | undefined;
 }
 
 const usualUrl = "https://127.0.0.1:2379";
@@ -60,10 +62,26 @@ function flagsOfPod(path: string): Map<string, string> | undefined {
 }
 
 const nodeShape = z.nullable(z.object({ "data-dir": z.optional(z.string()) }));
-const etcdShape = z.object({ "listen-client-urls": z.optional(z.string()) });
+const etcdShape = z.object({
+  "listen-client-urls": z.optional(z.string()),
+  "listen-metrics-urls": z.optional(z.string()),
+});
+
+/** config.yaml and its drop-ins, of which a later one wins. */
+function configurationFiles(preset: Preset, root: string): string[] {
+  const main = join(root, "etc/rancher", preset, "config.yaml");
+  const folder = `${main}.d`;
+  if (!exists(folder)) return [main];
+  const dropIns = reading(folder, () => readdirSync(folder, { withFileTypes: true }))
+    .filter((entry) => !entry.isDirectory() && /\.ya?ml$/i.test(entry.name))
+    .map(({ name }) => join(folder, name));
+  return [main, ...dropIns.sort()];
+}
 
 function ofRancher(preset: Preset, root: string): PresetFlags {
-  const dataDir = read(join(root, "etc/rancher", preset, "config.yaml"), nodeShape)?.["data-dir"];
+  const dataDir = configurationFiles(preset, root)
+    .flatMap((path) => read(path, nodeShape)?.["data-dir"] ?? [])
+    .at(-1);
   const server = join(root, dataDir ?? `var/lib/rancher/${preset}`, "server");
   const config = read(join(server, "db/etcd/config"), etcdShape);
   // k3s writes etcd's certificates also when it keeps its data in SQLite.
@@ -77,6 +95,7 @@ function ofRancher(preset: Preset, root: string): PresetFlags {
     cacert: join(server, "tls/etcd/server-ca.crt"),
     cert: join(server, "tls/etcd/server-client.crt"),
     key: join(server, "tls/etcd/server-client.key"),
+    listenMetricsUrls: config?.["listen-metrics-urls"],
   };
 }
 

@@ -16,6 +16,8 @@ export interface UserCredentials {
   readonly name: string;
   /** Called whenever a token is needed. */
   readonly password: () => Promise<string>;
+  /** The password is a token already. */
+  readonly isToken?: boolean | undefined;
   /** Connections to the other members. A learner checks no password, but accepts their tokens. */
   readonly others?: () => readonly Connection[];
 }
@@ -101,6 +103,7 @@ export class Tokens {
   }
 
   async #tokenFrom(connection: Connection): Promise<string | undefined> {
+    if (this.#user.isToken === true) return this.#user.password();
     const request = AuthenticateRequest.create({ name: this.#user.name, password: await this.#user.password() });
     try {
       // With `hasleader`, a member without a leader says so at once.

@@ -25,6 +25,8 @@ export function describeRefusal(refusal: Refusal, etcd: string, login: Login): P
   const named = login.spec.login?.user?.name;
   if (named === undefined) return withoutPassword(refusal, etcd, login);
   if (refusal === "permission-denied") return withoutPermission(etcd, named);
+  if (login.spec.login?.user?.isToken === true)
+    return { what: `${etcd} refuses the token`, next: "give a token of this cluster that has not expired" };
   return { what: `${etcd} refuses quorate's login as the user ${named}`, next: "correct the user's name or password" };
 }
 
@@ -36,7 +38,7 @@ function withoutPassword(refusal: Refusal, etcd: string, { spec, client }: Login
   if (refusal === "login-missing")
     return {
       what: `${etcd} requires a login, and quorate names no user`,
-      next: "name a user with --user or ETCDCTL_USER; the role root allows all commands",
+      next: `name a user with --user${spec.file === undefined ? " or ETCDCTL_USER" : " NAME"}; the role root allows all commands`,
     };
   if (user !== undefined && refusal === "permission-denied" && !hasFile) return withoutPermission(etcd, user);
   return {

@@ -3,7 +3,7 @@ import type { ClusterEvidence } from "./cluster-evidence.js";
 
 const hidden = "[redacted]";
 const value = String.raw`(?:"[^"]*"|'[^']*'|[^\s,"']+)`;
-const secretName = "(?:password|passwd|passphrase|secret)";
+const secretName = "(?:password|passwd|passphrase|secret|jwt[-_]token)";
 
 /** The first group of each is kept. */
 const secrets: readonly RegExp[] = [
