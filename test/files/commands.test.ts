@@ -96,7 +96,6 @@ const childAt = (index: number): number => branch + 16 + 16 * index + 8;
 
 test.each([
   ["is cut", snapshot.subarray(0, 5 * pageBytes)],
-  ["is cut", snapshot.subarray(0, -7)],
   ["is empty", Buffer.alloc(0)],
   ["is no snapshot", Buffer.from("SQLite format 3\0".repeat(9_000))],
   ["of another program", withDigest(edited((bytes) => bytes.write("x", bytes.lastIndexOf("meta"))).subarray(0, -32))],
@@ -166,4 +165,10 @@ test.each([
   const said = await place().run(line);
   expect(said.code).toBe(1);
   expect(oneLine(said)).toContain(message);
+});
+
+test("a snapshot whose digest is cut is read only with --skip-hash-check", async () => {
+  const { run } = place("", { in: snapshot.subarray(0, -7) });
+  expect(await run("du --snapshot in")).toMatchObject({ code: 1, err: expect.stringContaining("is cut") });
+  expect((await run("du --snapshot in --skip-hash-check")).code).toBe(0);
 });

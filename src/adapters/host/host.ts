@@ -97,7 +97,7 @@ export interface Reachable {
   readonly logsInput?: true;
   /**
    * Host clock minus operator clock, in milliseconds: the smallest difference that fits the time of the answer.
-   * undefined when the host's `date` does not print nanoseconds, as with busybox.
+   * undefined when the host does not tell its time in nanoseconds.
    */
   readonly clockSkew: number | undefined;
   readonly memoryTotal: number;

@@ -13,6 +13,7 @@
 set -eu
 . ./lib/private-folder.sh
 . ./lib/attributes.sh
+. ./lib/read-bytes.sh
 
 ownership=$1
 modes=$2
@@ -29,7 +30,7 @@ receive_files() {
   number=0
   for size in $sizes; do
     number=$((number + 1))
-    head -c "$size" >"$number"
+    read_bytes "$size" >"$number"
   done
 }
 

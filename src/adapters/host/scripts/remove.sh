@@ -26,6 +26,32 @@ may_stay() {
   [ "$kind" = data ] || [ "$(stat -c %d -- "$entry")" != "$(stat -c %d .)" ]
 }
 
+# demand_one_device FOLDER
+# For the tools of BusyBox, which would go on into a disk that is mounted below it.
+demand_one_device() {
+  [ "$(find "$1" -xdev -type d -exec stat -c %d -- {} + 2>/dev/null | sort -u | wc -l)" -le 1 ] ||
+    fail "$path has a directory on a different device"
+}
+
+# remove_tree PATH
+remove_tree() {
+  if rm -f --one-file-system 2>/dev/null; then
+    rm -rf --one-file-system -- "$1"
+  else
+    demand_one_device "$1"
+    rm -rf -- "$1"
+  fi
+}
+
+empty_this_folder() {
+  if find . -maxdepth 0 -name none -delete 2>/dev/null; then
+    find . -xdev -mindepth 1 -delete
+  else
+    demand_one_device .
+    find . -mindepth 1 -maxdepth 1 -exec rm -rf -- {} +
+  fi
+}
+
 [ -d "${folder:-/}" ] || exit 0
 enter_parent "$path"
 
@@ -34,14 +60,13 @@ if [ "$kind" = data ]; then
   if [ -n "$linked_folder" ]; then
     set -e
     enter_folder "$linked_folder"
-    find . -xdev -mindepth 1 -delete
+    empty_this_folder
     reset_emptied_folder .
     exit 0
   fi
 fi
 
-[ -e "$entry" ] || [ -L "$entry" ] || exit 0
-complaint=$(find "$entry" -xdev -depth -delete 2>&1) && exit 0
+complaint=$(remove_tree "$entry" 2>&1) && exit 0
 if is_empty_folder && may_stay; then
   set -e
   # The owner of the parent folder may have replaced the entry with a link since the check.

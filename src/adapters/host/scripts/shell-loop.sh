@@ -28,19 +28,9 @@ failed_chain=
 echo "$nonce 0" >&2
 echo "$nonce ready $$"
 
-# read_bytes COUNT
-# Reads no more bytes than requested, as `read` reads no more than a line: the next frame stays complete. The `head` of
-# BusyBox reads ahead.
-if [ "$(printf ab | (head -c 1 && cat))" = ab ]; then
-  read_bytes() {
-    head -c "$1"
-  }
-else
-  read_bytes() {
-    [ "$1" = 0 ] || dd bs=65536 count="$1" iflag=count_bytes,fullblock status=none
-  }
-fi
+. ./lib/read-bytes.sh
 
+# `read` takes no more than a line, so the next frame stays complete.
 while read -r frame_id frame_chain script_bytes payload_bytes; do
   frame_script=$(read_bytes "$script_bytes")
   case $frame_script in
