@@ -145,15 +145,17 @@ test.each(["tar czf in zeros a", zip("in", "zeros", "a")])("ends at the limits: 
   await expect(within({ entries: 1 })).rejects.toThrow("more than 1 entries");
 });
 
+/** A gzip may have many members, so a gibibyte need not be packed. */
+const zeros = "head -c 16M /dev/zero | gzip > part; for n in $(seq 64); do cat part; done >> in";
+
 test.each([
-  "gzip < zeros > in",
-  "tar czf in zeros",
-  zip("in", "zeros"),
-  "tar cf - a | cat - zeros | gzip > in",
-  "cat a zeros | gzip > in",
-])("a gibibyte of zeros is refused before its end: %s", async (script) => {
-  const packing = `truncate -s 1G zeros; ${script}; rm zeros`;
-  await expect(unpacked({ a: snapshot }, packing, skip)).rejects.toThrow("more than 200 times its size");
+  ["a gzip", zeros],
+  ["a file in a tar", `truncate -s 1G big; tar cf - big | head -c 512 | gzip > in; rm big; ${zeros}`],
+  ["the padding of a tar", `tar czf in a; ${zeros}`],
+  ["the end of a database", `gzip < a > in; ${zeros}`],
+  ["a zip", `truncate -s 700M big; ${zip("in", "big")}; rm big`],
+])("packed zeros are refused before their end: %s", async (_, script) => {
+  await expect(unpacked({ a: snapshot }, script, skip)).rejects.toThrow("more than 200 times its size");
 });
 
 test("a snapshot whose digest is cut needs the flag", async () => {
