@@ -7,7 +7,6 @@ import { clusterFolder } from "../base/files/user-state-folder.js";
 import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
 import { withReportedQuota } from "../adapters/etcd/reported-quota.js";
 import { openCluster } from "../adapters/etcd/grpc-cluster.js";
-import type { Timeouts } from "../adapters/etcd/transport/session.js";
 import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
 import { fencedOrOpen } from "../adapters/etcd/fenced-or-open.js";
 import { checkFence, openFenceTunnels } from "../adapters/host/ssh/fence-tunnels.js";
@@ -29,8 +28,8 @@ import { chosenRelease } from "../cluster-file/connection-backup.js";
 import type { ReleaseSpec } from "../cluster-file/release-spec.js";
 import { followingStore } from "../data/backup/following-store.js";
 import { clusterIdOf } from "./cluster-id.js";
-import { metricsUrlAt } from "../cluster-file/metrics-urls.js";
 import { readNodeLogins } from "./node-logins.js";
+import { openEndpoints, transportTimeouts } from "./open-endpoints.js";
 import type { BackupWorld, ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
@@ -85,7 +84,7 @@ export function openClusterApi(spec: Spec): Promise<ClusterApi>;
 export function openClusterApi(connection: Connection): Promise<ConnectionApi>;
 export async function openClusterApi(connection: Connection): Promise<ConnectionApi> {
   const spec = specBehind(connection);
-  if (spec === undefined) return openEndpoints(connection);
+  if (spec === undefined) return openEndpoints(connection, clock);
   const ledger = openLedger(spec.stateDir);
   return { ...(await clusterApi(spec, await ledger.knownMembers(), {}, "storedClient")), ledger };
 }
@@ -117,28 +116,6 @@ export async function openConnection(
     },
   };
 }
-
-async function openEndpoints(connection: Connection): Promise<ConnectionApi> {
-  const { login } = connection;
-  const { clusterOptionsOf, openLoginFiles } = await import("./login-files.js");
-  const authority = openLoginFiles(login);
-  // Later, a file that cannot be used would look like members that do not answer.
-  await authority.storedClient();
-  login?.user?.password.reveal();
-  const cluster = openCluster({
-    ...clusterOptionsOf(login, authority),
-    timeouts: transportTimeouts(connection),
-    mayBeBalanced: true,
-    metricsUrlAt: (clientUrl) => metricsUrlAt(connection, clientUrl),
-  });
-  return { cluster, authority, clock, close: () => cluster.close() };
-}
-
-const transportTimeouts = ({ timeouts = {} }: Connection): Partial<Timeouts> => ({
-  ...(timeouts.dialMs !== undefined && { connect: timeouts.dialMs }),
-  ...(timeouts.keepaliveMs !== undefined && { keepalive: timeouts.keepaliveMs }),
-  ...(timeouts.keepaliveAnswerMs !== undefined && { answer: timeouts.keepaliveAnswerMs }),
-});
 
 /** Open the real world of a spec. Nothing is created or connected yet, except ports that are forwarded through ssh. */
 export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<World> {

@@ -220,7 +220,11 @@ describe("deviationsFrom", () => {
     );
   });
 
-  it.each<Goal>(["renewed", "compacted", "defragmented", "writable", "rebuilt"])(
+  it.each<Goal>(["compacted", "keys-written"])("does not wait for a member that is down for the goal %s", (goal) => {
+    expect(judge(withEndpoint({ state: "silent", why: "deadline", kind: "deadline" }), goal)).toEqual([]);
+  });
+
+  it.each<Goal>(["renewed", "defragmented", "writable", "rebuilt"])(
     "reports a member that does not answer for the goal %s",
     (goal) => {
       const observation = withEndpoint({ state: "silent", why: "deadline", kind: "deadline" });

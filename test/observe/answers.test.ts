@@ -368,11 +368,25 @@ describe("hashes", () => {
 
   it("are compared at the lowest revision of all members", async () => {
     expect(await compared(same)).toEqual(["equal at 7", [], 0, none]);
-    const revisions = (url: string): object => ({ ...status(at(url)), revision: at(url) === "b" ? 5n : 7n });
     const asked: bigint[] = [];
     const noting = (_url: string, revision: bigint): object => (asked.push(revision), same);
-    expect(await compared(noting, { "member.status": revisions })).toEqual(["equal at 5", [], 0, none]);
+    let statuses = 0;
+    const catchingUp = (url: string): object => {
+      const isBehind = at(url) === "b" && (statuses += 1) <= 2;
+      return { ...status(at(url)), ...(isBehind && { revision: 5n, raftAppliedIndex: 8_998n }) };
+    };
+    expect(await compared(noting, { "member.status": catchingUp })).toEqual(["equal at 5", [], 0, none]);
     expect(asked).toEqual([5n, 5n, 5n]);
+  });
+
+  it("say nothing of a member's later revisions, so these are compared too", async () => {
+    const withB = (more: object): Answers => ({
+      "member.status": except("b", usualStatus, { ...status("b"), ...more }),
+    });
+    expect(await compared(same, withB({ revision: 5n }))).toEqual(["differ at 5", ["b"], 0, none]);
+    const [verdict, odd, , whys] = await compared(same, withB({ revision: 5n, raftAppliedIndex: 8_998n }));
+    expect([verdict, odd]).toEqual(["open at 5", []]);
+    expect(whys).toEqual([undefined, "not compared in full: it has only reached revision 5", undefined]);
   });
 
   it("are requested again while the members have different compact revisions", async () => {
@@ -442,7 +456,7 @@ describe("judgeHashes", () => {
 });
 
 describe("health", () => {
-  const proven: Answers = { "member.proveQuorum": { tookMilliseconds: 1 } };
+  const proven: Answers = { "member.proveQuorum": { tookMilliseconds: 1 }, "member.alarms": [] };
   const judged = async (answers: Answers): Promise<unknown[]> => {
     const { cluster } = recordingWorld({ ...usual, ...proven, ...answers }).context.world;
     const { members, healthy, leader, remarks } = await proveHealth(spec, cluster, 1_000);
@@ -476,6 +490,19 @@ describe("health", () => {
     await expect(judged({ "member.status": new TypeError("a bug") })).rejects.toThrow("a bug");
   });
 
+  it("requires a proposal through every member, and asks again after a change of the leader", async () => {
+    const unlisted = "Unable to fetch the alarm list";
+    const timeout = new EtcdError("deadline", "no answer");
+    expect(await verdict({ "member.alarms": except("b", () => [], timeout) })).toEqual([
+      false,
+      "a",
+      [undefined, unlisted, undefined],
+    ]);
+    let asked = 0;
+    const once = (): unknown => ((asked += 1) === 1 ? refused(14, "etcdserver: leader changed") : []);
+    expect(await verdict({ "member.alarms": once })).toEqual([true, "a", fine]);
+  });
+
   it("respects the timeout and reports the duration", async () => {
     const given: number[] = [];
     const reading = (_url: string, left: number): object => (given.push(left), { tookMilliseconds: 1 });
@@ -490,24 +517,12 @@ describe("health", () => {
   });
 
   it("reports all members as unhealthy during an alarm", async () => {
-    const alarmed = statusOf("b", { errors: ["alarm:NOSPACE"] });
+    const alarmed = { "member.alarms": [{ memberId: "b", kind: "NOSPACE" }] };
     const text = "Active Alarm(s): NOSPACE ";
     expect(await verdict(alarmed)).toEqual([false, "a", [text, text, text]]);
-    const unlisted = "Unable to fetch the alarm list";
-    expect(await verdict({ ...alarmed, "member.alarms": refused() })).toEqual([
-      false,
-      "a",
-      [unlisted, unlisted, unlisted],
-    ]);
-    expect(await verdict({ ...alarmed, "member.alarms": [] })).toEqual([true, "a", fine]);
-    expect(await verdict({ ...alarmed, "member.alarms": except("a", () => [{ kind: "CORRUPT" }], refused()) })).toEqual(
-      [...[false, "a", Array.from(names, () => "Active Alarm(s): CORRUPT ")]],
-    );
-    expect(await verdict({ ...alarmed, "member.proveQuorum": away })).toEqual([false, "a", ["away", "away", "away"]]);
     const first = { "member.proveQuorum": except("a", () => ({ tookMilliseconds: 1 }), away) };
-    const reported = { "member.alarms": except("a", () => [{ kind: "NOSPACE" }], []) };
-    expect(await verdict({ ...alarmed, ...first, ...reported })).toEqual([false, "a", ["away", text, text]]);
-    expect(await verdict({ "member.status": refused(7) })).toEqual([false, undefined, [text, text, text]]);
+    expect(await verdict({ ...alarmed, ...first })).toEqual([false, "a", ["away", text, text]]);
+    expect(await verdict({ ...alarmed, "member.status": refused(7) })).toEqual([false, undefined, [text, text, text]]);
   });
 
   it("includes remarks about differences between the members", async () => {
