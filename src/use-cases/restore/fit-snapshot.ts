@@ -1,6 +1,8 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -67,7 +69,8 @@ export async function fitSnapshot(
       `its ${snapshot.length} bytes fill the quota of ${quota}`,
       `raise \`quota-backend-bytes\` in ${isKubeadm(spec) ? "every manifest of etcd" : "the cluster file"}`,
     );
-  const isAsProven = !isCopied && bump === 0n && fetched.version === version;
+  const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
+  const isAsProven = !isCopied && bump === 0n && fetched.version === version && !hasLoginToTry;
   if (isAsProven && fetched.provenMs !== undefined && fetched.keys !== undefined)
     return { snapshot, keys: fetched.keys, measuredMs: fetched.provenMs };
   return { snapshot, ...(await trySnapshot(fitting, file, snapshot.bump)) };
@@ -75,7 +78,7 @@ export async function fitSnapshot(
 
 /** Does on this machine what every host will do, with the same bytes, tool and bump. */
 async function trySnapshot(
-  { spec, world, fetched, version, bumpedTo }: Fitting,
+  { spec, world, fetched, content, version, bumpedTo }: Fitting,
   file: string,
   bump: string,
 ): Promise<{ keys: number; measuredMs: number }> {
@@ -90,10 +93,24 @@ async function trySnapshot(
     const keys = await countKeys(scratch.member, bumpedTo).catch(failed);
     if (keys !== (fetched.keys ?? keys))
       throw unfit(fetched, `etcd ${version} finds ${keys} of its ${fetched.keys} keys`);
+    if (content.roots !== undefined) await tryLogin(scratch.member, spec, fetched).catch(failed);
     return { keys, measuredMs };
   } finally {
     await scratch.stop();
   }
+}
+
+/** The users are replaced too, so today's password may be wrong afterwards. */
+async function tryLogin(member: Member, { login }: Spec, fetched: FetchedSnapshot): Promise<void> {
+  if (login?.user === undefined) return;
+  const { name, password } = login.user;
+  const change = { what: "authenticate", user: name, password: password.reveal() } as const;
+  await member.auth.change(change, statusDeadlineMs).catch((error: unknown) => {
+    if (etcdErrorName(asEtcdError(error)) !== "AuthFailed") throw error;
+    const next =
+      "change the password in the cluster to the one of that time, or log in as another user with the role root";
+    throw unfit(fetched, `the user ${name} has another password in it`, next);
+  });
 }
 
 async function demandUsable({ spec, world, fetched, content, version }: Fitting): Promise<void> {
@@ -107,8 +124,17 @@ async function demandUsable({ spec, world, fetched, content, version }: Fitting)
       isKubeadm(spec) ? "give the manifests an image of that line, or choose an earlier backup" : inFile,
     );
   }
-  const self = commonNameIn((await world.authority.storedClient())?.cert);
-  if (roots === undefined || (spec.tls !== undefined && spec.tls.anyClient !== true && roots.includes(self))) return;
-  const next = `use TLS with a client certificate of one of these users: ${roots.join(", ")}`;
+  if (roots === undefined) return;
+  const user = spec.login?.user;
+  const hasCertificate = spec.tls !== undefined && spec.tls.anyClient !== true;
+  // A token does not outlast the restore.
+  if (user !== undefined && user.isToken !== true && roots.includes(user.name)) return;
+  if (
+    user === undefined &&
+    hasCertificate &&
+    roots.includes(commonNameIn((await world.authority.storedClient())?.cert))
+  )
+    return;
+  const next = `log in with --user and a password${hasCertificate ? ", or with a client certificate," : ""} as one of these users: ${roots.join(", ")}`;
   throw unfit(fetched, "it has authentication enabled, and quorate would not have the role root", next);
 }
