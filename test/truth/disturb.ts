@@ -20,13 +20,11 @@ export async function disturb(site: Site, one: Disturbance, number: number): Pro
   await sleep(settleMs);
   if (!one.writes) return;
   await Promise.all(
-    site.members.map((member) => put(urlOf(site, member), `/kept/${number}-${nameOf(member)}`, "later")),
+    site.members.map((member) => put(site.listensAt(member), `/kept/${number}-${nameOf(member)}`, "later")),
   );
   // A kill right after a write would leave it to chance whether the database has it.
   await sleep(300);
 }
-
-const urlOf = (site: Site, member: number): string => site.flag(member, "listen-client-urls") ?? "";
 
 async function apply(site: Site, one: Primitive, number: number): Promise<void> {
   switch (one.kind) {
@@ -145,7 +143,7 @@ const changes: Readonly<Record<Change, (site: Site, member: number) => void>> = 
 
 /** etcd refuses a removal until it has been connected to its peers for 5 s, and always without a quorum. */
 async function remove(site: Site, member: number): Promise<void> {
-  const through = `--endpoints=${urlOf(site, (member + 1) % site.members.length)}`;
+  const through = `--endpoints=${site.listensAt((member + 1) % site.members.length)}`;
   const etcdctl = (...args: readonly string[]) => site.run(site.program("etcdctl"), [through, "member", ...args]);
   const lines = (await etcdctl("list")).stdout.split("\n");
   const id = lines.find((line) => line.includes(`:${site.port("peer", member)},`))?.split(",")[0];
@@ -180,7 +178,8 @@ async function drop(site: Site, { members, traffic }: Of<"drop">): Promise<void>
 async function fill(site: Site): Promise<void> {
   const value = "x".repeat(1_000_000);
   for (const member of site.members)
-    for (let count = 0; count < 12 && (await put(urlOf(site, member), "/filler", value)); count += 1) await sleep(120);
+    for (let count = 0; count < 12 && (await put(site.listensAt(member), "/filler", value)); count += 1)
+      await sleep(120);
 }
 
 async function addFront(site: Site, kind: "proxy" | "balancer", number: number): Promise<void> {

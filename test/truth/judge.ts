@@ -69,7 +69,7 @@ function contentOf(output: string): Omit<Seen, "url" | "writes"> {
 export async function look(site: Site, urls: readonly string[], timeoutMs = quickMs): Promise<Look> {
   const members = await Promise.all(
     site.members.map(async (member) => {
-      const url = site.flag(member, "listen-client-urls") ?? site.clientUrl(member);
+      const url = site.listensAt(member);
       const seen = site.pidOf(member) === undefined ? silent(url) : await ask(site, url, timeoutMs);
       return { ...seen, pid: site.pidOf(member) };
     }),

@@ -14,7 +14,7 @@ const { values } = parseArgs({
     from: { type: "string", default: "1" },
     only: { type: "string" },
     stored: { type: "string" },
-    jobs: { type: "string", default: "6" },
+    jobs: { type: "string", default: "8" },
     release: { type: "string" },
     results: { type: "string", default: join(checkout, ".cache", "truth", "results.jsonl") },
     list: { type: "boolean", default: false },

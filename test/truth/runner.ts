@@ -3,7 +3,7 @@
  * path where that was built. Otherwise each builds its cluster on free ports.
  */
 import { execFile, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -30,12 +30,27 @@ const inNamespaces = 'ip link set lo up && mount --bind "$1" "$2" && "${@:3}"; e
 
 const caseLimitMs = 600_000;
 
+/** Large folders, which the copies of a prepared cluster share by links. */
+const binaries = [".quorate/trial/bin", "cache"];
+
+/** The cores that this process may use. */
+function ownCores(): number[] {
+  const list = /^Cpus_allowed_list:\s*(.*)/m.exec(readFileSync("/proc/self/status", "utf8"))?.[1] ?? "0";
+  return list.split(",").flatMap((range) => {
+    const [first = 0, last = first] = range.split("-").map(Number);
+    return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  });
+}
+
 export class Runner {
   readonly isIsolated: boolean = spawnSync("unshare", [...namespaces, "ip", "link", "set", "lo", "up"]).status === 0;
   readonly #canDrop = this.isIsolated && spawnSync("unshare", [...namespaces, "nft", "list", "ruleset"]).status === 0;
   readonly #main: string;
   readonly #work = mkdtempSync(join(tmpdir(), "quorate-truth-"));
   readonly #prepared = new Map<string, Promise<string>>();
+
+  /** Each case stays on one core. Node and Go then start fewer threads, which saves a third of their time. */
+  readonly #cores = ownCores().map((core) => ({ core, cases: 0 }));
 
   /** @param main the script of the build that is judged */
   constructor(main: string) {
@@ -58,7 +73,7 @@ export class Runner {
       const judgement = JSON.parse(
         await this.#inWorker(folder, { layout: one, prepares: !this.isIsolated, case: one }),
       ) as Judgement;
-      if (judgement.outcome === "broken") return { ...judgement, folder };
+      if (judgement.outcome === "broken") return { ...judgement, folder: await shrunk(folder) };
       rmSync(folder, { recursive: true, force: true });
       return judgement;
     } catch (error) {
@@ -76,16 +91,16 @@ export class Runner {
     if (!this.#prepared.has(name)) this.#prepared.set(name, this.#prepare(name, { version, size, snapshotCount }));
     const prepared = await this.#prepared.get(name)!;
     await run("cp", ["-a", "--sparse=always", `${prepared}/.`, folder]);
-    await run("cp", ["-al", `${prepared}-bin`, join(folder, ".quorate", "trial", "bin")]);
+    for (const [index, path] of binaries.entries())
+      await run("cp", ["-al", `${prepared}-${index}`, join(folder, path)]);
   }
 
   async #prepare(name: string, layout: Layout): Promise<string> {
     const folder = join(this.#work, name);
     mkdirSync(folder);
     await this.#inWorker(folder, { layout, prepares: true });
-    // The binaries are large, and are shared by links.
-    await run("mv", [join(folder, ".quorate", "trial", "bin"), `${folder}-bin`]);
-    return folder;
+    for (const [index, path] of binaries.entries()) renameSync(join(folder, path), `${folder}-small-${index}`);
+    return shrunk(folder);
   }
 
   async #inWorker(folder: string, order: Omit<Order, "place">): Promise<string> {
@@ -98,13 +113,26 @@ export class Runner {
     const loader = join(import.meta.dirname, "../support/typescript-loader.mjs");
     const worker = ["--import", loader, join(import.meta.dirname, "worker.ts"), JSON.stringify({ ...order, place })];
     const isolated = [...namespaces, "bash", "-c", inNamespaces, "bash", folder, seenAt, process.execPath, ...worker];
+    const idlest = this.#cores.toSorted((one, other) => one.cases - other.cases)[0]!;
+    const onCore = ["--cpu-list", String(idlest.core)];
+    idlest.cases += 1;
     try {
       const ended = isIsolated
-        ? await run("unshare", isolated, { timeout: caseLimitMs, killSignal: "SIGKILL" })
-        : await run(process.execPath, worker);
+        ? await run("taskset", [...onCore, "unshare", ...isolated], { timeout: caseLimitMs, killSignal: "SIGKILL" })
+        : await run("taskset", [...onCore, process.execPath, ...worker]);
       return ended.stdout;
     } finally {
+      idlest.cases -= 1;
       releasePorts(ports);
     }
   }
+}
+
+/** etcd reserves 128 MB for each member's log. @returns a copy without these and the binaries, instead of the folder */
+async function shrunk(folder: string): Promise<string> {
+  for (const path of binaries) rmSync(join(folder, path), { recursive: true, force: true });
+  const kept = `${folder}-small`;
+  await run("cp", ["-a", "--sparse=always", folder, kept]);
+  rmSync(folder, { recursive: true });
+  return kept;
 }

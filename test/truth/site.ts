@@ -60,6 +60,10 @@ export class Site {
     return urlAt(this.port("client", member));
   }
 
+  listensAt(member: number): string {
+    return this.flag(member, "listen-client-urls") ?? this.clientUrl(member);
+  }
+
   /** The value of a flag in the member's start script. The last one counts, as for etcd. */
   flag(member: number, name: string): string | undefined {
     const script = readFileSync(this.of(member, "run"), "utf8");

@@ -46,12 +46,14 @@ export class Trial {
     let before = await this.#look();
     for (let round = 0; round < mostRounds; round += 1) {
       const said = await Promise.all(readingVerbs.map((verb) => this.#read(verb)));
-      const { after, breaches } = await this.#judge(before, (situation) =>
-        readingVerbs.flatMap((verb, index) => [
+      const more = await this.#askAtFront();
+      const { after, breaches } = await this.#judge(before, (situation) => [
+        ...readingVerbs.flatMap((verb, index) => [
           ...brokenPromise(verb, said[index]!, situation),
           ...falseAlarm(verb, said[index]!, situation),
         ]),
-      );
+        ...more.flatMap(({ verb, ended }) => falseAlarm(verb, ended, situation)),
+      ]);
       before = after;
       if (breaches === undefined) continue;
       const all = [...breaches, ...(await this.#act(after))];
@@ -66,9 +68,18 @@ export class Trial {
   }
 
   #urls(): string[] {
-    const all = this.#site.members.map((member) => this.#site.clientUrl(member));
-    if (this.#case.access === "front") return [this.#site.front ?? ""];
-    return this.#case.access === "first" ? all.slice(0, 1) : all;
+    const site = this.#site;
+    switch (this.#case.access) {
+      case "file":
+        // quorate reads on the hosts where the members listen.
+        return site.members.map((member) => site.listensAt(member));
+      case "all":
+        return site.members.map((member) => site.clientUrl(member));
+      case "first":
+        return [site.clientUrl(0)];
+      case "front":
+        return [site.front ?? ""];
+    }
   }
 
   async #look(timeoutMs?: number): Promise<Look> {
@@ -88,7 +99,20 @@ export class Trial {
     return isSame(after, patient) ? { after, breaches } : { after: patient };
   }
 
-  #read(verb: ReadingVerb): Promise<Ended> {
+  /**
+   * Each connection to a balancer leads to another member, so one try shows little. `compact` stands for the verbs that
+   * need a quorum; without --yes it changes nothing.
+   */
+  async #askAtFront(): Promise<{ verb: string; ended: Ended }[]> {
+    if (this.#case.access !== "front") return [];
+    const hasBalancer = this.#case.disturbances.some(({ kind }) => kind === "balancer");
+    const again = hasBalancer ? this.#site.members.slice(1).map(() => "health" as const) : [];
+    const said = [];
+    for (const verb of [...again, "compact" as const]) said.push({ verb, ended: await this.#read(verb) });
+    return said;
+  }
+
+  #read(verb: ReadingVerb | "compact"): Promise<Ended> {
     const endpoints = this.#case.access === "file" ? [] : ["--endpoints", this.#urls().join()];
     const sample = verb === "doctor" ? ["--sample", "1"] : [];
     return this.#site.quorate(verb, ...endpoints, ...sample, "--json");
