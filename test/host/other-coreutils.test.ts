@@ -13,6 +13,9 @@ const tools =
   `cat chmod chown chroot cp cut date dd env find grep head id ln ls mkdir mktemp mv nice readlink realpath rm
   rmdir sed sha256sum sleep sort stat sync tail tee timeout tr truncate uname wc`.split(/\s+/);
 
+/** Debian 12 has uutils 0.0.17, with which no host can work. With QUORATE_TEST_UUTILS, a later one runs these too. */
+const faultyInDebian12 = ["dd", "env", "head", "ls", "mv"];
+
 const files = [
   "host/data-elsewhere",
   "host/end-pods",
@@ -42,10 +45,10 @@ test.each([
   const links = mkdtempSync(join(tmpdir(), "quorate-tools-"));
   onTestFinished(() => rmSync(links, { recursive: true }));
   const listing = execFileSync(program, [listFlag], { encoding: "utf8" });
-  // The env of Debian 12's uutils stays as the parent of its command, which later releases have corrected.
-  const offered = listing.split(/[\s,]+/).filter((tool) => tool !== "env" || !listing.includes("coreutils 0.0.17"));
-  const replaced = tools.filter((tool) => offered.includes(tool));
-  expect(replaced).toEqual(expect.arrayContaining(["date", "dd", "head", "mv", "stat", "timeout"]));
+  const faulty = listing.includes("coreutils 0.0.17") ? faultyInDebian12 : [];
+  const offered = listing.split(/[\s,]+/);
+  const replaced = tools.filter((tool) => offered.includes(tool) && !faulty.includes(tool));
+  expect(replaced).toEqual(expect.arrayContaining(["cp", "date", "rm", "stat", "timeout"]));
   for (const tool of replaced) symlinkSync(program, join(links, tool));
 
   const vitest = ["npx", "vitest", "run", "--project=unit", "--maxWorkers=1", "--testTimeout=120000", ...files];

@@ -87,7 +87,7 @@ it("writes nothing when one of the keys has changed since the plan", async () =>
     expect(failure).toMatchObject({ code: "E_KEYS_CHANGED", message: expect.stringMatching(/^\/app\/b .* 0 of 2 /) });
     expect(await rangeAt(kv)).toEqual(before);
   });
-  await cluster.lease.revoke(0xabn);
+  expect((await cluster.lease.timeToLive(0xabn)).TTL, "a lease was granted").toBe(-1n);
 });
 
 it("changes nothing in a dry run, without consent, or with half of the options", async () => {

@@ -27,7 +27,7 @@ may_stay() {
 }
 
 # demand_one_device FOLDER
-# For the tools of BusyBox, which would go on into a disk that is mounted below it.
+# The `rm` of uutils accepts --one-file-system and ignores it, so it would empty a disk that is mounted below FOLDER.
 demand_one_device() {
   [ "$(find "$1" -xdev -type d -exec stat -c %d -- {} + 2>/dev/null | sort -u | wc -l)" -le 1 ] ||
     fail "$path has a directory on a different device"
@@ -35,14 +35,11 @@ demand_one_device() {
 
 # remove_tree PATH
 remove_tree() {
-  if rm -f --one-file-system 2>/dev/null; then
-    rm -rf --one-file-system -- "$1"
-  else
-    demand_one_device "$1"
-    rm -rf -- "$1"
-  fi
+  [ ! -d "$1" ] || demand_one_device "$1"
+  if rm -f --one-file-system 2>/dev/null; then rm -rf --one-file-system -- "$1"; else rm -rf -- "$1"; fi
 }
 
+# The `find` of BusyBox may lack -delete.
 empty_this_folder() {
   if find . -maxdepth 0 -name none -delete 2>/dev/null; then
     find . -xdev -mindepth 1 -delete
