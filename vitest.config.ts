@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
-import { leftOut, onlyInFullRuns } from "./test/support/sample.js";
+import { leftOut } from "./test/support/sample.js";
 import { slowUnitFiles } from "./test/support/long-files.js";
 import { LongestFirst } from "./test/support/longest-first.js";
 
@@ -42,7 +42,7 @@ export default defineConfig({
         test: {
           name: "lab",
           include: ["test/lab/**/*.lab.test.ts"],
-          exclude: [...leftOut("lab"), ...leftOut("layouts"), ...onlyInFullRuns(), ...lacking],
+          exclude: [...leftOut("lab"), ...leftOut("layouts"), ...leftOut("kubeadm"), ...lacking],
           globalSetup: "test/lab/before-all.ts",
           testTimeout: 600_000,
           hookTimeout: 600_000,

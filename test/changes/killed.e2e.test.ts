@@ -3,7 +3,7 @@ import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { said } from "../cli/quorate.js";
 import { ChangingSite } from "./site.js";
-import { sampled } from "../support/sample.js";
+import { inTurn } from "../support/sample.js";
 
 /** More runs than this mean that a change makes no progress. */
 const mostRuns = 60;
@@ -77,7 +77,7 @@ describe("quorate, killed repeatedly on a cluster of three members", () => {
     [["another version", () => site.write({ version: "3.5.30" })]],
   ];
 
-  it.each(sampled("changes/killed", changes, 2).flat())(
+  it.each(inTurn("changes/killed", changes).flat())(
     "completes the change: %s",
     async (what, change, options = []) => {
       await change();

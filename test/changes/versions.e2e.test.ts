@@ -6,7 +6,7 @@ import { verdictLine } from "../workload/verdict-line.js";
 import { said } from "../cli/quorate.js";
 import { howToGet, newestOf } from "./releases.js";
 import { ChangingSite } from "./site.js";
-import { sampled } from "../support/sample.js";
+import { inTurn } from "../support/sample.js";
 
 const members = ["m0", "m1", "m2"];
 
@@ -123,8 +123,7 @@ describe("three members with active clients", { timeout: timeoutMs }, () => {
       },
     ]);
 
-  // Any two neighbours in this list include an upgrade beyond 3.5, if this machine has the releases.
-  it.each(sampled("changes/versions", paths, 2))("%s", (_, expectUpgrade) => expectUpgrade());
+  it.each(inTurn("changes/versions", paths))("%s", (_, expectUpgrade) => expectUpgrade());
 
   it("are not upgraded from 3.4 to 3.5 before the first write", async () => {
     await createCluster("3.4.23", ["3.4.23", "3.5.30"]);

@@ -234,12 +234,16 @@ describe.each(versions)("three members of etcd %s on this machine", (version) =>
     expect(ended.stdout.match(healthLines)).toHaveLength(3);
   });
 
-  test("`restore` brings back what `backup` has saved and proven, and nothing later", async () => {
+  async function etcdctlOfCluster() {
     const { stdout: variables } = await operator.quorate("export", "etcdctl");
-    const etcdctl = (...args: string[]) =>
+    return (...args: string[]) =>
       execFileSync("sh", ["-c", `${variables}\n"$0" "$@"`, join(etcdFolder(version), "etcdctl"), ...args], {
         encoding: "utf8",
       });
+  }
+
+  test("`restore` brings back what `backup` has saved and proven, and nothing later", async () => {
+    const etcdctl = await etcdctlOfCluster();
     etcdctl("put", "/shop/saved", "before");
     const backup = await operator.quorate("backup");
     expect(backup.code, said(backup)).toBe(0);
@@ -249,6 +253,20 @@ describe.each(versions)("three members of etcd %s on this machine", (version) =>
     const restore = await operator.quorate("restore", "--yes");
     expect(restore.code, said(restore)).toBe(0);
     expect(etcdctl("get", "--prefix", "/shop/")).toBe("/shop/saved\nbefore\n");
+  });
+
+  test("`recover` keeps the keys when two members have lost their data", async () => {
+    const etcdctl = await etcdctlOfCluster();
+    for (const member of ["etcd-2", "etcd-3"]) {
+      const pid = pidOf(member, state);
+      process.kill(Number(pid), "SIGKILL");
+      await until(() => !existsSync(`/proc/${pid}/fd/1`));
+      rmSync(join(state, "members", member, "data", "member"), { recursive: true });
+    }
+    const recover = await operator.quorate("recover", "--yes", "--name", "trial");
+    expect(recover.code, said(recover)).toBe(0);
+    expect(etcdctl("get", "--prefix", "/shop/")).toBe("/shop/saved\nbefore\n");
+    expect(etcdctl("member", "list").match(/started/g)).toHaveLength(3);
     expect((await operator.quorate("destroy", "--yes", "--name", "trial")).code).toBe(0);
   });
 });

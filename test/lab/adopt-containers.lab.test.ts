@@ -10,7 +10,6 @@ import { buildByKubelet } from "./by-kubelet.js";
 import { buildByRow, type Row } from "./by-row.js";
 import { containers, rows, staticPods } from "./rows.js";
 import { kubeletProgram } from "../recovery/real-clients.js";
-import { runsEverything } from "../support/sample.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
 
@@ -18,8 +17,8 @@ const byRow =
   (row: Row) =>
   (lab: Lab, certificates: TutorialFiles): Promise<void> =>
     buildByRow(lab, row, certificates, "3.5.30");
-const hasKubelet = runsEverything && existsSync(kubeletProgram);
-if (!hasKubelet) console.log("skipped: static pods; they need `node scripts/test-clients.mjs`, and a run of all cells");
+const hasKubelet = existsSync(kubeletProgram);
+if (!hasKubelet) console.log("skipped: static pods; they need `node scripts/test-clients.mjs`");
 const supervisors: Readonly<Record<string, (lab: Lab, certificates: TutorialFiles) => Promise<void>>> = {
   ...Object.fromEntries(Object.entries(containers).map(([name, row]) => [name, byRow(row)])),
   ...(hasKubelet && {

@@ -2,7 +2,7 @@
 import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { sampled } from "../support/sample.js";
+import { inTurn } from "../support/sample.js";
 import { adoptEach, trust } from "./adopt-each.js";
 import { tutorialCertificates } from "./by-hand.js";
 import { buildByRow } from "./by-row.js";
@@ -11,7 +11,7 @@ import type { Ended } from "./execute.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
 
-const sample = sampled("lab/adopt-layouts", [...Object.keys(settings), twoClusters], 1);
+const sample = inTurn("lab/adopt-layouts", [...Object.keys(settings), twoClusters]);
 
 adoptEach(settings, sample);
 

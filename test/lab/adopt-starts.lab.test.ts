@@ -1,6 +1,6 @@
 /** Members that are started in different ways. */
-import { sampled } from "../support/sample.js";
+import { inTurn } from "../support/sample.js";
 import { adoptEach } from "./adopt-each.js";
 import { starts } from "./rows.js";
 
-adoptEach(starts, sampled("lab/adopt-starts", Object.keys(starts), 1));
+adoptEach(starts, inTurn("lab/adopt-starts", Object.keys(starts)));

@@ -8,7 +8,7 @@ import { buildByKubespray, buildByTutorial, memberCertificate, tutorialCertifica
 import { buildByLayout } from "./by-layout.js";
 import { members, underLoad } from "./change.js";
 import { Guide } from "./guide.js";
-import { sampled } from "../support/sample.js";
+import { inTurn } from "../support/sample.js";
 import { createLab, type Lab } from "./lab.js";
 import { healthLine, Operator, said } from "./operator.js";
 
@@ -35,14 +35,14 @@ const onlyOldPrograms = `mkdir -p /etc/systemd/system/service.d
 printf '[Service]\\nNoExecPaths=/opt\\n' > /etc/systemd/system/service.d/programs.conf
 systemctl daemon-reload`;
 
-/** Clusters by the tool that built them. A sample has half of them. */
+/** Clusters by the tool that built them. */
 const clusters = {
   tutorial: "a cluster that was built with the tutorial's steps",
   debian: "a cluster that was built with Debian's package, without TLS",
   kubespray: "a cluster that kubespray built, with a certificate per member",
   etcdadm: "a cluster that etcdadm built",
 };
-const sample = sampled("lab/adopt", Object.keys(clusters), 2);
+const sample = inTurn("lab/adopt", Object.keys(clusters));
 const taken = (builder: keyof typeof clusters): string[] => (sample.includes(builder) ? [clusters[builder]] : []);
 
 describe.each(taken("tutorial"))("%s", () => {

@@ -6,7 +6,6 @@ import { expect, onTestFinished, test } from "vitest";
 import type { MemberEvidence } from "../../src/engine/observe/evidence/cluster-evidence.js";
 import { kubeletProgram } from "../recovery/real-clients.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
-import { runsEverything } from "../support/sample.js";
 import { tutorialCertificates } from "./by-hand.js";
 import { buildByKubelet } from "./by-kubelet.js";
 import { evidenceBy } from "./doctor-scene.js";
@@ -76,8 +75,8 @@ test("docker, podman and a unit", async () => {
   expect(await members()).toMatchObject(expected("absent", "failed"));
 }, 600_000);
 
-const hasKubelet = runsEverything && existsSync(kubeletProgram);
-if (!hasKubelet) console.log("skipped: static pods; they need `node scripts/test-clients.mjs`, and a run of all cells");
+const hasKubelet = existsSync(kubeletProgram);
+if (!hasKubelet) console.log("skipped: static pods; they need `node scripts/test-clients.mjs`");
 
 test.runIf(hasKubelet)(
   "static pods under kubelet",

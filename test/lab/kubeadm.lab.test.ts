@@ -1,5 +1,6 @@
-/** The short way through a cluster of kubeadm: adopt, back up, restore, give back. The tests build on each other. */
+/** The short way through a cluster of kubeadm: adopt, back up, restore, recover, give back. They build on each other. */
 import { readdirSync, readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
@@ -43,6 +44,16 @@ test("restore ends with every API server ready on the old data, and makes watche
   await cluster.expectEverywhere(["later"]);
   expect(await ofEach(manifestsOf)).toEqual(before);
 }, 900_000);
+
+test("recover keeps every write when two members have lost their data", async () => {
+  const lost = cluster.nodes.slice(1);
+  await Promise.all(lost.map((node) => node.powerLoss()));
+  await Promise.all(lost.map(({ root }) => rm(join(root, "var/lib/etcd/member"), { recursive: true })));
+  await Promise.all(lost.map((node) => node.boot()));
+  await cluster.must("recover", "--yes", "--name", "etcd");
+  await cluster.expectEverywhere(["kept", "later"]);
+  for (const node of cluster.nodes) expect(await cluster.voters(node)).toHaveLength(3);
+}, 1_200_000);
 
 test("destroy only gives the cluster back", async () => {
   const pids = await ofEach(pidsOf);

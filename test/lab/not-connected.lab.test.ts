@@ -2,7 +2,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { sampled } from "../support/sample.js";
+import { inTurn } from "../support/sample.js";
 import { leadBy } from "./change.js";
 import { must } from "./execute.js";
 import type { LabHost } from "./host.js";
@@ -63,70 +63,65 @@ describe("the first restarted member gets its earlier settings back, and no othe
   let lab: Lab;
   let operator: Operator;
   let settings = 10_000;
-  const causes = sampled<Cause>(
-    "lab/not-connected",
-    [
-      {
-        label: "its environment has a proxy",
-        cause: async (host) => {
-          await dropIn(host, ["UnsetEnvironment=", "Environment=HTTPS_PROXY=http://10.64.3.8:3128"]);
-        },
-        cure: async (host) => void (await noDropIn(host)),
-        reported: [/HTTPS_PROXY/, /etcd-host0 → etcd-host1/, /etcd-host0 → etcd-host2/],
+  const causes = inTurn<Cause>("lab/not-connected", [
+    {
+      label: "its environment has a proxy",
+      cause: async (host) => {
+        await dropIn(host, ["UnsetEnvironment=", "Environment=HTTPS_PROXY=http://10.64.3.8:3128"]);
       },
-      {
-        label: "its new connections to the others are dropped",
-        cause: async (host) => void (await dropNew(host, "output")),
-        cure: async (host) => void (await allow(host)),
-        reported: [/etcd-host0 → etcd-host1/, /etcd-host0 → etcd-host2/, /firewalls and routes/],
+      cure: async (host) => void (await noDropIn(host)),
+      reported: [/HTTPS_PROXY/, /etcd-host0 → etcd-host1/, /etcd-host0 → etcd-host2/],
+    },
+    {
+      label: "its new connections to the others are dropped",
+      cause: async (host) => void (await dropNew(host, "output")),
+      cure: async (host) => void (await allow(host)),
+      reported: [/etcd-host0 → etcd-host1/, /etcd-host0 → etcd-host2/, /firewalls and routes/],
+    },
+    {
+      label: "the others' new connections to it are dropped",
+      cause: async (host) => void (await dropNew(host, "input")),
+      cure: async (host) => void (await allow(host)),
+      reported: [/etcd-host1 → etcd-host0/, /etcd-host2 → etcd-host0/, /firewalls and routes/],
+    },
+    {
+      label: "its route to one other member is wrong",
+      // Set at the restart, because it would also break existing connections.
+      cause: async (host) => void (await dropIn(host, ["ExecStartPre=+/bin/ip route replace blackhole 10.64.3.8/32"])),
+      cure: async (host) => {
+        await noDropIn(host);
+        await host.must("ip route del blackhole 10.64.3.8/32");
       },
-      {
-        label: "the others' new connections to it are dropped",
-        cause: async (host) => void (await dropNew(host, "input")),
-        cure: async (host) => void (await allow(host)),
-        reported: [/etcd-host1 → etcd-host0/, /etcd-host2 → etcd-host0/, /firewalls and routes/],
+      reported: [/etcd-host0 → etcd-host1/],
+    },
+    {
+      label: "it dials from an address that its certificate lacks",
+      async cause(host) {
+        const device = /dev (\S+)/.exec(await host.must("ip route get 10.64.3.8"))?.[1] ?? "";
+        await dropIn(host, [
+          `ExecStartPre=+/bin/ip address replace 10.64.3.77/32 dev ${device}`,
+          `ExecStartPre=+/bin/ip route replace 10.64.3.8/32 dev ${device} src 10.64.3.77`,
+        ]);
       },
-      {
-        label: "its route to one other member is wrong",
-        // Set at the restart, because it would also break existing connections.
-        cause: async (host) =>
-          void (await dropIn(host, ["ExecStartPre=+/bin/ip route replace blackhole 10.64.3.8/32"])),
-        cure: async (host) => {
-          await noDropIn(host);
-          await host.must("ip route del blackhole 10.64.3.8/32");
-        },
-        reported: [/etcd-host0 → etcd-host1/],
+      cure: async (host) => {
+        await noDropIn(host);
+        await host.must("ip route del 10.64.3.8/32 && ip address flush to 10.64.3.77/32");
       },
-      {
-        label: "it dials from an address that its certificate lacks",
-        async cause(host) {
-          const device = /dev (\S+)/.exec(await host.must("ip route get 10.64.3.8"))?.[1] ?? "";
-          await dropIn(host, [
-            `ExecStartPre=+/bin/ip address replace 10.64.3.77/32 dev ${device}`,
-            `ExecStartPre=+/bin/ip route replace 10.64.3.8/32 dev ${device} src 10.64.3.77`,
-          ]);
-        },
-        cure: async (host) => {
-          await noDropIn(host);
-          await host.must("ip route del 10.64.3.8/32 && ip address flush to 10.64.3.77/32");
-        },
-        reported: [/etcd-host0 dials its peers from 10\.64\.3\.77, which its peer certificate does not name/],
-      },
-      {
-        label: "its certificate has expired",
-        cause: (host) => otherCertificate(host, () => operator, "-days 0", host.address),
-        cure: async (host) => void (await noDropIn(host)),
-        reported: [/a\s+certificate\s+of\s+etcd-host0\s+has\s+expired/],
-      },
-      {
-        label: "its certificate is for another address",
-        cause: (host) => otherCertificate(host, () => operator, "-days 2", "10.9.9.9"),
-        cure: async (host) => void (await noDropIn(host)),
-        reported: [/certificate\s+of\s+etcd-host0\s+is\s+refused/, /10\.9\.9\.9|10\.64\.3\.7/],
-      },
-    ],
-    2,
-  );
+      reported: [/etcd-host0 dials its peers from 10\.64\.3\.77, which its peer certificate does not name/],
+    },
+    {
+      label: "its certificate has expired",
+      cause: (host) => otherCertificate(host, () => operator, "-days 0", host.address),
+      cure: async (host) => void (await noDropIn(host)),
+      reported: [/a\s+certificate\s+of\s+etcd-host0\s+has\s+expired/],
+    },
+    {
+      label: "its certificate is for another address",
+      cause: (host) => otherCertificate(host, () => operator, "-days 2", "10.9.9.9"),
+      cure: async (host) => void (await noDropIn(host)),
+      reported: [/certificate\s+of\s+etcd-host0\s+is\s+refused/, /10\.9\.9\.9|10\.64\.3\.7/],
+    },
+  ]);
   const pids = (): Promise<string[]> =>
     Promise.all(lab.hosts.map((host) => host.must("systemctl show --value -p MainPID etcd")));
   beforeAll(async () => {

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { fileOf, groups } from "../support/long-files.js";
-import { leftOut, sampled, sampledPoints, sampleOffset } from "../support/sample.js";
+import { inTurn, leftOut, sampled, sampledPoints, sampleOffset } from "../support/sample.js";
 
 const cells = ["a", "b", "c", "d", "e"];
 /** Seeds that are numbers of commits. */
@@ -61,7 +61,7 @@ describe("a sample", () => {
   });
 });
 
-describe.each(["e2e", "lab", "layouts"] as const)("the long files of %s", (tier) => {
+describe.each(["e2e", "lab", "layouts", "kubeadm"] as const)("the long files of %s", (tier) => {
   const files = groups[tier].flatMap((group) => group.map((name) => fileOf(tier, name)));
 
   it("exist, and are in exactly one group", () => {
@@ -86,10 +86,30 @@ describe.each(["e2e", "lab", "layouts"] as const)("the long files of %s", (tier)
     }
   });
 
+  it("give each of their tests a turn within twelve commits, from any commit on", () => {
+    const tests = Array.from({ length: 13 }, (_, index) => index);
+    for (const name of groups[tier].flat())
+      for (const first of ["676", "683"]) {
+        const runs = seedsFrom(Number(first), 12).filter((seed) => !leftOut(tier, seed).includes(fileOf(tier, name)));
+        expect(new Set(runs.flatMap((seed) => inTurn(name, tests, seed))), name).toEqual(new Set(tests));
+      }
+  });
+
   it("use their own name for their matrices, as `sampled` requires", () => {
     for (const name of groups[tier].flat()) {
       const source = readFileSync(fileOf(tier, name), "utf8");
-      for (const [, matrix] of source.matchAll(/\bsampled(?:<\w+>)?\(\s*["`]([^"`]+)/g)) expect(matrix).toBe(name);
+      for (const [, matrix] of source.matchAll(/\b(?:sampled|inTurn)(?:<\w+>)?\(\s*["`]([^"`]+)/g))
+        expect(matrix).toBe(name);
     }
   });
+});
+
+it("every run has a restore and a recovery on each kind of supervisor", () => {
+  const bySupervisor = ["cli/life.e2e", "lab/restore-and-recover.lab", "lab/kubeadm.lab"];
+  const long: readonly string[] = Object.values(groups).flat(2);
+  for (const name of bySupervisor) {
+    expect(long).not.toContain(name.split(".")[0]);
+    const source = readFileSync(`test/${name}.test.ts`, "utf8");
+    for (const verb of ["restore", "recover"]) expect(source, name).toMatch(new RegExp(`test\\(\\s*"\`?${verb}\\b`));
+  }
 });

@@ -17,7 +17,14 @@ export const groups = {
       "doctor/trials/slow-peers",
       "doctor/trials/disk-full",
     ],
-    ["auth/auth", "recovery/killed", "archive/writer", "backup/v2", "doctor/trials/ending-members", "kubernetes/large-namespace"],
+    [
+      "auth/auth",
+      "recovery/killed",
+      "archive/writer",
+      "backup/v2",
+      "doctor/trials/ending-members",
+      "kubernetes/large-namespace",
+    ],
     ["changes/killed", "trust/rotation", "trust/renewal", "doctor/trials/slow-clock", "export/clients"],
     ["recovery/quorum", "trust/shared", "backup/versions", "backup/old-etcd", "doctor/trials/ending-file"],
     ["changes/restore", "trust/revoked", "metrics/prometheus", "monitor/alertmanager", "doctor/trials/slow-clients"],
@@ -45,17 +52,22 @@ export const groups = {
     ["lab/adopt-containers"],
     ["lab/adopt-disasters", "lab/adopt-broken"],
   ],
+  /** Also in the lab tier. Each needs both cores for minutes, so some commits have none. */
+  kubeadm: [
+    ["lab/kubeadm-quorum"],
+    [],
+    ["lab/kubeadm-external"],
+    [],
+    ["lab/kubeadm-restore"],
+    [],
+    ["lab/kubeadm-members"],
+    [],
+    ["lab/kubeadm-lost"],
+    [],
+    ["lab/kubeadm-sight"],
+    [],
+  ],
 } as const;
-
-/** Lab files that no sample has: each needs both cores for minutes. `npm run test:lab` and `test:full` run them. */
-export const neverSampled = [
-  "lab/kubeadm-external",
-  "lab/kubeadm-lost",
-  "lab/kubeadm-members",
-  "lab/kubeadm-quorum",
-  "lab/kubeadm-restore",
-  "lab/kubeadm-sight",
-] as const;
 
 export type Tier = keyof typeof groups;
 

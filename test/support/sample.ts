@@ -4,7 +4,7 @@
  * directly, run all cells.
  */
 import { createHash } from "node:crypto";
-import { fileOf, groups, neverSampled, type Tier } from "./long-files.js";
+import { fileOf, groups, type Tier } from "./long-files.js";
 
 /** "all", a number of commits, or any other text, whose hash is used as the number of commits. */
 const runSeed = process.env["QUORATE_SAMPLE"] ?? "all";
@@ -28,8 +28,12 @@ const periodOfFile = (name: string): number =>
  */
 function turnOf(name: string, seed: string): number {
   const commits = /^\d{1,9}$/.test(seed) ? Number(seed) : numberOf(seed);
+  return Math.floor(commits / commitsPerTurn(name));
+}
+
+function commitsPerTurn(name: string): number {
   const outer = [...periods].filter(([other]) => name.startsWith(`${other}/`));
-  return Math.floor(commits / outer.reduce((product, [, period]) => product * period, periodOfFile(name)));
+  return outer.reduce((product, [, period]) => product * period, periodOfFile(name));
 }
 
 /** @returns a number from 0 to `count` - 1, which increases by `step` in each turn; 0 when everything runs */
@@ -38,7 +42,20 @@ export function sampleOffset(name: string, count: number, seed = runSeed, step =
   return (turnOf(name, seed) * step + numberOf(name)) % count;
 }
 
+/** Every test runs at least once in so many commits. */
+const longestWait = 12;
+
 /**
+ * For a matrix whose cells are different tests, such as faults or layouts.
+ * @returns so many of them that each runs within `longestWait` commits
+ */
+export function inTurn<T>(name: string, tests: readonly T[], seed = runSeed): readonly T[] {
+  const turns = Math.max(1, Math.floor(longestWait / commitsPerTurn(name)));
+  return sampled(name, tests, Math.ceil(tests.length / turns), seed);
+}
+
+/**
+ * For a matrix whose cells vary one test, such as versions of etcd.
  * @param name name of the matrix, which determines its first cell; that of its test file if that is in long-files.ts
  * @param count number of cells in a sample
  * @returns `count` adjacent cells, in the order of `cells`; all cells when everything runs
@@ -68,6 +85,3 @@ export function leftOut(tier: Tier, seed?: string): string[] {
   const taken = sampled<readonly string[]>(`files/${tier}`, groups[tier], 1, seed);
   return groups[tier].flatMap((group) => (taken.includes(group) ? [] : group.map((name) => fileOf(tier, name))));
 }
-
-/** @returns the lab files that only a full run has, unless this is one */
-export const onlyInFullRuns = (): string[] => (runsEverything ? [] : neverSampled.map((name) => fileOf("lab", name)));

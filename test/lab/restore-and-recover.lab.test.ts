@@ -1,0 +1,40 @@
+/** The two repairs that replace data, on systemd's units. Every run has this file. The tests build on each other. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { Scene } from "../disasters/scene.js";
+import { recover } from "../recovery/lab-scene.js";
+import { createLab } from "./lab.js";
+import { Operator } from "./operator.js";
+
+let scene: Scene;
+
+beforeAll(async () => {
+  const lab = await createLab();
+  scene = new Scene(lab, await Operator.of(lab), {});
+  await scene.must("up", "--yes");
+});
+afterAll(() => scene?.lab.destroy());
+
+const put = async (key: string) => expect((await scene.operator.etcdctl(["put", key, "v"])).code).toBe(0);
+
+async function expectKeys(keys: string[]) {
+  const { stdout } = await scene.operator.etcdctl(["get", "--prefix", "--keys-only", "/"]);
+  expect(stdout.split("\n").filter((line) => line !== "")).toEqual(keys);
+  const health = await scene.operator.etcdctl(["endpoint", "health", "--cluster"]);
+  expect((health.stdout + health.stderr).match(/is healthy/g)).toHaveLength(3);
+}
+
+test("restore brings back what the backup has, and nothing later", async () => {
+  await put("/saved");
+  await scene.must("backup");
+  await put("/later");
+  await scene.must("restore", "--yes");
+  await expectKeys(["/saved"]);
+});
+
+test("recover keeps every write when two members have lost their data", async () => {
+  await put("/last");
+  await expectKeys(["/last", "/saved"]);
+  await scene.wipe(scene.lab.hosts.slice(1));
+  await scene.must(...recover);
+  await expectKeys(["/last", "/saved"]);
+});
