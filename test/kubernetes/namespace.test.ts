@@ -92,7 +92,7 @@ test("after a run that ended with any one key of a group, a second run writes th
   for (const [index, group] of groups.entries())
     for (const last of group) {
       const done = [...groups.slice(0, index).flat(), last];
-      const half = new Map([...emptied, ...only(written, (key) => done.includes(key))]);
+      const half = new Map([...emptied, ...[...written].filter(([key]) => done.includes(key))]);
       const rest = (await plan(shop, half)).written;
       expect([...done, ...rest.keys()].sort()).toEqual([...written.keys()].sort());
       expectOwnersPresent(new Map([...half, ...rest]));

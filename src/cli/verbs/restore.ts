@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Option } from "commander";
+import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { declareConnection } from "../connection/flags.js";
 import { restoreCluster } from "../restore-cluster.js";
@@ -94,6 +95,6 @@ function demandVault(session: Session, from: string | undefined): void {
   if (from === undefined || !/^(?:latest|proven|\d+(?:-[\w.-]+)?)$/.test(from)) return;
   if (existsSync(resolve(session.terminal.cwd, from))) return;
   throw new QuorateError("E_USAGE", `here --from names a backup location, and there is no directory ${from}`, {
-    next: `to restore the backup ${from}, leave out the word --from: \`quorate restore ${from}\``,
+    next: `to restore that backup, leave out the word --from: \`quorate restore ${adviceWord(from)}\``,
   });
 }
