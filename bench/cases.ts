@@ -14,6 +14,7 @@ import { health } from "./cases/health.js";
 import { help } from "./cases/help.js";
 import { hosts } from "./cases/hosts.js";
 import { kubeadm } from "./cases/kubeadm.js";
+import { large } from "./cases/large.js";
 import { page } from "./cases/page.js";
 import { planning } from "./cases/planning.js";
 import { recover } from "./cases/recover.js";
@@ -51,6 +52,7 @@ export const cases: readonly Case[] = [
   defragment,
   backup,
   restore,
+  large,
   du,
   cat,
   namespace,

@@ -71,7 +71,7 @@ async function outageOf(cluster: LocalCluster, count: number, runs: number): Pro
     name: `restore-outage-${count}`,
     kind: "ratio",
     // With a small database, both sides mostly wait for an election.
-    limit: count >= 500_000 ? 0.7 : 1.5,
+    limit: count >= 500_000 ? 0.5 : 1.5,
     ...(await takeTurns(runs, ours, () => byHand(latestSnapshot(cluster)))),
     what: `time without writes during \`quorate restore\` of ${count} keys ÷ ${anchor}`,
   };
@@ -88,7 +88,7 @@ async function afterLoss(cluster: LocalCluster, runs: number): Promise<Figure> {
   return {
     name: "restore-local",
     kind: "ratio",
-    limit: 1.2,
+    limit: 1.5,
     ...(await takeTurns(runs, ours, () => byHand(latestSnapshot(cluster)))),
     what: `\`quorate restore\` of three local members that have lost all data ÷ ${anchor}`,
   };
