@@ -17,12 +17,12 @@ export function followJob(session: Session, onEvent?: OnEvent): JobOptions {
     signal: stop.signal,
     onEvent(event) {
       if (event.type === "progress") showProgress(event);
-      if (event.type === "phase-started" && event.phase !== "prepare") {
+      if (event.type === "phase-started" && (event.phase === "transfer" || event.phase === "apply")) {
         interrupt = onInterrupt(session);
         interrupt.signal.addEventListener("abort", () => stop.abort());
       }
-      if (event.type === "phase-ended") interrupt?.release();
-      if (event.type === "phase-ended" && event.phase === "transfer") session.live([]);
+      if (event.type === "phase-ended" && event.phase !== "files") interrupt?.release();
+      if (event.type === "phase-ended" && (event.phase === "transfer" || event.phase === "files")) session.live([]);
       return onEvent?.(event);
     },
   };

@@ -13,8 +13,11 @@ import type { PastRun } from "../use-cases/change/undo.js";
 import type { PlannedRecovery } from "../use-cases/recover/recover.js";
 import type { ChangeResult } from "./change/result.js";
 
-/** prepare: the snapshot of a restore is fetched and tried. transfer: a backup is read or written. apply: a run. */
-export type Phase = "prepare" | "transfer" | "apply";
+/**
+ * prepare: the snapshot of a restore is fetched and tried. transfer: a backup is read or written. files: a database on
+ * this machine is. apply: a run.
+ */
+export type Phase = "prepare" | "transfer" | "files" | "apply";
 
 /** Later releases may add types. */
 export type JobEvent =

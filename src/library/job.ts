@@ -21,7 +21,14 @@ export async function inPhase<T>({ onEvent }: JobOptions, phase: Phase, work: ()
 
 /** Call `work`, which reads or writes a backup, and report its progress. */
 export function inTransfer<T>(options: JobOptions, work: (transfer: Transfer) => Promise<T>): Promise<T> {
-  const { onEvent, signal } = options;
-  const progress: Transfer["progress"] = (done, total, what) => void onEvent?.({ type: "progress", what, done, total });
-  return inPhase(options, "transfer", () => work({ signal, progress }));
+  return inPhase(options, "transfer", () => work({ signal: options.signal, progress: progressOf(options) }));
 }
+
+/** Call `work`, which reads or writes a file on this machine and cannot be aborted, and report its progress. */
+export const inFileWork = <T>(options: JobOptions, work: (progress: Transfer["progress"]) => Promise<T>): Promise<T> =>
+  inPhase(options, "files", () => work(progressOf(options)));
+
+const progressOf =
+  ({ onEvent }: JobOptions): Transfer["progress"] =>
+  (done, total, what) =>
+    void onEvent?.({ type: "progress", what, done, total });

@@ -7,11 +7,14 @@ import { buffer } from "node:stream/consumers";
 export const digestBytes = 32;
 
 /** Whether the last 32 bytes of a file are the SHA-256 of the others. */
-export async function endsWithDigest(path: string): Promise<boolean> {
+export async function endsWithDigest(path: string, onHashed?: (bytes: number) => void): Promise<boolean> {
   const end = (await stat(path)).size - digestBytes;
   if (end <= 0) return false;
   const hash = createHash("sha256");
-  for await (const chunk of createReadStream(path, { end: end - 1, highWaterMark: 1 << 20 }))
+  const content = createReadStream(path, { end: end - 1, highWaterMark: 1 << 20 });
+  for await (const chunk of content) {
     hash.update(chunk as Buffer);
+    onHashed?.(content.bytesRead);
+  }
   return hash.digest().equals(await buffer(createReadStream(path, { start: end })));
 }

@@ -5,6 +5,7 @@ import type { DuOptions } from "../../library/files/du.js";
 import { duOfFile } from "../../library/files/read-file.js";
 import { usageJson, usageLines } from "../../render/usage-text.js";
 import { declareConnection } from "../connection/flags.js";
+import { followJob } from "../follow-job.js";
 import { declareObjects, objectChoiceOf, type ObjectOptions } from "../keys/object-options.js";
 import { declareSnapshot, printSnapshotNotes } from "../keys/snapshot-options.js";
 import { living, type SourceOptions } from "../keys/source.js";
@@ -50,7 +51,7 @@ export const verb: Verb = {
     if (objects !== undefined && depth !== undefined)
       throw new QuorateError("E_USAGE", "objects are grouped by their kind", { next: "leave out --depth" });
     const choice: DuOptions = {
-      onEvent: (event) => printSnapshotNotes(session, event),
+      onEvent: followJob(session, (event) => printSnapshotNotes(session, event)).onEvent,
       backup: from === living ? undefined : from,
       skipHashCheck,
       quick: options.checkHash !== true,

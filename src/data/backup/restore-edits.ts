@@ -3,7 +3,8 @@ import { User } from "../../adapters/etcd/proto/auth.js";
 import { openBoltFile, withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
 import { changesIn, revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
-import { sortedByKey, writeSnapshot } from "../../adapters/etcd/database/snapshot-writer.js";
+import { appendDigest, sortedByKey, writeDatabase } from "../../adapters/etcd/database/snapshot-writer.js";
+import type { Transfer } from "./fetch.js";
 
 export interface SnapshotContent {
   readonly revision: bigint;
@@ -43,14 +44,25 @@ export const snapshotContent = (path: string): SnapshotContent =>
  * @param bumpTo the new revision, which is marked as compacted in the way of etcdutl 3.5.10 and later
  * @throws DamagedDatabase
  */
-export async function writeCleanSnapshot(from: string, to: string, bumpTo: bigint | undefined): Promise<void> {
-  const file = openBoltFile(from);
+export async function writeCleanDatabase(
+  from: string,
+  to: string,
+  bumpTo: bigint | undefined,
+  progress?: Transfer["progress"],
+): Promise<void> {
+  const file = openBoltFile(from, { progress: (done, total) => progress?.(done, total, "writing the database") });
   try {
     const bump = bumpTo !== undefined && bumped(file, revisionKey(bumpTo));
-    await writeSnapshot(to, file, { members: [], members_removed: [], cluster: [], alarm: [], ...bump });
+    await writeDatabase(to, file, { members: [], members_removed: [], cluster: [], alarm: [], ...bump });
   } finally {
     file.close();
   }
+}
+
+/** The same with its digest, for etcd's tools. */
+export async function writeCleanSnapshot(from: string, to: string, bumpTo: bigint | undefined): Promise<void> {
+  await writeCleanDatabase(from, to, bumpTo);
+  await appendDigest(to);
 }
 
 function bumped(file: BoltFile, revision: Buffer): Record<"key" | "meta", Iterable<Pair>> {

@@ -21,7 +21,9 @@ export const withBackupDatabase = <T>(
     await fetchSnapshot(store, backup, path, transfer);
     let file: BoltFile | undefined;
     try {
-      file = openBoltFile(path);
+      file = openBoltFile(path, {
+        progress: (done, total) => transfer.progress?.(done, total, "reading the database"),
+      });
       return await work({ source: `backup ${backup.name}`, file, confirm: async () => undefined }, folder);
     } catch (error) {
       throw error instanceof DamagedDatabase

@@ -6,7 +6,8 @@ import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import { raftSnapshotWith } from "../../adapters/etcd/v2/raft-snapshot.js";
 import { emptyV2Store, v2StoreJson, withMembership, type Membership } from "../../adapters/etcd/wal/v2-store.js";
-import { writeCleanSnapshot } from "../backup/restore-edits.js";
+import type { Transfer } from "../backup/fetch.js";
+import { writeCleanDatabase } from "../backup/restore-edits.js";
 import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
 
 export interface RestoredCluster {
@@ -25,6 +26,7 @@ export async function writeRestoredFolders(
   snapshot: string,
   { members, token, bumpTo, v2Keys, now }: RestoredCluster,
   folders: ReadonlyMap<ListedMember, string>,
+  progress?: Transfer["progress"],
 ): Promise<void> {
   const membership: Membership = { members, removed: [], clusterVersion: undefined };
   const voters = members.map(({ id }) => id);
@@ -34,13 +36,16 @@ export async function writeRestoredFolders(
   const peerUrls = members.flatMap((member) => member.peerUrls);
   const withV2Keys = v2Keys && raftSnapshotWith(v2Keys, { peerUrls, token }, now);
   let database: string | undefined;
-  for (const [{ id }, folder] of folders) {
+  for (const [{ id, name }, folder] of folders) {
     await makeDataFolder(folder);
     if (database === undefined) {
       database = databaseIn(folder);
-      await writeCleanSnapshot(snapshot, database, bumpTo);
+      await writeCleanDatabase(snapshot, database, bumpTo, progress);
       setDatabaseState(database, { ...position, membership });
-    } else await copyFile(database, databaseIn(folder), constants.COPYFILE_FICLONE);
+    } else {
+      progress?.(0, undefined, `copying the database for ${name}`);
+      await copyFile(database, databaseIn(folder), constants.COPYFILE_FICLONE);
+    }
     const identity = { clusterId: clusterIdOf(voters), memberId: id };
     await writeRaftFiles(folder, identity, { ...position, voters, learners: [], v2Store });
     if (withV2Keys !== undefined) await writeFile(join(partOf(folder, "snap"), withV2Keys.name), withV2Keys.bytes);

@@ -4,7 +4,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { planFolders, writeFolders, type FolderChoice } from "../../use-cases/files/restore-to-folder.js";
 import type { RestoredFolders } from "../../use-cases/files/restored-folders.js";
 import type { Context } from "../context.js";
-import { inTransfer, type JobOptions } from "../job.js";
+import { inFileWork, inTransfer, type JobOptions } from "../job.js";
 import { sourceOf, type SourceChoice } from "../restore/source.js";
 import { demandOneSource } from "./snapshot-file.js";
 import { withUnpacked } from "./unpacked.js";
@@ -23,13 +23,13 @@ export async function restoreToFolder(context: Context, options: RestoreToFolder
   const plan = planFolders({ ...options, folder: resolve(context.cwd, options.folder) });
   if (snapshot !== undefined)
     return withUnpacked(context.cwd, snapshot, options, (unpacked) =>
-      writeFolders(plan, { ...unpacked, others: [] }, Date.now()),
+      inFileWork(options, (progress) => writeFolders(plan, { ...unpacked, others: [] }, Date.now(), progress)),
     );
   return context.inVaults((world) =>
     inWorkFolder(async (folder) => {
       const source = sourceOf(world, context.cwd, options);
       const fetched = await inTransfer(options, (transfer) => source.fetch(folder, transfer));
-      return writeFolders(plan, fetched, world.clock.now());
+      return inFileWork(options, (progress) => writeFolders(plan, fetched, world.clock.now(), progress));
     }),
   );
 }

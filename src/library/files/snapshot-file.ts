@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { readInPlace } from "../../data/backup/unpack/read-in-place.js";
 import type { OpenDatabase } from "../../data/keys/open-database.js";
-import type { JobOptions } from "../job.js";
+import { inFileWork, type JobOptions } from "../job.js";
 import type { SourceChoice } from "../restore/source.js";
 
 export interface ReadingChoice extends SourceChoice, Pick<JobOptions, "onEvent"> {
@@ -41,8 +41,10 @@ export async function withSnapshotFile<T>(
   const { skipHashCheck = false, quick = false, onEvent } = options;
   const accepts = skipHashCheck ? "any" : quick ? "copy" : "digest";
   const hashedBytes = { any: 0, copy: quickBytes, digest: undefined }[accepts];
-  return readInPlace(resolve(cwd, path), { accepts, hashedBytes }, (database, notes) => {
-    onEvent?.({ type: "snapshot-notes", notes });
-    return work(database);
-  });
+  return inFileWork(options, (progress) =>
+    readInPlace(resolve(cwd, path), { accepts, hashedBytes, progress }, (database, notes) => {
+      onEvent?.({ type: "snapshot-notes", notes });
+      return work(database);
+    }),
+  );
 }

@@ -3,6 +3,7 @@ import { inWorkFolder } from "../../base/files/work-folder.js";
 import { explainedDamage } from "../../data/backup/unpack/explained.js";
 import { withoutHostAdvice } from "../../data/backup/unpack/log-beyond.js";
 import { unpackSnapshot, type UnpackedSnapshot } from "../../data/backup/unpack/unpack-snapshot.js";
+import { inFileWork } from "../job.js";
 import type { ReadingChoice } from "./snapshot-file.js";
 
 /** Call `work` with a file that etcd's tools accept. @throws QuorateError E_SNAPSHOT_FILE; the errors of `work` */
@@ -14,7 +15,9 @@ export const withUnpacked = <T>(
 ): Promise<T> =>
   inWorkFolder(async (folder) => {
     const input = resolve(cwd, path);
-    const snapshot = await unpackSnapshot(input, folder, { skipHashCheck }, "E_SNAPSHOT_FILE");
+    const snapshot = await inFileWork({ onEvent }, (progress) =>
+      unpackSnapshot(input, folder, { skipHashCheck, progress }, "E_SNAPSHOT_FILE"),
+    );
     onEvent?.({ type: "snapshot-notes", notes: withoutHostAdvice(snapshot.notes) });
     return work(snapshot).catch((error: unknown) => {
       throw explainedDamage(error, input, "E_SNAPSHOT_FILE");

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import type { Transfer } from "../../data/backup/fetch.js";
 import { snapshotContent } from "../../data/backup/restore-edits.js";
 import { createFolders, demandAbsent } from "../../data/salvage/new-folders.js";
 import { newMembers } from "../../data/salvage/new-members.js";
@@ -53,7 +54,12 @@ export function planFolders(choice: FolderChoice): FolderPlan {
 }
 
 /** @param now milliseconds since the epoch @throws DamagedDatabase; QuorateError E_USAGE, E_FILE_EXISTS */
-export async function writeFolders(plan: FolderPlan, fetched: FetchedSnapshot, now: number): Promise<RestoredFolders> {
+export async function writeFolders(
+  plan: FolderPlan,
+  fetched: FetchedSnapshot,
+  now: number,
+  progress?: Transfer["progress"],
+): Promise<RestoredFolders> {
   const { folder, token, members, written, bumpRevision } = plan;
   const v2Keys = plan.dropV2 === true || fetched.v2Keys?.length === 0 ? undefined : fetched.v2Keys;
   if (v2Keys !== undefined && members.some(({ peerUrls }) => peerUrls.length > 1))
@@ -65,9 +71,11 @@ export async function writeFolders(plan: FolderPlan, fetched: FetchedSnapshot, n
   const bumpedTo = bumpRevision === undefined ? revisionAfter(known, now) : revision + bumpRevision;
   const cluster = { members, token, bumpTo: bumpedTo === revision ? undefined : bumpedTo, v2Keys, now };
   const names = written.map(({ name }) => name);
-  await createFolders(folder, names, (pathOf) =>
-    writeRestoredFolders(fetched.file, cluster, new Map(written.map((member) => [member, pathOf(member.name)]))),
-  );
+  await createFolders(folder, names, async (pathOf) => {
+    const folders = new Map(written.map((member) => [member, pathOf(member.name)]));
+    await writeRestoredFolders(fetched.file, cluster, folders, progress);
+    progress?.(0, undefined, "syncing to the disk");
+  });
   return {
     source: fetched.title,
     token,

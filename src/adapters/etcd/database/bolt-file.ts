@@ -9,6 +9,8 @@ import { readingAhead } from "./read-ahead.js";
 /** A longer node is read only if its entries need that much, since one changed bit can make it gigabytes long. */
 const trustedNodeBytes = 4 * 2 ** 20;
 
+const bytesPerReport = 8 * 2 ** 20;
+
 /** Every method throws DamagedDatabase. */
 export interface BoltFile {
   /** Bytes that are cut from the end of the file; 0 unless it was opened with `mayBeCut`. */
@@ -31,6 +33,8 @@ export interface BoltFile {
 export interface BoltOptions {
   /** Open a file that is too short. Reading a page that is missing still throws. */
   readonly mayBeCut?: boolean;
+  /** Called now and then with the bytes of all pages that were read, and those of the file. */
+  readonly progress?: ((done: number, total: number) => void) | undefined;
 }
 
 /** At most `length` bytes of an open file. */
@@ -60,7 +64,7 @@ export function withBoltFile<T>(path: string, read: (file: BoltFile) => T, optio
   }
 }
 
-function boltFile(descriptor: number, { mayBeCut = false }: BoltOptions): BoltFile {
+function boltFile(descriptor: number, { mayBeCut = false, progress }: BoltOptions): BoltFile {
   const read: BoltFile["read"] = (position, length) => readAt(descriptor, position, length);
   const meta = metaIn(read(0, headBytes));
   const { pages, pageBytes } = meta;
@@ -69,6 +73,14 @@ function boltFile(descriptor: number, { mayBeCut = false }: BoltOptions): BoltFi
   const cut = (): DamagedDatabase =>
     new DamagedDatabase("truncated", `the database file has ${size} of ${pages * pageBytes} bytes`);
   if (missingBytes > 0 && !mayBeCut) throw cut();
+  let done = 0;
+  let reported = 0;
+  const count = (bytes: number): void => {
+    done += bytes;
+    if (done - reported < bytesPerReport) return;
+    reported = done;
+    progress?.(Math.min(done, size), size);
+  };
   const pageBy = (readBytes: BoltFile["read"], number: number): Slice => {
     const position = number * pageBytes;
     if (number < 2 || number >= pages) throw corrupt(position, "a page is outside of the data");
@@ -79,6 +91,7 @@ function boltFile(descriptor: number, { mayBeCut = false }: BoltOptions): BoltFi
     if (Number(u64(meta, first, 0)) !== number || number + length > pages)
       throw corrupt(position, "a page has a wrong header");
     if (position + length * pageBytes > size) throw cut();
+    count(length * pageBytes);
     if (length === 1) return { value: first, position };
     if (length * pageBytes > trustedNodeBytes && !fillsNode(meta, first, position, read))
       throw corrupt(position, "a page is longer than its entries");

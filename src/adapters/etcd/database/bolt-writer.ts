@@ -11,7 +11,7 @@ const pageBytes = 4096;
 const firstDataPage = 3;
 /** Bytes of entries per node. Nodes of several pages waste less space behind large values. */
 const nodeBytes = 4 * pageBytes - headerBytes;
-const nodesPerWrite = 64;
+const bytesPerWrite = 2 ** 20;
 
 /**
  * Creates a little-endian file with mode 0600, which is not synced.
@@ -20,8 +20,12 @@ const nodesPerWrite = 64;
 export async function writeBoltFile(path: string, buckets: ReadonlyMap<string, Iterable<Pair>>): Promise<void> {
   const file = await open(path, "wx", 0o600);
   const waiting: Buffer[] = [Buffer.alloc(firstDataPage * pageBytes)];
-  const flush = (): Promise<void> => file.writeFile(Buffer.concat(waiting.splice(0)));
   let next = firstDataPage;
+  let flushed = 0;
+  const flush = (): Promise<void> => {
+    flushed = next;
+    return file.writeFile(Buffer.concat(waiting.splice(0)));
+  };
   /** @returns the number of the root page, in the form of a bucket's header */
   const tree = async (entries: Iterable<Pair>, kind: number, flags = 0): Promise<Buffer> => {
     const parents: Pair[] = [];
@@ -29,7 +33,8 @@ export async function writeBoltFile(path: string, buckets: ReadonlyMap<string, I
       const page = nodePage(next, kind, flags, group);
       parents.push({ key: Buffer.from(group[0]?.key ?? []), value: Buffer.concat([page.subarray(0, 8)], headerBytes) });
       next += page.length / pageBytes;
-      if (waiting.push(page) >= nodesPerWrite) await flush();
+      waiting.push(page);
+      if ((next - flushed) * pageBytes >= bytesPerWrite) await flush();
     }
     return parents.length === 1 && parents[0] !== undefined ? parents[0].value : tree(parents, pageKind.branch);
   };

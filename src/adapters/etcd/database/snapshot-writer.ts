@@ -6,14 +6,21 @@ import type { BoltFile } from "./bolt-file.js";
 import { writeBoltFile, type Pair } from "./bolt-writer.js";
 import { revisionKey } from "./mvcc.js";
 
+type Replaced = Readonly<Record<string, Iterable<Pair>>>;
+
 /** @param replaced new content of some buckets, sorted by key; the other buckets are copied */
-export async function writeSnapshot(
-  path: string,
-  source: BoltFile,
-  replaced: Readonly<Record<string, Iterable<Pair>>>,
-): Promise<void> {
+export async function writeDatabase(path: string, source: BoltFile, replaced: Replaced): Promise<void> {
   const copied = source.buckets().map((name): [string, Iterable<Pair>] => [name, source.entries(name)]);
   await writeBoltFile(path, new Map([...copied, ...Object.entries(replaced)]));
+}
+
+/** The same with its digest. */
+export async function writeSnapshot(path: string, source: BoltFile, replaced: Replaced): Promise<void> {
+  await writeDatabase(path, source, replaced);
+  await appendDigest(path);
+}
+
+export async function appendDigest(path: string): Promise<void> {
   const hash = createHash("sha256");
   for await (const chunk of createReadStream(path, { highWaterMark: 1 << 20 })) hash.update(chunk as Buffer);
   await appendFile(path, hash.digest());

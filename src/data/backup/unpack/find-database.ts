@@ -3,6 +3,7 @@ import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.js";
 import { digestBytes, endsWithDigest } from "../../../base/files/snapshot-digest.js";
+import type { Transfer } from "../fetch.js";
 import { chooseDatabase, describeDamage, type ChosenDatabase } from "./choose-database.js";
 import type { MemberData } from "./data-folder.js";
 import { checkDatabase, type CheckedDatabase } from "./database-file.js";
@@ -16,6 +17,7 @@ export interface Demands {
   /** The digest of a longer file is not computed, and its pages are left to the caller. No limit by default. */
   readonly hashedBytes?: number | undefined;
   readonly limits?: UnpackLimits | undefined;
+  readonly progress?: Transfer["progress"];
 }
 
 export interface FoundDatabase {
@@ -38,8 +40,9 @@ export async function findDatabase(input: string, folder: string, demands: Deman
     const snapshot = { file: single, title: titled("snapshot"), notes };
     if (size % 512 === digestBytes && size > (demands.hashedBytes ?? Infinity))
       return { ...snapshot, notes: [notHashed, ...(demands.accepts === "any" ? [] : [howToHash]), ...notes] };
+    const onHashed = (done: number): void => demands.progress?.(done, size, "checking the SHA-256");
     // A file of whole pages has no digest, and need not be read for it.
-    if (size % 512 !== 0 && (await endsWithDigest(single.path))) return snapshot;
+    if (size % 512 !== 0 && (await endsWithDigest(single.path, onHashed))) return snapshot;
   }
   const { database, notes: ownNotes } = isFile ? await checkFile(content) : await chooseDatabase(content);
   return {

@@ -28,7 +28,10 @@ export const readInPlace = <T>(
     };
     let file: BoltFile | undefined;
     try {
-      file = openBoltFile(found.file.path, { mayBeCut: found.checked?.isCut === true });
+      file = openBoltFile(found.file.path, {
+        mayBeCut: found.checked?.isCut === true,
+        progress: (done, total) => demands.progress?.(done, total, "reading the database"),
+      });
       demandEtcdBuckets(file);
       return await work({ source: found.title, file, confirm }, withoutHostAdvice(found.notes));
     } catch (error) {

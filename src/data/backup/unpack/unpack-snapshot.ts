@@ -3,13 +3,14 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { makeSnapshot } from "./database-file.js";
 import type { UnpackLimits } from "./extract.js";
-import { findDatabase } from "./find-database.js";
+import { findDatabase, type Demands } from "./find-database.js";
 import { explained, type InputErrorCode } from "./explained.js";
 
 export interface UnpackOptions {
   /** Accept a database whose pages are in order, although etcd's digest is missing or wrong. */
   readonly skipHashCheck?: boolean | undefined;
   readonly limits?: UnpackLimits;
+  readonly progress?: Demands["progress"];
 }
 
 export interface UnpackedSnapshot {
@@ -50,7 +51,8 @@ export async function unpackSnapshot(
 
 async function snapshotOf(input: string, folder: string, options: UnpackOptions): Promise<UnpackedSnapshot> {
   const accepts = options.skipHashCheck === true ? "any" : "digest";
-  const { file, title, notes, checked } = await findDatabase(input, folder, { accepts, limits: options.limits });
+  const { limits, progress } = options;
+  const { file, title, notes, checked } = await findDatabase(input, folder, { accepts, limits, progress });
   const path = checked === undefined ? file.path : await makeSnapshot(checked, folder, join(folder, "snapshot.db"));
   return { file: path, title, at: file.at, notes };
 }

@@ -1,0 +1,48 @@
+/** What matters only with a large database: the cost of compression, and progress. */
+import { randomBytes } from "node:crypto";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { gunzipSync } from "node:zlib";
+import { expect, onTestFinished, test } from "vitest";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
+import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
+import { appendDigest } from "../../src/adapters/etcd/database/snapshot-writer.js";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
+import { gzipped } from "../../src/data/backup/gzip.js";
+import { openSnapshot } from "../../src/library/files/open-snapshot.js";
+
+const mebibyte = 2 ** 20;
+
+test("blocks that do not compress are stored, others are compressed, and gzip reads both", async () => {
+  const random = randomBytes(mebibyte);
+  const content = [random, Buffer.alloc(mebibyte, "text"), Buffer.from("end")];
+  const packed = await buffer(gzipped(content));
+  expect(gunzipSync(packed).equals(Buffer.concat(content))).toBe(true);
+  expect(packed.length).toBeLessThan(1.05 * mebibyte);
+  expect(packed.includes(random.subarray(0, 30_000))).toBe(true);
+});
+
+test("du and a restore to a directory report their progress", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-large-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const keys = Array.from({ length: 20 }, (_, index) => {
+    const revision = BigInt(index + 2);
+    const stored = { key: Buffer.from(`k${index}`), value: Buffer.alloc(mebibyte, index), modRevision: revision };
+    return { key: revisionKey(revision), value: Buffer.from(KeyValue.encode(KeyValue.create(stored)).finish()) };
+  });
+  const path = join(folder, "a.db");
+  await writeBoltFile(path, new Map(Object.entries({ key: keys, meta: [] })));
+  await appendDigest(path);
+
+  const reported = new Set<string>();
+  const snapshot = openSnapshot(path, {
+    onEvent: (event) => event.type === "progress" && event.done > 0 && reported.add(event.what),
+  });
+  await snapshot.du();
+  expect([...reported]).toEqual(["checking the SHA-256", "reading the database"]);
+  reported.clear();
+  await snapshot.restoreToFolder({ folder: join(folder, "new"), initialCluster: "a=http://a:2380" });
+  expect([...reported]).toEqual(["checking the SHA-256", "writing the database"]);
+});
