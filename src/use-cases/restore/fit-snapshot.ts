@@ -135,6 +135,7 @@ async function demandUsable({ spec, world, fetched, content, version }: Fitting)
     roots.includes(commonNameIn((await world.authority.storedClient())?.cert))
   )
     return;
-  const next = `log in with --user and a password${hasCertificate ? ", or with a client certificate," : ""} as one of these users: ${roots.join(", ")}`;
+  const ways = hasCertificate ? "a client certificate, or --user and a password" : "--user and a password";
+  const next = `log in as one of the users ${roots.join(", ")}, with ${ways}`;
   throw unfit(fetched, "it has authentication enabled, and quorate would not have the role root", next);
 }
