@@ -16,7 +16,7 @@ const floors = [
   "adapters/(release|pki|host|etcd)",
   "adapters/(vault|schedule)",
   "adapters/records",
-  "data/(backup|keys|kubernetes)",
+  "data/(backup|keys|kubernetes|lineage)",
   "data/(archive|salvage)",
   "world",
   "engine/observe",

@@ -71,7 +71,7 @@ export function backupWarnings(
   unseen: readonly string[] = [],
   flags = "",
 ): string[] {
-  const { stale, v2Missing, controlPlaneMissing } = manifest;
+  const { stale, lineage, v2Missing, controlPlaneMissing } = manifest;
   const hasHosts = !isOfConnection(manifest);
   const warnings = passedOver.map(({ member, reason, message }) => {
     const rebuild = hasHosts ? `, then \`quorate rebuild ${adviceWord(member)}\`` : "";
@@ -82,7 +82,13 @@ export function backupWarnings(
   if (v2Missing !== undefined) warnings.push(`The keys of the v2 API are not in this backup: ${v2Missing}.`);
   if (controlPlaneMissing !== undefined)
     warnings.push(`The files of the control plane are not in this backup: ${controlPlaneMissing}.`);
-  if (stale !== undefined)
+  if (lineage?.breaksFrom !== undefined) {
+    const back = hasHosts ? "`quorate restore` brings that backup back" : "restore that backup";
+    warnings.push(
+      `This copy does not continue backup ${lineage.breaksFrom}, so it is restored only by its name, and nothing was ` +
+        `pruned. If the cluster has lost its data, ${back}. If its data is right, run \`quorate backup --accept-break${flags}\`.`,
+    );
+  } else if (stale !== undefined)
     warnings.push(
       `This copy may lack writes or have wrong data: ${stale}. It does not count as a backup, and is restored only ` +
         (hasHosts ? `by its name: \`quorate restore ${name}\`.` : `by its name, ${name}.`),
@@ -128,10 +134,11 @@ export function backupsTable(
   layout: TextLayout,
 ): string[] {
   const { style, width } = layout;
-  const proof = ({ signed, stale, provenAt, copies }: BackupRow): string => {
+  const proof = ({ signed, stale, breaksFrom, provenAt, copies }: BackupRow): string => {
     if (!signed) return style.red("unsigned");
     if (provenAt !== undefined) return style.green(`${shortSpan(now - Date.parse(provenAt))} ago`);
     if (copies.every(({ damage }) => damage !== undefined)) return style.red("damaged");
+    if (breaksFrom !== undefined) return style.red("break");
     return style.yellow(stale === undefined ? "no" : "stale");
   };
   const mixed = new Set(rows.map(({ cluster }) => cluster)).size > 1;
@@ -147,9 +154,11 @@ export function backupsTable(
     WHERE: row.copies.map(({ vault, damage }) => `${vaults.indexOf(vault) + 1}${damage ? "✗" : ""}`).join(","),
   }));
   const body = rows.length === 0 ? ["No backup was found."] : titledTable(cells, layout);
-  const legend = rows.some(({ stale }) => stale !== undefined)
-    ? ["stale: may lack writes or have wrong data; restored only when it is named"]
-    : [];
+  const legend: string[] = [];
+  if (rows.some(({ stale, breaksFrom }) => stale !== undefined && breaksFrom === undefined))
+    legend.push("stale: may lack writes or have wrong data; restored only when it is named");
+  if (rows.some(({ breaksFrom }) => breaksFrom !== undefined))
+    legend.push("break: does not continue the backups before it; restored only when named");
   const places = vaults.map((url, index) => `Vault ${index + 1}: ${url}`);
   return [...body, "", ...fitted([...legend, ...places], width)];
 }

@@ -59,7 +59,7 @@ export interface World {
   backups(): Promise<Store>;
   /**
    * Restore a snapshot file of this machine into a throw-away etcd, and wait until it serves. Its leases run from then.
-   * @param snapshot absolute path; the file is not changed
+   * @param snapshot absolute path; the file is not changed. A copy of a data directory is started as it is, alone
    * @param flags more flags for etcd, which override the usual ones
    * @param restoreFlags more flags for `snapshot restore`
    * @param v2Keys to be served by the v2 API

@@ -35,6 +35,7 @@ export async function putBackup(
     proven = true,
     cluster = "trial",
     stale = false,
+    lineage = undefined as object | undefined,
     controlPlane = undefined as object | undefined,
   } = {},
 ): Promise<string> {
@@ -45,6 +46,7 @@ export async function putBackup(
     ...{ cluster, clusterId: "c1", takenAt, member: "a", version: "3.5.30", tool: "0.1.0", revision: "7" },
     ...{ compactRevision: "0", raftTerm: "2", raftIndex: "9", source: { revision: "7", hashKv: 1, keys: 3 } },
     ...(stale && { format: 2, stale: "no quorum" }),
+    lineage,
     parts: {
       snapshot: await part("snapshot.db"),
       context: await part("context.json"),

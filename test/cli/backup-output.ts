@@ -20,6 +20,7 @@ const row = z.strictObject({
   ...{ revision: text, bytes: number, databaseBytes: number, keys: number, encrypted: flag, signed: flag },
   ...{ provenAt: text.optional(), rtoMs: number.optional(), rpoMs: number.optional() },
   stale: text.optional(),
+  breaksFrom: text.optional(),
   hasV2Keys: flag.optional(),
   hasControlPlane: flag.optional(),
   compared: z.strictObject({ members: number, voters: number.optional() }).optional(),

@@ -19,7 +19,7 @@ export class CountingWorld extends FakeWorld {
 
   override session(...given: Parameters<FakeWorld["session"]>): FakeSession {
     const { cluster, ...rest } = super.session(...given);
-    const keys = async () => ({ kv: { range: async () => ({ count: this.count }) } }) as unknown as KeyClient;
+    const keys = async () => ({ kv: { range: async () => ({ count: this.count, kvs: [] }) } }) as unknown as KeyClient;
     return { ...rest, cluster: { ...cluster, member: (url) => ({ ...cluster.member(url), keys }) } };
   }
 }

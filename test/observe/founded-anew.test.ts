@@ -18,13 +18,13 @@ interface Node extends Partial<Pick<NodeFact, "dataSince" | "markedAt" | "isRest
 }
 
 /** Whether a, which serves and lists so many members, is taken for a founder. Other nodes cannot be reached. */
-function isAlarmed(nodes: { readonly a: Node; readonly b?: Node }, listed = 1, cluster = spec): boolean {
+function isAlarmed(nodes: { readonly a: Node; readonly b?: Node }, listed = 1, cluster = spec, more = {}): boolean {
   const hosts = Object.entries(nodes).map(([name, { id, texts = {}, ...node }]) => {
     const data = { kind: "member", memberId: id, clusterId: clusterIdOf([nodes.a.id]) };
     return [name, { reach: "reachable", data, node, texts }];
   });
   const listing = { members: Array.from({ length: listed }, (_, index) => ({ id: String(index) })) };
-  const etcd = { a: { state: "serving", status: { revision: 9n }, listing } };
+  const etcd = { a: { state: "serving", status: { revision: 9n, raftIndex: 20n }, listing, ...more } };
   const observation = { hosts: Object.fromEntries(hosts), etcd } as unknown as Observation;
   return isFounder(withoutFounders(cluster, observation).etcd["a"]);
 }
@@ -80,6 +80,13 @@ describe("there is no alarm for", () => {
 
   it("data that was restored", () => {
     expect(isAlarmed({ a: { ...young, markedAt: 5_000, isRestored: true }, b: joined })).toBe(false);
+  });
+
+  it("restored data whose first Raft snapshot is purged, by its revision or by the age of kube-system", () => {
+    const nodes = { a: { id: firstId, dataSince: 900_000, markedAt: 5_000 }, b: joined };
+    const createdAt = (at: number): object => ({ evidence: { kubeSystem: { uid: "u", createdAt: at } } });
+    const shown = [{ status: { revision: 900n, raftIndex: 20n } }, createdAt(1_000), createdAt(901_000)];
+    expect(shown.map((more) => isAlarmed(nodes, 1, spec, more))).toEqual([false, false, true]);
   });
 
   it("a member that lists others", () => {

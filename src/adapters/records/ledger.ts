@@ -55,6 +55,8 @@ export interface Formed {
   readonly unreported?: true;
   /** Exact version that every member ran after the last successful run. */
   readonly version?: string;
+  /** The member list, as the last run has seen it. */
+  readonly members?: readonly ListedMember[];
   /** Text of the record of the latest recovery. */
   readonly recovery?: string;
   /** ISO 8601. */

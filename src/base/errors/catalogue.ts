@@ -71,6 +71,7 @@ export const catalogue = define({
 
   // planning: what prevents a plan
   E_DATA_FOREIGN: { title: "a data directory holds something that the member cannot use", next: "inspect it; then `quorate up --move-aside MEMBER` renames it, or name another data directory" },
+  E_DATA_FORKED: { title: "the members' data has two histories", next: "run `quorate stop`, and choose one with `quorate recover --from MEMBER`" },
   E_DATA_ELSEWHERE: { title: "a member's data is in another folder than the cluster file says", next: "restore the previous folder in the cluster file" },
   E_DATA_OWNER: { title: "a member's data or keys belong to another user than etcd is to run as", next: "restore `service.user` in the cluster file" },
   E_UNIT_ELSEWHERE: { title: "a member's unit has another name than the cluster file says", next: "restore the previous unit name in the cluster file" },
@@ -221,6 +222,7 @@ export const catalogue = define({
   E_VAULT_TAKEN: { title: "a name in a vault is taken", next: "run the same command again" },
   E_BACKUP_ABSENT: { title: "there is no such backup", next: "see `quorate backups`, or take one with `quorate backup`" },
   E_BACKUP_MISSING: { title: "a vault no longer shows its newest backup", next: "check that the vault is mounted and was not set back" },
+  E_BACKUP_BREAK: { title: "the cluster's data does not continue its last backup", next: "if data was lost, restore that backup; if the data is right, run `quorate backup --accept-break`" },
   E_BACKUP_SIGNATURE: { title: "a backup has no valid signature of a trusted key", next: "give its key with --signing-key, or --allow-unsigned if you know who wrote it" },
   E_BACKUP_DAMAGED: { title: "an object in a vault is not what was stored", next: "see `quorate backups` for other backups and copies" },
   E_BACKUP_FORMAT: { title: "a backup was written in a newer format", next: "use a newer quorate" },

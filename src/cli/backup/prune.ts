@@ -11,10 +11,10 @@ import { contextOf } from "../world.js";
 export async function run(
   session: Session,
   _args: readonly string[],
-  options: VaultOptions & { readonly dryRun?: boolean },
+  options: VaultOptions & { readonly dryRun?: boolean; readonly oldHistory?: boolean },
 ): Promise<number> {
-  const { dryRun = false } = options;
-  const { decisions, problems } = await prune(contextOf(session, options), { dryRun });
+  const { dryRun = false, oldHistory } = options;
+  const { decisions, problems } = await prune(contextOf(session, options), { dryRun, oldHistory });
   session.answer({ dryRun, decisions, problems });
   for (const url of new Set(decisions.map(({ vault }) => vault))) {
     const rows = decisions

@@ -18,6 +18,7 @@ interface Options extends VaultOptions, ConnectionFlags {
   readonly ifDue?: boolean;
   readonly verify?: boolean;
   readonly allowStale?: boolean;
+  readonly acceptBreak?: boolean;
 }
 
 export async function run(session: Session, _args: readonly string[], options: Options): Promise<number> {

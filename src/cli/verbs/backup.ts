@@ -11,7 +11,8 @@ const take: Subcommand = {
     command
       .option("--if-due", "do only what `backup.every` and `backup.verify-every` ask for now")
       .option("--no-verify", "do not prove the new backup")
-      .option("--allow-stale", "without a quorum or a sound member: save a marked copy anyway");
+      .option("--allow-stale", "without a quorum or a sound member: save a marked copy anyway")
+      .option("--accept-break", "let this backup count, although it does not continue the last one");
     declareBackupKeys(declareVaultUrl(command));
     declareConnection(command);
     examples(command, [
@@ -22,7 +23,7 @@ const take: Subcommand = {
     ]);
     notes(
       command,
-      "Exit codes: 0 done, 3 not in every vault, without its v2 keys or control plane, or stale unasked, 1 not stored or not proven. " +
+      "Exit codes: 0 done, 3 not in every vault, without its v2 keys or control plane, stale unasked, or after a break, 1 not stored or not proven. " +
         "Without a cluster file, it is also 3 when there is no etcd for the proof.",
     );
   },
@@ -45,7 +46,10 @@ const schedule: Subcommand = {
 const prune: Subcommand = {
   summary: "remove the backups that `backup.keep` does not keep",
   declare(command) {
-    declareBackupKeys(command.option("--dry-run", "only show what would be removed"));
+    command
+      .option("--dry-run", "only show what would be removed")
+      .option("--old-history", "also remove the last backups from before a break in the history");
+    declareBackupKeys(command);
     declareConnection(command);
     examples(command, [["quorate backup prune --dry-run", "what `backup.keep` would remove"]]);
   },

@@ -40,6 +40,10 @@ export interface Catalogue {
 /** Whether it was taken with `--allow-stale` from a member that was not known to have the cluster's data. */
 export const isStale = ({ manifest }: Pick<Backup, "manifest">): boolean => manifest.stale !== undefined;
 
+/** Whether it is stale because the cluster's data did not continue the last backup, and nobody had accepted that. */
+export const isAfterBreak = ({ manifest }: Pick<Backup, "manifest">): boolean =>
+  manifest.lineage?.breaksFrom !== undefined;
+
 /** Whether it counts as a backup of the cluster: it is not stale, and a copy without known damage exists. */
 export const isUsable = (backup: Backup): boolean =>
   !isStale(backup) && backup.copies.some(({ damage }) => damage === undefined);

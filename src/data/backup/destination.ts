@@ -1,7 +1,7 @@
 /** The vaults that a new backup goes to: its number there, and the notes and the cleaning around each attempt. */
 import type { QuorateError } from "../../base/errors/errors.js";
 import type { Vault } from "../../adapters/vault/vault.js";
-import type { Backup } from "./backup.js";
+import { isUsable, type Backup } from "./backup.js";
 import { readCatalogue } from "./catalogue.js";
 import { errorOf, type VaultProblem } from "./failure.js";
 import { removeAttempt } from "./leftovers.js";
@@ -21,6 +21,8 @@ export interface Destination {
   readonly setBack: readonly VaultProblem[];
   /** Higher than that of every earlier backup. */
   readonly number: number;
+  /** The newest backup that counts, which a new one must continue. */
+  readonly last: Backup | undefined;
 }
 
 /** Reads the vaults, and removes what killed backups have left in them. @throws QuorateError E_BACKUP_KEY */
@@ -39,7 +41,7 @@ export async function prepareDestination(store: Store): Promise<Destination> {
   const number =
     1 + Math.max(...[backups[0]?.name, others?.backups[0]?.name, ...noted].map((name) => numberOf(name ?? "0")));
   const setBack = refused.filter(({ code }) => code === "E_BACKUP_MISSING");
-  return { store, reachable, failures, setBack, number };
+  return { store, reachable, failures, setBack, number, last: backups.find(isUsable) };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The documents of a backup. Numbers of 64 bits are decimal strings, IDs are hex, and times are ISO 8601. */
 import * as z from "zod/mini";
 import { isObjectName } from "../../adapters/vault/vault.js";
+import { evidenceShape } from "../lineage/identity.js";
 
 const matching = (pattern: RegExp) => z.string().check(z.regex(pattern));
 const int64 = matching(/^-?\d{1,20}$/);
@@ -40,6 +41,15 @@ export const manifestShape = z.object({
   compared: z.optional(z.object({ members: z.int(), voters: z.optional(z.int()) })),
   /** Present in a copy of `--allow-stale`: why its source was not known to have the cluster's data. */
   stale: z.optional(z.string()),
+  /** What shows whether later data continues this backup. Absent in stale copies, and in those of earlier releases. */
+  lineage: z.optional(
+    z.extend(evidenceShape, {
+      /** The last backup before the latest accepted break. The backups of one history have the same. */
+      after: z.optional(z.string()),
+      /** The backup that this one does not continue. It then has `stale`, which earlier releases understand too. */
+      breaksFrom: z.optional(z.string()),
+    }),
+  ),
   /** Why the keys of the v2 API are missing, although the source may have had some. */
   v2Missing: z.optional(z.string()),
   /** Why the files of the control plane are missing, although the cluster file asks for them. */

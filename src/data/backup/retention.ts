@@ -8,6 +8,10 @@ export interface RestorePoint {
   readonly state: "proven" | "unproven" | "damaged";
   /** A copy of `--allow-stale`. */
   readonly isStale?: boolean;
+  /** It does not continue the last backup, and nobody has accepted that. */
+  readonly isAfterBreak?: boolean;
+  /** The same for all backups between two accepted breaks. */
+  readonly history?: string | undefined;
 }
 
 const dayMs = 86_400_000;
@@ -24,26 +28,29 @@ const periodOf: Readonly<Record<keyof Keep, (point: RestorePoint) => string | nu
 /**
  * @param points the newest first
  * @param keep undefined keeps all
+ * @param releaseOldHistory the operator gives up the last backups from before each break
  * @returns by name, why each backup is kept; one without a reason may be removed
  */
-export function reasonsToKeep(points: readonly RestorePoint[], keep: Keep | undefined): Map<string, string[]> {
+export function reasonsToKeep(
+  points: readonly RestorePoint[],
+  keep: Keep | undefined,
+  releaseOldHistory = false,
+): Map<string, string[]> {
   const reasons = new Map(points.map(({ name }) => [name, keep === undefined ? ["no rules"] : []]));
   const add = (point: RestorePoint | undefined, reason: string): void =>
     void reasons.get(point?.name ?? "")?.push(reason);
   // A stale copy may have writes that a recovery has lost since.
-  for (const point of points.filter(({ isStale }) => isStale).slice(0, 3)) add(point, "stale copy");
+  const stale = points.filter(({ isStale, isAfterBreak }) => isStale === true && isAfterBreak !== true);
+  for (const point of stale.slice(0, 3)) add(point, "stale copy");
   // Neither such a copy nor a damaged backup must take the place of a good one.
   const backups = points.filter(({ isStale }) => isStale !== true);
   const good = backups.filter(({ state }) => state !== "damaged");
-  for (const rule of keepRules) {
-    const periods = new Set<string | number>();
-    for (const point of good) {
-      const period = periodOf[rule](point);
-      if (periods.size >= (keep?.[rule] ?? 0) || periods.has(period)) continue;
-      periods.add(period);
-      add(point, rule);
-    }
-  }
+  for (const [point, rule] of keptByRules(good, keep)) add(point, rule);
+  // The rules apply to those after a break among themselves, since nobody knows yet which history is the right one.
+  const undecided = releaseOldHistory ? points.slice(0, good[0] && points.indexOf(good[0])) : points;
+  const afterBreak = undecided.filter(({ isAfterBreak }) => isAfterBreak);
+  for (const point of new Set(keptByRules(afterBreak, keep).map(([kept]) => kept))) add(point, "after a break");
+  if (!releaseOldHistory) for (const point of lastOfOldHistories(good)) add(point, "last before a break");
   add(
     good.find(({ state }) => state === "proven"),
     "last proven",
@@ -54,4 +61,29 @@ export function reasonsToKeep(points: readonly RestorePoint[], keep: Keep | unde
     add(point, "no later good one");
   }
   return reasons;
+}
+
+function keptByRules(points: readonly RestorePoint[], keep: Keep | undefined): [RestorePoint, keyof Keep][] {
+  const kept: [RestorePoint, keyof Keep][] = [];
+  for (const rule of keepRules) {
+    const periods = new Set<string | number>();
+    for (const point of points) {
+      const period = periodOf[rule](point);
+      if (periods.size >= (keep?.[rule] ?? 0) || periods.has(period)) continue;
+      periods.add(period);
+      kept.push([point, rule]);
+    }
+  }
+  return kept;
+}
+
+/** Of each history but the present one: its newest backup, and its newest proven one. */
+function lastOfOldHistories(good: readonly RestorePoint[]): Set<RestorePoint | undefined> {
+  const histories = [...new Set(good.map(({ history }) => history))].slice(1);
+  return new Set(
+    histories.flatMap((old) => {
+      const own = good.filter(({ history }) => history === old);
+      return [own[0], own.find(({ state }) => state === "proven")];
+    }),
+  );
 }

@@ -1,5 +1,5 @@
 /** Backups as plain JSON, for tables and for other programs. */
-import { isStale, isUsable, type Backup } from "./backup.js";
+import { isAfterBreak, isStale, isUsable, type Backup } from "./backup.js";
 import type { Manifest } from "./manifest.js";
 import { offlineClassOf } from "./offline.js";
 
@@ -22,6 +22,8 @@ export interface BackupRow extends Pick<
   readonly signed: boolean;
   /** Present in a copy of `--allow-stale`: why it may not have the cluster's data. It never counts as proven. */
   readonly stale?: string | undefined;
+  /** With `stale`: the backup that this one does not continue. */
+  readonly breaksFrom?: string | undefined;
   /** Without a cluster file: how many of the voters were shown to have its data. */
   readonly compared?: Manifest["compared"];
   /** ISO 8601; undefined: not proven. */
@@ -57,6 +59,7 @@ export function rowsOf(backups: readonly Backup[], now: number): BackupRow[] {
       encrypted: parts.snapshot.name.endsWith(".age"),
       signed,
       ...(isStale(backup) && { stale: backup.manifest.stale }),
+      ...(isAfterBreak(backup) && { breaksFrom: backup.manifest.lineage?.breaksFrom }),
       ...(backup.manifest.compared && { compared: backup.manifest.compared }),
       provenAt: isStale(backup) ? undefined : proof?.at,
       rtoMs: copies.every((copy) => offlineClassOf(copy) !== undefined) ? undefined : proof?.rtoMs,

@@ -1,5 +1,6 @@
 /** Restores a snapshot file with etcd's own tool, and serves it from a real etcd on loopback. */
-import { stat, writeFile } from "node:fs/promises";
+import { constants } from "node:fs";
+import { cp, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { ifEtcdFails, type V2Key } from "../../adapters/etcd/cluster.js";
@@ -46,17 +47,24 @@ export async function startScratchEtcd(
     return child;
   };
   try {
-    const restore = run(tool, ["snapshot", "restore", snapshot, ...identity, ...restoreFlags]);
+    const data = join(folder.path, "data");
+    const isDirectory = (await stat(snapshot).catch(() => undefined))?.isDirectory() === true;
+    const restore = isDirectory
+      ? undefined
+      : run(tool, ["snapshot", "restore", snapshot, ...identity, ...restoreFlags]);
     const tls = await scratchTls(folder.path);
-    if ((await within(timeoutMs, restore.ended, "late")) !== 0)
+    if (restore === undefined) await cp(snapshot, data, { recursive: true, mode: constants.COPYFILE_FICLONE });
+    else if ((await within(timeoutMs, restore.ended, "late")) !== 0)
       throw restore.failure(`${tool} ${version} did not restore the snapshot`);
-    if (v2Keys !== undefined) await addV2Keys(join(folder.path, "data"), v2Keys);
+    if (v2Keys !== undefined) await addV2Keys(data, v2Keys);
+    const { size } = await stat(join(data, "member", "snap", "db"));
     return await onFreePort(async (url) => {
       const etcd = run("etcd", [
         ...[...identity, ...tls.flags, "--logger=zap", "--log-level=error", "--enable-grpc-gateway=false"],
         ...[`--listen-peer-urls=${peerUrl}`, `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
         ...["--heartbeat-interval=10", "--election-timeout=100"],
-        `--quota-backend-bytes=${(await stat(snapshot)).size + 8 * 2 ** 30}`,
+        `--quota-backend-bytes=${size + 8 * 2 ** 30}`,
+        ...(isDirectory ? ["--force-new-cluster"] : []),
         ...(v2Keys === undefined ? [] : ["--enable-v2"]),
         ...flags,
       ]);

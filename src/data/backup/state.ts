@@ -1,8 +1,9 @@
 /** Compares the catalogue with the schedule. Pure; the result is plain JSON. */
 import type { BackupSpec } from "../../cluster-file/backup-spec.js";
 import { goDuration } from "../../cluster-file/quantities.js";
-import { isUsable, type Backup, type Catalogue } from "./backup.js";
+import { isAfterBreak, isUsable, type Backup, type Catalogue } from "./backup.js";
 import type { VaultProblem } from "./failure.js";
+import { newestFirst } from "./names.js";
 import { rowsOf, type BackupRow } from "./rows.js";
 
 export interface BackupState {
@@ -15,7 +16,7 @@ export interface BackupState {
   readonly due: "backup" | "proof" | undefined;
   /** One sentence for each thing that the schedule should have done by now. */
   readonly overdue: readonly string[];
-  /** Vaults that cannot be read, and backups that are damaged, refused or missing. */
+  /** Vaults that cannot be read, and backups that are damaged, refused or missing, and a break in the history. */
   readonly problems: readonly VaultProblem[];
 }
 
@@ -58,9 +59,26 @@ export function stateOf(catalogue: Catalogue, settings: BackupSpec, now: number)
     }),
   );
   const refused = catalogue.refused.map(({ vault, code, message }) => ({ vault, code, message }));
+  const broken = catalogue.backups.find(
+    (backup) => isAfterBreak(backup) && (latest === undefined || newestFirst(backup.name, latest.name) < 0),
+  );
+  const dueProof = needsProof ? "proof" : undefined;
   return {
-    ...{ backups, latest: rowOf(latest), proven: rowOf(proven), overdue },
-    due: isDue(ageOf(latest), everyMs) ? "backup" : needsProof ? "proof" : undefined,
-    problems: [...catalogue.unreachable, ...refused, ...damaged],
+    backups,
+    latest: rowOf(latest),
+    proven: rowOf(proven),
+    overdue,
+    // After a break, a timer must not store a copy each time that it asks.
+    due: isDue(ageOf(broken ?? latest), everyMs) ? "backup" : dueProof,
+    problems: [
+      ...catalogue.unreachable,
+      ...(broken === undefined ? [] : breakProblems(broken)),
+      ...refused,
+      ...damaged,
+    ],
   };
 }
+
+/** @param backup one after a break */
+export const breakProblems = ({ manifest, copies }: Backup): VaultProblem[] =>
+  copies.map(({ vault }) => ({ vault: vault.url, code: "E_BACKUP_BREAK", message: manifest.stale ?? "" }));

@@ -13,11 +13,14 @@ export interface Tethered {
   readonly failure: (what: string) => QuorateError;
 }
 
+const noProxy = "http://127.0.0.1:0";
+
 /** Run a program that is killed when its input ends, as it does when this process is killed. */
 export function tethered(program: string, argv: readonly string[], cwd: string): Tethered {
   const script = `exec 3<&0; { read -r _ <&3; kill -KILL 0; } 2>/dev/null & exec "$@"`;
   // The operator's ETCD_* variables must not reach it. etcd 3.4 runs on arm64 only when that is allowed.
-  const env = { ETCD_UNSUPPORTED_ARCH: thisArch() };
+  // Behind a proxy that does not exist, it cannot dial the real peers that its data may name.
+  const env = { ETCD_UNSUPPORTED_ARCH: thisArch(), HTTP_PROXY: noProxy, HTTPS_PROXY: noProxy };
   const child = spawn("/bin/sh", ["-c", script, "sh", program, ...argv], {
     cwd,
     env,

@@ -19,7 +19,7 @@ import type { Source } from "./source.js";
 import type { Store } from "./store.js";
 import type { V2Reading } from "./v2-part.js";
 
-export interface NewBackup extends Transfer, Pick<Manifest, "cluster" | "takenAt" | "stale"> {
+export interface NewBackup extends Transfer, Pick<Manifest, "cluster" | "takenAt" | "stale" | "lineage"> {
   readonly name: string;
   readonly source: Source;
   /** The source's fingerprint at a revision from before the transfer; undefined when it has no HashKV. */
@@ -141,5 +141,6 @@ function described(backup: NewBackup, position: Position, source: Manifest["sour
     raftIndex: `${position.index}`,
     source,
     ...(backup.stale !== undefined && { stale: backup.stale }),
+    ...(backup.lineage !== undefined && { lineage: backup.lineage }),
   };
 }

@@ -144,7 +144,7 @@ export async function apply(options: AnyRun): Promise<Report> {
       failure: result.failure,
     };
     const { outcome, failure } = (await options.conclude?.({ ...ending, run, deviations })) ?? ending;
-    if (outcome === "done") await keeper.recordDone?.(watcher.facts());
+    if (outcome === "done") await keeper.recordDone?.(watcher.facts(), watcher.observation());
     const milliseconds = world.clock.elapsed() - started;
     emit({
       type: "run-finished",

@@ -10,7 +10,7 @@ import { stateOwnerOf } from "../plan/desired.js";
 import { goals } from "../plan/goals/goals.js";
 import type { Plan } from "../plan/plan.js";
 import type { Keeper } from "./keeper.js";
-import { recordKnownMembers, recordReached, recordUnexpectedMembers } from "./known-members.js";
+import { recordKnownMembers, recordMemberList, recordReached, recordUnexpectedMembers } from "./known-members.js";
 import { takeLock } from "./lock.js";
 
 interface HostRun extends HostSite {
@@ -39,6 +39,7 @@ export function hostKeeper(run: HostRun): Keeper {
     },
     async recordStart(observation) {
       const formed = await world.ledger.formed();
+      await recordMemberList(world, observation);
       await recordUnexpectedMembers(world, spec, observation);
       if (fulfilsFile === true) {
         if (spec.etcd.version === undefined) await world.ledger.recordVersion(plan.version);
@@ -46,9 +47,9 @@ export function hostKeeper(run: HostRun): Keeper {
       }
       return formed;
     },
-    async recordDone(reached) {
+    async recordDone(reached, observation) {
       if (fulfilsFile === true) await recordReached(world, spec, plan, reached);
-      if (clearsHosts === true) await world.ledger.forget();
+      await (clearsHosts === true ? world.ledger.forget() : recordMemberList(world, observation));
     },
     async sendJournal(journal) {
       if (clearsHosts === true) return;

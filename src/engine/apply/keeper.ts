@@ -13,7 +13,7 @@ export interface Keeper {
   /** Called before the first step. @returns the cluster in the operator's records */
   recordStart?(observation: Observation): Promise<Formed | undefined>;
   /** Called when the run has reached its goal. */
-  recordDone?(reached: Facts): Promise<void>;
+  recordDone?(reached: Facts, observation: Observation): Promise<void>;
   /** Sends what the copies still lack. */
   sendJournal?(journal: Journal): Promise<void>;
 }

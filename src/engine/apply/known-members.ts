@@ -1,6 +1,6 @@
 /** Records the members and their hosts, so that quorate still finds members that the cluster file no longer names. */
-import type { Facts } from "../observe/facts.js";
-import { readListing } from "../observe/member-list.js";
+import { equal, type Facts } from "../observe/facts.js";
+import { freshest, readListing } from "../observe/member-list.js";
 import type { Observation } from "../observe/observation.js";
 import type { Plan } from "../plan/plan.js";
 import { hasRemains } from "../plan/rules/remove-members.js";
@@ -29,6 +29,15 @@ export async function recordUnexpectedMembers(world: World, spec: Spec, observat
   const isRecorded = (await world.ledger.unexpectedMembers()).length > 0;
   if (known && (isRecorded || unexpectedMembers.size > 0))
     await world.ledger.recordUnexpectedMembers([...unexpectedMembers.values()]);
+}
+
+/** Once all members have stopped, only this record shows whose data lies on which host. */
+export async function recordMemberList({ ledger }: World, observation: Observation): Promise<void> {
+  const listing = freshest(observation);
+  const formed = await ledger.formed();
+  if (listing === undefined || formed?.clusterId !== listing.clusterId || equal(formed.members, listing.members))
+    return;
+  await ledger.recordFormed({ ...formed, members: listing.members });
 }
 
 /** Called after a successful run. The next run uses the recorded version when no member reports one. */

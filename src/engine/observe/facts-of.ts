@@ -18,7 +18,7 @@ import { reachableHost, type EndpointObservation, type Observation, servingIn, h
 import { includesAll, joinCas } from "./trusted-cas.js";
 import { acceptedIn, readMarker } from "./member-marker.js";
 import { afterRestore, restoreFacts } from "./restore-facts.js";
-import { withRecovery } from "./recovery-facts.js";
+import { withOwners } from "./recovery-facts.js";
 import { authFacts } from "./auth.js";
 import { driftFacts, type ConfigFacts } from "./drift.js";
 import { isFragmented, isBelowQuota } from "./database.js";
@@ -51,7 +51,7 @@ export function factsOf(
   const unexpected = [...listing.unexpectedMembers].map(
     ([name, entry]) => [name, unexpectedMemberFacts(context, name, entry)] as const,
   );
-  return withRecovery(spec, observation, formed, {
+  return withOwners(spec, observation, formed, {
     formed: clusterId,
     alarms: alarmsOf(observation, [...listing.entries, ...listing.unexpectedMembers]),
     downgrade: downgradeOf(observation),

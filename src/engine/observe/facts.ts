@@ -138,6 +138,8 @@ export interface MemberFacts {
   /** Drop-ins of the adopted unit, which quorate sets aside when it installs its own; absent when there were none. */
   readonly setAside?: readonly string[] | undefined;
   readonly data: "absent" | "ours" | "foreign" | "unknown";
+  /** With foreign data: the other member whose data that is. */
+  readonly dataOf?: string | undefined;
   /** Another cluster, or an etcd that quorate did not install, uses the member's paths. */
   readonly occupied?: true | undefined;
   /** Mount point of the disk with the data folder; absent when unknown. */

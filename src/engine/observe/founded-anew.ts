@@ -1,17 +1,32 @@
 /**
  * kubelet starts a member again that has lost its data, and kubeadm's flags often name only that member. It then founds
  * an empty cluster of one, leads it, and takes the writes of its API server. On the first node, that cluster even has
- * the ID of the real one. Such a member must count for nothing: neither its list, nor its leader, nor its data. Pure.
+ * the ID of the real one. Such a member must count for nothing: neither its list, nor its leader, nor its data. Only
+ * in a cluster of one is there nothing else to count: it then serves, and is reported.
  */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.js";
 import type { Reachable } from "../../adapters/host/host.js";
+import { adviceWord } from "../../base/errors/advice.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
+import { evidenceOf, kubeSystemOf } from "../../data/lineage/collect.js";
+import { compareLineage, reasonText, wasBroughtIn } from "../../data/lineage/compare.js";
+import { identityInHistory, identityInStatus, type DataIdentity } from "../../data/lineage/identity.js";
+import type { World } from "../../world/world.js";
+import { identityOnDisk } from "./data-owner.js";
+import { readMarker } from "./member-marker.js";
+import {
+  reachableHost,
+  servingUrl,
+  type EndpointObservation,
+  type Observation,
+  type ServingEndpoint,
+} from "./observation.js";
 import { readRecovery, recoveryPath, removedBy } from "./recovery-record.js";
 import { flagIn } from "./unit-flags.js";
+
+type Hosts = Pick<Observation, "hosts">;
 
 /** The `kind` of such a member's silent endpoint. */
 export const foundedAnew = "founded-anew";
@@ -27,12 +42,7 @@ function hasFirstId({ data, node, texts }: Reachable, { peer, paths }: MemberSpe
  * Whether the data was created after the member's marker, or after the data of another member. Where the file system
  * keeps no such time, the other's data counts as older.
  */
-function hasYoungData(
-  spec: Spec,
-  observation: Pick<Observation, "hosts">,
-  member: MemberSpec,
-  host: Reachable,
-): boolean {
+function hasYoungData(spec: Spec, observation: Hosts, member: MemberSpec, host: Reachable): boolean {
   const { dataSince, markedAt = Infinity } = host.node ?? {};
   const recovery =
     host.data.kind === "member" ? readRecovery(host.texts[recoveryPath(member)], host.data.clusterId) : undefined;
@@ -47,23 +57,98 @@ function hasYoungData(
   return markedAt < (dataSince ?? 0) || others.some(isOlder);
 }
 
-/** What its node shows without its member list. */
-export function mayBeFoundedAnew(spec: Spec, observation: Pick<Observation, "hosts">, member: MemberSpec): boolean {
+/** What its node shows without a look at its keys or its member list. */
+export function mayBeFoundedAnew(spec: Spec, observation: Hosts, member: MemberSpec): boolean {
   const host = reachableHost(observation, member.name);
-  if (host === undefined || spec.members.length < 2) return false;
-  return hasFirstId(host, member) && hasYoungData(spec, observation, member, host);
+  return host !== undefined && hasFirstId(host, member) && hasYoungData(spec, observation, member, host);
 }
 
-/** @param listed the members in its own list, from its API or its files */
-export const isFoundedAnew = (
-  spec: Spec,
-  observation: Pick<Observation, "hosts">,
-  member: MemberSpec,
-  listed: readonly ListedMember[] | undefined,
-): boolean => listed?.length === 1 && mayBeFoundedAnew(spec, observation, member);
+/** Data that was restored by hand, or copied to a new disk, looks the same from outside. */
+export const beganEmpty = (observation: Hosts, name: string, identity: DataIdentity): boolean =>
+  !wasBroughtIn(identity, reachableHost(observation, name)?.node?.dataSince);
+
+const identityOf = ({ status, evidence }: ServingEndpoint): DataIdentity => ({
+  ...identityInStatus(status),
+  ...evidence,
+});
+
+const isAlone = (endpoint: EndpointObservation | undefined): endpoint is ServingEndpoint =>
+  endpoint?.state === "serving" && endpoint.listing?.members.length === 1;
+
+const isFoundedAnew = (spec: Spec, observation: Hosts, member: MemberSpec, endpoint: ServingEndpoint): boolean =>
+  mayBeFoundedAnew(spec, observation, member) && beganEmpty(observation, member.name, identityOf(endpoint));
 
 export const isFounder = (endpoint: EndpointObservation | undefined): boolean =>
   endpoint?.state === "silent" && endpoint.kind === foundedAnew;
+
+/**
+ * For a cluster of one, which serves whatever its directory holds.
+ * @returns why the data that the member serves is not that of its marker; undefined when nothing shows that
+ */
+export function replacedData(
+  spec: Spec,
+  observation: Pick<Observation, "hosts" | "etcd">,
+  name: string,
+): string | undefined {
+  const [member, ...others] = spec.members;
+  const host = reachableHost(observation, name);
+  const endpoint = observation.etcd[name];
+  const marker = readMarker(host?.marker);
+  if (member?.name !== name || others.length > 0 || marker === undefined || !isAlone(endpoint)) return undefined;
+  const present = identityOf(endpoint);
+  // The host may have been observed before a restore, and the member after it.
+  if (identityOnDisk(observation, name).clusterId !== present.clusterId) return undefined;
+  const marked = { clusterId: marker.clusterId, ...(marker.history && identityInHistory(marker.history)) };
+  const { relation, reason } = compareLineage(marked, present);
+  if (relation === "continues") return undefined;
+  // On a node of kubeadm, a restore by hand is the usual way, and needs nothing of quorate.
+  const isRestored = host?.node !== undefined && reason?.kind === "cluster-id" && !beganEmpty(observation, name, present);
+  if (reason !== undefined && reason.kind !== "recovered" && !isRestored) return reasonText(reason);
+  return isFoundedAnew(spec, observation, member, endpoint)
+    ? "it has begun empty after the marker was written"
+    : undefined;
+}
+
+export const replacedDataStep = (name: string): string =>
+  `run \`quorate restore\`; or, if this data is right, \`quorate up --replace-data ${adviceWord(name)}\``;
+
+/** Milliseconds for each request. */
+const deadline = 2_000;
+
+/**
+ * Adds what the keys of members that list only themselves show, where a judgement depends on it.
+ * @param answered as for `withoutFounders`, which is then applied
+ */
+export async function withLineage(
+  connection: Connection,
+  { cluster }: Pick<World, "cluster">,
+  observation: Observation,
+  answered: Observation["etcd"] = observation.etcd,
+): Promise<Observation> {
+  const spec = specBehind(connection);
+  if (spec === undefined) return observation;
+  const etcd = { ...observation.etcd };
+  const lone = { ...answered };
+  const reading = spec.members.map(async (member) => {
+    const { name } = member;
+    const endpoint = answered[name];
+    if (!isAlone(endpoint)) return;
+    const history =
+      spec.members.length === 1 ? readMarker(reachableHost(observation, name)?.marker)?.history : undefined;
+    const api = cluster.member(servingUrl({ etcd: answered }, member));
+    let evidence: ServingEndpoint["evidence"];
+    // The UID is enough where there is one, and costs less than a sample of the keys.
+    if (history?.kubeSystem !== undefined || mayBeFoundedAnew(spec, observation, member))
+      evidence = { kubeSystem: await kubeSystemOf(api, deadline) };
+    else if ((history?.sample?.anchors.length ?? 0) > 0) evidence = await evidenceOf(api, deadline);
+    else return;
+    lone[name] = { ...endpoint, evidence };
+    const judged = etcd[name];
+    if (judged?.state === "serving") etcd[name] = { ...judged, evidence };
+  });
+  await Promise.all(reading);
+  return withoutFounders(spec, { ...observation, etcd }, lone);
+}
 
 /**
  * The observation in which such members are silent.
@@ -75,11 +160,10 @@ export function withoutFounders(
   answered: Observation["etcd"] = observation.etcd,
 ): Observation {
   const spec = specBehind(connection);
-  if (spec === undefined || !isKubeadm(spec)) return observation;
+  if (spec === undefined || !isKubeadm(spec) || spec.members.length < 2) return observation;
   const founders = spec.members.flatMap((member): [string, EndpointObservation][] => {
     const endpoint = answered[member.name];
-    if (endpoint?.state !== "serving" || !isFoundedAnew(spec, observation, member, endpoint.listing?.members))
-      return [];
+    if (!isAlone(endpoint) || !isFoundedAnew(spec, observation, member, endpoint)) return [];
     const why = `it was started without its data, and serves a new cluster of its own at revision ${endpoint.status.revision}`;
     return [[member.name, { state: "silent", why, kind: foundedAnew }]];
   });

@@ -3,8 +3,10 @@ import type { ListedMember, MemberListing } from "../../adapters/etcd/cluster.js
 import { memberIdOf } from "../../adapters/etcd/identity.js";
 import { specBehind, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
 import { everyone, type Spec } from "../../cluster-file/spec.js";
+import { identityOnDisk, otherOwner } from "./data-owner.js";
 import type { MemberFacts } from "./facts.js";
 import { type Observation, servingIn, highest } from "./observation.js";
+import { isLeftBehind } from "./recovery-record.js";
 
 export interface Listing {
   /** No member returned the member list. */
@@ -31,8 +33,16 @@ export function readListing(connection: Connection, observation: Observation): L
     left.delete(entry.id);
   };
   const members = everyone(connection);
-  for (const member of members) claim(member, left.get(idOnDisk(observation, member.name)));
+  for (const member of members) {
+    const isOwn = otherOwner(connection, observation, member.name, listing?.members ?? []) === undefined;
+    if (isOwn) claim(member, left.get(identityOnDisk(observation, member.name).memberId ?? ""));
+  }
   for (const member of members) claim(member, entryAt(member, [...left.values()], observation));
+  // A restore by hand may have given the only member any peer URL.
+  const [only, another] = listing?.members ?? [];
+  const answering = servingIn(observation.etcd).filter(({ status }) => status.memberId === only?.id);
+  const alone = members.find(({ name, peer }) => peer !== undefined && answering.some((one) => one.name === name));
+  if (alone !== undefined && another === undefined) claim(alone, left.get(only?.id ?? ""));
   const others = listing === undefined ? (specBehind(connection)?.unexpected ?? []) : [...left.values()];
   const unexpectedMembers = new Map(others.map((entry) => [unexpectedName(entry), entry]));
   const ids = new Set((listing?.members ?? []).map(({ id }) => id));
@@ -74,14 +84,11 @@ export const awaitedMembers = ({ members }: Spec, { entries }: Listing): string[
 const unexpectedName = ({ id, name, peerUrls }: ListedMember): string =>
   `${name === "" ? id : name}@${peerUrls[0]?.replace(/^https?:\/\//, "") ?? "nowhere"}`;
 
-function idOnDisk(observation: Observation, name: string): string {
-  const host = observation.hosts[name];
-  return host?.reach === "reachable" && host.data.kind === "member" ? host.data.memberId : "";
-}
-
 /** The member list of the member that has applied the most entries, which is the most current list. */
-export function freshest({ etcd }: Observation): MemberListing | undefined {
-  const listed = servingIn(etcd).filter(({ listing }) => listing !== undefined);
+export function freshest(observation: Observation): MemberListing | undefined {
+  const listed = servingIn(observation.etcd).filter(
+    ({ listing, status }) => listing !== undefined && !isLeftBehind(observation, status),
+  );
   const applied = highest(listed.map(({ status }) => status.raftAppliedIndex));
   return listed.find(({ status }) => status.raftAppliedIndex === applied)?.listing;
 }

@@ -1,6 +1,7 @@
 /** The member marker: a file on the host that records that the member has had data, and how the member was adopted. */
 import { parseRecord, recordText } from "../../base/files/record-format.js";
 import type { ServiceFact } from "../../adapters/host/host.js";
+import { historyShape, type StoredHistory } from "../../data/lineage/identity.js";
 import type { Adopted } from "./facts.js";
 
 export interface MemberMarker {
@@ -9,6 +10,8 @@ export interface MemberMarker {
   /** Mount point of the disk that the data was on; absent in markers of older versions. */
   readonly mount?: string | undefined;
   readonly adopted?: AdoptedMarker | undefined;
+  /** Only in a cluster of one, where no other member shows that the data was replaced. */
+  readonly history?: StoredHistory | undefined;
 }
 
 /** What was accepted when the member was adopted. */
@@ -34,9 +37,11 @@ export function readMarker(text: string | undefined): Omit<MemberMarker, "member
   const marker = parseRecord("member.json", text).value;
   if (!isMapping(marker) || typeof marker["clusterId"] !== "string") return undefined;
   const { clusterId, adopted, mount } = marker;
+  const history = historyShape.safeParse(marker["history"]).data;
   return {
     clusterId,
     ...(typeof mount === "string" && { mount }),
+    ...(history !== undefined && { history }),
     adopted: isAdopted(adopted) ? adopted : undefined,
   };
 }

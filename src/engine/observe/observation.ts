@@ -3,6 +3,7 @@ import type { Alarm, MemberListing, MemberStatus, PeerLink } from "../../adapter
 import type { MemberEndpoint } from "../../cluster-file/connection.js";
 import type { HostObservation, Reachable } from "../../adapters/host/host.js";
 import type { ApiServerFact } from "../../adapters/host/node.js";
+import type { DataIdentity } from "../../data/lineage/identity.js";
 import type { AuthObservation } from "./auth.js";
 import type { Endpoints } from "./health.js";
 import type { TrustAnchors, CrlCheck, CertificateCheck } from "../../adapters/pki/authority.js";
@@ -87,6 +88,8 @@ export type EndpointObservation =
       readonly listing: MemberListing | undefined;
       /** unknown: the status mentions an alarm, but the alarms could not be listed. */
       readonly alarms: readonly Alarm[] | "unknown";
+      /** What its keys show of its history; only read from a member that lists only itself. */
+      readonly evidence?: Pick<DataIdentity, "kubeSystem" | "sample"> | undefined;
       /** Connections with its peers; absent when not observed, or when the metrics could not be read. */
       readonly links?: readonly PeerLink[] | undefined;
       /** A gRPC proxy, which hides the members. The status is that of any one of them, and there is no `listing`. */

@@ -14,7 +14,7 @@ import type { ConnectionWorld, World } from "../../world/world.js";
 import { mentionsAlarm, deadlineOf, healthDeadline } from "./health.js";
 import { observeAuth } from "./auth.js";
 import { endpointAfter } from "./failed-request.js";
-import { withoutFounders } from "./founded-anew.js";
+import { withLineage } from "./founded-anew.js";
 import { refuseNewerHostRecords } from "./host-records.js";
 import { readListing } from "./member-list.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
@@ -88,7 +88,7 @@ export async function withPublished(
   world: Pick<World, "cluster">,
   answered: Observation,
 ): Promise<Observation> {
-  const observation = withoutFounders(connection, {
+  const observation = await withLineage(connection, world, {
     ...answered,
     etcd: { ...answered.etcd, ...(await askWhereStarted(connection, world, answered)) },
   });

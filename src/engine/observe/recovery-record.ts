@@ -2,7 +2,10 @@
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { parseRecord } from "../../base/files/record-format.js";
 import type { Formed } from "../../adapters/records/ledger.js";
-import type { Observation } from "./observation.js";
+import type { MemberStatus } from "../../adapters/etcd/cluster.js";
+import { isBeforeRecovery } from "../../data/lineage/compare.js";
+import { identityInStatus } from "../../data/lineage/identity.js";
+import { servingIn, type Observation } from "./observation.js";
 
 /** alone: the others are removed. checked: the survivor serves its data. compared: all members have the same data. */
 export const phases = ["begun", "alone", "checked", "compared", "done"] as const;
@@ -65,6 +68,14 @@ export function isOldMember({ hosts, etcd }: Observation, name: string, record: 
   const [host, endpoint] = [hosts[name], etcd[name]];
   const onDisk = host?.reach === "reachable" && host.data.kind === "member" ? host.data.memberId : "";
   return removedBy(record).includes(endpoint?.state === "serving" ? endpoint.status.memberId : onDisk);
+}
+
+/** Whether a member that serves was removed by a recovery, as a host's record or the Raft term of another member shows. */
+export function isLeftBehind(observation: Observation, status: MemberStatus): boolean {
+  const record = latestRecovery(observation, status.clusterId);
+  if (record !== undefined && removedBy(record).includes(status.memberId)) return true;
+  const own = identityInStatus(status);
+  return servingIn(observation.etcd).some((other) => isBeforeRecovery(identityInStatus(other.status), own));
 }
 
 export const removedBy = ({ phase, removes, removedBefore }: RecoveryRecord): readonly string[] =>

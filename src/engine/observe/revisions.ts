@@ -4,6 +4,8 @@
  */
 import { asEtcdError, EtcdError, hasFullStatus, type Cluster, type MemberStatus } from "../../adapters/etcd/cluster.js";
 import type { MemberEndpoint } from "../../cluster-file/connection.js";
+import { isBeforeRecovery } from "../../data/lineage/compare.js";
+import { identityInStatus } from "../../data/lineage/identity.js";
 import { highest } from "./observation.js";
 
 export interface MemberRevision {
@@ -68,7 +70,8 @@ function lacksRevisionOf({ statuses: own }: StatusSeries, { statuses: [first, se
   const applied = own.at(-2);
   const last = own.at(-1);
   if (own.length < leastRounds || !first || !second || !applied || !last) return false;
-  const hasSameLog = hasFullStatus(applied) && applied.clusterId === second.clusterId;
+  const isOld = isBeforeRecovery(identityInStatus(second), identityInStatus(applied));
+  const hasSameLog = hasFullStatus(applied) && applied.clusterId === second.clusterId && !isOld;
   return hasSameLog && applied.raftAppliedIndex >= second.raftIndex && last.revision < first.revision;
 }
 

@@ -1,5 +1,6 @@
 /** The manifest of a static pod → etcd's command line, and the host's paths for those in the container. */
 import { yamlIn } from "../../base/files/yaml.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
 import { flagsInForce, type Flags } from "./flags.js";
 
 export interface StaticPod {
@@ -8,6 +9,8 @@ export interface StaticPod {
   readonly environment: Readonly<Record<string, string>>;
   /** Path in the container → path on the host. */
   readonly hostPath: (path: string) => string;
+  /** Those of the host's directories. */
+  readonly mounts: readonly Mount[];
 }
 
 /** @returns undefined when no container of the pod runs etcd */
@@ -16,12 +19,14 @@ export function staticPodOf(text: string): StaticPod | undefined {
   for (const container of list(at(spec, "containers"))) {
     const words = [...list(at(container, "command")), ...list(at(container, "args"))].map(String);
     if (!/(^|\/)etcd$/.test(words[0] ?? "")) continue;
+    const mounts = mountsOf(container, spec);
     return {
       arguments: words,
       environment: Object.fromEntries(
         list(at(container, "env")).map((each) => [String(at(each, "name")), String(at(each, "value") ?? "")]),
       ),
-      hostPath: hostPathBy(mountsOf(container, spec)),
+      hostPath: hostPathBy(mounts),
+      mounts,
     };
   }
   return undefined;
@@ -50,6 +55,20 @@ export function staticPodFlags(text: string): Flags | undefined {
   );
 }
 
+/** @returns the data directory or that of the log, if a manifest has it on no volume of the host */
+export function dataInContainer(text: string): string | undefined {
+  const pod = staticPodOf(text);
+  if (pod === undefined) return undefined;
+  const flags = flagsInForce(pod.arguments, pod.environment, () => undefined);
+  return [flags["data-dir"]?.value, flags["wal-dir"]?.value].find(
+    (path) => path !== undefined && !pod.mounts.some((mount) => isIn(mount, path)),
+  );
+}
+
+/** Any change of the manifest ends the container. */
+export const dataInContainerStep = ({ unit }: Pick<MemberSpec["paths"], "unit">): string =>
+  `save the data with \`quorate backup\` first; then make --data-dir in ${unit} the mountPath of its hostPath volume`;
+
 /** The files besides `manifest` that describe a pod of the same name. @param others by path */
 export function manifestCopies(
   manifest: string,
@@ -66,11 +85,13 @@ interface Mount {
   readonly onHost: string;
 }
 
+const isIn = ({ inside }: Mount, path: string): boolean => path === inside || path.startsWith(`${inside}/`);
+
 /** A path in no mount stays as it is. */
 export function hostPathBy(mounts: readonly Mount[]): StaticPod["hostPath"] {
   const longestFirst = mounts.toSorted((a, b) => b.inside.length - a.inside.length);
   return (path) => {
-    const mount = longestFirst.find(({ inside }) => path === inside || path.startsWith(`${inside}/`));
+    const mount = longestFirst.find((one) => isIn(one, path));
     return mount === undefined ? path : mount.onHost + path.slice(mount.inside.length);
   };
 }
@@ -83,7 +104,10 @@ function mountsOf(container: unknown, spec: unknown): Mount[] {
     ]),
   );
   return list(at(container, "volumeMounts"))
-    .map((mount) => ({ inside: String(at(mount, "mountPath")), onHost: volumes.get(String(at(mount, "name"))) ?? "" }))
+    .map((mount) => ({
+      inside: String(at(mount, "mountPath")).replace(/\/+$/, ""),
+      onHost: volumes.get(String(at(mount, "name"))) ?? "",
+    }))
     .filter(({ onHost }) => onHost !== "");
 }
 

@@ -3,6 +3,7 @@ import { snapshotName } from "../../adapters/etcd/wal/raft-snapshot.js";
 import { highest } from "../observe/observation.js";
 import { removedBy, type RecoveryRecord } from "../observe/recovery-record.js";
 import { compareVersions } from "../../base/versions/versions.js";
+import { skippedTerms } from "../../data/lineage/compare.js";
 import type { Choice, Diagnosis } from "./diagnosis.js";
 import { highestRevision, lossOf } from "./loss.js";
 import { membersOf } from "./rank.js";
@@ -10,9 +11,6 @@ import { setAsideOf } from "./set-aside.js";
 import { versionOf, type Situation } from "./situation.js";
 import type { Salvageable, Survivor } from "./survivor.js";
 import type { Voter } from "./voters.js";
-
-/** The lost members may have had later terms, and clients refuse an earlier one. This is an election a second for three years. */
-const skippedTerms = 100_000_000n;
 
 export function choose(
   situation: Situation,

@@ -6,6 +6,7 @@ import { isLive, isVoter, quorumOf } from "../observe/quorum.js";
 import { isFenced } from "../observe/recovery-record.js";
 import type { World } from "../../world/world.js";
 import { unclear, type Diagnosed, type Diagnosis, type Objection } from "./diagnosis.js";
+import { askAboutFork } from "./forks.js";
 import { obstacles } from "./obstacles.js";
 import { completeAmong, membersOf, ranked } from "./rank.js";
 import { savedRevision } from "./saved-revision.js";
@@ -24,12 +25,13 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
       ? unclear("The members were not surveyed.", ...blocked)
       : (behindFence(situation, world) ?? oldMembers(situation) ?? unfinished(situation));
   if (plain !== undefined) return { diagnosis: plain, survivors: [] };
-  const [{ survivors, split }, saved] = await Promise.all([
+  const [{ survivors, split, fork }, saved] = await Promise.all([
     surveySurvivors(situation, world),
     situation.hasQuorum ? 0n : savedRevision(world, situation.facts.formed),
   ]);
   const unknown = survivors.flatMap(unknownFormat);
   if (unknown.length > 0) return { survivors, diagnosis: unclear("Not all data could be judged.", ...unknown) };
+  if (fork !== undefined) return { survivors, diagnosis: askAboutFork(situation, fork) };
   if (situation.hasQuorum) return { survivors, diagnosis: withQuorum(situation, survivors, split) };
   const first = completeAmong(survivors) ?? ranked(survivors)[0];
   const voters = (first === undefined ? [] : membersOf(first))

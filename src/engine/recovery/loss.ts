@@ -2,7 +2,7 @@
 import { requestIn, type LoggedRequest } from "../../adapters/etcd/wal/requests.js";
 import { highest } from "../observe/observation.js";
 import { appliedOf, committedFor, endOf, keepOf, reachOf, wouldLead } from "./rank.js";
-import { isUsable, type Salvageable, type Survivor } from "./survivor.js";
+import { isOfOtherHistory, isUsable, type Salvageable, type Survivor } from "./survivor.js";
 
 export interface Loss {
   /** Index of the last entry that is kept. */
@@ -29,7 +29,7 @@ export function lossOf(
   const end = reachOf(chosen);
   const committed = committedFor(chosen, all);
   const keep = keepAll || wouldLead(chosen, all) ? end : keepOf(chosen, all);
-  const current = all.filter((one) => one !== chosen && one.damage?.kind !== "removed");
+  const current = all.filter((one) => one !== chosen && !isOfOtherHistory(one));
   const later = (one: Survivor): bigint =>
     endOf(one) - ((one.log?.lastTerm ?? 0n) > log.lastTerm && isUsable(chosen) ? committed : end);
   const isRead = (name: string): boolean =>

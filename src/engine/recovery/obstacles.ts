@@ -1,7 +1,7 @@
 /** What has to be resolved before any case can be diagnosed. */
 import { everyone, memberNamed } from "../../cluster-file/spec.js";
 import { adviceWord } from "../../base/errors/advice.js";
-import { mayBeFoundedAnew } from "../observe/founded-anew.js";
+import { mayBeFoundedAnew, replacedData, replacedDataStep } from "../observe/founded-anew.js";
 import { readMarker } from "../observe/member-marker.js";
 import { reachableHost } from "../observe/observation.js";
 import type { Objection } from "./diagnosis.js";
@@ -31,6 +31,11 @@ export function obstacles(situation: Situation): Objection[] {
 function onHost({ spec, facts, observation, options }: Situation, member: string, path: string): Objection[] {
   const host = reachableHost(observation, member);
   if (host === undefined) return [];
+  const why = replacedData(spec, observation, member);
+  if (why !== undefined) {
+    const message = `${member} does not serve the data that it had: ${why}`;
+    return [{ code: "E_DATA_LOST", member, message, next: replacedDataStep(member) }];
+  }
   const { data } = host;
   const { occupied, mount = "" } = facts.members[member] ?? {};
   if (data.kind === "denied") return [{ code: "E_PERMISSION", member, message: `${data.path} cannot be read` }];

@@ -3,7 +3,7 @@ import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { afterChanges } from "../../adapters/etcd/wal/member-changes.js";
 import { highest } from "../observe/observation.js";
 import { quorumOf } from "../observe/quorum.js";
-import { isSalvageable, isUsable, type Salvageable, type Survivor } from "./survivor.js";
+import { isOfOtherHistory, isSalvageable, isUsable, type Salvageable, type Survivor } from "./survivor.js";
 
 const lower = (one: bigint, other: bigint): bigint => (one < other ? one : other);
 
@@ -21,7 +21,7 @@ export const reachOf = (one: Salvageable): bigint =>
 
 /** The last entry of its log that is known to be committed, or that a restart of the readable members would commit. */
 export function committedFor(one: Salvageable, all: readonly Survivor[]): bigint {
-  const logged = all.filter((other) => other.damage?.kind !== "removed" || other === one);
+  const logged = all.filter((other) => !isOfOtherHistory(other) || other === one);
   // What a member of a later term has committed may be other entries than those that this one has at these indexes.
   const witnessed = logged.flatMap((other) =>
     other.log !== undefined && other.log.lastTerm <= one.log.lastTerm
@@ -46,7 +46,7 @@ export const keepOf = (one: Salvageable, all: readonly Survivor[]): bigint =>
  */
 export function wouldLead(one: Salvageable, all: readonly Survivor[]): boolean {
   const { lastTerm, lastIndex } = one.log;
-  const current = all.filter(({ damage }) => damage?.kind !== "removed");
+  const current = all.filter((other) => !isOfOtherHistory(other));
   const isAhead = (other: Survivor): boolean => {
     const term = highest([other.log?.lastTerm ?? 0n, other.snapshot?.term ?? 0n, other.store?.term ?? 0n]);
     return term > lastTerm || appliedOf(other) > lastIndex || (term === lastTerm && endOf(other) > lastIndex);

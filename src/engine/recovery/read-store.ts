@@ -6,6 +6,8 @@ import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
 import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
 import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
 import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
+import { kubeSystemIn, kubeSystemKey } from "../../data/lineage/collect.js";
+import type { DataIdentity } from "../../data/lineage/identity.js";
 import { hashDeadline } from "../observe/hashes.js";
 import type { ServingEndpoint } from "../observe/observation.js";
 import type { Damage, OpenStore, StoredWrite } from "./survivor.js";
@@ -65,7 +67,14 @@ function storeOf(file: BoltFile, path: string): OpenStore {
     recent: recentWrites(file),
     hash: statSync(path).size <= hashedAtOnce ? hashAt(revision) : undefined,
     hashAt: async (at) => (at <= compactRevision && at < revision ? undefined : hashAt(at)),
+    kubeSystem: () => reading(path, kubeSystemOf),
   };
+}
+
+function kubeSystemOf(file: BoltFile): DataIdentity["kubeSystem"] {
+  const key = Buffer.from(kubeSystemKey);
+  for (const { kv, deleted } of changesIn(file)) if (!deleted && key.equals(kv.key)) return kubeSystemIn(kv.value);
+  return "none";
 }
 
 function recentWrites(file: BoltFile): StoredWrite[] {

@@ -1,8 +1,10 @@
 /** Surveys one member, and finds damage in its data. Changes nothing. */
 import type { MemberSpec } from "../../cluster-file/spec.js";
-import { isFoundedAnew, isFounder, mayBeFoundedAnew } from "../observe/founded-anew.js";
+import { otherOwner } from "../observe/data-owner.js";
+import { beganEmpty, isFounder, mayBeFoundedAnew } from "../observe/founded-anew.js";
 import { reachableHost, servingUrl } from "../observe/observation.js";
 import { removedBy } from "../observe/recovery-record.js";
+import type { DataIdentity } from "../../data/lineage/identity.js";
 import { logFolder } from "../../data/salvage/folders.js";
 import { MemberFiles } from "../../data/salvage/member-files.js";
 import type { World } from "../../world/world.js";
@@ -11,7 +13,7 @@ import { membersOf } from "./rank.js";
 import { readFiles } from "./read-files.js";
 import { storeByApi } from "./read-store.js";
 import { isRunning, versionOf, type Situation } from "./situation.js";
-import type { Damage, OpenSurvivor } from "./survivor.js";
+import type { Damage, OpenStore, OpenSurvivor } from "./survivor.js";
 
 /** @param copy where on this machine its database may be put @throws QuorateError E_HOST_*, E_SNAPSHOT */
 export async function readSurvivor(
@@ -21,15 +23,24 @@ export async function readSurvivor(
   copy: string,
 ): Promise<OpenSurvivor> {
   const found = await readMember(situation, world, member, copy);
-  const { facts, options } = situation;
+  const { spec, observation, facts, options } = situation;
   const { name, peer } = member;
   // Without a log, only the database says whose data this is.
   const id = found.id ?? found.store?.members.findLast(({ peerUrls }) => peerUrls.includes(peer.url))?.id;
   const removed = facts.recovery === undefined ? [] : removedBy(facts.recovery);
   const isOld = facts.members[name]?.old === true || removed.includes(id ?? "");
-  if (!isOld || options.from === name) return { ...found, id };
-  return { ...found, id, damage: { kind: "removed", detail: "its data is from before a recovery" } };
+  if (isOld && options.from !== name)
+    return { ...found, id, damage: { kind: "removed", detail: "its data is from before a recovery" } };
+  const owner = facts.members[name]?.dataOf ?? otherOwner(spec, observation, name, found.store?.members ?? []);
+  // Any other damage keeps it from being started as well.
+  if (owner === undefined || (found.damage?.kind ?? "torn-wal") !== "torn-wal") return { ...found, id };
+  return { ...found, id, damage: { kind: "misplaced", detail: `its log has the ID of ${owner}` } };
 }
+
+const identityOf = (store: OpenStore | undefined): DataIdentity =>
+  store === undefined
+    ? {}
+    : { revision: store.revision, raftIndex: store.consistentIndex, kubeSystem: store.kubeSystem?.() };
 
 const keptAside = "what clients wrote there is only kept on its node";
 
@@ -45,12 +56,14 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   if (options.replaceData?.includes(name) === true && serving === undefined)
     return damaged("lost-disk", "it is given up with --replace-data");
   const isOfOtherCluster = data?.kind === "member" && data.clusterId !== facts.formed;
-  if (isFounder(endpoint) || (isOfOtherCluster && mayBeFoundedAnew(situation.spec, observation, member)))
-    return damaged("founded-anew", keptAside);
+  if (isFounder(endpoint)) return damaged("founded-anew", keptAside);
+  // What a member serves was judged when it was observed.
+  const isSuspect = serving === undefined && mayBeFoundedAnew(situation.spec, observation, member);
   const api = world.cluster.member(servingUrl(observation, member));
   const served = serving?.listing === undefined ? undefined : storeByApi(api, serving);
   // With a quorum, the files of a running member change while they are read.
-  if (data === undefined || (hasQuorum && isRunning(situation, name))) return { ...known, store: await served };
+  if (data === undefined || (hasQuorum && isRunning(situation, name) && !(isSuspect && isOfOtherCluster)))
+    return { ...known, store: await served };
   const host = world.host(name);
   const isStopped = facts.members[name]?.process !== "up";
   const lastIndex = async (): Promise<bigint> =>
@@ -59,7 +72,8 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   const files = new MemberFiles(host, member);
   const found = await readFiles({ files, version: versionOf(situation, name), served, copy, isStopped });
   const listed = found.log && membersOf({ ...found, name, id: known.id ?? "", log: found.log });
-  if (isFoundedAnew(situation.spec, observation, member, listed)) return damaged("founded-anew", keptAside);
+  if (isSuspect && (isOfOtherCluster || listed?.length === 1) && beganEmpty(observation, name, identityOf(found.store)))
+    return damaged("founded-anew", keptAside);
   // Files that change while they are read look damaged, and a working cluster would look lost.
   return (await lastIndex()) === before ? { ...known, ...found } : { ...known, writing: true };
 }

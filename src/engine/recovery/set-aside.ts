@@ -40,7 +40,7 @@ export function setAsideOf(one: Survivor, kept: Kept, recovery: RecoveryRecord |
       revisions: isAhead ? [shared.revision, store.revision] : undefined,
       stored: isAhead ? (store.recent ?? []).filter(({ revision }) => revision > shared.revision) : [],
       logged: logged.map(requestIn).filter(({ keys, writes }) => writes || keys.length > 0),
-      doubt: damage?.kind === "differing-data" ? "differs" : unread,
+      doubt: damage?.kind === "differing-data" || damage?.kind === "forked" ? "differs" : unread,
     },
   ];
 }

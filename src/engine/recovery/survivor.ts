@@ -1,6 +1,7 @@
 /** What is left of one member. */
 import type { KvHash, ListedMember } from "../../adapters/etcd/cluster.js";
 import type { LogPosition, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import type { DataIdentity } from "../../data/lineage/identity.js";
 
 export interface Survivor {
   readonly name: string;
@@ -41,7 +42,11 @@ export interface StoredWrite {
 }
 
 /** A store that can hash earlier revisions, for comparisons. */
-export type OpenStore = Store & { readonly hashAt: (revision: bigint) => Promise<KvHash | undefined> };
+export type OpenStore = Store & {
+  readonly hashAt: (revision: bigint) => Promise<KvHash | undefined>;
+  /** Only for a file, which it searches. */
+  readonly kubeSystem?: () => DataIdentity["kubeSystem"];
+};
 
 export type OpenSurvivor = Survivor & { readonly store?: OpenStore | undefined };
 
@@ -57,6 +62,8 @@ export const damages = {
   suspected: "is suspected by etcd",
   "stuck-learner": "is a stuck learner",
   "founded-anew": "has lost its data, and founded an empty cluster of its own",
+  misplaced: "has another member's data",
+  forked: "has another history",
   removed: "was removed from the cluster",
 } as const;
 
@@ -64,6 +71,10 @@ export interface Damage {
   readonly kind: keyof typeof damages;
   readonly detail: string;
 }
+
+/** Its entries and revisions cannot be compared with those of the cluster. */
+export const isOfOtherHistory = ({ damage }: Survivor): boolean =>
+  damage?.kind === "removed" || damage?.kind === "forked";
 
 export type Usable = Survivor & { readonly id: string; readonly log: RaftLog; readonly store: Store };
 
@@ -78,7 +89,7 @@ export const isUsable = (one: Survivor): one is Usable =>
 /** A member from whose data a cluster can continue, although etcd may not start on it as it is. */
 export type Salvageable = Survivor & { readonly id: string; readonly log: RaftLog };
 
-const notToBeUsed = new Set<Damage["kind"] | undefined>(["differing-data", "removed", "unknown-format"]);
+const notToBeUsed = new Set<Damage["kind"] | undefined>(["differing-data", "forked", "removed", "unknown-format"]);
 
 export const isSalvageable = (one: Survivor): one is Salvageable =>
   one.id !== undefined &&

@@ -18,8 +18,10 @@ export const nameOfEntry = (
   survivors: readonly Survivor[],
   { id, peerUrls }: ListedMember,
 ): string =>
-  (survivors.find((one) => one.id === id) ?? everyone(spec).find(({ peer }) => peerUrls.includes(peer.url)))?.name ??
-  id;
+  (
+    survivors.find((one) => one.id === id && one.damage?.kind !== "misplaced") ??
+    everyone(spec).find(({ peer }) => peerUrls.includes(peer.url))
+  )?.name ?? id;
 
 /** Voters that may be part of a working cluster, or that could not be stopped. */
 export function doubtsAbout(

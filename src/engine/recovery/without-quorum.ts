@@ -1,11 +1,12 @@
 /** The diagnosis of a cluster in which no member reports a leader. */
+import { promotedBy } from "../../adapters/etcd/wal/member-changes.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { quorumOf } from "../observe/quorum.js";
 import { choose } from "./choose.js";
 import { stoppedMembers, unclear, type Diagnosis, type Objection } from "./diagnosis.js";
 import { completeAmong, explainOrder, ranked } from "./rank.js";
 import { isRunning, type Situation } from "./situation.js";
-import { isUsable, type Survivor } from "./survivor.js";
+import { isUsable, type Salvageable, type Survivor } from "./survivor.js";
 import { doubtsAbout, type Voter } from "./voters.js";
 
 const objection = (code: Objection["code"], message: string, next?: string): Objection => ({
@@ -40,7 +41,7 @@ export function withoutQuorum(
   const counted = `Voters with usable data: ${sound.length} of ${voters.length}, ${needed} needed.`;
   const phase = facts.recovery?.phase ?? "done";
   const isDecided = phase === "begun" || (phase !== "done" && options.startOver === true);
-  const areEnough = sound.length >= needed;
+  const areEnough = sound.length >= needed && canElect(situation, sound, voters);
   const isComplete = sound.some((one) => one === completeAmong(survivors));
   if (areEnough && isComplete && !isDecided) {
     const names = sound.map(({ name }) => name);
@@ -56,7 +57,8 @@ export function withoutQuorum(
   }
   const objections = doubtsAbout(situation, survivors, voters);
   const lost = objections.length > 0 ? "The quorum may be lost." : "The quorum is lost.";
-  const behind = areEnough && !isComplete ? ` They lack committed entries that ${first.name} has.` : "";
+  let behind = areEnough && !isComplete ? ` They lack committed entries that ${first.name} has.` : "";
+  if (!areEnough && sound.length >= needed) behind = " Their logs do not yet count one of them as a voter.";
   const summary = `${isDecided ? "A recovery is unfinished." : lost} ${counted}${behind}`;
   if (!spec.members.some(({ name }) => name === chosen.name)) {
     const message = `the cluster file does not have the survivor ${chosen.name}`;
@@ -77,6 +79,21 @@ export function withoutQuorum(
     objections,
     ...choose(situation, chosen, why, survivors, voters),
   };
+}
+
+/**
+ * etcd syncs the commit index only with the next entry. So members that were killed right after a promotion take that
+ * voter for a learner at their start, until a quorum of the other voters commits the promotion again.
+ */
+function canElect({ facts }: Situation, sound: readonly Salvageable[], voters: readonly Voter[]): boolean {
+  if (sound.some(({ name }) => facts.members[name]?.serving === "yes")) return true;
+  return sound.some(({ log }) => {
+    const forgotten = log.changes.filter(({ index }) => index > log.commit);
+    const promoted = forgotten.flatMap((change) => promotedBy(change) ?? []);
+    const electors = voters.filter(({ id }) => !promoted.includes(id));
+    if (electors.length === 0) return true;
+    return electors.filter(({ id }) => sound.some((one) => one.id === id)).length >= quorumOf(electors.length);
+  });
 }
 
 function withEnoughVoters(

@@ -36,8 +36,15 @@ export const exchangeData: StepKind<ExchangeData> = {
   },
   effect: ({ member, record, file }, now) =>
     withMember(withUnit(member, file, withPhase(now, member, record)), member, {
-      ...{ data: "ours", marker: "yes", occupied: undefined, corrupt: undefined },
-      ...{ listed: "unknown", listedPeerUrl: "", learner: false, added: undefined },
+      data: "ours",
+      dataOf: undefined,
+      marker: "yes",
+      occupied: undefined,
+      corrupt: undefined,
+      listed: "unknown",
+      listedPeerUrl: "",
+      learner: false,
+      added: undefined,
     }),
   async run(step, { world, hostOf }) {
     const { member, mount, record } = step;

@@ -1,7 +1,10 @@
+import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import { markerPath, type Owner } from "../../adapters/host/host.js";
+import { evidenceOf } from "../../data/lineage/collect.js";
+import { storedHistory, type StoredHistory } from "../../data/lineage/identity.js";
 import { withDrift } from "../observe/drift.js";
 import { withMember } from "../observe/facts.js";
-import { acceptedOf, anyProcess, markerText, type MemberMarker } from "../observe/member-marker.js";
+import { acceptedOf, anyProcess, markerText, readMarker, type MemberMarker } from "../observe/member-marker.js";
 import { putText } from "./put-text.js";
 import type { World } from "../../world/world.js";
 import type { StepBase, StepKind } from "./step.js";
@@ -10,7 +13,7 @@ import type { StepBase, StepKind } from "./step.js";
  * Write the member marker: a file outside the data folder that records that this member has had data. If the disk is
  * empty one day, the member is not mistaken for one that never started.
  */
-export interface MarkMember extends StepBase<"mark-member">, Owner, Omit<MemberMarker, "member"> {
+export interface MarkMember extends StepBase<"mark-member">, Owner, Omit<MemberMarker, "member" | "history"> {
   readonly state: string;
   /** A static pod is adopted, which need not serve. */
   readonly asItIs?: true | undefined;
@@ -39,13 +42,23 @@ export const markMember: StepKind<MarkMember> = {
       formed: clusterId,
     };
   },
-  async run(step, { world }) {
-    const { member, clusterId, mount, adopted } = step;
-    const text = markerText({ member, clusterId, mount, adopted });
+  async run(step, { spec, world, urlOf, hostOf }) {
+    const { member, clusterId, mount } = step;
+    const host = hostOf(member);
+    const adopted = step.adopted ?? (host?.reach === "reachable" ? readMarker(host.marker)?.adopted : undefined);
+    const history = spec.members.length === 1 ? await historyOf(world.cluster.member(urlOf(member))) : undefined;
+    const text = markerText({ member, clusterId, mount, adopted, history });
     const noted = world.host(step.member).act([putText({ ...step, path: markerPath(step.state), mode: "0644", text })]);
     await Promise.all([noted, record(world, clusterId)]);
   },
 };
+
+const deadline = 5_000;
+
+async function historyOf(member: Member): Promise<StoredHistory | undefined> {
+  const status = await member.status(deadline).catch(ifEtcdFails(undefined));
+  return status && storedHistory(status, await evidenceOf(member, deadline));
+}
 
 /** Record the cluster ID on this machine too. Either this record or a marker is enough to recognize the cluster. */
 async function record({ ledger, clock }: World, clusterId: string): Promise<void> {

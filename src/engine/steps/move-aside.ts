@@ -22,7 +22,7 @@ export const moveAside: StepKind<MoveAside> = {
     const kept = Object.entries(now.members[step.member]?.directories ?? {}).filter(
       ([folder]) => !step.moves.some(({ path }) => path === folder),
     );
-    return withMember(now, step.member, { data: "absent", directories: Object.fromEntries(kept) });
+    return withMember(now, step.member, { data: "absent", dataOf: undefined, directories: Object.fromEntries(kept) });
   },
   run: (step, { world }) => world.host(step.member).act(step.moves.map((move) => ({ do: "move-aside", ...move }))),
 };

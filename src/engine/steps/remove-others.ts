@@ -40,7 +40,12 @@ export const removeOthers: StepKind<RemoveOthers> = {
     return { code: "E_REFUSED", message: `${member} is not stopped, or its new data is not ready` };
   },
   effect: ({ member, note }, now) =>
-    withMember(noteRecovery.effect(note, now), member, { data: "ours", staged: undefined, old: undefined }),
+    withMember(noteRecovery.effect(note, now), member, {
+      data: "ours",
+      dataOf: undefined,
+      staged: undefined,
+      old: undefined,
+    }),
   async run({ member, folder, last, exchanges, stagedNote, note }, context) {
     const host = context.world.host(member);
     if (last !== "") {

@@ -12,16 +12,18 @@ export interface BackupOptions extends JobOptions {
   readonly verify?: boolean | undefined;
   /** When no member is known to have the cluster's data, copy one anyway. */
   readonly allowStale?: boolean | undefined;
+  /** Let the backup count, although the cluster's data does not continue the last backup. */
+  readonly acceptBreak?: boolean | undefined;
 }
 
 /** Store a backup in every vault, prove it, and prune. */
 export const backup = (context: Context, options: BackupOptions = {}): Promise<Round> =>
   context.inConnection(async (connection, world) => {
-    const { ifDue, verify, allowStale } = options;
+    const { ifDue, verify, allowStale, acceptBreak } = options;
     const reportKey = await watchSigningKey(world, (path) => options.onEvent?.({ type: "signing-key-created", path }));
     try {
       return await inTransfer(options, (transfer) =>
-        backupRound(connection, world, { ...transfer, ifDue, verify, allowStale }),
+        backupRound(connection, world, { ...transfer, ifDue, verify, allowStale, acceptBreak }),
       );
     } finally {
       reportKey();

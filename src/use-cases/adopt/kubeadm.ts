@@ -1,6 +1,8 @@
 /** The adoption of kubeadm's static pods. The cluster file has only the nodes and their paths. Pure. */
 import { memberIdOf } from "../../adapters/etcd/identity.js";
 import type { Draft, DraftMember } from "../../cluster-file/draft.js";
+import { wasBroughtIn } from "../../data/lineage/compare.js";
+import { identityInStatus } from "../../data/lineage/identity.js";
 import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
 import { secondManifest } from "../../engine/plan/kubeadm/hazards.js";
 import type { Problem } from "../../engine/plan/plan.js";
@@ -67,6 +69,7 @@ export function withoutFounders(members: readonly AskedMember[]): AskedMember[] 
     const token = valueOf(member.flags, "initial-cluster-token") ?? "etcd-cluster";
     const isYounger = members.some((other) => other !== member && isOlder(other, member));
     if (self.id !== memberIdOf(self.peerUrls, token) || !isYounger) return member;
+    if (member.status !== undefined && wasBroughtIn(identityInStatus(member.status), undefined)) return member;
     const silence = "it was started without its data, and has founded a cluster of its own";
     return {
       ...member,

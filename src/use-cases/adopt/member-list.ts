@@ -99,11 +99,13 @@ export function entryOf(member: InspectedMember): Pick<ListedMember, "name" | "p
       found: member.listing.members.map(({ name }) => name).join(", "),
     });
   const { name = "", peerUrls = [], clientUrls = [] } = entry ?? {};
+  // `etcdutl snapshot restore` lists a member at localhost, unless it is given the peer URL.
+  const isRestoredByDefault = member.node !== undefined && peerUrls.join() === "http://localhost:2380";
   const orFlag = (listed: readonly string[], flag: string): readonly string[] =>
     listed.length > 0 ? listed : urlsIn(valueOf(member.flags, flag)).map(urlText);
   return {
     name: name === "" ? nameOf(member) : name,
-    peerUrls: orFlag(peerUrls, "initial-advertise-peer-urls"),
+    peerUrls: orFlag(isRestoredByDefault ? [] : peerUrls, "initial-advertise-peer-urls"),
     clientUrls: orFlag(clientUrls, "advertise-client-urls"),
   };
 }

@@ -102,7 +102,7 @@ async function keepFollowing(connection: Connection, world: Needs, writer: Runni
       throw new QuorateError("E_ARCHIVE_WATCH", `${mostSnapshots} new backups did not help: ${why}`);
     }
     emit({ type: "archive-snapshot", why });
-    const { backup, failed, verified } = await takeBackup(connection, world, { signal });
+    const { backup, failed, verified } = await takeBackup(connection, world, { signal, acceptBreak: false });
     for (const problem of [...failed, ...(verified?.problems ?? [])]) warn(errorOf(problem));
     const { controlPlaneMissing } = backup.manifest;
     if (controlPlaneMissing !== undefined) warn(controlPlaneFailure(backup.name, controlPlaneMissing));

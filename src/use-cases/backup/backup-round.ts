@@ -1,8 +1,9 @@
 /** What `quorate backup` does, by hand or from a timer: backup, proof and retention. */
+import { isAfterBreak } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
 import type { VaultProblem } from "../../data/backup/failure.js";
-import { stateOf } from "../../data/backup/state.js";
+import { breakProblems, stateOf } from "../../data/backup/state.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Pruned } from "./prune-backups.js";
@@ -18,7 +19,7 @@ export interface Round {
 }
 
 /**
- * Retention runs only after a backup was stored.
+ * Retention runs only after a backup was stored, and not after one that does not continue the last.
  * @param options ifDue: do only what the schedule asks for now, which may be nothing, or a proof alone
  * @throws like `takeBackup`; QuorateError E_USAGE for `ifDue` without a schedule
  */
@@ -46,10 +47,11 @@ export async function backupRound(
   }
   const taken = await takeBackup(connection, world, { allowLone, ...options });
   const { verified, failed } = taken;
-  const prunes = store.settings.keep !== undefined;
+  const broken = isAfterBreak(taken.backup) ? breakProblems(taken.backup) : [];
+  const prunes = store.settings.keep !== undefined && broken.length === 0;
   const pruned = prunes ? await (await import("./prune-backups.js")).pruneBackups(world) : undefined;
   const later = pruned?.problems.filter(({ vault }) => !failed.some((one) => one.vault === vault)) ?? [];
-  return { taken, verified, pruned, problems: [...failed, ...(verified?.problems ?? []), ...later] };
+  return { taken, verified, pruned, problems: [...broken, ...failed, ...(verified?.problems ?? []), ...later] };
 }
 
 /** @returns milliseconds between backups @throws QuorateError E_USAGE when no file has a schedule */

@@ -30,11 +30,17 @@ export interface Pruned {
 /** No backup takes this long, so nobody still writes one whose objects are older. */
 const unfinishedAfterMs = 86_400_000;
 
+export interface PruneChoices {
+  /** Decide, and remove nothing. */
+  readonly dryRun?: boolean | undefined;
+  /** Apply the rules also to the last backups from before each break in the cluster's history. */
+  readonly oldHistory?: boolean | undefined;
+}
+
 /**
  * Remove the backups that no rule keeps. Backups of other clusters and without a trusted signature are never touched.
- * @param dryRun only decide
  */
-export async function pruneBackups(world: Pick<World, "backups">, { dryRun = false } = {}): Promise<Pruned> {
+export async function pruneBackups(world: Pick<World, "backups">, choices: PruneChoices = {}): Promise<Pruned> {
   const store = await world.backups();
   demandKnownCluster(store);
   const { backups, unreachable } = await readCatalogue(store);
@@ -42,7 +48,7 @@ export async function pruneBackups(world: Pick<World, "backups">, { dryRun = fal
   const [decisions, problems]: [Decision[], VaultProblem[]] = [[], [...unreachable]];
   for (const vault of store.vaults.filter(({ url }) => !unreachable.some((one) => one.vault === url))) {
     try {
-      for await (const decision of pruneVault(store, vault, own, dryRun)) decisions.push(decision);
+      for await (const decision of pruneVault(store, vault, own, choices)) decisions.push(decision);
     } catch (error) {
       problems.push(problemIn(vault, error));
     }
@@ -54,7 +60,7 @@ async function* pruneVault(
   store: Store,
   vault: Vault,
   backups: readonly Backup[],
-  dryRun: boolean,
+  { dryRun = false, oldHistory = false }: PruneChoices,
 ): AsyncGenerator<Decision> {
   async function settle(subject: Subject, keptFor: string[] = []): Promise<Decision> {
     const { kind, name, objects, chain } = subject;
@@ -63,7 +69,7 @@ async function* pruneVault(
     const bytes = objects.reduce((sum, { size }) => sum + size, chain?.bytes ?? 0);
     return { vault: vault.url, kind, name, bytes, keptFor };
   }
-  const points = backups.flatMap(({ name, manifest: { takenAt, stale }, copies }) =>
+  const points = backups.flatMap(({ name, manifest: { takenAt, stale, lineage }, copies }) =>
     copies
       .filter((copy) => copy.vault === vault)
       .map(
@@ -73,11 +79,13 @@ async function* pruneVault(
             takenAt,
             objects,
             isStale: stale !== undefined,
+            isAfterBreak: lineage?.breaksFrom !== undefined,
+            history: lineage?.after,
             state: damage ? "damaged" : proof ? "proven" : "unproven",
           }) as const,
       ),
   );
-  const reasons = reasonsToKeep(points, store.settings.keep);
+  const reasons = reasonsToKeep(points, store.settings.keep, oldHistory);
   const chains = await measureChains(vault);
   reasons.get(points.find(({ name }) => chains.has(name))?.name ?? "")?.push("start of the archive");
   for (const { name, objects } of points)

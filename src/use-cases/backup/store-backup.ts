@@ -6,7 +6,6 @@ import { storeAttempt, type Destination } from "../../data/backup/destination.js
 import { stopIfAborted } from "../../data/backup/failure.js";
 import type { Transfer } from "../../data/backup/fetch.js";
 import { canHash, currentHash, fingerprintAt } from "../../data/backup/fingerprint.js";
-import { demandNotLone, OnlyLoneMember, withoutLoneMembers } from "../../data/backup/lone-member.js";
 import { majorityAmong, type Majority } from "../../data/backup/majority.js";
 import type { Manifest } from "../../data/backup/manifest.js";
 import { demandSameCluster } from "../../data/backup/owner.js";
@@ -18,7 +17,13 @@ import {
   type PassedOver,
   type Source,
 } from "../../data/backup/source.js";
-import { nameInManifest, oncePerMember, unseenBy } from "../../data/backup/source-identity.js";
+import {
+  demandNotLone,
+  nameInManifest,
+  OnlyLoneMember,
+  possibleSources,
+  unseenBy,
+} from "../../data/backup/source-identity.js";
 import { readV2Part } from "../../data/backup/v2-part.js";
 import { writeBackup, type NewBackup } from "../../data/backup/write-backup.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
@@ -26,16 +31,19 @@ import { QuorateError } from "../../base/errors/errors.js";
 import { EtcdError } from "../../adapters/etcd/cluster.js";
 import { awaitedLater } from "../../base/files/write-stream.js";
 import type { ConnectionWorld } from "../../world/world.js";
+import { readRecovery, removedBy } from "../../engine/observe/recovery-record.js";
+import { lineageOfBackup, type Records } from "./backup-lineage.js";
 import { compareSources, hasMajorityReached, type Agreement } from "./compare-sources.js";
 
 export interface BackupJob {
   readonly connection: Connection;
-  readonly world: Pick<ConnectionWorld, "cluster" | "authority" | "clock" | "openNode">;
+  readonly world: Pick<ConnectionWorld, "cluster" | "authority" | "clock" | "openNode"> & Records;
   readonly destination: Destination;
   readonly caKeys: object | undefined;
   readonly transfer: Transfer;
   /** As in `TakeOptions`. */
   readonly allowLone?: boolean | undefined;
+  readonly acceptBreak?: boolean | undefined;
 }
 
 export interface Stored {
@@ -66,8 +74,11 @@ export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<
     member: job.world.cluster.member(client.url),
   }));
   const findings: Findings = { failed: new Set(), unfit: new Map() };
+  const formed = await job.world.ledger?.formed?.();
+  const recovery = formed && readRecovery(formed.recovery, formed.clusterId);
+  const removed = recovery && { clusterId: recovery.clusterId, memberIds: removedBy(recovery) };
   for (let attempt = 1; ; attempt += 1) {
-    const answers = withoutLoneMembers(job.connection, oncePerMember(job.connection, await askMembers(candidates)));
+    const answers = possibleSources(job.connection, await askMembers(candidates), removed);
     try {
       return await soundMajority(job, answers)
         .then((majority) => copyFromMajority(job, majority, answers, findings))
@@ -134,8 +145,21 @@ async function copyFromMajority(
     return { members: isComparable ? agreement.agreeing.length : 1, ...(voters > 0 && { voters }) };
   };
   const early = hash && awaitedLater(fingerprintAt(source.member, majority.revision, hash));
-  const backup = await copy(job, { source, early, confirm }, majority.serving);
+  const backup = await copy(job, { source, early, confirm, ...(await lineageOf(job, source)) }, majority.serving);
   return { backup, passedOver: passedOver(), unseen: hasFile(job) ? undefined : unseenBy(source, answers) };
+}
+
+/** @throws QuorateError E_BACKUP_BREAK when the job takes no backup after a break */
+async function lineageOf(job: BackupJob, source: Source): Promise<Pick<Manifest, "lineage" | "stale">> {
+  const { world: records, destination, acceptBreak } = job;
+  const found = await lineageOfBackup({
+    records,
+    source,
+    last: destination.last,
+    acceptBreak: acceptBreak === true,
+  });
+  if (found.stale !== undefined && acceptBreak === false) throw new QuorateError("E_BACKUP_BREAK", found.stale);
+  return found;
 }
 
 /** @throws the refusal when no member answers at all */
@@ -162,7 +186,7 @@ function takeNext(sources: readonly Source[], findings: Findings): Source | unde
 
 function copy(
   { connection, world, destination, caKeys, transfer }: BackupJob,
-  from: Pick<NewBackup, "source" | "early" | "confirm" | "stale">,
+  from: Pick<NewBackup, "source" | "early" | "confirm" | "stale" | "lineage">,
   answering: readonly Source[],
 ): Promise<Backup> {
   demandSameCluster(destination.store, from.source.status.clusterId);

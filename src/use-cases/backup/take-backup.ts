@@ -10,6 +10,7 @@ import { connectionFlags, specBehind, type Connection } from "../../cluster-file
 import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
 import { explainSilence } from "../inspect/explain-no-quorum.js";
 import { demandClient } from "../inspect/health.js";
+import type { Records } from "./backup-lineage.js";
 import { storeBackup } from "./store-backup.js";
 import { verifyBackup, type Verified } from "./verify-backup.js";
 
@@ -20,6 +21,11 @@ export interface TakeOptions extends Transfer {
   readonly allowStale?: boolean | undefined;
   /** The same, only for a member of kubeadm that lists only itself while no other answers. */
   readonly allowLone?: boolean | undefined;
+  /**
+   * For data that does not continue the last backup. true: the backup counts, and begins a new history. false: none is
+   * taken. By default it is stored, and its manifest has `stale`.
+   */
+  readonly acceptBreak?: boolean | undefined;
 }
 
 export interface Taken {
@@ -38,12 +44,12 @@ export interface Taken {
   readonly verified: Verified | undefined;
 }
 
-type Needs = Pick<ConnectionWorld, "cluster" | "authority" | "openNode"> & BackupWorld;
+type Needs = Pick<ConnectionWorld, "cluster" | "authority" | "openNode"> & BackupWorld & Records;
 
 /**
  * Stream a snapshot from a member of the majority into every vault, and prove it. Retention is not applied.
  * @throws QuorateErrors when no vault has the backup; QuorateError E_NO_QUORUM, E_CORRUPT, E_HASH_SPLIT, E_SNAPSHOT,
- * E_BACKUP_KEY, E_INTERRUPTED
+ * E_BACKUP_KEY, E_BACKUP_BREAK, E_INTERRUPTED
  */
 export async function takeBackup(connection: Connection, world: Needs, options: TakeOptions = {}): Promise<Taken> {
   const begun = world.clock.elapsed();
@@ -53,7 +59,8 @@ export async function takeBackup(connection: Connection, world: Needs, options: 
   const caKeys = store.settings.caKey ? await collectCaKeys(connection) : undefined;
   const destination = await prepareDestination(store);
   const everyone = await withEveryMember(connection, world);
-  const job = { connection: everyone, world, destination, caKeys, transfer: options, allowLone: options.allowLone };
+  const { allowLone, acceptBreak } = options;
+  const job = { connection: everyone, world, destination, caKeys, transfer: options, allowLone, acceptBreak };
   const { backup, passedOver, unseen } = await storeBackup(job, options.allowStale === true).catch(
     async (error: unknown) => {
       throw await explainSilence(withAdvice(error, connection), connection, world);

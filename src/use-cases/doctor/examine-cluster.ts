@@ -6,7 +6,7 @@ import { accessTo } from "../../engine/observe/evidence/access.js";
 import type { Access, ClusterEvidence, MemberEvidence } from "../../engine/observe/evidence/cluster-evidence.js";
 import { withCollected } from "../../engine/observe/evidence/merge.js";
 import { evidenceOf } from "../../engine/observe/evidence/of-observation.js";
-import { withoutFounders } from "../../engine/observe/founded-anew.js";
+import { withLineage } from "../../engine/observe/founded-anew.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import { observeEndpoints, withLinks, withPublished } from "../../engine/observe/observe.js";
@@ -61,7 +61,7 @@ export async function examineCluster(
     observeLogs(spec, bounded),
     examineHosts(spec, bounded, { sinceMs: options.sinceMs }),
   ]);
-  const answers = { ...asked, observation: withoutFounders(spec, { ...asked.observation, hosts }, answered) };
+  const answers = { ...asked, observation: await withLineage(spec, world, { ...asked.observation, hosts }, answered) };
   const evidence = withDetails(evidenceOf(answers, judgeCluster(answers)), details);
   const members = evidence.members.map((member) => withFiles(member, spec, hosts));
   const at = world.clock.now();

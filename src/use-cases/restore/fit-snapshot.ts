@@ -16,6 +16,7 @@ import { compareVersions, lineOf } from "../../base/versions/versions.js";
 import { failsAs } from "../../engine/steps/ask-cluster.js";
 import { countKeys } from "../../engine/steps/check-restored.js";
 import type { World } from "../../world/world.js";
+import { makeMembers } from "./make-members.js";
 import type { FetchedSnapshot } from "./restore-source.js";
 
 interface Fitting {
@@ -26,6 +27,9 @@ interface Fitting {
   readonly version: string;
   readonly bumpedTo: bigint;
   readonly folder: string;
+  readonly token: string;
+  /** Milliseconds since the epoch. */
+  readonly at: number;
 }
 
 const statusDeadlineMs = 60_000;
@@ -69,6 +73,11 @@ export async function fitSnapshot(
       `its ${snapshot.length} bytes fill the quota of ${quota}`,
       `raise \`quota-backend-bytes\` in ${isKubeadm(spec) ? "every manifest of etcd" : "the cluster file"}`,
     );
+  if (isKubeadm(spec)) {
+    // The nodes get directories of quorate's own making. These differ only in the member's ID.
+    const { made, first } = await makeMembers(spec, snapshot, { ...fitting, bumpedTo: String(bumpedTo) }, folder);
+    return { snapshot: { ...snapshot, made }, ...(await trySnapshot(fitting, first, "0")) };
+  }
   const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
   const isAsProven = !isCopied && bump === 0n && fetched.version === version && !hasLoginToTry;
   if (isAsProven && fetched.provenMs !== undefined && fetched.keys !== undefined)
@@ -76,7 +85,7 @@ export async function fitSnapshot(
   return { snapshot, ...(await trySnapshot(fitting, file, snapshot.bump)) };
 }
 
-/** Does on this machine what every host will do, with the same bytes, tool and bump. */
+/** Does on this machine what every host will do, with the same bytes, tool and bump. @param file or a data directory */
 async function trySnapshot(
   { spec, world, fetched, content, version, bumpedTo }: Fitting,
   file: string,

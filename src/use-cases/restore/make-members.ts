@@ -9,13 +9,13 @@ import { filesOf } from "../../data/salvage/salvage.js";
 import type { RestoreRecord } from "../../engine/observe/restore-record.js";
 import type { Restoration } from "../../engine/plan/restoration.js";
 
-/** @param folder gets a data folder for each member @returns their files, by member */
+/** @param folder gets a data folder for each member @returns their files, by member, and the first directory */
 export async function makeMembers(
   spec: Spec,
   { file, bump }: NonNullable<Restoration["snapshot"]>,
-  { token, bumpedTo, at }: RestoreRecord,
+  { token, bumpedTo, at }: Pick<RestoreRecord, "token" | "bumpedTo" | "at">,
   folder: string,
-): Promise<Record<string, readonly SalvagedFile[]>> {
+): Promise<{ made: Record<string, readonly SalvagedFile[]>; first: string }> {
   const members = spec.members.map(({ name, peer }): ListedMember => {
     return { id: memberIdOf([peer.url], token), name, peerUrls: [peer.url], clientUrls: [], isLearner: false };
   });
@@ -25,5 +25,5 @@ export async function makeMembers(
   const made = await Promise.all(
     [...folders].map(async ([{ name }, path]) => [name, await filesOf(path, true)] as const),
   );
-  return Object.fromEntries(made);
+  return { made: Object.fromEntries(made), first: [...folders.values()][0] ?? "" };
 }

@@ -9,7 +9,6 @@ import { compareVersions } from "../../base/versions/versions.js";
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
 import type { World } from "../../world/world.js";
 import { contentOf, fitSnapshot } from "./fit-snapshot.js";
-import { makeMembers } from "./make-members.js";
 import { prepareV2Keys } from "./prepare-v2-keys.js";
 import type { RestoreSource } from "./restore-source.js";
 import type { Survey } from "../change/survey.js";
@@ -48,7 +47,7 @@ export async function prepareRestore(
   const version =
     (isKubeadm(spec) ? surveyed.version : spec.etcd.version) ??
     (old === "no" || compareVersions(taken, surveyed.version) > 0 ? taken : surveyed.version);
-  const at = world.clock.now();
+  const at = Math.floor(world.clock.now());
   const live = servingIn(observation.etcd).map(({ status }) => ({ revision: status.revision, at: observation.at }));
   const known = [
     { revision: content.revision, at: fetched.at },
@@ -60,6 +59,7 @@ export async function prepareRestore(
   ];
   const bumpedTo =
     choices.bumpRevision === undefined ? revisionAfter(known, at) : content.revision + choices.bumpRevision;
+  const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
   const { snapshot, keys, measuredMs } = await fitSnapshot({
     spec,
     world,
@@ -68,8 +68,9 @@ export async function prepareRestore(
     version,
     bumpedTo,
     folder: choices.folder,
+    token,
+    at,
   });
-  const token = `restore-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, "")}-${randomBytes(2).toString("hex")}`;
   const record: RestoreRecord = {
     token,
     number: (earlier?.number ?? 0) + 1,
@@ -86,14 +87,13 @@ export async function prepareRestore(
     ...(choices.fence === true && { fenced: true }),
   };
   const v2 = await prepareV2Keys(spec, fetched, record, choices);
-  const made = snapshot && isKubeadm(spec) && { made: await makeMembers(spec, snapshot, record, choices.folder) };
   const recorded = [formed?.clusterId ?? fetched.clusterId ?? old, fetched.clusterId];
   // A host may have the record of another cluster with the same name.
   const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
   const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])];
   return {
     record,
-    snapshot: snapshot && { ...snapshot, raftSnapshot: v2.raftSnapshot, ...made },
+    snapshot: snapshot && { ...snapshot, raftSnapshot: v2.raftSnapshot },
     v2Outcome: v2.outcome,
     own: own.filter((id) => id !== undefined),
     measuredMs,

@@ -1,8 +1,10 @@
 /** Control-plane nodes as `kubeadm init` and `kubeadm join` leave them, and what their administrators do to them. */
+import type { Member } from "../../../src/adapters/etcd/cluster.js";
 import { clusterIdOf, memberIdOf } from "../../../src/adapters/etcd/identity.js";
 import { QuorateError } from "../../../src/base/errors/errors.js";
 import { readSpec } from "../../../src/cluster-file/load.js";
 import type { Spec } from "../../../src/cluster-file/spec.js";
+import type { ScratchEtcd } from "../../../src/data/backup/store.js";
 import type { Report } from "../../../src/engine/apply/apply.js";
 import { adoptMembers } from "../../../src/use-cases/adopt/adopt.js";
 import { writeIdentity, placeOf } from "../fake-identity.js";
@@ -40,7 +42,12 @@ export class KubeadmWorld extends CountingWorld {
       return { ...api, hashKv: (...asked) => api.hashKv(...asked).then(() => emptyDatabase.hash) };
     };
     const backups = (): Promise<never> => Promise.reject(new QuorateError("E_VAULT", "the fake world has no vaults"));
-    return { ...rest, salvage, backups, cluster: { ...cluster, member } };
+    const scratchEtcd = async (): Promise<ScratchEtcd> => {
+      const kv = { range: async () => ({ count: 0n }) };
+      const empty = { status: async () => ({ revision: 1n }), keys: async () => ({ kv }) };
+      return { member: empty as unknown as Member, stop: async () => undefined };
+    };
+    return { ...rest, salvage, backups, scratchEtcd, cluster: { ...cluster, member } };
   }
 
   kubelet(name: string): FakeKubelet {

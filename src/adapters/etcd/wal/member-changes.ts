@@ -20,6 +20,12 @@ export function storedMember(id: string, json: Uint8Array): ListedMember {
 const readableMember = (id: string, json: Uint8Array): ListedMember | undefined =>
   jsonIn(Buffer.from(json).toString()) === undefined ? undefined : storedMember(id, json);
 
+/** The ID of the member that a change makes a voter; undefined for any other change. */
+export function promotedBy({ data }: LogEntry): string | undefined {
+  const change = fieldsOf(data);
+  return numberAt(change, 2) === changeType.addVoter ? numberAt(change, 3).toString(16) : undefined;
+}
+
 /** The member list after these changes. One that etcd rejects or cannot read is in the log too, and has no effect. */
 export function afterChanges(members: readonly ListedMember[], changes: readonly LogEntry[]): ListedMember[] {
   const byId = new Map(members.map((member) => [member.id, member]));

@@ -24,6 +24,7 @@ import { sourceAddress } from "./source-address.js";
 import { sshLogin } from "./ssh-login.js";
 import { unfinishedRecovery } from "./unfinished-recovery.js";
 import { unfinishedRestore } from "./unfinished-restore.js";
+import { ofData } from "./whose-data.js";
 import { wrongEndpoint } from "./wrong-endpoint.js";
 
 /** What the members' API shows by itself. */
@@ -52,6 +53,7 @@ const ofMembers: readonly CauseFinder[] = [
   ...ofKubelet,
   unfinishedRestore,
   unfinishedRecovery,
+  ...ofData,
   ...ofPods,
   ...ofAnswers,
   dataMissing,

@@ -2,7 +2,7 @@
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { everyone, type Spec } from "../../../cluster-file/spec.js";
 import type { ConnectionWorld, World } from "../../../world/world.js";
-import { withoutFounders } from "../founded-anew.js";
+import { withLineage } from "../founded-anew.js";
 import type { Observation } from "../observation.js";
 import { observeEndpoints, perMember, withLinks } from "../observe.js";
 import { questionFor } from "../question.js";
@@ -40,7 +40,7 @@ export async function gatherLogin<Known extends Connection>(
 export async function gatherEvidence(spec: Spec, world: World): Promise<Evidence> {
   const at = world.clock.now();
   const [hosts, etcd] = await Promise.all([observeLogs(spec, world), observeEndpoints(spec, world)]);
-  const observation = await withLinks(spec, world, withoutFounders(spec, { at, hosts, etcd, trust: {} }));
+  const observation = await withLinks(spec, world, await withLineage(spec, world, { at, hosts, etcd, trust: {} }));
   const peerTlsErrors = Object.fromEntries(
     spec.members.map(({ name, peer }) => [name, world.cluster.peerTlsError(peer.url)]),
   );

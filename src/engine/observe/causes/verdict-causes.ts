@@ -1,6 +1,7 @@
 /** The causes that only a verdict has, since they need the cluster file or quorate's own login to be found. */
 import type { VerdictCause } from "./finding.js";
 import { nodeCauses } from "./nodes/node-causes.js";
+import { dataCauses } from "./whose-data.js";
 
 const ending = "A member ends, or does not start";
 const rejected = "Connections are rejected";
@@ -190,6 +191,7 @@ export const verdictCauses: readonly VerdictCause[] = [
     cause: "the members' ports are reached through SSH, and that login fails",
     remedy: "make `ssh` to the host work",
   },
+  ...dataCauses,
   ...nodeCauses,
 ];
 

@@ -7,6 +7,7 @@ import { reachableHost } from "../../observe/observation.js";
 import { flagIn } from "../../observe/unit-flags.js";
 import { accessHazards } from "../hazards/upkeep.js";
 import type { HazardCheck } from "../hazards.js";
+import { misplacedHazards } from "../hazards/misplaced.js";
 import { elsewhere, occupiedHazards, unitHazards } from "../hazards/places.js";
 import type { Problem } from "../plan.js";
 import type { PlanRequest, Rule } from "../request.js";
@@ -68,7 +69,7 @@ export const asItIs: HazardCheck = (context) =>
 export const restarted: GoalKind<"restarted"> = {
   goal: "restarted",
   rules: [restart],
-  hazards: [unitHazards, occupiedHazards, accessHazards, asItIs],
+  hazards: [unitHazards, occupiedHazards, accessHazards, misplacedHazards, asItIs],
   unmetGoals: (request, after, begun) =>
     openIn(request, after).flatMap((member): Problem[] => {
       const refusal = restartMember.guard?.(stepFor(request, after, member), after);

@@ -8,6 +8,7 @@ import type { MemberSpec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
+import { misplacedData } from "./misplaced.js";
 import { markerAdvice } from "./ownership.js";
 import { elsewhere } from "./places.js";
 import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
@@ -18,6 +19,8 @@ export const dataHazards: HazardCheck = (context) =>
     const now = factsAbout(context.facts, member);
     const moved = elsewhere(context, member, now);
     if (moved.length > 0) return moved;
+    const misplaced = misplacedData(context, member);
+    if (misplaced.length > 0) return misplaced;
     if (now.data === "foreign") return foreignData(context, member, now);
     if (now.data === "unknown" && now.process !== "up") return unreadableData(context, member);
     return now.data === "absent" ? missingData(context, member, now) : [];

@@ -11,6 +11,7 @@ import type { Goal } from "../goals/goals.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { deniedHazards } from "../hazards/auth.js";
 import { membershipHazards, unexpectedMemberHazards } from "../hazards/membership.js";
+import { misplacedHazards } from "../hazards/misplaced.js";
 import { reachEveryone, reachEveryPlace } from "../hazards/reach.js";
 import { hazardsOfDiagnosis } from "../hazards/recovery.js";
 import { continuationHazards, everyHostHazards, roomHazards } from "../hazards/restore.js";
@@ -37,6 +38,7 @@ import {
   staleHazards,
 } from "./hazards.js";
 import {
+  correctPeerUrl,
   createDataFolders,
   giveNodesBack,
   hasManifest,
@@ -87,6 +89,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
       ofStaying(createDataFolders),
       ofStaying(startRest),
       markServing,
+      correctPeerUrl,
       removeStale,
       removeLostMembers,
       removeFormerMembers,
@@ -108,7 +111,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
   },
   stopped: { hazards: [reachEveryone, unexpectedMemberHazards] },
   absent: { rules: [giveNodesBack], preconditions: [unfinishedHazards], hazards: [reachEveryPlace] },
-  restarted: { hazards: [accessHazards, runsHazards, kubeletHazards(isRestarted), apiServerHazards] },
+  restarted: { hazards: [accessHazards, misplacedHazards, runsHazards, kubeletHazards(isRestarted), apiServerHazards] },
   drilled: {
     hazards: [
       accessHazards,

@@ -5,9 +5,9 @@ import { adviceWord } from "../../../base/errors/advice.js";
 import { kubeadmAdvice } from "../../../cluster-file/kubeadm.js";
 import { tidy, type MemberSpec } from "../../../cluster-file/spec.js";
 import { factsAbout } from "../../observe/facts.js";
-import { isFounder, mayBeFoundedAnew } from "../../observe/founded-anew.js";
+import { isFounder, mayBeFoundedAnew, replacedData } from "../../observe/founded-anew.js";
 import { reachableHost } from "../../observe/observation.js";
-import { manifestCopies, staticPodFlags } from "../../observe/static-pod.js";
+import { dataInContainer, dataInContainerStep, manifestCopies, staticPodFlags } from "../../observe/static-pod.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { dataHazards } from "../hazards/data.js";
 import { removedHazards } from "../hazards/membership.js";
@@ -51,6 +51,11 @@ export const secondManifest = (member: string, copy: string): Problem =>
   );
 
 function dataPathProblems({ member: { name, paths }, host }: Node): Problem[] {
+  const inside = dataInContainer(host.texts[paths.unit] ?? "");
+  if (inside !== undefined) {
+    const message = `the manifest of ${name} has its data in ${inside}, inside the container and on no volume of the node`;
+    return [refuse("E_DATA_ELSEWHERE", name, message, dataInContainerStep(paths))];
+  }
   const written = staticPodFlags(host.texts[paths.unit] ?? "")?.["data-dir"]?.value;
   if (written === undefined) return [];
   const { real = paths.data } = host.disks[paths.data] ?? {};
@@ -143,8 +148,10 @@ export const nodeDataHazards: HazardCheck = (context) => {
 /** What a member has founded after the loss of its data is replaced like the cluster's own data, and kept. */
 export const replacedDataHazards: HazardCheck = (context) => {
   const { spec, observation, moveAside } = context;
-  const founders = spec.members.filter(
-    (member) => observation.etcd[member.name]?.state !== "serving" && mayBeFoundedAnew(spec, observation, member),
+  const founders = spec.members.filter((member) =>
+    observation.etcd[member.name]?.state === "serving"
+      ? replacedData(spec, observation, member.name) !== undefined
+      : mayBeFoundedAnew(spec, observation, member),
   );
   const allowed = [...moveAside, ...founders.map(({ name }) => name)];
   return otherDataHazards(context).flatMap((problem): Problem[] => {

@@ -9,6 +9,7 @@ import type { PlanRequest, Rule, RuleFor } from "../request.js";
 import { mark } from "../rules/mark.js";
 import { keptOnDisk } from "../rules/move-foreign-data.js";
 import { isGivenUp } from "../rules/remove-members.js";
+import { canBeTold } from "../rules/update-addresses.js";
 import { isStopped } from "./control-plane.js";
 
 export const hasManifest = (now: Facts, member: MemberSpec): boolean =>
@@ -40,6 +41,16 @@ export const createDataFolders: RuleFor = (request, now, members = request.spec.
 export const markServing: Rule = (request, now) => {
   const stage = mark(request, now);
   return stage && { ...stage, steps: stage.steps.filter(({ member }) => now.members[member]?.serving === "yes") };
+};
+
+/** `etcdutl snapshot restore` lists a member at localhost, unless it is given the peer URL. */
+export const correctPeerUrl: Rule = ({ spec }, now) => {
+  const listed = Object.values(now.members).filter(({ listedPeerUrl }) => listedPeerUrl !== "");
+  const member = spec.members.find((one) => factsAbout(now, one).serving === "yes" && canBeTold(now, one));
+  if (member === undefined || listed.length !== 1) return undefined;
+  const { name, peer } = member;
+  const step: Step = { kind: "update-member", member: name, from: factsAbout(now, member).listedPeerUrl, to: peer.url };
+  return { title: `update the peer URL of ${name} to ${peer.url}`, steps: [step] };
 };
 
 /** Members that the operator has named, and that do not serve: their nodes are to join again with kubeadm. */

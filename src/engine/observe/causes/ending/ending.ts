@@ -53,7 +53,9 @@ export function outageOf(
 ): Pick<Finding, "members" | "symptom" | "impact" | "explains"> {
   const { name } = member;
   const others = othersOf(evidence, member);
-  const isDown = others === "none" || others === "no-quorum";
+  // Its own member list may be from before a recovery, and the cluster may serve without a quorum of those.
+  const isServed = evidence.verdict?.state === "degraded" || evidence.verdict?.state === "healthy";
+  const isDown = !isServed && (others === "none" || others === "no-quorum");
   return {
     members: [name],
     symptom: isDown ? `the cluster is down: ${name} does not serve` : `${name} does not serve`,

@@ -1,16 +1,18 @@
 /** The causes on kubeadm's nodes. While one holds, a cluster is not healthy, even if all members serve. */
 import type { Cause, CauseFinder } from "../cause.js";
 import type { VerdictCause } from "../finding.js";
+import { dataOnNoVolume } from "./data-in-container.js";
 import { foundedOwnCluster } from "./founded-anew.js";
 import { kubeletStopped } from "./kubelet-stopped.js";
 import { manifestMissing } from "./manifest-missing.js";
 import { secondManifest } from "./second-manifest.js";
 import { staleMember } from "./stale-member.js";
+import { wrongPeerUrl } from "./wrong-peer-url.js";
 
 /** quorate refuses to change a node that has one of these, so they come first. */
-export const ofKubelet: readonly CauseFinder[] = [secondManifest, kubeletStopped];
+export const ofKubelet: readonly CauseFinder[] = [secondManifest, dataOnNoVolume, kubeletStopped];
 
-export const ofPods: readonly CauseFinder[] = [foundedOwnCluster, staleMember, manifestMissing];
+export const ofPods: readonly CauseFinder[] = [foundedOwnCluster, staleMember, manifestMissing, wrongPeerUrl];
 
 /** These say only that etcd does not run. */
 const absence = ["not-running", "stopped-by-signal", "peer-port-refused", "peer-down"];
@@ -70,6 +72,22 @@ export const nodeCauses: readonly VerdictCause[] = [
     id: "second-manifest",
     cause: "a copy in kubelet's folder, such as `etcd.yaml.bak`, describes a pod a second time",
     remedy: "move the copy out of that folder",
+    restoreIsUseless: true,
+  },
+  {
+    ...common,
+    id: "data-in-container",
+    cause: "the manifest's `--data-dir` is on no volume of the node, so the data ends with the container",
+    remedy: "take a backup; then correct the flag or the volume",
+    explains: ["data-replaced"],
+    restoreIsUseless: true,
+  },
+  {
+    ...common,
+    id: "wrong-peer-url",
+    cause: "the only member is listed at another peer URL, as after `etcdutl snapshot restore` with its defaults",
+    remedy: "`quorate up`, or `etcdctl member update`",
+    explains: ["peer-url-mismatch"],
     restoreIsUseless: true,
   },
   {

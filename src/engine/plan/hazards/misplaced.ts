@@ -1,0 +1,29 @@
+/** No member is started on another member's data, and no data that has replaced a member's is accepted unasked. */
+import { twinsOf } from "../../observe/data-owner.js";
+import { replacedData, replacedDataStep } from "../../observe/founded-anew.js";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
+import { refuse, type Problem } from "../plan.js";
+import { isGivenUp } from "../rules/remove-members.js";
+
+const next = "run `quorate recover`, which keeps all keys; or put each directory back on its host";
+
+export function misplacedData(
+  { spec, observation, facts, moveAside, request }: HazardContext,
+  member: MemberSpec,
+): Problem[] {
+  const { name, paths } = member;
+  const { dataOf, process } = facts.members[name] ?? {};
+  if (moveAside.includes(name)) return [];
+  const why = isGivenUp(request, name) ? undefined : replacedData(spec, observation, name);
+  if (why !== undefined)
+    return [refuse("E_DATA_LOST", name, `${name} does not serve the data that it had: ${why}`, replacedDataStep(name))];
+  if (dataOf !== undefined)
+    return [refuse("E_DATA_FOREIGN", name, `${paths.data} on ${name} holds the data of ${dataOf}`, next)];
+  const [twin] = twinsOf(spec, observation, name).filter((other) => facts.members[other]?.dataOf === undefined);
+  if (twin === undefined || process === "up") return [];
+  return [refuse("E_DATA_FOREIGN", name, `the data of ${name} has the same member ID as that of ${twin}`, next)];
+}
+
+export const misplacedHazards: HazardCheck = (context) =>
+  context.spec.members.flatMap((member) => misplacedData(context, member));
