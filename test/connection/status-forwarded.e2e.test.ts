@@ -103,10 +103,11 @@ it("a member that its peers have lost is down, although it was never seen", asyn
   );
 });
 
-it("a member without a leader says nothing about the others, and the cluster is down", async () => {
+it("a member without a leader says nothing about the others, which may have a quorum", async () => {
   await etcd.members[1]?.kill();
   await eventually(async () => (await status(endpoints[0])).verdict).toMatchObject({
-    state: "down",
+    state: "unknown",
+    unreachable: true,
     members: [{ state: "failing" }, { unseen: "unconfirmed" }, { unseen: "unconfirmed" }],
   });
 });

@@ -48,7 +48,7 @@ async function expectCause(url: string, login: Login | undefined, id: string, wo
   const { connection, world } = loggedIn([url], login);
   const verdict = await verdictOf({ connection, world });
   expect(verdict?.causes).toMatchObject([{ id, what: expect.stringContaining(words) }]);
-  expect(verdict?.state).toBe(id === "no-answer" ? "down" : "unknown");
+  expect([verdict?.state, verdict?.unreachable]).toEqual(["unknown", id === "no-answer" || undefined]);
   expect(verdict?.summary).not.toContain("quorum");
   const failure = await currentMember(connection, world).catch((error: unknown) => error);
   expect(await explainAccess(failure, connection, world)).toMatchObject({

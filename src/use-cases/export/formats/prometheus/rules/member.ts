@@ -7,7 +7,7 @@ export const memberRules: readonly AlertRule[] = [
   {
     ...{ alert: "QuorateQuorumLost", severity: "critical", minutes: 1 },
     ...when(perCluster, 'quorate_health{state="down"}', "== 1", 1, 0),
-    summary: "no member answers a linearizable read",
+    summary: "no member commits a proposal",
     runbook:
       "Run `quorate status`, bring the hosts back, and run `quorate up`. Only if a majority is lost for good, run " +
       "`quorate recover`.",
