@@ -97,7 +97,7 @@ test(
       expect.soft(printed).toMatch(/^exit 3 .*http:\/\/localhost:2380.*member update/);
       expect.soft(printed).not.toContain("separate clusters");
     }
-    expect.soft(await text("recover", "--dry-run")).toMatch(/^exit 0 /);
+    expect(await text("recover", "--dry-run")).toContain("update the peer URL");
     await cluster.must("up", "--yes");
     expect(await cluster.etcdctl(first, "member", "list")).toContain(`https://${first.address}:2380`);
     await cluster.must("status");

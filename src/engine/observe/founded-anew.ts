@@ -102,7 +102,8 @@ export function replacedData(
   const { relation, reason } = compareLineage(marked, present);
   if (relation === "continues") return undefined;
   // On a node of kubeadm, a restore by hand is the usual way, and needs nothing of quorate.
-  const isRestored = host?.node !== undefined && reason?.kind === "cluster-id" && !beganEmpty(observation, name, present);
+  const isRestored =
+    host?.node !== undefined && reason?.kind === "cluster-id" && !beganEmpty(observation, name, present);
   if (reason !== undefined && reason.kind !== "recovered" && !isRestored) return reasonText(reason);
   return isFoundedAnew(spec, observation, member, endpoint)
     ? "it has begun empty after the marker was written"

@@ -1,5 +1,6 @@
 /** The diagnosis of a cluster that has a leader: at most single members need a repair, and no write is lost. */
 import { isKubeadm } from "../../cluster-file/kubeadm.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
 import { factsAbout } from "../observe/facts.js";
 import { highest, reachableHost } from "../observe/observation.js";
 import { isVoter, quorumOf } from "../observe/quorum.js";
@@ -40,6 +41,11 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
       members,
     };
   }
+  const [misled] = voters.length === 1 && isKubeadm(spec) ? spec.members.filter(isListedElsewhere(situation)) : [];
+  if (misled !== undefined) {
+    const summary = `${found} ${misled.name} is listed at another peer URL. The file is applied, as by \`quorate up\`.`;
+    return { case: "member-list", summary, members: [] };
+  }
   const reachable = spec.members.filter((member) => factsAbout(facts, member).reachable === "yes");
   // Only kubeadm can give a node a manifest.
   const repairable = reachable.filter(({ name }) => reachableHost(observation, name)?.node?.manifest !== "absent");
@@ -73,6 +79,14 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
   const rest = `No damage was found${repairable.length < reachable.length ? " on the nodes that have a manifest" : ""}.`;
   return { case: "healthy", summary: `${found} ${away.length > 0 ? advice : rest}`, members: [] };
 }
+
+/** As after `etcdutl snapshot restore` with its defaults. */
+const isListedElsewhere =
+  ({ facts }: Situation) =>
+  (member: MemberSpec): boolean => {
+    const { serving, data, listedPeerUrl } = factsAbout(facts, member);
+    return serving === "yes" && data === "ours" && listedPeerUrl !== "" && listedPeerUrl !== member.peer.url;
+  };
 
 function keptBy(survivors: readonly Survivor[]): Kept {
   const stores = survivors.flatMap(({ store, damage }) =>

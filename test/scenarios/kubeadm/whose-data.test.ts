@@ -1,6 +1,7 @@
 /** Nodes of kubeadm that serve, and whose data is not what it seems. */
 import { describe, expect, it } from "vitest";
 import { clusterIdOf } from "../../../src/adapters/etcd/identity.js";
+import { markerPath } from "../../../src/adapters/host/host.js";
 import { observe } from "../../../src/engine/observe/observe.js";
 import { observeVerdict } from "../../../src/engine/observe/verdict/observe-answers.js";
 import { attempt } from "../../fake/attempt.js";
@@ -54,7 +55,7 @@ it("data on no volume of the node is named, and no restore begins", async () => 
   expect([run.report, codesOf(run)]).toEqual([undefined, ["E_DATA_ELSEWHERE"]]);
 });
 
-it("a node that etcdutl has restored with its default peer URL is one member, and `up` updates the URL", async () => {
+async function restoredByDefault(): Promise<KubeadmWorld> {
   const world = await adoptedNodes(1);
   const machine = world.machine("a");
   const voter = { id: "8e9e05c52164694d", name: "default", peerUrl: "http://localhost:2380" };
@@ -62,10 +63,24 @@ it("a node that etcdutl has restored with its default peer URL is one member, an
   const identity = { clusterId: clusterIdOf([voter.id]), memberId: voter.id, voters: [voter] };
   writeIdentity(machine.files, placeOf(machine.member), identity, { owner: "root", group: "root" });
   await world.wait();
+  return world;
+}
+
+it("a node that etcdutl has restored with its default peer URL is one member, and `up` updates the URL", async () => {
+  const world = await restoredByDefault();
   expect(await verdictOf(world)).toEqual(["degraded", "data-replaced", "wrong-peer-url"]);
   const run = await attempt(world, { replaceData: ["a"] });
   expectDone(run);
   expect(orderOf(run, "update-member")).toEqual(["update-member a"]);
+  expect(await verdictOf(world)).toEqual(["healthy"]);
+});
+
+it("`recover` updates that URL too", async () => {
+  const world = await restoredByDefault();
+  // Without a marker, nothing speaks against the data.
+  const { files, member } = world.machine("a");
+  files.remove(markerPath(member.paths.state));
+  expect((await recover(world)).flatMap((run) => orderOf(run, "update-member"))).toEqual(["update-member a"]);
   expect(await verdictOf(world)).toEqual(["healthy"]);
 });
 
