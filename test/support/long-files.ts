@@ -25,10 +25,17 @@ export const groups = {
       "doctor/trials/ending-members",
       "kubernetes/large-namespace",
     ],
-    ["changes/killed", "trust/rotation", "trust/renewal", "doctor/trials/slow-clock", "export/clients"],
+    [
+      "changes/killed",
+      "trust/rotation",
+      "trust/renewal",
+      "doctor/trials/slow-clock",
+      "lineage/forks",
+      "export/clients",
+    ],
     ["recovery/quorum", "trust/shared", "backup/versions", "backup/old-etcd", "doctor/trials/ending-file"],
     ["changes/restore", "trust/revoked", "metrics/prometheus", "monitor/alertmanager", "doctor/trials/slow-clients"],
-    ["archive/replay", "trust/killed", "trust/expired", "kubernetes/kubernetes"],
+    ["archive/replay", "trust/killed", "trust/expired", "kubernetes/kubernetes", "lineage/members"],
     ["keys/keys", "trust/plaintext", "cli/broken-member", "backup/majority", "doctor/trials/healthy", "doctor/measure"],
   ],
   lab: [
@@ -65,7 +72,7 @@ export const groups = {
     ["lab/kubeadm-lost"],
     [],
     ["lab/kubeadm-sight"],
-    [],
+    ["lab/kubeadm-lineage"],
   ],
 } as const;
 
