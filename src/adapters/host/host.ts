@@ -126,6 +126,8 @@ export interface Reachable {
   readonly data: DataFact;
   /** Users that own the folder `member` of the data and the newest file of its log. */
   readonly dataOwners?: readonly string[];
+  /** When that folder was created, in milliseconds since the epoch; absent where the file system does not tell. */
+  readonly dataMadeAt?: number;
   /** Processes of etcd that have the database open while the service's own process does not; left out when none has. */
   readonly dataUsers?: readonly DataUser[];
   /** Size of the database file; left out while the service's process has it open. */
