@@ -146,7 +146,7 @@ describe("two members", () => {
 
   it.each([
     ["3.4.23", { state: "down", summary: expect.stringMatching(/^no quorum/), causes: [] }],
-    ["3.5.30", { state: "down", causes: [{ id: "login-needs-quorum", members: ["a"] }] }],
+    ["3.5.30", { state: "unknown", unreachable: true, causes: [{ id: "login-needs-quorum", members: ["a"] }] }],
   ])("of etcd %s without a quorum are no refused login", async (version, expected) => {
     const { etcd, urls } = await startTwo(version);
     await etcd.members[1]!.kill();

@@ -36,10 +36,10 @@ async function endpoint<T>(verb: string): Promise<T[]> {
 const raftIndex = async (): Promise<number> =>
   Math.max(...(await endpoint<{ Status: { raftIndex: number } }>("status")).map(({ Status }) => Status.raftIndex));
 
-it("reads every source of all members from one endpoint, and proposes nothing", async () => {
+it("reads every source of all members from one endpoint, and proposes only its check of each", async () => {
   const before = await raftIndex();
   const examined = await examine({}, { endpoints: [etcd.members[0]?.clientUrl ?? ""] });
-  expect(await raftIndex()).toBe(before);
+  await expect.poll(raftIndex, { timeout: 60_000 }).toBe(before + 3);
   const { members, usage } = examined.evidence;
   const hashes = await endpoint<{ HashKV: { hash: number } }>("hashkv");
   expect(statusesOf(examined).map(({ hash }) => hash?.hash)).toEqual(hashes.map(({ HashKV }) => HashKV.hash));

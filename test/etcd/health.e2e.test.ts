@@ -26,13 +26,13 @@ describe.each(presentVersions)("three members of etcd %s", (version) => {
   };
   const newestEntry = async (): Promise<bigint> => (await client.maintenance.status()).raftIndex;
 
-  it("are healthy, and write nothing for the check", async () => {
+  it("are healthy, and each has committed a proposal for the check", async () => {
     await until(async () => (await checkHealth()).healthy, 60_000);
     const before = await newestEntry();
     for (let round = 0; round < 3; round += 1)
       expect(await checkHealth()).toMatchObject({ healthy: true, remarks: [] });
-    // etcd itself may write an entry meanwhile. If each check of a member wrote one, there would be more.
-    expect(Number((await newestEntry()) - before)).toBeLessThan(3);
+    // etcd itself may write an entry meanwhile.
+    expect([9, 10, 11]).toContain(Number((await newestEntry()) - before));
   });
 
   it("are all unhealthy while one has an alarm, as in etcdctl", async () => {

@@ -32,10 +32,12 @@ export async function endpointHealth(
   const proved = await proveHealth(connection, api.cluster, deadline);
   const found = withMembers(proved, await listAt(proved, api.cluster, deadline), seen && (() => "it was not listed"));
   if (await isSound(found, api.cluster)) return found;
-  const hasAnswers = found.members.some(({ status }) => status !== undefined);
-  const verdict = hasAnswers
-    ? await verdictOnMembers(await observeMembers(connection, api), api)
-    : await verdictOnHealth(connection, api, found, deadline);
+  const ids = found.members.flatMap(({ status }) => status?.memberId ?? []);
+  const areEndpointsMembers =
+    new Set(ids).size === ids.length && !(Array.isArray(found.unseen) && found.unseen.length > 0);
+  const verdict = areEndpointsMembers
+    ? await verdictOnHealth(connection, api, found, deadline)
+    : await verdictOnMembers(await observeMembers(connection, api), api);
   return { ...found, verdict };
 }
 
