@@ -178,9 +178,10 @@ it("does not continue in a new cluster with the same ID and revisions", async ()
   await operator.must("destroy", "--yes", "--name", "trial");
   await operator.must("up", "--yes");
   await operator.withClient(({ kv }) => Promise.all(Array.from({ length: Number(revision) }, () => kv.put("new", ""))));
-  expect((await operator.must("archive", "--once")).stdout).toContain(
-    `no longer has revision ${revision} as it was archived`,
-  );
+  expect((await operator.quorate("archive", "--once")).stderr).toContain("E_BACKUP_BREAK");
+  expect(await cluster.keysAt({ revision: "latest" })).toEqual(old);
+  await operator.must("backup", "--accept-break");
+  await operator.must("archive", "--once");
   expect(await cluster.keysAt({ revision: "latest" })).toMatchObject([{ key: "new" }]);
   expect(await cluster.keysAt({ name: "4", revision })).toEqual(old);
 });

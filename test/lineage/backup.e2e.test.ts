@@ -1,8 +1,12 @@
 /** Backups of a cluster that has lost its data, and has the same IDs again. Each test goes on from the last. */
-import { rmSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
+import { memberNamed } from "../../src/cluster-file/spec.js";
 import { numberOf } from "../../src/data/backup/names.js";
+import { bootstrapPath } from "../../src/engine/observe/question.js";
+import { formingText } from "../../src/engine/plan/bootstrap.js";
 import { BackupSite } from "../backup/site.js";
+import { until } from "../support/until.js";
 
 const site = await BackupSite.start();
 site.configure({ to: ["vault"], keep: { last: 2 } });
@@ -54,4 +58,21 @@ test("an accepted break begins a new history, and the old ones go only on reques
   expect(await listed()).toEqual(["8: 0", "7: 0", "6: 10", "3: 30 break", "2: 0 break", "1: 10"]);
   await site.must("backup", "prune", "--old-history");
   expect(await listed()).toEqual(["8: 0", "7: 0"]);
+});
+
+test("the only member is started by hand on an empty directory, with its old IDs: that is named", async () => {
+  await put("lost", 3);
+  await site.must("stop", "--yes");
+  await site.inWorld(async (spec, world, member) => {
+    const only = memberNamed(spec, "only");
+    rmSync(`${only.paths.data}/member`, { recursive: true });
+    writeFileSync(bootstrapPath(only), formingText(spec, only));
+    await world.host(only.name).act([{ do: "start", unit: only.unit }]);
+    await until(async () => (await member.proveQuorum(2_000).catch(() => undefined)) !== undefined);
+  });
+  await put("new", 30);
+  await site.ends(3, "its directory is not the one that was marked", "status");
+  await site.ends(1, "E_DATA_LOST", "up", "--yes");
+  await site.must("up", "--yes", "--replace-data", "only");
+  await site.must("status");
 });

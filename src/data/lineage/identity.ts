@@ -98,7 +98,13 @@ export function evidenceIn({ kubeSystem, sample }: StoredEvidence = {}): Pick<Da
 }
 
 /** What a marker records of a member's data. */
-export const historyShape = z.extend(evidenceShape, { revision: decimal, raftTerm: decimal, raftIndex: decimal });
+export const historyShape = z.extend(evidenceShape, {
+  revision: decimal,
+  raftTerm: decimal,
+  raftIndex: decimal,
+  /** When the directory was created, in milliseconds since the epoch. */
+  madeAt: z.optional(z.int()),
+});
 
 export type StoredHistory = z.infer<typeof historyShape>;
 

@@ -105,6 +105,11 @@ export function replacedData(
   const isRestored =
     host?.node !== undefined && reason?.kind === "cluster-id" && !beganEmpty(observation, name, present);
   if (reason !== undefined && reason.kind !== "recovered" && !isRestored) return reasonText(reason);
+  // The marker of a new cluster has no keys to compare with.
+  const madeAt = marker.history?.madeAt;
+  const isNew = madeAt !== undefined && madeAt !== (host?.dataMadeAt ?? madeAt);
+  if (isNew && reason === undefined && beganEmpty(observation, name, present))
+    return "its directory is not the one that was marked, and nothing shows that it has the same keys";
   return isFoundedAnew(spec, observation, member, endpoint)
     ? "it has begun empty after the marker was written"
     : undefined;

@@ -46,7 +46,9 @@ export const markMember: StepKind<MarkMember> = {
     const { member, clusterId, mount } = step;
     const host = hostOf(member);
     const adopted = step.adopted ?? (host?.reach === "reachable" ? readMarker(host.marker)?.adopted : undefined);
-    const history = spec.members.length === 1 ? await historyOf(world.cluster.member(urlOf(member))) : undefined;
+    const madeAt = host?.reach === "reachable" ? host.dataMadeAt : undefined;
+    const isAlone = spec.members.length === 1;
+    const history = isAlone ? await historyOf(world.cluster.member(urlOf(member)), madeAt) : undefined;
     const text = markerText({ member, clusterId, mount, adopted, history });
     const noted = world.host(step.member).act([putText({ ...step, path: markerPath(step.state), mode: "0644", text })]);
     await Promise.all([noted, record(world, clusterId)]);
@@ -55,9 +57,9 @@ export const markMember: StepKind<MarkMember> = {
 
 const deadline = 5_000;
 
-async function historyOf(member: Member): Promise<StoredHistory | undefined> {
+async function historyOf(member: Member, madeAt: number | undefined): Promise<StoredHistory | undefined> {
   const status = await member.status(deadline).catch(ifEtcdFails(undefined));
-  return status && storedHistory(status, await evidenceOf(member, deadline));
+  return status && { ...storedHistory(status, await evidenceOf(member, deadline)), madeAt };
 }
 
 /** Record the cluster ID on this machine too. Either this record or a marker is enough to recognize the cluster. */

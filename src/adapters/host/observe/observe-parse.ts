@@ -43,6 +43,7 @@ export function parseObservation(
   const systemd = Number.parseInt((system["systemd"] ?? "").replace(/^systemd /, ""), 10);
   const statLines = [...sections.lines("stats"), ...sections.lines("followed")];
   const stats = statsOf(statLines, sections.perPath("link", statPaths(question)));
+  const [born = ""] = sections.lines("born");
   return {
     reach: "reachable",
     arch: architectures[system["arch"]] ?? system["arch"],
@@ -66,6 +67,8 @@ export function parseObservation(
     ...supervisorOf(question).factsIn(sections, question, stats[question.service.unitPath]),
     data: dataOf(sections, readIdentity),
     dataOwners: [...new Set(sections.lines("owners"))],
+    // `stat` prints 0, or no number, for a time that it does not know.
+    ...(/^[1-9]\d{0,11}$/.test(born) && { dataMadeAt: Number(born) * 1_000 }),
     ...claimsIn(sections),
     listeners: listeningOf(sections, question.ports),
     lock: sections.has("lock") ? parseHolder(sections.text("lock") ?? "") : undefined,

@@ -4,7 +4,7 @@
 #
 # Arguments: DATA WAL HAS_OWN_WAL_FOLDER
 #   HAS_OWN_WAL_FOLDER  1 when the cluster file names a folder for the write-ahead log
-# Output: the sections owners, wal, denied, data and waldir, where they apply
+# Output: the sections owners, born, wal, denied, data and waldir, where they apply
 # Exit codes: none; the next part follows
 
 data=$1
@@ -29,6 +29,8 @@ done
 if [ -n "$newest_log" ]; then
   section owners
   stat -L -c %U -- "$data/member" "$newest_log" 2>/dev/null
+  section born
+  stat -L -c %W -- "$data/member" 2>/dev/null
   section wal
   head -c 512 -- "$newest_log"
 fi
