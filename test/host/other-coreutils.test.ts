@@ -14,7 +14,7 @@ const tools =
   rmdir sed sha256sum sleep sort stat sync tail tee timeout tr truncate uname wc`.split(/\s+/);
 
 /** Debian 12 has uutils 0.0.17, with which no host can work. With QUORATE_TEST_UUTILS, a later one runs these too. */
-const faultyInDebian12 = ["dd", "env", "head", "ls", "mv"];
+const faultyInDebian12 = ["cp", "dd", "env", "head", "ls", "mv"];
 
 const files = [
   "host/data-elsewhere",
@@ -48,7 +48,7 @@ test.each([
   const faulty = listing.includes("coreutils 0.0.17") ? faultyInDebian12 : [];
   const offered = listing.split(/[\s,]+/);
   const replaced = tools.filter((tool) => offered.includes(tool) && !faulty.includes(tool));
-  expect(replaced).toEqual(expect.arrayContaining(["cp", "date", "rm", "stat", "timeout"]));
+  expect(replaced).toEqual(expect.arrayContaining(["date", "rm", "stat", "timeout"]));
   for (const tool of replaced) symlinkSync(program, join(links, tool));
 
   const vitest = ["npx", "vitest", "run", "--project=unit", "--maxWorkers=1", "--testTimeout=120000", ...files];
