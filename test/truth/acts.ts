@@ -72,7 +72,6 @@ export async function judgeRepair(
 ): Promise<Breach[]> {
   const { stdout, code } = await site.quorate(...args, "--yes", "--json");
   const objects = objectsIn(stdout);
-  if (!objects.some(({ type }) => type === "run-started")) site.note("no run was started");
   const announced = objects.filter(({ kind }) => endingSteps.includes(kind as string)).map(({ member }) => member);
   // A member that another one has poisoned ends at its next message.
   await sleep(2_000);

@@ -36,6 +36,8 @@ export class Site {
   readonly members: readonly number[];
   /** The URL of the proxy or balancer that was added last. */
   front: string | undefined;
+  /** The verb and the exit code of each call of quorate, with the code of a refusal. */
+  readonly calls: string[] = [];
 
   constructor(place: Place, layout: Layout) {
     this.place = place;
@@ -108,6 +110,10 @@ export class Site {
   async quorate(...args: readonly string[]): Promise<Ended> {
     const ended = await this.run(process.execPath, [this.place.main, ...args]);
     this.note(`$ quorate ${args.join(" ")}\nexit ${ended.code}\n${ended.stdout}${ended.stderr}`);
+    const code = ended.code === 1 ? /.*\b(E_[A-Z_]+)/s.exec(`${ended.stdout}${ended.stderr}`)?.[1] : undefined;
+    // A command that is not understood would break no rule.
+    if (code === "E_USAGE") throw new Error(`quorate ${args.join(" ")} is not understood`);
+    this.calls.push([args[0], ended.code, ...(code === undefined ? [] : [code])].join(" "));
     return ended;
   }
 

@@ -13,7 +13,7 @@ export interface Judgement {
   /** unstable: the cluster kept changing while quorate looked, so there is no verdict. */
   readonly outcome: "passed" | "broken" | "unstable";
   readonly breaches: readonly Breach[];
-  /** The exit codes of the reading verbs, and what the judge saw meanwhile. */
+  /** The exit codes of the reading verbs, what the judge saw meanwhile, and the exit codes of the acts. */
   readonly summary: string;
 }
 
@@ -56,12 +56,14 @@ export class Trial {
       ]);
       before = after;
       if (breaches === undefined) continue;
+      const earlier = site.calls.length;
       const all = [...breaches, ...(await this.#act(after))];
       const codes = readingVerbs.map((verb, index) => `${verb} ${said[index]!.code}`).join(", ");
+      const acted = site.calls.slice(earlier).join(", ") || "nothing";
       return {
         outcome: all.length > 0 ? "broken" : "passed",
         breaches: all,
-        summary: `${codes} | ${describeLook(after)}`,
+        summary: `${codes} | ${describeLook(after)} | then ${acted}`,
       };
     }
     return { outcome: "unstable", breaches: [], summary: describeLook(before) };
