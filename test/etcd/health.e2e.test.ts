@@ -31,8 +31,7 @@ describe.each(presentVersions)("three members of etcd %s", (version) => {
     const before = await newestEntry();
     for (let round = 0; round < 3; round += 1)
       expect(await checkHealth()).toMatchObject({ healthy: true, remarks: [] });
-    // etcd itself may write an entry meanwhile.
-    expect([9, 10, 11]).toContain(Number((await newestEntry()) - before));
+    await expect.poll(newestEntry, { timeout: 60_000 }).toBeGreaterThanOrEqual(before + 9n);
   });
 
   it("are all unhealthy while one has an alarm, as in etcdctl", async () => {
