@@ -4,7 +4,6 @@
  * alarm list, as in `etcdctl endpoint health` since 3.5, and changes no key.
  */
 import { asEtcdError, EtcdError, type Alarm, type Member } from "../../adapters/etcd/cluster.js";
-import { grpcStatus } from "../../adapters/etcd/transport/status.js";
 import { milliseconds as now } from "../../base/time/monotonic.js";
 
 export interface Committed {
@@ -21,6 +20,8 @@ export class ProposalFailed extends EtcdError {
 }
 
 const mostAttempts = 3;
+/** gRPC's status for "no leader" and "leader changed". */
+const unavailable = 14;
 
 /**
  * Asks again, as etcd's own client does, when a new leader or a lost connection ends a request.
@@ -44,4 +45,4 @@ async function persistently<T>(ask: (deadline: number) => Promise<T>, deadline: 
 
 const isPassing = (answer: unknown): boolean =>
   answer instanceof EtcdError &&
-  (answer.status === grpcStatus.UNAVAILABLE || (answer.kind === "unreachable" && answer.sent));
+  (answer.status === unavailable || (answer.kind === "unreachable" && answer.sent));
