@@ -80,6 +80,10 @@ export const answers = {
   health: answer({
     ...{ cluster: text, healthy: z.boolean(), leader: maybe, remarks: texts },
     verdict: verdict.optional(),
+    unseen: z
+      .array(z.strictObject({ id: text, name: text, why: text.optional() }))
+      .nullable()
+      .optional(),
     members: z.array(
       z.strictObject({
         ...{ member: text, url: text, healthy: z.boolean(), tookMilliseconds: z.number(), error: text.optional() },

@@ -62,7 +62,10 @@ async function endpointsElsewhere(
   const answered = { at: clock.now(), hosts: {}, trust: {}, etcd };
   const found = await withPublished(withFormer(spec, (await ledger?.knownMembers()) ?? []), { cluster }, answered);
   const isElsewhere = connection.members.some((member) => servingUrl(found, member) !== member.client.url);
-  return isElsewhere ? endpointsIn(connection, found) : undefined;
+  const endpoints = endpointsIn(connection, found);
+  // A process on another member's data publishes its own URL for that member. It must not answer for both.
+  const areDistinct = new Set(endpoints.members.map(({ client }) => client.url)).size === endpoints.members.length;
+  return isElsewhere && areDistinct ? endpoints : undefined;
 }
 
 /**
