@@ -49,23 +49,23 @@ describe("the final observation", () => {
   });
 
   it("waits up to a minute for a stopped member to serve again", async () => {
-    const { deviations, took } = await finalObservation({ goal: "compacted" }, ({ world }) => {
+    const { deviations, took } = await finalObservation({ goal: "writable" }, ({ world }) => {
       const { supervisor } = world.machine("c");
       supervisor.stop();
       void world.clock.sleep(9_500).then(() => supervisor.start(supervisor.unit.name));
     });
     expect(deviations).toEqual([]);
     expect([took >= 10_000, took < 30_000]).toEqual([true, true]);
-    const never = await finalObservation({ goal: "compacted" }, ({ world }) => world.machine("c").supervisor.stop());
+    const never = await finalObservation({ goal: "writable" }, ({ world }) => world.machine("c").supervisor.stop());
     expect(never.deviations).toEqual(["c: no answer"]);
     expect([never.took >= 60_000, never.took < 62_000]).toEqual([true, true]);
   });
 
   it("does not wait when there is also a permanent deviation", async () => {
-    const { deviations, took } = await finalObservation({ goal: "compacted", compactTo: "1000000" }, ({ world }) =>
-      world.machine("c").supervisor.stop(),
-    );
-    expect(deviations).toEqual(["c: no answer", "a: older revisions", "b: older revisions"]);
+    const { deviations, took } = await finalObservation({ goal: "compacted", compactTo: "1000000" }, ({ world }) => {
+      for (const name of ["b", "c"]) world.machine(name).supervisor.stop();
+    });
+    expect(deviations).toEqual(["a: none", "a: older revisions"]);
     expect(took).toBeLessThan(1_000);
   });
 

@@ -49,13 +49,15 @@ export const soundHazards: HazardCheck<Connection> = ({ spec, facts }) => {
 };
 
 /** For work that goes through Raft, and so needs only a quorum. */
-export const downMemberHazards: HazardCheck<Connection> = ({ facts }) =>
-  Object.entries(facts.members).flatMap(([name, { serving, reachable, membership }]): Problem[] => {
+export const downMemberHazards: HazardCheck<Connection> = ({ spec, facts }) => {
+  if (!canAgree(facts) || fitMembers(spec, facts).length === 0) return [];
+  return Object.entries(facts.members).flatMap(([name, { serving, reachable, membership }]): Problem[] => {
     // A host that is down has its own problem.
     if (serving !== "no" || reachable === "no" || membership !== "desired") return [];
     const message = `${name} is not responding; it gets this change from the others when it returns`;
     return [{ code: "E_NOT_SERVING", member: name, message, severity: "warn", next: "see `quorate status`" }];
   });
+};
 
 /** While a member pauses, the others must serve without it; its version must be safe to defragment. */
 export const pauseHazards: HazardCheck<Connection> = ({ spec, request, facts }) => {
