@@ -116,6 +116,11 @@ test("a member without its data is not merely to be started", () => {
   expect(causes.map(({ id, members }) => `${id} ${members.join()}`)).toEqual(["data-missing c", "not-running b"]);
 });
 
+test("a stopped member without its write-ahead log is not merely to be started", () => {
+  const damaged = hostWith("0", { state: "stopped" }, { data: { kind: "foreign", found: ["member"] } });
+  expect(verdictOn([leader, follower, refusing], { ...running, c: damaged }).next).toBe("run `quorate recover`");
+});
+
 test("without evidence, the text says that the cause is not known", () => {
   expect(verdictLines("prod", verdictOn([leader, follower, hanging]), { style: plain, width: 80 })).toEqual([
     "! prod is degraded: 2 of 3 voters serve, none to spare; no answer from c",

@@ -49,9 +49,9 @@ export const logBehindDatabase: CauseFinder<Connection> = ({ spec, observation, 
   ];
 };
 
-/** The database is whole, and a restore gives it a log that fits. */
+/** The database is whole, although Raft's numbers have begun again. A restore gives it a log that fits. */
 function stepToNewLog(connection: Connection): string {
-  if (specBehind(connection) !== undefined) return "run `quorate backup`, and then `quorate restore`";
+  if (specBehind(connection) !== undefined) return "run `quorate backup --accept-break`, and then `quorate restore`";
   const url = adviceWord(connection.members[0]?.client.url ?? "URL");
   return `save the data with \`etcdctl snapshot save FILE\` from ${url}, and restore every member from that file`;
 }

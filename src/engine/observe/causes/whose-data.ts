@@ -7,10 +7,11 @@ import type { CauseFinder } from "./cause.js";
 import type { VerdictCause } from "./finding.js";
 import { namesText } from "./symptoms.js";
 
-const dataReplaced: CauseFinder = ({ spec, observation }) =>
+/** A member that has lost only its write-ahead log has other IDs too, and a restore would drop its latest keys. */
+const dataReplaced: CauseFinder = ({ spec, observation, skipping = [] }) =>
   spec.members.flatMap(({ name }) => {
     const why = replacedData(spec, observation, name);
-    if (why === undefined) return [];
+    if (why === undefined || skipping.includes(name)) return [];
     return {
       id: "data-replaced",
       members: [name],
