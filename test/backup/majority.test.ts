@@ -87,7 +87,7 @@ test.each<[string, string, Changes]>([
   [
     "none has a quorum",
     "E_NO_QUORUM",
-    { a: { answers: "local" }, b: { answers: "nothing" }, c: { answers: "nothing" } },
+    { a: { answers: "local", leaderId: "0" }, b: { answers: "nothing" }, c: { answers: "nothing" } },
   ],
 ])("when %s, %s advises a stale copy", async (_, code, changes) => {
   await expect(compare(changes)).rejects.toMatchObject({ code, next: expect.stringContaining("--allow-stale") });

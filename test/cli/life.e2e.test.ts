@@ -257,7 +257,7 @@ describe.each(versions)("three members of etcd %s on this machine", (version) =>
 
   test("`recover` keeps the keys when two members have lost their data", async () => {
     const etcdctl = await etcdctlOfCluster();
-    for (const member of ["etcd-2", "etcd-3"]) {
+    for (const member of ["etcd-1", "etcd-2"]) {
       const pid = pidOf(member, state);
       process.kill(Number(pid), "SIGKILL");
       await until(() => !existsSync(`/proc/${pid}/fd/1`));

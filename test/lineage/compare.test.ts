@@ -58,7 +58,7 @@ describe("with the same ID and a higher position, data", () => {
     expect(judged({ sample: sample(500, keys) })).toBe(expected);
   });
 
-  it("has forked when it has any old key that a whole sample lacks", () => {
+  it("has forked when one of its old keys is not in a whole sample", () => {
     const whole = { ...position, sample: sample(90, { a: [2, 2] }, true) };
     expect(judged({ sample: sample(500, { d: [7, 7] }) }, whole)).toBe("forked other-keys");
   });
