@@ -6,7 +6,7 @@ import { isOfConnection } from "../data/backup/owner.js";
 import type { BackupRow } from "../data/backup/rows.js";
 import type { PassedOver } from "../data/backup/source.js";
 import type { BackupState } from "../data/backup/state.js";
-import { adviceWord } from "../base/errors/advice.js";
+import { adviceWord, withFlags } from "../base/errors/advice.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
@@ -84,9 +84,10 @@ export function backupWarnings(
     warnings.push(`The files of the control plane are not in this backup: ${controlPlaneMissing}.`);
   if (lineage?.breaksFrom !== undefined) {
     const back = hasHosts ? "`quorate restore` brings that backup back" : "restore that backup";
+    const accept = withFlags("`quorate backup --accept-break`", flags);
     warnings.push(
       `This copy does not continue backup ${lineage.breaksFrom}, so it is restored only by its name, and nothing was ` +
-        `pruned. If the cluster has lost its data, ${back}. If its data is right, run \`quorate backup --accept-break${flags}\`.`,
+        `pruned. If the cluster has lost its data, ${back}. If its data is right, run ${accept}.`,
     );
   } else if (stale !== undefined)
     warnings.push(

@@ -67,7 +67,7 @@ export function dataInContainer(text: string): string | undefined {
 
 /** Any change of the manifest ends the container. */
 export const dataInContainerStep = ({ unit }: Pick<MemberSpec["paths"], "unit">): string =>
-  `save the data with \`quorate backup\` first; then make --data-dir in ${unit} the mountPath of its hostPath volume`;
+  `save the data with \`quorate backup\` first; then, in ${unit}, make --data-dir the mountPath of its hostPath volume`;
 
 /** The files besides `manifest` that describe a pod of the same name. @param others by path */
 export function manifestCopies(

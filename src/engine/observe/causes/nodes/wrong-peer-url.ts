@@ -1,3 +1,4 @@
+import { adviceWord } from "../../../../base/errors/advice.js";
 import { readListing } from "../../member-list.js";
 import type { CauseFinder } from "../cause.js";
 import { nodesIn } from "./nodes.js";
@@ -13,7 +14,7 @@ export const wrongPeerUrl: CauseFinder = (evidence) => {
       members: [name],
       what: `etcd lists ${name} at ${entry.peerUrls.join(", ")}, where no node that joins can reach it`,
       evidence: [],
-      next: `run \`quorate up\`, or \`etcdctl member update ${entry.id} --peer-urls ${peer.url}\``,
+      next: `run \`quorate up\`, or \`etcdctl member update ${adviceWord(entry.id)} --peer-urls ${adviceWord(peer.url)}\``,
     };
   });
 };
