@@ -14,7 +14,7 @@ describe("completion in bash", () => {
     const answer = await quorate(["completion", "bash", "--", ...words], { cwd: folder });
     const quoted = [first, ...words].map((word) => `'${word}'`).join(" ");
     const call = `quorate() { printf '%s' "$ANSWER"; }\n${await script("bash")}\nCOMP_WORDS=(${quoted}); COMP_CWORD=$((\${#COMP_WORDS[@]} - 1)); _quorate; printf '%s\\n' "\${COMPREPLY[@]}"`;
-    return execFileSync("bash", ["-c", call], {
+    return execFileSync("bash", ["--norc", "-c", call], {
       encoding: "utf8",
       cwd: "/",
       env: { ...process.env, ANSWER: answer.out },

@@ -10,7 +10,10 @@ const files = [...scriptFiles()];
 
 /** The commands as bash has parsed them, without comments and layout. Nothing of the text runs. */
 function parsed(text: string): string {
-  const printed = spawnSync("bash", ["-c", `parsed() {\n${text}\n}; declare -f parsed`], { encoding: "utf8" });
+  // With a socket as its input, bash would read the user's .bashrc.
+  const printed = spawnSync("bash", ["--norc", "-c", `parsed() {\n${text}\n}; declare -f parsed`], {
+    encoding: "utf8",
+  });
   expect(printed).toMatchObject({ status: 0, stderr: "" });
   return printed.stdout;
 }

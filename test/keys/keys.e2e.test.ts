@@ -15,11 +15,15 @@ const content = async ({ kv }: ArchivedCluster) =>
   (await rangeAt(kv)).map(({ key, value, lease }) => [key, value, lease]);
 const shell = (script: string): Buffer => {
   const { main, folder: cwd, env } = cluster.operator;
-  return execFileSync("bash", ["-o", "pipefail", "-c", `q() { "${process.execPath}" "${main}" "$@"; }; ${script}`], {
-    cwd,
-    env,
-    stdio: "pipe",
-  });
+  return execFileSync(
+    "bash",
+    ["--norc", "-o", "pipefail", "-c", `q() { "${process.execPath}" "${main}" "$@"; }; ${script}`],
+    {
+      cwd,
+      env,
+      stdio: "pipe",
+    },
+  );
 };
 
 beforeAll(async () => {

@@ -112,7 +112,18 @@ export class Runner {
     const place = { folder: seenAt, main: this.#main, ports, isIsolated };
     const loader = join(import.meta.dirname, "../support/typescript-loader.mjs");
     const worker = ["--import", loader, join(import.meta.dirname, "worker.ts"), JSON.stringify({ ...order, place })];
-    const isolated = [...namespaces, "bash", "-c", inNamespaces, "bash", folder, seenAt, process.execPath, ...worker];
+    const isolated = [
+      ...namespaces,
+      "bash",
+      "--norc",
+      "-c",
+      inNamespaces,
+      "bash",
+      folder,
+      seenAt,
+      process.execPath,
+      ...worker,
+    ];
     const idlest = this.#cores.toSorted((one, other) => one.cases - other.cases)[0]!;
     const onCore = ["--cpu-list", String(idlest.core)];
     idlest.cases += 1;
