@@ -94,6 +94,13 @@ it("a run that is killed after any stage is continued to the same end", () => {
   }
 });
 
+it("a member that runs on another's data is stopped before a sound one is started", () => {
+  const stopped = { ...caseOf("stopped"), members: ["b"] };
+  const { request, facts } = otherwise(lost(stopped, { of: { c: { data: "foreign", dataOf: "a" } } }));
+  const steps = converge(request, facts, []).stages.flatMap((stage) => stage.steps);
+  expect(steps.map(({ kind, member }) => `${kind} ${member}`)).toEqual(["disable-member c", "start-member b"]);
+});
+
 it("the survivor is stopped only when its new data is tried, and starts once, for clients", () => {
   const { request, facts } = otherwise(lost());
   const steps = converge(request, facts, []).stages.flatMap((stage) => stage.steps);

@@ -65,7 +65,8 @@ export function askAboutFork({ spec, facts, observation }: Situation, { alone, o
     const data = spec.members.find((member) => member.name === name)?.paths.data ?? "";
     return `copy ${data} from ${name}, and \`quorate restore --snapshot COPY\``;
   };
-  const [lone, rest] = [namesOf(alone).join(", "), namesOf(others).join(", ")];
+  const lone = namesOf(alone).join(", ");
+  const rest = namesOf(others).join(", ");
   return unclear(`The data has two histories. ${described(alone)} ${described(others)}`, {
     code: "E_DATA_FORKED",
     member: undefined,

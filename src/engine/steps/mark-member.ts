@@ -1,13 +1,15 @@
-import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
 import { markerPath, type Owner } from "../../adapters/host/host.js";
+import { memberNamed } from "../../cluster-file/spec.js";
 import { evidenceOf } from "../../data/lineage/collect.js";
 import { storedHistory, type StoredHistory } from "../../data/lineage/identity.js";
 import { withDrift } from "../observe/drift.js";
 import { withMember } from "../observe/facts.js";
 import { acceptedOf, anyProcess, markerText, readMarker, type MemberMarker } from "../observe/member-marker.js";
+import { questionFor } from "../observe/question.js";
 import { putText } from "./put-text.js";
 import type { World } from "../../world/world.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { StepBase, StepContext, StepKind } from "./step.js";
 
 /**
  * Write the member marker: a file outside the data folder that records that this member has had data. If the disk is
@@ -42,13 +44,12 @@ export const markMember: StepKind<MarkMember> = {
       formed: clusterId,
     };
   },
-  async run(step, { spec, world, urlOf, hostOf }) {
+  async run(step, context) {
+    const { spec, world, hostOf } = context;
     const { member, clusterId, mount } = step;
     const host = hostOf(member);
     const adopted = step.adopted ?? (host?.reach === "reachable" ? readMarker(host.marker)?.adopted : undefined);
-    const madeAt = host?.reach === "reachable" ? host.dataMadeAt : undefined;
-    const isAlone = spec.members.length === 1;
-    const history = isAlone ? await historyOf(world.cluster.member(urlOf(member)), madeAt) : undefined;
+    const history = spec.members.length === 1 ? await historyOf(member, context) : undefined;
     const text = markerText({ member, clusterId, mount, adopted, history });
     const noted = world.host(step.member).act([putText({ ...step, path: markerPath(step.state), mode: "0644", text })]);
     await Promise.all([noted, record(world, clusterId)]);
@@ -57,9 +58,16 @@ export const markMember: StepKind<MarkMember> = {
 
 const deadline = 5_000;
 
-async function historyOf(member: Member, madeAt: number | undefined): Promise<StoredHistory | undefined> {
+/** The host is observed anew, since the run may have seen it last before etcd made its directory. */
+async function historyOf(name: string, { spec, world, urlOf }: StepContext): Promise<StoredHistory | undefined> {
+  const member = world.cluster.member(urlOf(name));
   const status = await member.status(deadline).catch(ifEtcdFails(undefined));
-  return status && { ...storedHistory(status, await evidenceOf(member, deadline)), madeAt };
+  if (status === undefined) return undefined;
+  const [evidence, host] = await Promise.all([
+    evidenceOf(member, deadline),
+    world.host(name).observe(questionFor(spec, memberNamed(spec, name), [])),
+  ]);
+  return { ...storedHistory(status, evidence), madeAt: host.reach === "reachable" ? host.dataMadeAt : undefined };
 }
 
 /** Record the cluster ID on this machine too. Either this record or a marker is enough to recognize the cluster. */

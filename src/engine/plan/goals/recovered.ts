@@ -13,7 +13,14 @@ import {
   startAlone,
   stopAll,
 } from "../rules/recover-alone.js";
-import { compareJoined, setOthersAside, startStopped, stopOldMembers, unfence } from "../rules/recover-others.js";
+import {
+  compareJoined,
+  setOthersAside,
+  startStopped,
+  stopOldMembers,
+  stopOnMisplacedData,
+  unfence,
+} from "../rules/recover-others.js";
 import { retire } from "../rules/remove-members.js";
 import { listNext } from "../rules/revoke.js";
 import { startRest } from "../rules/start.js";
@@ -30,6 +37,7 @@ export const recovered: GoalKind<"recovered"> = {
   goal: "recovered",
   rules: [
     stopOldMembers,
+    stopOnMisplacedData,
     startStopped,
     ...leadingTo("begun", "begin: from here on, the recovery has to be finished", prepareFiles, stageSurvivor),
     ...leadingTo("alone", "record the cluster of one", stopAll, exchangeSurvivor),

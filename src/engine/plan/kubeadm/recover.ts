@@ -4,7 +4,13 @@ import { leadingTo, reachable, type RecoveryRule } from "../recovery.js";
 import type { Rule } from "../request.js";
 import { join } from "../rules/add-members.js";
 import { checkAlone, exchangeSurvivor, stageSurvivor, startAlone, stopAll } from "../rules/recover-alone.js";
-import { compareJoined, setOthersAside, startStopped, stopOldMembers } from "../rules/recover-others.js";
+import {
+  compareJoined,
+  setOthersAside,
+  startStopped,
+  stopOldMembers,
+  stopOnMisplacedData,
+} from "../rules/recover-others.js";
 import { startRest } from "../rules/start.js";
 import { awaitApiServers, startBesideVoters, stopControlPlanes } from "./control-plane.js";
 import { createDataFolders, markServing, stopOnForeignData, withManifests } from "./members.js";
@@ -28,6 +34,7 @@ const stopFounders: Rule = (request, now) =>
 
 export const recoveryRules: readonly Rule[] = [
   stopOldMembers,
+  stopOnMisplacedData,
   stopFounders,
   startStopped,
   ...leadingTo("begun", "begin: from here on, the recovery has to be finished", stageSurvivor),

@@ -45,6 +45,14 @@ export const stopOldMembers: Rule = (request, now) => ({
   steps: disabling(request, now, named(request, "old-members")),
 });
 
+/** It acknowledges entries in the name of the data's owner, which panics as soon as there is a leader. */
+export const stopOnMisplacedData: Rule = (request, now) => {
+  if (request.diagnosis?.case !== "stopped") return undefined;
+  const misplaced = request.spec.members.filter((member) => factsAbout(now, member).dataOf !== undefined);
+  const running = misplaced.filter((member) => factsAbout(now, member).process !== "stopped");
+  return { title: "stop the members that run on another member's data", steps: disabling(request, now, running) };
+};
+
 /** With the units that they have, so that a fenced member stays fenced. */
 export const startStopped: Rule = (request, now) => ({
   title: "start a stopped member",
