@@ -13,7 +13,8 @@ function run(lines: string): { status: number | null; stdout: string; stderr: st
 }
 
 /** Prints each signal, and ends after three. */
-const slowPod = 'looks=0; signal_pods() { echo "$1"; looks=$((looks + 1)); remaining=etcd; [ $looks -lt 3 ] || remaining=; }';
+const slowPod =
+  'looks=0; signal_pods() { echo "$1"; looks=$((looks + 1)); remaining=etcd; [ $looks -lt 3 ] || remaining=; }';
 
 it("waits for a pod during its grace time", () => {
   expect(run(`${slowPod}; end_pods 60000 /`)).toEqual({ status: 0, stdout: "TERM\n0\n0\n", stderr: "" });
@@ -32,4 +33,13 @@ it("takes a log for recent only when it was written after the manifest got its p
   const ask = (log: string): number | null =>
     run(`kubelet_pid=1; print_process_age() { echo 9999; }; is_recent_log ${folder}/${log} ${folder}/manifest`).status;
   expect([ask("old"), ask("new")]).toEqual([1, 0]);
+});
+
+it("goes on when kubelet deletes a log while it is looked at", () => {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-pod-log-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const name of ["manifest", "log"]) writeFileSync(join(folder, name), "");
+  const deletesLog = `sort() { cat >/dev/null; rm ${folder}/log; }`;
+  const ask = `is_recent_log ${folder}/log ${folder}/manifest || echo "not recent"`;
+  expect(run(`kubelet_pid=1; ${deletesLog}; ${ask}`)).toEqual({ status: 0, stdout: "not recent\n", stderr: "" });
 });

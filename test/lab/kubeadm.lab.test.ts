@@ -4,7 +4,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
-import { KubeadmCluster, manifestsOf, pidsOf } from "./kubeadm-cluster.js";
+import { eventually, KubeadmCluster, manifestsOf, nameOnlyItself, pidsOf } from "./kubeadm-cluster.js";
 import { openWatch, resume } from "./kubeadm-watch.js";
 
 let cluster: KubeadmCluster;
@@ -49,8 +49,11 @@ test("recover keeps every write when two members have lost their data", async ()
   const lost = cluster.nodes.slice(1);
   await Promise.all(lost.map((node) => node.powerLoss()));
   await Promise.all(lost.map(({ root }) => rm(join(root, "var/lib/etcd/member"), { recursive: true })));
+  // Otherwise the last node could join again without its data, and there would be a quorum.
+  await Promise.all(lost.map(nameOnlyItself));
   await Promise.all(lost.map((node) => node.boot()));
-  await cluster.must("recover", "--yes", "--name", "etcd");
+  for (const node of lost) await eventually(() => cluster.voters(node)).toEqual([node.name]);
+  expect(await cluster.must("recover", "--yes", "--name", "etcd")).toContain("Continuing from etcd-host0");
   await cluster.expectEverywhere(["kept", "later"]);
   for (const node of cluster.nodes) expect(await cluster.voters(node)).toHaveLength(3);
 }, 1_200_000);

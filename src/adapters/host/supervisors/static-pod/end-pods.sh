@@ -22,7 +22,8 @@ read_tenths() {
 kubelet_holds() {
   kubelet_pid=$(print_pids kubelet | head -n 1)
   [ -n "$kubelet_pid" ] && [ -f "$2" ] && [ -z "$is_kubelet_new" ] || return 1
-  [ "$(print_process_age "$kubelet_pid")" -ge "$(($(date +%s) - $(stat -c %Z -- "$2") - 1))" ] || return 1
+  stopped_age=$(print_file_age %Z "$2") || return 1
+  [ "$(print_process_age "$kubelet_pid")" -ge "$((stopped_age - 1))" ] || return 1
   kubelet_root=$(tr '\000' ' ' <"/proc/$kubelet_pid/cmdline" | sed -n 's/.*--root-dir[= ]\([^ ]*\).*/\1/p')
   for uid in $(print_log_folders "$1" | sed 's/.*_//') $running_uids; do
     for part in volumes "containers/$1"; do

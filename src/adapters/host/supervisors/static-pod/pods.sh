@@ -68,6 +68,14 @@ print_process_age() {
   echo $((${uptime%.*} - ${20:-0} / 100))
 }
 
+# print_file_age FORMAT FILE
+# In seconds, by the time that FORMAT makes `stat` print. Fails for a file that is gone: kubelet deletes old logs at any
+# moment, and arithmetic on an empty value would end the whole shell.
+print_file_age() {
+  file_time=$(stat -c "$1" -- "$2" 2>/dev/null) || return 1
+  echo "$(($(date +%s) - file_time))"
+}
+
 # How long kubelet may take to start a pod, after its own start or a change of the manifest.
 start_seconds=120
 
@@ -92,7 +100,7 @@ find_pod_state() {
 # is_about_to_start MANIFEST
 # kubelet has got its reason to start the pod a short time ago, and no start has ended since.
 is_about_to_start() {
-  placed_age=$(($(date +%s) - $(stat -c %Z -- "$1")))
+  placed_age=$(print_file_age %Z "$1") || return 1
   [ "$placed_age" -lt "$start_seconds" ] || [ "$(print_process_age "$kubelet_pid")" -lt "$start_seconds" ] || return 1
   # The runtime creates the log shortly before the process.
   [ ! -s "$pod_log" ] || ! is_recent_log "$pod_log" "$1"
@@ -103,5 +111,6 @@ is_about_to_start() {
 is_recent_log() {
   [ -f "$1" ] && [ -f "$2" ] && [ -n "$kubelet_pid" ] || return 1
   { TZ=UTC0 stat -c %z -- "$2" && TZ=UTC0 stat -c %y -- "$1"; } | sort -c 2>/dev/null || return 1
-  [ "$(($(date +%s) - $(stat -c %Y -- "$1")))" -le "$(print_process_age "$kubelet_pid")" ]
+  log_age=$(print_file_age %Y "$1") || return 1
+  [ "$log_age" -le "$(print_process_age "$kubelet_pid")" ]
 }
