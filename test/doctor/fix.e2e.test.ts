@@ -1,5 +1,7 @@
 /** `doctor --fix` on real members, judged by etcdctl. */
+import { once } from "node:events";
 import { statSync } from "node:fs";
+import { createServer } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { said, type Ended } from "../cli/quorate.js";
 import { BrokenCluster } from "../recovery/broken-cluster.js";
@@ -51,6 +53,29 @@ test("starts one member that is stopped, and rebuilds another that is emptied", 
   const fixed = await cluster.quorate(...fixing, "--yes");
   await expectRepaired(fixed);
   expect(said(fixed)).toContain("The repair is done. quorate examines the cluster again.");
+});
+
+/** Runs `doctor --fix` while another process has the peer port of etcd-1, which must be down. */
+async function fixWhileTaken(): Promise<Ended> {
+  const peerPort = /etcd-1, \w+:\/\/[\d.]+:(\d+)/.exec(await cluster.etcdctl("member", "list"))?.[1];
+  const squatter = createServer((socket) => socket.destroy()).listen(Number(peerPort), "127.0.0.1");
+  await once(squatter, "listening");
+  const blocked = await cluster.quorate(...fixing, "--yes");
+  await once(squatter.close(), "close");
+  return blocked;
+}
+
+test("says that a start did not finish, and makes it once its port is free", async () => {
+  await cluster.kill("etcd-1");
+  expect(said(await fixWhileTaken())).toContain("The fault is still there, and its repair did not finish.");
+  await expectRepaired(await cluster.quorate(...fixing, "--yes"));
+});
+
+test("finishes a rebuild that has met a taken port, once that is free", async () => {
+  await cluster.kill("etcd-1");
+  cluster.shred("etcd-1");
+  expect(said(await fixWhileTaken())).toContain("This needs a person");
+  await expectRepaired(await cluster.quorate(...fixing, "--yes"));
 });
 
 test("continues a rebuild that was killed after the old data was set aside", async () => {

@@ -145,6 +145,8 @@ export interface Reachable {
     readonly pid: number | undefined;
     readonly command: string | undefined;
   }[];
+  /** The other ports in the question; left out when there are none. */
+  readonly freePorts?: readonly number[];
   readonly lock: LockHolder | undefined;
   /** Content of the member marker. */
   readonly marker: string | undefined;

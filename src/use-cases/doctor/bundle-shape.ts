@@ -99,6 +99,7 @@ const host = z.discriminatedUnion("state", [
     limits: object({ controlGroup: text }).optional(),
     disk: object({ mount: text, freeBytes: number, isReadOnly: flag }).optional(),
     listeners: z.array(object({ port: number })).optional(),
+    freePorts: z.array(number).optional(),
     dials: z.array(object({ to: text, address: text, port: number, result: text })).optional(),
   }),
 ]);

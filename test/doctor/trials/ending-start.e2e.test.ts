@@ -84,6 +84,18 @@ runTrials("doctor/trials/ending-start", [
     },
   },
   {
+    name: "two listen URLs that overlap",
+    causes: ["port-taken"],
+    lines: everyLine,
+    async stage(setting) {
+      const staged = await stopped(setting);
+      const { peerUrl } = staged.member;
+      const overlapping = `--listen-peer-urls=${peerUrl},http://0.0.0.0:${new URL(peerUrl).port}`;
+      await failsWith(staged.member, /address already in use/, [overlapping]);
+      return mendedByHand(staged, "overlap");
+    },
+  },
+  {
     name: "a flag that this version does not have",
     causes: ["invalid-flag"],
     lines: everyLine,

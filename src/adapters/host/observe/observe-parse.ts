@@ -44,6 +44,8 @@ export function parseObservation(
   const statLines = [...sections.lines("stats"), ...sections.lines("followed")];
   const stats = statsOf(statLines, sections.perPath("link", statPaths(question)));
   const [born = ""] = sections.lines("born");
+  const listeners = listeningOf(sections, question.ports);
+  const freePorts = question.ports.filter((port) => listeners.every((one) => one.port !== port));
   return {
     reach: "reachable",
     arch: architectures[system["arch"]] ?? system["arch"],
@@ -70,7 +72,8 @@ export function parseObservation(
     // `stat` prints 0, or no number, for a time that it does not know.
     ...(/^[1-9]\d{0,11}$/.test(born) && { dataMadeAt: Number(born) * 1_000 }),
     ...claimsIn(sections),
-    listeners: listeningOf(sections, question.ports),
+    listeners,
+    ...(sections.has("listeners") && freePorts.length > 0 && { freePorts }),
     lock: sections.has("lock") ? parseHolder(sections.text("lock") ?? "") : undefined,
     marker: sections.text("mark"),
     ...(question.program !== undefined && { processes: processesIn(sections), units: unitsOf(sections) }),

@@ -73,6 +73,7 @@ function hostOf(spec: Spec, host: Reachable): ReachedHost {
       ...(pid !== undefined && { pid }),
       ...(command !== undefined && { command }),
     })),
+    freePorts: host.freePorts,
   };
 }
 

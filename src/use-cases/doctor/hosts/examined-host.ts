@@ -58,6 +58,7 @@ function reachedHostOf(subject: HostSubject, { logs, first, second, routes }: An
     disk: disk && diskOf(disk, samples),
     walDisk: walDisk === undefined || walDisk.mount === disk?.mount ? undefined : diskOf(walDisk, samples),
     listeners: listenersOf(observed),
+    freePorts: observed.freePorts,
     dials: routes && peers.map((peer, index) => dialOf(peer, routes[index])),
   };
 }

@@ -1,6 +1,8 @@
 import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { Ending } from "./ending.js";
+import { installedOf } from "../of-observed.js";
+import { idleHostOf, startAgain } from "./cleared.js";
+import type { Ended, Ending, Reason } from "./ending.js";
 import { platformOf } from "../../site-of.js";
 
 export const addressNotLocal: Ending = {
@@ -8,9 +10,11 @@ export const addressNotLocal: Ending = {
   texts: ["bind: cannot assign requested address"],
   cause: "etcd is to listen at an address that its host does not have, as after the host has got a new one",
   remedy: "give the host its address back, or change the address in the member list, the flags and the certificates",
-  explain: ({ evidence, member, event, start }) => {
+  explain(ended) {
+    const { evidence, member, event, start } = ended;
     const { name, settings = {} } = member;
     const address = event?.fields["address"] ?? "an address";
+    if (idleHostOf(evidence, member) && installedOf(member)?.addresses.includes(address)) return isBack(ended, address);
     const isNamed = !Object.values(settings).some((value) => value.includes(address));
     const hasTls = Object.keys(settings).some((flag) => flag.endsWith("cert-file"));
     const moved: Remedy[] = [
@@ -37,3 +41,13 @@ export const addressNotLocal: Ending = {
     };
   },
 };
+
+const isBack = ({ member: { name }, start }: Ended, address: string): Reason => ({
+  clause: `its host did not have the address ${address}, and has it now`,
+  what: `the host of ${name} did not have the address ${address} at its last start`,
+  certainty: "likely",
+  signs: [`host of ${name}: it has ${address} now`],
+  remedies: startAgain(start, byHand`see with ${command("ip", "address")} there whether the address is usable`),
+  prevent: "start etcd only when the network is up",
+  restoreIsUseless: true,
+});

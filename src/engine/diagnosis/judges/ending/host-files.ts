@@ -2,7 +2,8 @@
 import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { dataDirOf } from "../../site-of.js";
-import type { Ending } from "./ending.js";
+import { idleHostOf, startAgain } from "./cleared.js";
+import type { Ended, Ending, Reason } from "./ending.js";
 import { replaceData, unlessUnmounted } from "./replace-data.js";
 
 function roleOf(path: string): string {
@@ -69,7 +70,8 @@ export const diskFailing: Ending = {
   texts: ["read-only file system", "input/output error", "no locks available"],
   cause: "the file system is mounted read-only or has no locks, or its disk fails",
   remedy: "repair or mount it; rebuild the member if the disk is lost",
-  explain: ({ evidence, member, event, start }) => {
+  explain(ended) {
+    const { evidence, member, event, start } = ended;
     if (event?.fields["error"] === "no locks")
       return {
         clause: "its file system has no file locks",
@@ -78,6 +80,7 @@ export const diskFailing: Ending = {
         restoreIsUseless: true,
       };
     const isReadOnly = /^read-only/i.test(event?.fields["error"] ?? "");
+    if (isReadOnly && isWritable(ended)) return writableAgain(ended);
     const fault = isReadOnly ? "is read-only" : "fails with I/O errors";
     const repair = isReadOnly ? "repair a damaged file system, and mount it writable" : "repair the storage";
     return {
@@ -93,6 +96,22 @@ export const diskFailing: Ending = {
     };
   },
 };
+
+function isWritable({ evidence, member }: Ended): boolean {
+  const host = idleHostOf(evidence, member);
+  return host?.disk?.isReadOnly === false && host.walDisk?.isReadOnly !== true;
+}
+
+const writableAgain = ({ member: { name }, start }: Ended): Reason => ({
+  clause: "its file system was read-only for it, and is mounted writable now",
+  what: `the file system of ${name} was read-only for it at its last start`,
+  certainty: "likely",
+  signs: [`host of ${name}: its data is on a writable mount now`],
+  remedies: startAgain(
+    start,
+    byHand`look for errors of the disk with ${command("dmesg", "-T")}, and for ProtectSystem or a read-only mount in its unit or pod`,
+  ),
+});
 
 export const dataDirectoryUnfit: Ending = {
   id: "data-directory-unfit",

@@ -1,41 +1,88 @@
 import { byHand } from "../../../../base/errors/advice.js";
-import type { Ending } from "./ending.js";
+import { isAnyAddress } from "../../../../cluster-file/any-address.js";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
+import { placeOf } from "../peers/roster.js";
+import { idleHostOf, startAgain } from "./cleared.js";
+import type { Ended, Ending, Reason } from "./ending.js";
+import { isServing } from "./runs.js";
 
 /** From here on, Linux gives ports to outgoing connections. */
 const firstEphemeralPort = 32_768;
 
+const listenFlags: readonly string[] = ["listen-peer-urls", "listen-client-urls", "listen-metrics-urls"];
+
 export const portTaken: Ending = {
   id: "port-taken",
   texts: ["bind: address already in use"],
-  cause: "another process listens at one of its ports",
+  cause: "another process listens at one of its ports, or two of its own URLs overlap",
   remedy: "stop that process, or choose another port",
-  explain: ({ member: { name, host }, event, start }) => {
-    const { address = "one of its ports", port = "" } = event?.fields ?? {};
-    const listener = host?.state === "reached" ? host.listeners?.find((one) => one.port === Number(port)) : undefined;
-    const holder =
-      listener?.pid === undefined ? undefined : `process ${listener.pid} (${listener.command ?? "unknown"})`;
-    const mayBeConnection = listener === undefined && Number(port) >= firstEphemeralPort;
-    if (mayBeConnection)
-      return {
-        clause: `${address} is in use`,
-        what: `${name} cannot listen at ${address}: another process does, or an outgoing connection has that port`,
-        signs: [],
-        remedies: [
-          byHand`see what has the port (ss -tanp names it); a closed connection frees it within a minute`,
-          start,
-        ],
-        prevent: `choose ports below ${firstEphemeralPort}, which are safe from connections`,
-        restoreIsUseless: true,
-      };
-    return {
-      clause: `another process listens at ${address}`,
-      what: `${name} cannot listen at ${address}: another process does`,
-      signs: holder === undefined ? [] : [`host of ${name}: ${holder} listens at port ${port}`],
-      remedies: [
-        byHand`see whether ${holder ?? "that process (ss -ltnp names it)"} is needed; stop it or change a port`,
-        start,
-      ],
-      restoreIsUseless: true,
-    };
+  explain(ended) {
+    const { address = "one of its ports", port = "" } = ended.event?.fields ?? {};
+    const reason = ofOwnUrls(ended, port) ?? ofFreePort(ended, address, port) ?? ofOthers(ended, address, port);
+    return { ...reason, restoreIsUseless: true };
   },
 };
+
+/** Linux lets nothing else listen at a port beside a listener for every address. */
+function overlappingUrls({ settings = {} }: MemberEvidence, port: string): string[] {
+  if (settings["socket-reuse-port"] === "true") return [];
+  const urls = listenFlags.flatMap((flag) => settings[flag]?.split(",") ?? []);
+  const atPort = [...new Set(urls)].filter((url) => placeOf(url)?.port === port);
+  const hosts = new Set(atPort.map((url) => placeOf(url)?.host ?? ""));
+  return hosts.size > 1 && [...hosts].some(isAnyAddress) ? atPort : [];
+}
+
+function ofOwnUrls({ member, start }: Ended, port: string): Reason | undefined {
+  const urls = overlappingUrls(member, port);
+  if (urls.length === 0) return undefined;
+  const change = `keep only one of the listen URLs with port ${port}`;
+  return {
+    clause: `its own listen URLs overlap at port ${port}`,
+    what: `the listen URLs of ${member.name} overlap: the one for every address includes the others at port ${port}`,
+    signs: [`settings of ${member.name}: ${urls.join(", ")}`],
+    remedies: [{ kind: "change-settings", members: [member.name], change }, start],
+  };
+}
+
+function ofFreePort({ evidence, member, start }: Ended, address: string, port: string): Reason | undefined {
+  if (idleHostOf(evidence, member)?.freePorts?.includes(Number(port)) !== true) return undefined;
+  return {
+    clause: `${address} was in use, and nothing listens there now`,
+    what: `${member.name} could not listen at ${address}, which was in use at its last start`,
+    certainty: "likely",
+    signs: [`host of ${member.name}: nothing listens at port ${port} now`],
+    remedies: startAgain(start, byHand`see whether a connection has the port (ss -tanp names it)`),
+    prevent: preventionFor(port),
+  };
+}
+
+function ofOthers({ member, start }: Ended, address: string, port: string): Reason {
+  const { name, host } = member;
+  const listeners = host?.state === "reached" && !isServing(member) ? host.listeners : undefined;
+  const listener = listeners?.find((one) => one.port === Number(port));
+  if (listener === undefined && Number(port) >= firstEphemeralPort)
+    return {
+      clause: `${address} is in use`,
+      what: `${name} cannot listen at ${address}: another process does, or an outgoing connection has that port`,
+      remedies: [
+        byHand`see what has the port (ss -tanp names it); a closed connection frees it within a minute`,
+        start,
+      ],
+      prevent: preventionFor(port),
+    };
+  const holder = listener?.pid === undefined ? undefined : `process ${listener.pid} (${listener.command ?? "unknown"})`;
+  return {
+    clause: `another process listens at ${address}`,
+    what: `${name} cannot listen at ${address}: another process does`,
+    signs: holder === undefined ? [] : [`host of ${name}: ${holder} listens at port ${port}`],
+    remedies: [
+      byHand`see whether ${holder ?? "that process (ss -ltnp names it)"} is needed; stop it or change a port`,
+      start,
+    ],
+  };
+}
+
+const preventionFor = (port: string): string | undefined =>
+  Number(port) < firstEphemeralPort
+    ? undefined
+    : `choose ports below ${firstEphemeralPort}, which are safe from connections`;

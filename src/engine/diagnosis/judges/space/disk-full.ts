@@ -1,9 +1,11 @@
 import { byHand } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
 import { size } from "../../../../base/files/size-text.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { DiskEvidence } from "../../evidence/host-evidence.js";
 import { dataRoom } from "../../../observe/database.js";
 import type { Found, Judge } from "../../finding.js";
+import { idleHostOf, isGivenUp, startAgain } from "../ending/cleared.js";
 import { eventsOf, isFollowedBy, isOngoing, lastEvent, spanOf } from "../log-events.js";
 import { runs } from "../peers/member-state.js";
 
@@ -29,6 +31,10 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found |
   const hasEnded = state === "ended";
   const place = disk === undefined ? "on its disk" : `in ${disk.mount}`;
   const free = byHand`have ${size(dataRoom)} free ${place}, and inodes too, but delete none of etcd's files`;
+  const room = hasEnded ? roomOf(evidence, member) : undefined;
+  const start: Remedy = { kind: "start", members: [name] };
+  const toStart =
+    room === undefined ? [free, start] : startAgain(start, byHand`free inodes (df -i), or raise its disk quota`);
   return {
     members: [name],
     symptom: state === "risk" ? `${name} crashes when its files must grow` : `${name} could not write its files`,
@@ -38,8 +44,9 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found |
     evidence: [
       ...(last === undefined ? [] : [`log of ${name}: ${last.fields["error"] ?? last.text}`]),
       ...(disk === undefined ? [] : [`host of ${name}: the data is in ${disk.mount}`]),
+      ...(room === undefined ? [] : [`host of ${name}: ${size(room)} are free now`]),
     ],
-    remedies: hasEnded ? [free, { kind: "start", members: [name] }] : [free],
+    remedies: hasEnded ? toStart : [free],
     prevent: "give etcd a file system of its own, with twice its quota and room for its log",
     restoreIsUseless: hasEnded || undefined,
     isPast: state === "past" || undefined,
@@ -68,4 +75,12 @@ function stateOf(
 function fullDisk({ host }: MemberEvidence): DiskEvidence | undefined {
   if (host?.state !== "reached") return undefined;
   return [host.disk, host.walDisk].find((disk) => disk !== undefined && disk.freeBytes < logFileBytes);
+}
+
+/** The free bytes, if they are enough for a member that waits to be started. */
+function roomOf(evidence: ClusterEvidence, member: MemberEvidence): number | undefined {
+  const host = idleHostOf(evidence, member);
+  if (host?.disk === undefined || !isGivenUp(host)) return undefined;
+  const freeBytes = Math.min(host.disk.freeBytes, host.walDisk?.freeBytes ?? Infinity);
+  return freeBytes >= dataRoom ? freeBytes : undefined;
 }
