@@ -205,6 +205,12 @@ describe("a client's log", () => {
     expect((await answerTo(`${started}${failing}\n${k3s("info", "k3s is up and running")}`)).findings).toEqual([]);
   });
 
+  test("beside etcd's log leads to a check from the client, and not to that log again", async () => {
+    const { findings } = await answerTo(started, retrying("dial tcp 10.0.0.1:2379: connect: connection refused"));
+    expect(findings).toMatchObject([{ commands: [["etcdctl", "endpoint", "health", "--endpoints", "10.0.0.1:2379"]] }]);
+    expect(findings[0]?.test).not.toContain("own log");
+  });
+
   test("leaves no key in the answer", async () => {
     const answer = await answerTo(retrying('get "/secret": etcdserver: request timed out'));
     expect(answer.state).toBe("findings");

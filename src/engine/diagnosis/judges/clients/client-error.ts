@@ -1,5 +1,5 @@
 /** The log is that of a client of etcd. Its errors show a cause only now and then; etcd's own log shows more. */
-import { byHand, command, etcdctl } from "../../../../base/errors/advice.js";
+import { byHand, command, etcdctl, withBlank } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClientErrorKind } from "../../evidence/log-evidence.js";
 import type { Found, Judge } from "../../finding.js";
@@ -112,6 +112,13 @@ function logOfEtcd(program: string | undefined): Remedy {
   return byHand`give doctor etcd's own log: from ${command("journalctl", "-u", "etcd", "--no-pager")}, docker logs, or kubectl logs --previous`;
 }
 
+/** No log of etcd shows the way from the client. */
+function tryFrom(client: string, endpoint: string | undefined): Remedy {
+  const health = command("etcdctl", "endpoint", "health", "--endpoints", endpoint ?? "ENDPOINT");
+  const step = endpoint === undefined ? withBlank(health) : health;
+  return byHand`where ${client} runs, try ${step}, and add its CA, certificate and key if it has them`;
+}
+
 export const clientError: Judge = {
   id: "client-error",
   texts: ["retrying of unary invoker failed", "context deadline exceeded", "Failed to get list of machines"],
@@ -127,7 +134,10 @@ export const clientError: Judge = {
       // RKE2's journal has only the lines of an etcd that it runs for a moment at its start.
       const hasLog = whose !== "RKE2" && members.some(({ log }) => log !== undefined);
       const impact = members.length === 0 ? "member" : "risk";
-      const further = hasLog ? byHand`compare the times of these errors with etcd's log` : logOfEtcd(client?.program);
+      const further = hasLog ? tryFrom(whose, first.endpoint) : logOfEtcd(client?.program);
+      const test = hasLog
+        ? "where etcd's log has no fault, the cause is on the way from the client, or at a time that the log lacks"
+        : "etcd's own log tells these apart";
       return [
         {
           members: [],
@@ -138,7 +148,7 @@ export const clientError: Judge = {
           impact: verdict === undefined ? impact : "note",
           certainty: remedy === undefined ? "possible" : "likely",
           what,
-          test: remedy === undefined ? "etcd's own log tells these apart" : undefined,
+          test: remedy === undefined ? test : undefined,
           evidence: errors
             .slice(0, 3)
             .map(({ text, count, endpoint }) => `${of} (${count}×): ${text}${endpoint ? `, at ${endpoint}` : ""}`),

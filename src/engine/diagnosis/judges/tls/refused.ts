@@ -1,6 +1,15 @@
 /** Members that refuse each other's certificates, for another reason than their end. */
-import { byHand, joined, namesText, quorate, withFile } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
+import {
+  byHand,
+  command,
+  joined,
+  namesText,
+  onlyIf,
+  quorate,
+  withBlank,
+  withFile,
+} from "../../../../base/errors/advice.js";
+import type { Command, Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { errorsOf, type Reason } from "../../evidence/log/patterns/peer-failure.js";
 import type { Judge } from "../../finding.js";
@@ -33,7 +42,8 @@ export const certificateNotYetValid: Judge = {
         certainty: "likely",
         what: `the certificate of ${namesText(members)}, or its CA, is valid only ${from}`,
         remedies: [
-          byHand`check the clock of ${refusers}; if it is right, correct the issuer's and issue the certificate again`,
+          byHand`check the clock of ${refusers} with ${command("date", "-u")}, and set it if it is wrong`,
+          onlyIf("it is right", byHand`correct the issuer's clock, and issue the certificate again`),
         ],
       },
     ];
@@ -52,17 +62,26 @@ export const unknownAuthority: Judge = {
     const members = odd === undefined ? namesOf(links.flatMap(({ from, to }) => [from, to])) : [odd.name];
     // A member without peer TLS trusts no CA, and the judge of schemes names that.
     if (odd !== undefined && lastingLinks(evidence, "plaintext").some(({ to }) => to.name === odd.name)) return [];
-    const next = `give ${namesText(members)} ${odd === undefined ? "the same" : "the others'"} peer-trusted-ca-file and a peer certificate of that CA, and restart there`;
+    const next = `give ${namesText(members)} ${odd === undefined ? "the same" : "the others'"} peer-trusted-ca-file and a peer certificate of that CA`;
     return [
       {
         ...aboutRefusals(evidence, members, links),
         certainty: odd === undefined ? "likely" : "certain",
         what: odd === undefined ? `${namesText(members)} do not trust the same CA for peers` : faultOf(odd, links),
-        remedies: [byHand`${next}`, seeThemAll],
+        remedies: [byHand`${next}`, byHand`check them there with ${verification(odd)}, and restart etcd`, seeThemAll],
       },
     ];
   },
 };
+
+/** With the member's own paths, where its settings are known. */
+function verification(peer: Peer | undefined): Command {
+  const { "peer-trusted-ca-file": ca, "peer-cert-file": certificate } = peer?.seen.settings ?? {};
+  // The file may also hold intermediate CAs.
+  const file = certificate ?? "CERTIFICATE";
+  const verify = command("openssl", "verify", "-CAfile", ca ?? "CA_FILE", "-untrusted", file, file);
+  return ca === undefined || certificate === undefined ? withBlank(verify) : verify;
+}
 
 function faultOf({ name }: Peer, links: readonly FailedLink[]): string {
   return links.some(({ to }) => to.name === name)
