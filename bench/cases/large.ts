@@ -88,10 +88,10 @@ async function backUp(folder: string, url: string, runs: number): Promise<Figure
 async function readSnapshot(folder: string): Promise<Figure[]> {
   const measured = await quorate(folder, "du", "--snapshot", "saved.db");
   if (!measured.stdout.includes(` ${megabytes} `)) throw new Error(`du printed something else:\n${measured.stdout}`);
-  const target = ["--to-folder", "restored", "--initial-cluster", "a=http://127.0.0.1:2380"];
+  const target = ["--to-dir", "restored", "--initial-cluster", "a=http://127.0.0.1:2380"];
   const restored = await quorate(folder, "restore", "--snapshot", "saved.db", ...target);
   return [
     memoryOf("du", "du", [peakMegabytes(measured.stderr)]),
-    memoryOf("restore", "restore --to-folder", [peakMegabytes(restored.stderr)]),
+    memoryOf("restore", "restore --to-dir", [peakMegabytes(restored.stderr)]),
   ];
 }

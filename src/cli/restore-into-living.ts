@@ -1,4 +1,4 @@
-/** `quorate restore --prefix P --into-living`: put chosen keys back into the running cluster. */
+/** `quorate restore --prefix P --into-live`: put chosen keys back into the running cluster. */
 import { Option, type Command } from "commander";
 import { QuorateError } from "../base/errors/errors.js";
 import { restoreKeys } from "../library/keys/restore-keys.js";
@@ -14,7 +14,10 @@ export interface IntoLivingOptions extends WriteOptions, MomentOptions, VaultOpt
 }
 
 export function declareIntoLiving(command: Command): void {
-  const option = new Option("--into-living", "write the keys of --prefix into the running cluster; nothing restarts");
+  const option = new Option(
+    "--into-live, --into-living",
+    "write the keys of --prefix into the running cluster; nothing restarts",
+  );
   declareKeyChoice(command.addOption(option.conflicts(["anew", "bumpRevision", "fence", "moveAside"])));
 }
 
@@ -30,7 +33,7 @@ export async function intoLiving(
 ): Promise<number> {
   const { revision, time, snapshot, skipHashCheck } = options;
   if (options.intoLiving !== true || options.prefix === undefined)
-    throw new QuorateError("E_USAGE", "restoring chosen keys needs both --into-living and --prefix", {
+    throw new QuorateError("E_USAGE", "restoring chosen keys needs both --into-live and --prefix", {
       next: 'add the missing one; the prefix "" chooses all keys',
     });
   const source = { ...choiceOf({ name, revision, time, snapshot }), skipHashCheck };

@@ -1,4 +1,4 @@
-/** `quorate restore --to-folder DIR`: data folders for those who start etcd themselves. */
+/** `quorate restore --to-dir DIR`: data folders for those who start etcd themselves. */
 import { Option, type Command } from "commander";
 import { QuorateError } from "../base/errors/errors.js";
 import { restoreToFolder } from "../library/files/restore-to-folder.js";
@@ -21,15 +21,18 @@ const forClusters = ["undo", "anew", "dryRun", "fence", "skipHostChecks", "moveA
 const forKeys = ["intoLiving", "prefix", "deleteExtra", "dropLeases"];
 
 export function declareToFolder(command: Command): void {
-  const option = new Option("--to-folder <path>", "write a data directory for each member there; nothing is started");
+  const option = new Option(
+    "--to-dir, --to-folder <path>",
+    "write a data directory for each member there; nothing is started",
+  );
   command
     .addOption(option.conflicts([...forClusters, ...forKeys]))
-    .option("--initial-cluster <members>", "with --to-folder: NAME=PEER-URL,… of all members")
+    .option("--initial-cluster <members>", "with --to-dir: NAME=PEER-URL,… of all members")
     .option(
       "--initial-cluster-token <token>",
-      "with --to-folder: the token from which the IDs are made; default: a new one",
+      "with --to-dir: the token from which the IDs are made; default: a new one",
     )
-    .option("--name <member>", "with --to-folder: only this member's directory; repeatable", collect);
+    .option("--name <member>", "with --to-dir: only this member's directory; repeatable", collect);
 }
 
 /** Any of these options must keep the cluster of a cluster file from being replaced. */
@@ -40,7 +43,7 @@ export const choosesFolder = ({ toFolder, initialCluster, initialClusterToken, n
 export async function toFolder(session: Session, backup: string | undefined, flags: ToFolderOptions): Promise<number> {
   const { toFolder: folder, initialCluster } = flags;
   if (!folder || initialCluster === undefined)
-    throw new QuorateError("E_USAGE", "writing data directories needs both --to-folder and --initial-cluster", {
+    throw new QuorateError("E_USAGE", "writing data directories needs both --to-dir and --initial-cluster", {
       next: "name the members as for etcd: --initial-cluster a=https://a:2380,b=https://b:2380",
     });
   const restored = await restoreToFolder(contextOf(session, flags), {

@@ -48,8 +48,8 @@ describe("help", () => {
   it.each([
     ["Restore a file", ["--snapshot", "--skip-hash-check", "--revision", "--time"]],
     ["After a restore", ["--anew", "--undo"]],
-    ["Put keys back", ["--into-living", "--prefix", "--delete-extra", "--drop-leases"]],
-    ["Write data directories", ["--to-folder", "--initial-cluster", "--initial-cluster-token", "--name"]],
+    ["Put keys back", ["--into-live", "--prefix", "--delete-extra", "--drop-leases"]],
+    ["Write data directories", ["--to-dir", "--initial-cluster", "--initial-cluster-token", "--name"]],
   ])("of restore groups options by job: %s", async (heading, flags) => {
     const group = (await helpOf("restore")).split("\n\n").find((one) => one.startsWith(heading));
     expect(group?.match(/(?<=^ {2})--[\w-]+/gm)).toEqual(flags);

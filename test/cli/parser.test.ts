@@ -66,6 +66,14 @@ describe("a subcommand", () => {
   });
 });
 
+it.each([
+  ["--into-live", "--into-living", { intoLiving: true }],
+  ["--to-dir new", "--to-folder new", { toFolder: "new" }],
+  ["--to-dir=new", "--to-folder=new", { toFolder: "new" }],
+])("`restore %s` means the same as the released `%s`", async (today, released, options) => {
+  for (const words of [today, released]) expect(await parsed(`restore ${words}`)).toMatchObject({ options });
+});
+
 describe("an option that is given twice", () => {
   it.each([
     ["restore --into-living --prefix /a --prefix /b", "'--prefix /a' and '--prefix /b'"],

@@ -105,8 +105,10 @@ it("changes nothing in a dry run, without consent, or with half of the options",
 });
 
 it("restores a prefix with its leases, and journals no value", async () => {
-  const restore = ["restore", "--prefix", "/app", "--into-living", "--yes"];
+  const restore = ["restore", "--prefix", "/app", "--into-live", "--yes"];
   await cluster.operator.must(...restore, "--json");
+  for (const name of ["live", "living"])
+    expect(await out("backup", "diff", "latest", name)).toBe(await out("backup", "diff"));
   expect(await out("backup", "diff")).toMatch(/^\+ \/app\/new .*\n\+ \/outside .*\n$/);
   expect((await content(cluster)).slice(0, 2)).toEqual([
     ["/app/a", "top-secret", 0n],

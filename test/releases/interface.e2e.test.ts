@@ -25,7 +25,7 @@ function expectKept(released: readonly string[], today: readonly string[]) {
 /** Each spelling of an option with the number of its values, and each of its choices: "--output 1", "--output=wide". */
 function optionsIn(help: string): string[] {
   return help.split(/\n(?= {2}-)/).flatMap((entry) => {
-    const [, names = "", value = ""] = /^ {2}((?:-\w, )?--[\w-]+)(?: ([<[]))?/.exec(entry) ?? [];
+    const [, names = "", value = ""] = /^ {2}((?:-[\w-]+, )?--[\w-]+)(?: ([<[]))?/.exec(entry) ?? [];
     const choices = all(/\(choices:([^)]*)\)/.exec(entry.split("\n\n")[0]!)?.[1] ?? "", /"([^"]+)"/g);
     const spellings = names === "" ? [] : names.split(", ");
     return spellings.flatMap((name) => [`${name} ${value}`.trim(), ...choices.map((choice) => `${name}=${choice}`)]);

@@ -14,14 +14,14 @@ import { contextOf } from "../world.js";
 import type { ObjectOptions } from "./object-options.js";
 import { printEach } from "./output.js";
 import { printSnapshotNotes } from "./snapshot-options.js";
-import { living, type SourceOptions } from "./source.js";
+import { isLiving, type SourceOptions } from "./source.js";
 
 type HistoryOptions = SourceOptions & Pick<ObjectOptions, "showSecrets">;
 
 export async function run(session: Session, [key = ""]: readonly string[], options: HistoryOptions): Promise<number> {
   const { from, snapshot, skipHashCheck, checkHash } = options;
   if (key === "") throw new QuorateError("E_USAGE", "`backup history` needs a key");
-  if (from === living) throw new QuorateError("E_USAGE", "`backup history` reads backups and files, not a cluster");
+  if (isLiving(from)) throw new QuorateError("E_USAGE", "`backup history` reads backups and files, not a cluster");
   let previous: KeyValue | undefined;
   let changes = 0;
   const lineOf = (entry: HistoryEntry): string => {

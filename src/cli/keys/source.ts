@@ -22,7 +22,10 @@ export interface SourceOptions extends ReadingOptions, MomentOptions, SnapshotOp
 export type KeySource = Moment & Pick<SnapshotOptions, "snapshot">;
 
 /** The name that stands for the running cluster. */
-export const living = "living";
+export const living = "live";
+
+/** Earlier releases call it "living". */
+export const isLiving = (name: string | undefined): boolean => name === living || name === "living";
 
 export const sourceOf = ({ from, revision, time, snapshot }: SourceOptions): KeySource => ({
   name: from,
@@ -32,7 +35,7 @@ export const sourceOf = ({ from, revision, time, snapshot }: SourceOptions): Key
 });
 
 export const choiceOf = ({ name, ...rest }: KeySource): ReadKeysOptions =>
-  name === living ? { ...rest, living: true } : { ...rest, backup: name };
+  isLiving(name) ? { ...rest, living: true } : { ...rest, backup: name };
 
 /** Reports on standard error what was opened. */
 export async function withKeys<T>(

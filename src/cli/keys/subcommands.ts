@@ -9,7 +9,7 @@ import { declareObjects, declareShowSecrets } from "./object-options.js";
 import { declareHashCheck, declareSnapshot } from "./snapshot-options.js";
 
 function declareSource(command: Command): void {
-  command.option("--from <backup>", "a name, a number, proven, living (the running cluster), or latest (default)");
+  command.option("--from <backup>", "a name, a number, proven, live (the running cluster), or latest (default)");
   declareSnapshot(command, { onlyLooks: true });
   declareVault(declareMoment(command));
   declareConnection(command);
@@ -65,7 +65,7 @@ export const diff: Subcommand = {
   declare(command) {
     command
       .argument("[from]", "BACKUP, FILE, @REVISION or @TIME; default: latest")
-      .argument("[to]", "the same, or living (default)")
+      .argument("[to]", "the same, or live (default)")
       .option("--prefix <prefix>", "only the keys that begin with this");
     command.option("--snapshot <file>", "a file or data directory as the first side; repeatable", collect);
     declareShowSecrets(declareObjects(command).option("--all-kinds", "Kubernetes' objects, also leases and events"));
@@ -73,7 +73,7 @@ export const diff: Subcommand = {
     declareVault(command);
     declareConnection(command);
     examples(command, [
-      ["quorate backup diff 12 living", "what has changed since backup 12"],
+      ["quorate backup diff 12 live", "what has changed since backup 12"],
       ["quorate backup diff @500 @600", "between two revisions, or times"],
       ["quorate backup diff a.db b.db", "between two files"],
       ["quorate backup diff --namespace shop", "the fields of Kubernetes' objects"],

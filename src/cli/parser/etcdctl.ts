@@ -15,7 +15,7 @@ const useEtcdctl = "use etcdctl; with a cluster file, `quorate export etcdctl` p
 const otherWays: ReadonlyMap<string, string> = new Map([
   ["snapshot save", "run `quorate backup --vault DIRECTORY`, which also tests that the snapshot restores"],
   ["snapshot status", "run `quorate du --snapshot FILE`, or test a restore: `quorate backup verify --snapshot FILE`"],
-  ["snapshot restore", "run `quorate restore --snapshot FILE`; with --to-folder it only writes data directories"],
+  ["snapshot restore", "run `quorate restore --snapshot FILE`; with --to-dir it only writes data directories"],
   ["snapshot", "see `quorate help backup` and `quorate help restore`"],
   ["member", "edit `members` in the cluster file, and run `quorate up`; without one, use etcdctl"],
   ["alarm", "for NOSPACE run `quorate recover-space`; for CORRUPT run `quorate doctor`"],

@@ -8,7 +8,7 @@ import { declareConnection } from "../connection/flags.js";
 import { followJob } from "../follow-job.js";
 import { declareObjects, objectChoiceOf, type ObjectOptions } from "../keys/object-options.js";
 import { declareSnapshot, printSnapshotNotes } from "../keys/snapshot-options.js";
-import { living, type SourceOptions } from "../keys/source.js";
+import { isLiving, living, type SourceOptions } from "../keys/source.js";
 import { exit } from "../session.js";
 import { declareVault } from "../vault-options.js";
 import { examples, notes, numberOf, type Verb } from "../verb.js";
@@ -52,7 +52,7 @@ export const verb: Verb = {
       throw new QuorateError("E_USAGE", "objects are grouped by their kind", { next: "leave out --depth" });
     const choice: DuOptions = {
       onEvent: followJob(session, (event) => printSnapshotNotes(session, event)).onEvent,
-      backup: from === living ? undefined : from,
+      backup: isLiving(from) ? undefined : from,
       skipHashCheck,
       quick: options.checkHash !== true,
       prefix: parseKey(prefix),

@@ -42,9 +42,9 @@ export const verb: Verb = {
       ["quorate restore --snapshot a.db", "a file of `etcdctl snapshot save`"],
       ["quorate restore --undo", "back to the old data, if the new cluster fails"],
       ["quorate restore --vault /mnt/vault", "on a new machine, with --signing-key"],
-      ["quorate restore --snapshot a.db --into-living --prefix /app/", "only these keys; nothing restarts"],
+      ["quorate restore --snapshot a.db --into-live --prefix /app/", "only these keys; nothing restarts"],
       ["quorate restore --namespace shop --dry-run", "the missing objects of one namespace of Kubernetes"],
-      ["quorate restore --to-folder new --initial-cluster a=https://a:2380", "to start etcd yourself"],
+      ["quorate restore --to-dir new --initial-cluster a=https://a:2380", "to start etcd yourself"],
     ]);
   },
 

@@ -10,7 +10,7 @@ export function demandAbsent(parent: string, names: readonly string[]): void {
   const taken = names.map((name) => join(parent, name)).find((path) => existsSync(path));
   if (taken === undefined) return;
   throw new QuorateError("E_FILE_EXISTS", `${taken} exists, and is not overwritten`, {
-    next: "name another directory with --to-folder, or move the old data away",
+    next: "name another directory with --to-dir, or move the old data away",
   });
 }
 

@@ -69,7 +69,7 @@ function makeDirectories(snapshot: string | undefined, site: Site): Remedy {
   const listed = site.members.filter(({ isListed }) => isListed === true);
   const cluster = initialCluster(listed);
   const source = snapshot === undefined ? ["--snapshot", "FILE"] : ["--snapshot", snapshot, "--skip-hash-check"];
-  const args = [...source, "--to-folder", targetOf(snapshot), "--initial-cluster", cluster ?? "NAME=PEER_URL,..."];
+  const args = [...source, "--to-dir", targetOf(snapshot), "--initial-cluster", cluster ?? "NAME=PEER_URL,..."];
   const whole = command("quorate", "restore", ...args);
   return say`run ${snapshot === undefined || cluster === undefined ? withBlank(whole) : whole}`;
 }

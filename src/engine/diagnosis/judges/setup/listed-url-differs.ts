@@ -73,15 +73,7 @@ function restoreAtNewUrls(evidence: ClusterEvidence): Remedy[] {
     (hasMoved(peer) ? ownUrls(peer) : [peer.url]).map((url) => `${peer.name}=${url}`),
   );
   const source = ["--snapshot", directory ?? "DATA_DIR", "--skip-hash-check"];
-  const restore = command(
-    "quorate",
-    "restore",
-    ...source,
-    "--to-folder",
-    "restored",
-    "--initial-cluster",
-    cluster.join(),
-  );
+  const restore = command("quorate", "restore", ...source, "--to-dir", "restored", "--initial-cluster", cluster.join());
   return [
     { kind: "stop", members: [] },
     byHand`on the host of ${survivor?.name ?? "the member with the newest data"}, run ${directory === undefined ? withBlank(restore) : restore}`,
