@@ -24,7 +24,7 @@ async function restoreOnto(scene: Scene, version = ""): Promise<void> {
 }
 
 disaster(
-  "etcd 3.4 is restored, with its log in a separate folder",
+  "etcd 3.4 is restored, with its log in a separate directory",
   "the revision is bumped, and no old member stays in the database",
   async (scene) => {
     await restoreOnto(scene, "3.4.23");
