@@ -181,7 +181,7 @@ disaster("A bit of a segment is flipped", "the restore is refused before any mem
 
 disaster(
   "A prefix is deleted by mistake",
-  "`restore --into-living --time` puts it back; no member restarts, and no other write is lost",
+  "`restore --into-live --time` puts it back; no member restarts, and no other write is lost",
   async (scene) => {
     const [writer, before] = [await writerOf(scene), await pids(scene)];
     await etcdctl(scene, "put", "/app/setting", "precious");
@@ -189,7 +189,7 @@ disaster(
     const time = new Date().toISOString();
     await etcdctl(scene, "del", "--prefix", "/app");
     await writer.archived();
-    await scene.must("restore", "--prefix", "/app", "--into-living", "--time", time, "--yes");
+    await scene.must("restore", "--prefix", "/app", "--into-live", "--time", time, "--yes");
     expect(await etcdctl(scene, "get", "--prefix", "/app")).toBe("/app/setting\nprecious\n");
     expect(await pids(scene)).toEqual(before);
     await scene.clients.expectKept();
