@@ -67,7 +67,7 @@ runTrials("lab/doctor-ending", [
         ...scene,
         looks: { log: logsOf(member) },
         async follow({ next }) {
-          expect(next).toContain(`the owner of everything in ${member.dataDir}`);
+          expect(next).toContain(`chown -R USER ${member.dataDir}`);
           giveAway();
           const started = startUnder(member, { ...setting, user: nobody });
           setting.atEnd(() => started.kill("SIGKILL"));

@@ -53,6 +53,8 @@ runTrials("doctor/trials/setup", [
       await mustCtl(etcd, `--endpoints=${others[0]?.clientUrl}`, "put", "later", "theirs");
       member.start([forcing]);
       for (const other of others) await until(`${other.name} ends`, 60_000, () => other.pid === undefined);
+      // Its first announcement may have gone to the old leader, and it serves only after the second.
+      await untilLogged(member, /ready to serve client requests/, 2);
       const logs = logsOf(...etcd.members);
       const all = [...endpointsOf(etcd), ...logs, ...others.flatMap(({ dataDir }) => ["--data-dir", dataDir])];
       const hasLater = async (): Promise<boolean> =>

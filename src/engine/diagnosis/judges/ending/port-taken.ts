@@ -1,4 +1,5 @@
-import { byHand } from "../../../../base/errors/advice.js";
+import { byHand, onlyIf } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
 import { isAnyAddress } from "../../../../cluster-file/any-address.js";
 import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { placeOf } from "../peers/roster.js";
@@ -18,7 +19,11 @@ export const portTaken: Ending = {
   remedy: "stop that process, or choose another port",
   explain(ended) {
     const { address = "one of its ports", port = "" } = ended.event?.fields ?? {};
-    const reason = ofOwnUrls(ended, port) ?? ofFreePort(ended, address, port) ?? ofOthers(ended, address, port);
+    const reason =
+      ofOwnUrls(ended, port) ??
+      ofFreePort(ended, address, port) ??
+      ofHolder(ended, address, port) ??
+      ofLineAlone(ended, address, port);
     return { ...reason, restoreIsUseless: true };
   },
 };
@@ -56,31 +61,46 @@ function ofFreePort({ evidence, member, start }: Ended, address: string, port: s
   };
 }
 
-function ofOthers({ member, start }: Ended, address: string, port: string): Reason {
+function ofHolder({ member, start }: Ended, address: string, port: string): Reason | undefined {
   const { name, host } = member;
   const listeners = host?.state === "reached" && !isServing(member) ? host.listeners : undefined;
   const listener = listeners?.find((one) => one.port === Number(port));
-  if (listener === undefined && Number(port) >= firstEphemeralPort)
+  if (listener === undefined) return undefined;
+  const holder = listener.pid === undefined ? undefined : `process ${listener.pid} (${listener.command ?? "unknown"})`;
+  return {
+    ...anotherListens(name, address),
+    signs: holder === undefined ? [] : [`host of ${name}: ${holder} listens at port ${port}`],
+    remedies: [stopping(holder), start],
+  };
+}
+
+function ofLineAlone({ member, start }: Ended, address: string, port: string): Reason {
+  const { name, settings, service } = member;
+  const mayOverlap = service === undefined && settings?.["listen-client-urls"] === undefined;
+  const separate = onlyIf("nothing has it", byHand`see whether its own listen URLs overlap, as one with 0.0.0.0 does`);
+  const last = mayOverlap ? [separate, start] : [start];
+  const certainty = mayOverlap ? "likely" : "certain";
+  if (Number(port) >= firstEphemeralPort)
     return {
       clause: `${address} is in use`,
       what: `${name} cannot listen at ${address}: another process does, or an outgoing connection has that port`,
+      certainty,
       remedies: [
         byHand`see what has the port (ss -tanp names it); a closed connection frees it within a minute`,
-        start,
+        ...last,
       ],
       prevent: preventionFor(port),
     };
-  const holder = listener?.pid === undefined ? undefined : `process ${listener.pid} (${listener.command ?? "unknown"})`;
-  return {
-    clause: `another process listens at ${address}`,
-    what: `${name} cannot listen at ${address}: another process does`,
-    signs: holder === undefined ? [] : [`host of ${name}: ${holder} listens at port ${port}`],
-    remedies: [
-      byHand`see whether ${holder ?? "that process (ss -ltnp names it)"} is needed; stop it or change a port`,
-      start,
-    ],
-  };
+  return { ...anotherListens(name, address), certainty, remedies: [stopping(undefined), ...last] };
 }
+
+const anotherListens = (name: string, address: string): Pick<Reason, "clause" | "what"> => ({
+  clause: `another process listens at ${address}`,
+  what: `${name} cannot listen at ${address}: another process does`,
+});
+
+const stopping = (holder: string | undefined): Remedy =>
+  byHand`see whether ${holder ?? "that process (ss -ltnp names it)"} is needed; stop it or change a port`;
 
 const preventionFor = (port: string): string | undefined =>
   Number(port) < firstEphemeralPort
