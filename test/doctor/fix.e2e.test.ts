@@ -48,6 +48,8 @@ test("offers the repair of a damaged member, changes nothing without consent, an
 });
 
 test("starts one member that is stopped, and rebuilds another that is emptied", async () => {
+  // A leader still seems to serve for a moment, so the first repair can be the rebuild.
+  if ((await cluster.nameOf("leader")) !== "etcd-1") await cluster.makeLeader("etcd-1");
   await cluster.kill("etcd-0", "etcd-2");
   cluster.wipe("etcd-2");
   const fixed = await cluster.quorate(...fixing, "--yes");
@@ -65,9 +67,11 @@ async function fixWhileTaken(): Promise<Ended> {
   return blocked;
 }
 
-test("says that a start did not finish, and makes it once its port is free", async () => {
+test("claims no repair while the port of a stopped member is taken, and starts it once that is free", async () => {
   await cluster.kill("etcd-1");
-  expect(said(await fixWhileTaken())).toContain("The fault is still there, and its repair did not finish.");
+  const blocked = await fixWhileTaken();
+  expect(blocked.code, said(blocked)).toBe(3);
+  expect(said(blocked)).not.toContain("The repair is done");
   await expectRepaired(await cluster.quorate(...fixing, "--yes"));
 });
 

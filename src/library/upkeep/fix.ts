@@ -31,6 +31,7 @@ const mostRepairs = 8;
 export async function fix(context: Context, options: FixOptions = {}): Promise<FixResult> {
   demandSameName((await context.readConnection()).name, options);
   const repairs: RepairMade[] = [];
+  const tried = new Set<string>();
   let isChanged = false;
   const watching: FixOptions = {
     ...options,
@@ -45,22 +46,27 @@ export async function fix(context: Context, options: FixOptions = {}): Promise<F
     const repair = repairFor(examination.diagnosis, examination.evidence);
     options.onEvent?.({ type: "examined", examination, repair, repairs: repairs.length });
     const ended: FixResult = { ...examination, repairs, left: repair };
-    if (repair.kind === "none" || !mayTry(repair, repairs)) return ended;
+    if (repair.kind === "none" || !mayGoOn(repairs) || tried.has(keyOf(repair, examination))) return ended;
     isChanged = false;
     const made = await attempt(context, repair, examination, watching);
     repairs.push(...made);
+    for (const one of made) tried.add(keyOf(one.repair, examination));
     if (!isChanged || made.some(({ result }) => result.outcome === "interrupted")) return ended;
   }
 }
 
-/** Nothing follows a failure, and what did not help once is not tried again. */
-function mayTry(repair: Repair, earlier: readonly RepairMade[]): boolean {
+/** Nothing follows a failure. */
+function mayGoOn(earlier: readonly RepairMade[]): boolean {
   const last = earlier.at(-1);
-  if (earlier.length >= mostRepairs || (last !== undefined && !hasEnded(last.result))) return false;
-  return earlier.every((made) => keyOf(made.repair) !== keyOf(repair));
+  return earlier.length < mostRepairs && (last === undefined || hasEnded(last.result));
 }
 
-const keyOf = ({ kind, finding }: Repair): string => JSON.stringify([kind, finding.members]);
+/** What did not help once is not tried again. But while others are down, a rebuild may only get as far as their start. */
+function keyOf(repair: Repair, { evidence }: Examination): string {
+  const others = repair.kind === "rebuild" ? evidence.members.filter(({ name }) => name !== repair.member) : [];
+  const silent = others.filter(({ api }) => api?.state !== "serving").map(({ name }) => name);
+  return JSON.stringify([repair.kind, repair.finding.members, silent]);
+}
 
 /** Where `recover` finds no member to go on from, a backup is what is left. */
 async function attempt(
