@@ -1,4 +1,5 @@
 /** `doctor --fix`: examine, repair, and examine again. */
+import { isServing } from "../../engine/diagnosis/judges/ending/runs.js";
 import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.js";
 import { demandNotAborted } from "../change/change.js";
 import { hasEnded, type ChangeResult } from "../change/result.js";
@@ -64,8 +65,8 @@ function mayGoOn(earlier: readonly RepairMade[]): boolean {
 /** What did not help once is not tried again. But while others are down, a rebuild may only get as far as their start. */
 function keyOf(repair: Repair, { evidence }: Examination): string {
   const others = repair.kind === "rebuild" ? evidence.members.filter(({ name }) => name !== repair.member) : [];
-  const silent = others.filter(({ api }) => api?.state !== "serving").map(({ name }) => name);
-  return JSON.stringify([repair.kind, repair.finding.members, silent]);
+  const serving = others.filter(isServing).map(({ name }) => name);
+  return JSON.stringify([repair.kind, repair.finding.members, serving]);
 }
 
 /** Where `recover` finds no member to go on from, a backup is what is left. */
