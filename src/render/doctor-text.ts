@@ -178,5 +178,9 @@ function listed(
     const kept = wrapped.slice(0, lines);
     return kept.map((row, at) => cut(at === lines - 1 && wrapped.length > lines ? `${row} …` : row, layout.width));
   });
-  return texts.length > most ? [...rows, ...labelled("", `and ${texts.length - most} more`, layout)] : rows;
+  const rest = texts.slice(most);
+  if (rest.length === 0) return rows;
+  // "and 1 more" would take the same line.
+  if (rest.length === 1) return [...rows, ...listed("", rest, { most: 1, lines: 1 }, layout)];
+  return [...rows, ...labelled("", `and ${rest.length} more`, layout)];
 }
