@@ -63,3 +63,23 @@ test.each([
 ])("%s needs a person", (_, evidence) => {
   expect(answerTo(evidence).repair).toMatchObject({ kind: "none", reason: "person" });
 });
+
+describe("a member that was not started since its port was taken", () => {
+  function stoppedBeside(listener: { pid?: number; command?: string }) {
+    const listeners = [{ port: 2380, ...listener }];
+    const evidence = endedWith("", {}, { listeners, ...unitThatIs("failed") });
+    return answerTo({ ...evidence, members: evidence.members.map((one) => ({ ...one, log: undefined })) });
+  }
+
+  test("has the listener named, and waits for a person", () => {
+    expect(stoppedBeside({ pid: 7, command: "nginx" })).toMatchObject({
+      id: "port-taken",
+      evidence: ["host of c: process 7 (nginx) listens at port 2380"],
+      repair: { kind: "none", reason: "person" },
+    });
+  });
+
+  test.each([{}, { pid: 7, command: "etcd" }])("does not blame %j, which may be the member itself", (listener) => {
+    expect(stoppedBeside(listener).id).not.toBe("port-taken");
+  });
+});

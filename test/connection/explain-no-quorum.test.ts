@@ -70,7 +70,7 @@ describe("explainExpiry", () => {
     const connection = connectionTo({ endpoints: [await listen(forOneDay)] });
     expect(await explainExpiry(noQuorum, connection, worldAfter(1.5))).toMatchObject({
       code: "E_CERT_EXPIRED",
-      next: "put a new certificate in place of the old file; etcd needs no restart for that",
+      next: expect.stringMatching(/^renew the peer and server certificates .*`openssl x509 /),
     });
   });
 

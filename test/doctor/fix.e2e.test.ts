@@ -1,10 +1,12 @@
 /** `doctor --fix` on real members, judged by etcdctl. */
 import { once } from "node:events";
-import { statSync } from "node:fs";
+import { existsSync, rmSync, statSync } from "node:fs";
 import { createServer } from "node:net";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { said, type Ended } from "../cli/quorate.js";
 import { BrokenCluster } from "../recovery/broken-cluster.js";
+import { until } from "../support/until.js";
 
 const cluster = new BrokenCluster("3.5.30");
 let keys: unknown;
@@ -57,20 +59,23 @@ test("starts one member that is stopped, and rebuilds another that is emptied", 
   expect(said(fixed)).toContain("The repair is done. quorate examines the cluster again.");
 });
 
-/** Runs `doctor --fix` while another process has the peer port of etcd-1, which must be down. */
-async function fixWhileTaken(): Promise<Ended> {
+/** Runs `doctor --fix`, while another process takes the peer port of etcd-1, which must be down. */
+async function fixWhileTaken(isDue = () => true): Promise<Ended> {
   const peerPort = /etcd-1, \w+:\/\/[\d.]+:(\d+)/.exec(await cluster.etcdctl("member", "list"))?.[1];
+  const running = cluster.quorate(...fixing, "--yes");
+  await until(isDue);
   const squatter = createServer((socket) => socket.destroy()).listen(Number(peerPort), "127.0.0.1");
   await once(squatter, "listening");
-  const blocked = await cluster.quorate(...fixing, "--yes");
+  const blocked = await running;
   await once(squatter.close(), "close");
   return blocked;
 }
 
-test("claims no repair while the port of a stopped member is taken, and starts it once that is free", async () => {
+test("names the process that has the port of a stopped member, and starts the member once that is free", async () => {
   await cluster.kill("etcd-1");
   const blocked = await fixWhileTaken();
   expect(blocked.code, said(blocked)).toBe(3);
+  expect(said(blocked)).toContain(`host of etcd-1: process ${process.pid} (`);
   expect(said(blocked)).not.toContain("The repair is done");
   await expectRepaired(await cluster.quorate(...fixing, "--yes"));
 });
@@ -78,7 +83,10 @@ test("claims no repair while the port of a stopped member is taken, and starts i
 test("finishes a rebuild that has met a taken port, once that is free", async () => {
   await cluster.kill("etcd-1");
   cluster.shred("etcd-1");
-  expect(said(await fixWhileTaken())).toContain("This needs a person");
+  // The copy is saved after the examination, and before the first step.
+  const copies = join(cluster.folder, ".quorate", "trial", "snapshots");
+  rmSync(copies, { recursive: true, force: true });
+  expect(said(await fixWhileTaken(() => existsSync(copies)))).toContain("This needs a person");
   await expectRepaired(await cluster.quorate(...fixing, "--yes"));
 });
 

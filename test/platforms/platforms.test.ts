@@ -56,7 +56,10 @@ describe.each(every)("%s", (id, site) => {
 
 test.each<[string, Partial<SiteMember>, string?]>([
   ["a syslog without a unit", { origin: { wrappers: ["systemd"] } }],
-  ["a unit that runs a container", { origin: { wrappers: ["systemd", "docker"], unit: "etcd.service", container: "e" } }],
+  [
+    "a unit that runs a container",
+    { origin: { wrappers: ["systemd", "docker"], unit: "etcd.service", container: "e" } },
+  ],
   ["a Procfile's prefix", { origin: { wrappers: ["compose"], container: "etcd1" } }, "http://127.0.0.1:2380"],
   ["a container of kubelet", { origin: { wrappers: ["docker"], container: "k8s_etcd_etcd-minikube" } }],
   ["Docker's log file without a name", { origin: { wrappers: ["docker"] } }],
@@ -72,7 +75,17 @@ test.each<[string, Partial<SiteMember>, string?]>([
 test("Podman is known by the control group", () => {
   const origin = { wrappers: ["container"], controlGroup: `/machine.slice/libpod-${"ab".repeat(32)}.scope` };
   const site = siteWith(["a"], () => "https://10.0.0.1:2380", { origin });
-  expect(instructionsFor([{ kind: "stop", members: ["a"] }], site).commands).toEqual([["podman", "stop", "ab".repeat(6)]]);
+  expect(instructionsFor([{ kind: "stop", members: ["a"] }], site).commands).toEqual([
+    ["podman", "stop", "ab".repeat(6)],
+  ]);
+});
+
+test("a CPU limit is lifted on the slice that has it, not on the member's unit", () => {
+  const origin = { wrappers: ["systemd"], unit: "etcd.service", controlGroup: "/sys/fs/cgroup/data.slice" };
+  const site = siteWith(["a"], () => "https://10.0.0.1:2380", { origin });
+  expect(instructionsFor([{ kind: "raise-cpu", member: "a", limitCores: 0.1 }], site).commands).toEqual([
+    ["systemctl", "set-property", "data.slice", "CPUQuota="],
+  ]);
 });
 
 test("the operator's endpoints win over the platform's way to etcdctl", () => {

@@ -84,6 +84,7 @@ export function remediesFor({ members }: Site): Remedy[] {
     { kind: "change-settings", members: one, change: "correct --name" },
     { kind: "remove-variables", member, variables: ["ETCD_NAME"] },
     { kind: "set-version", member, version: "3.6" },
+    { kind: "raise-cpu", member, limitCores: 0.25 },
     { kind: "raise-memory", member, limitBytes: 256 * 2 ** 20 },
     { kind: "read-log", member },
     { kind: "copy-data", member },

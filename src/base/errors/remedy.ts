@@ -40,6 +40,8 @@ export type Action =
   /** `version` is absent where only the data knows it. */
   | { readonly kind: "set-version"; readonly member: string; readonly version?: string | undefined }
   | { readonly kind: "raise-memory"; readonly member: string; readonly limitBytes?: number | undefined }
+  /** The member runs, and is restarted only where its platform needs that. */
+  | { readonly kind: "raise-cpu"; readonly member: string; readonly limitCores: number }
   | { readonly kind: "read-log"; readonly member: string }
   /** Both need the member to be stopped, and delete nothing. */
   | { readonly kind: "set-data-aside" | "copy-data"; readonly member: string }

@@ -90,6 +90,7 @@ function inChart(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
     case "change-settings":
     case "remove-variables":
     case "set-version":
+    case "raise-cpu":
     case "raise-memory":
       return [
         ...(statefulSet.translate(remedy, site) ?? []),

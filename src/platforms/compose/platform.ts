@@ -6,6 +6,7 @@ import type { Platform } from "../platform.js";
 import { flagsInside, isInPod, isWrappedBy, memberToAsk, peerHostOf } from "../signs.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
 import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.js";
+import { raisedCores } from "../plain/cpu-limit.js";
 
 export const compose: Platform = {
   id: "compose",
@@ -73,6 +74,11 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
     case "raise-memory":
       if (remedy.limitBytes === undefined) return undefined;
       return inFile([remedy.member], `raise the limit of memory to ${doubledMebibytes(remedy.limitBytes)}m`);
+    case "raise-cpu":
+      return [
+        ...inFile([remedy.member], `raise the limit of CPUs to ${raisedCores(remedy)}`),
+        { kind: "restart", members: [remedy.member] },
+      ];
     case "read-log":
       return [say`read its log with ${on(memberAt(site, remedy.member), "logs", "--tail", "200")}`];
     case "set-data-aside":

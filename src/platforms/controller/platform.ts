@@ -29,6 +29,8 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
       return edit(remedy.change);
     case "raise-memory":
       return edit("raise the memory limit");
+    case "raise-cpu":
+      return edit("raise the CPU limit");
     case "start":
     case "stop":
     case "restart":

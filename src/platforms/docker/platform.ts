@@ -6,6 +6,7 @@ import type { Platform } from "../platform.js";
 import { flagsInside, isInPod, isWrappedBy, memberToAsk } from "../signs.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
 import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.js";
+import { raisedCores } from "../plain/cpu-limit.js";
 
 export const docker: Platform = {
   id: "docker",
@@ -69,6 +70,10 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
       const limit = `${doubledMebibytes(remedy.limitBytes)}m`;
       const update = on(memberAt(site, remedy.member), "update", "--memory", limit, "--memory-swap", limit);
       return [say`double the limit of ${remedy.member} with ${update}`];
+    }
+    case "raise-cpu": {
+      const update = on(memberAt(site, remedy.member), "update", "--cpus", String(raisedCores(remedy)));
+      return [say`raise the CPU limit of ${remedy.member} with ${update}, or to the cores that its host has`];
     }
     case "read-log":
       return [say`read its log with ${on(memberAt(site, remedy.member), "logs", "--tail", "200")}`];

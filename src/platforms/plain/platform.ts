@@ -6,6 +6,8 @@ import { size } from "../../base/files/size-text.js";
 import type { Platform } from "../platform.js";
 import { memberAt, type Site } from "../site.js";
 import { membersText, say } from "../words.js";
+import { addAddress, renewCa, renewCertificates } from "./certificates.js";
+import { liftCpuLimit } from "./cpu-limit.js";
 import { copyData, restore, setDataAside } from "./data.js";
 import { addMember, recover, removeMember, replaceMember, setPeerUrls } from "./members.js";
 
@@ -34,6 +36,8 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
       const limit = remedy.limitBytes === undefined ? "" : ` than its limit of ${size(remedy.limitBytes)}`;
       return [say`give ${remedy.member} more memory${limit}`];
     }
+    case "raise-cpu":
+      return [liftCpuLimit(remedy, site)];
     case "read-log":
       return [say`read the log of ${remedy.member}`];
     case "set-data-aside":
@@ -60,19 +64,16 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
       return [say`run ${args === undefined ? etcdctl("alarm", "disarm") : onCluster(site, ...args)}`];
     }
     case "renew-certificates":
-      return [say`put a new certificate in place of the old file; etcd needs no restart for that`];
+      return renewCertificates(remedy, site);
     case "add-certificate-address":
-      return [say`give ${remedy.member} a certificate that also names ${remedy.address ?? "that address"}`];
+      return addAddress(remedy, site);
     case "by-platform":
       if (remedy.change !== undefined) return [{ kind: "change-settings", members: [], change: remedy.change }];
       return remedy.usual ?? [say`see to the ${remedy.topic} with the tool that has set the cluster up`];
     case "repeat":
       return [say`${repeatText}`];
     case "replace-ca":
-      return [
-        say`renew the CA with its key, or make a new one with new certificates`,
-        { kind: "restart", members: [] },
-      ];
+      return renewCa(site);
   }
 }
 

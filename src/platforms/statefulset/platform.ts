@@ -7,6 +7,7 @@ import { flagsInside, memberToAsk } from "../signs.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
 import { everyOf, inTurn, joinedWord, say } from "../words.js";
 import { holdPods, kubectl, onClaim, podName, podOf, setIn, setName } from "./pods.js";
+import { raisedCores } from "../plain/cpu-limit.js";
 
 export const statefulSet: Platform = {
   id: "statefulset",
@@ -72,6 +73,11 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
     case "raise-memory":
       if (remedy.limitBytes === undefined) return edit("raise resources.limits.memory");
       return edit(`raise resources.limits.memory to ${doubledMebibytes(remedy.limitBytes)}Mi`);
+    case "raise-cpu":
+      return [
+        ...edit(`raise resources.limits.cpu to ${raisedCores(remedy)}`),
+        { kind: "restart", members: [remedy.member] },
+      ];
     case "read-log":
       return [
         say`read its log with ${kubectl(site, "logs", "--tail", "200", podName(memberAt(site, remedy.member), site))}`,

@@ -122,10 +122,12 @@ runTrials("doctor/trials/ending-data", [
           expect(next).toContain("etcd 3.5 and --enable-v2 --snapshot-count=1");
           member.start(["--snapshot-count=1"]);
           await etcd.ready();
+          const list = /`(env [^`]+)`/.exec(next)?.[1]?.replace("URL", member.clientUrl) ?? "";
+          expect((await scene.shell(list)).stdout).toBe("/old\n");
           expect((await fetch(key, { method: "DELETE" })).status).toBe(200);
           await putKeys(etcd, 3);
           await member.stop();
-          expect((await scene.shell(`etcdutl check v2store --data-dir ${member.dataDir}`)).code).toBe(0);
+          await runAdvice((command) => scene.shell(command), next);
           const upgraded = startUnder(member, setting);
           setting.atEnd(() => upgraded.kill("SIGKILL"));
         },

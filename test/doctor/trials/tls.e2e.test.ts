@@ -1,4 +1,6 @@
 /** `rejected connection` between members. */
+import { copyFileSync } from "node:fs";
+import { join } from "node:path";
 import { testAuthority } from "../../support/test-certificates.js";
 import { runTrials } from "./run-trials.js";
 import { localShell } from "./shell.js";
@@ -7,6 +9,7 @@ import {
   bothAddresses,
   failedProbe,
   renewAuthority,
+  runOpenssl,
   tlsCluster,
   validFromTomorrow,
   withPeerCertificate,
@@ -64,8 +67,9 @@ runTrials("doctor/trials/tls", [
       return {
         looks: { both: [...endpointsOf(etcd), ...logsOf(...etcd.members)], logs: logsOf(...etcd.members) },
         shell: localShell(etcd.folder, etcd.version),
-        async follow() {
-          renewAuthority(cluster, 2);
+        async follow({ next }) {
+          await runOpenssl(cluster, next);
+          copyFileSync(join(etcd.folder, "new-ca.crt"), cluster.authority.caFile);
           for (const member of etcd.members) await member.kill();
           for (const member of etcd.members) member.start();
         },

@@ -25,11 +25,17 @@ export interface ReachedHost {
   /** That of the write-ahead log, where it is another. */
   readonly walDisk?: DiskEvidence | undefined;
   /** TCP ports of the member at which something listens, each with its process where that is known. */
-  readonly listeners?: readonly { readonly port: number; readonly pid?: number; readonly command?: string }[];
+  readonly listeners?: readonly ListenerEvidence[];
   /** Those of its ports that were looked at, and at which nothing listens. */
   readonly freePorts?: readonly number[] | undefined;
   /** From this host to the peer port of each other member. */
   readonly dials?: readonly DialEvidence[] | undefined;
+}
+
+export interface ListenerEvidence {
+  readonly port: number;
+  readonly pid?: number;
+  readonly command?: string;
 }
 
 export interface ProcessEvidence {

@@ -30,14 +30,15 @@ export async function tlsCluster(setting: Setting): Promise<TlsCluster> {
 }
 
 /**
- * Starts m3 with this peer certificate. The repair puts a sound one in its place.
+ * Starts m3 with this peer certificate. The repair follows the advice, or else puts a sound one in its place.
  * @param failing the members whose dials fail
  */
 export async function withPeerCertificate(
-  { etcd, sound }: TlsCluster,
+  cluster: TlsCluster,
   faulty: PemPair,
   failing: readonly string[] = ["m3"],
 ): Promise<Scene> {
+  const { etcd, sound } = cluster;
   const m1 = memberOf(etcd, "m1");
   const m3 = memberOf(etcd, "m3");
   m1.start();
@@ -50,12 +51,29 @@ export async function withPeerCertificate(
     looks: { logs: logsOf(...etcd.members) },
     shell: localShell(etcd.folder, etcd.version),
     atFault: namesFor(m3),
-    async follow() {
+    async follow({ next }) {
+      if (next.includes("new.crt")) {
+        await runOpenssl(cluster, next, faulty);
+        return copyFileSync(join(etcd.folder, "new.crt"), faulty.certFile);
+      }
       copyFileSync(sound.certFile, faulty.certFile);
       copyFileSync(sound.keyFile, faulty.keyFile);
     },
     isRepaired: () => acceptWrites(etcd, [m3]),
   };
+}
+
+/** Runs the advised commands of OpenSSL as they are printed, with their blanks filled in. */
+export async function runOpenssl({ etcd, authority, sound }: TlsCluster, advice: string, pair = sound): Promise<void> {
+  const blanks = `CERT_FILE=${pair.certFile} KEY_FILE=${pair.keyFile} CA_FILE=${authority.caFile} CA_KEY=test-ca.key`;
+  const shell = localShell(etcd.folder, etcd.version);
+  for (const [, command = ""] of advice.matchAll(/`(openssl [^`]+)`/g)) {
+    const { code, stdout, stderr } = await shell(`${blanks}; ${command.replaceAll(/ ([A-Z]+_[A-Z]+)/g, " $$$1")}`);
+    if (code !== 0) throw new Error(`${command}: ${stderr}`);
+    if (!command.endsWith("subjectAltName")) continue;
+    const old = stdout.match(/(?<=IP Address:)[\d.]+/g) ?? [];
+    writeFileSync(join(etcd.folder, "names.ext"), [/subjectAltName=\S+/.exec(advice)?.[0], ...old].join(",IP:"));
+  }
 }
 
 /** `openssl x509` cannot set the beginning of a certificate. */

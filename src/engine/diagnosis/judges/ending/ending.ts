@@ -5,7 +5,7 @@ import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Finding, Found, Judge } from "../../finding.js";
 import { platformOf } from "../../site-of.js";
 import { eventsOf, lastEvent, spanOf } from "../log-events.js";
-import { isOver, isServing } from "./runs.js";
+import { isOver, isServing, lastingEnd } from "./runs.js";
 import { othersOf } from "./others.js";
 
 export interface Ended {
@@ -61,7 +61,9 @@ export function outageOf(
   const others = othersOf(evidence, member);
   // Its own member list may be from before a recovery, and the cluster may serve without a quorum of those.
   const isServed = evidence.verdict?.state === "degraded" || evidence.verdict?.state === "healthy";
-  const isDown = !isServed && (others === "none" || others === "no-quorum");
+  // The cluster needs no vote of a member that it has removed.
+  const isRemoved = member.data?.files?.isRemoved === true || lastingEnd(member)?.kind === "member-removed";
+  const isDown = !isServed && !isRemoved && (others === "none" || others === "no-quorum");
   // The name of a container or a pod resolves only while that runs.
   const lostName = platformOf(evidence).plans === "containers" ? ["peer-name-unresolved"] : [];
   return {

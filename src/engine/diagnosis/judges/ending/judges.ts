@@ -28,7 +28,7 @@ import { oldDatabase } from "./old-database.js";
 import { killedForMemory, outOfMemory } from "./out-of-memory.js";
 import { peerUrlMismatch } from "./peer-url-mismatch.js";
 import { permissionDenied } from "./permission-denied.js";
-import { portTaken } from "./port-taken.js";
+import { portTaken, portTakenJudge } from "./port-taken.js";
 import { processExited, startTimeout } from "./process-exited.js";
 import { knownBug, learnerRefused, notExecuted, wrongArchitecture } from "./program.js";
 import { spaceAlarm } from "./space-alarm.js";
@@ -75,7 +75,8 @@ export const everyEnding: readonly Ending[] = [...plainEndings, inconsistentAtSt
 
 export const endingJudges: readonly Judge[] = [
   ...plainEndings.map(
-    (ending) => [dataMissingJudge, joinFailedJudge].find(({ id }) => id === ending.id) ?? judgeOf(ending),
+    (ending) =>
+      [dataMissingJudge, joinFailedJudge, portTakenJudge].find(({ id }) => id === ending.id) ?? judgeOf(ending),
   ),
   dataInconsistent,
   clusterIdMismatch,

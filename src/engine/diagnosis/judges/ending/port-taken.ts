@@ -1,10 +1,13 @@
 import { byHand, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { isAnyAddress } from "../../../../cluster-file/any-address.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
+import type { ListenerEvidence } from "../../evidence/host-evidence.js";
+import type { Found, Judge } from "../../finding.js";
+import { showListener, showSockets } from "../host-commands.js";
 import { placeOf } from "../peers/roster.js";
-import { idleHostOf, startAgain } from "./cleared.js";
-import type { Ended, Ending, Reason } from "./ending.js";
+import { idleHostOf, isGivenUp, startAgain } from "./cleared.js";
+import { findingsOf, judgeOf, outageOf, startOf, type Ended, type Ending, type Reason } from "./ending.js";
 import { isServing } from "./runs.js";
 
 /** From here on, Linux gives ports to outgoing connections. */
@@ -27,6 +30,35 @@ export const portTaken: Ending = {
     return { ...reason, restoreIsUseless: true };
   },
 };
+
+export const portTakenJudge: Judge = {
+  ...judgeOf(portTaken),
+  judge: (evidence) =>
+    evidence.members.flatMap((member) => {
+      const inLog = findingsOf(portTaken, evidence, member);
+      return inLog.some(({ isPast }) => isPast !== true) ? inLog : [...inLog, ...beforeStart(evidence, member)];
+    }),
+};
+
+/** The port was taken while the member was stopped, so its log has no word of that. */
+function beforeStart(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
+  const { name, api } = member;
+  const host = idleHostOf(evidence, member);
+  if (host === undefined || !isGivenUp(host) || api?.state === "serving") return [];
+  // An etcd may be the member itself, started by hand; and one that was killed keeps its ports for a moment.
+  const listener = host.listeners?.find(({ command }) => command !== undefined && command !== "etcd");
+  if (listener === undefined) return [];
+  const holder = holderOf(listener);
+  return [
+    {
+      ...outageOf(evidence, member),
+      certainty: "likely",
+      what: `${name} does not run, and cannot start: another process listens at its port ${listener.port}`,
+      evidence: [`host of ${name}: ${holder} listens at port ${listener.port}`],
+      remedies: [stopping(holder, String(listener.port)), startOf(member)],
+    },
+  ];
+}
 
 /** Linux lets nothing else listen at a port beside a listener for every address. */
 function overlappingUrls({ settings = {} }: MemberEvidence, port: string): string[] {
@@ -56,7 +88,7 @@ function ofFreePort({ evidence, member, start }: Ended, address: string, port: s
     what: `${member.name} could not listen at ${address}, which was in use at its last start`,
     certainty: "likely",
     signs: [`host of ${member.name}: nothing listens at port ${port} now`],
-    remedies: startAgain(start, byHand`see whether a connection has the port (ss -tanp names it)`),
+    remedies: startAgain(start, byHand`see whether a connection has the port with ${showSockets(port)}`),
     prevent: preventionFor(port),
   };
 }
@@ -66,11 +98,11 @@ function ofHolder({ member, start }: Ended, address: string, port: string): Reas
   const listeners = host?.state === "reached" && !isServing(member) ? host.listeners : undefined;
   const listener = listeners?.find((one) => one.port === Number(port));
   if (listener === undefined) return undefined;
-  const holder = listener.pid === undefined ? undefined : `process ${listener.pid} (${listener.command ?? "unknown"})`;
+  const holder = holderOf(listener);
   return {
     ...anotherListens(name, address),
     signs: holder === undefined ? [] : [`host of ${name}: ${holder} listens at port ${port}`],
-    remedies: [stopping(holder), start],
+    remedies: [stopping(holder, port), start],
   };
 }
 
@@ -86,21 +118,26 @@ function ofLineAlone({ member, start }: Ended, address: string, port: string): R
       what: `${name} cannot listen at ${address}: another process does, or an outgoing connection has that port`,
       certainty,
       remedies: [
-        byHand`see what has the port (ss -tanp names it); a closed connection frees it within a minute`,
+        byHand`see what has the port with ${showSockets(port)}; a closed connection frees it within a minute`,
         ...last,
       ],
       prevent: preventionFor(port),
     };
-  return { ...anotherListens(name, address), certainty, remedies: [stopping(undefined), ...last] };
+  return { ...anotherListens(name, address), certainty, remedies: [stopping(undefined, port), ...last] };
 }
+
+const holderOf = ({ pid, command = "unknown" }: ListenerEvidence): string | undefined =>
+  pid === undefined ? undefined : `process ${pid} (${command})`;
 
 const anotherListens = (name: string, address: string): Pick<Reason, "clause" | "what"> => ({
   clause: `another process listens at ${address}`,
   what: `${name} cannot listen at ${address}: another process does`,
 });
 
-const stopping = (holder: string | undefined): Remedy =>
-  byHand`see whether ${holder ?? "that process (ss -ltnp names it)"} is needed; stop it or change a port`;
+const stopping = (holder: string | undefined, port: string): Remedy =>
+  holder === undefined
+    ? byHand`see whether the process that ${showListener(port)} names is needed; stop it or change a port`
+    : byHand`see whether ${holder} is needed; stop it or change a port`;
 
 const preventionFor = (port: string): string | undefined =>
   Number(port) < firstEphemeralPort

@@ -1,5 +1,5 @@
 /** The program itself does not run on this host, or has a bug. */
-import { byHand, onlyIf } from "../../../../base/errors/advice.js";
+import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
 import type { Judge } from "../../finding.js";
 import { eventsOfLastRun, spanOf } from "../log-events.js";
 import type { Ending } from "./ending.js";
@@ -18,7 +18,7 @@ export const wrongArchitecture: Ending = {
       what: `the etcd of ${member.name} ${fault}`,
       remedies: [
         arch === undefined
-          ? byHand`install the binary or image for the architecture that uname -m prints on its host`
+          ? byHand`install the binary or image for the architecture that ${command("uname", "-m")} prints on its host`
           : byHand`set ETCD_UNSUPPORTED_ARCH=${arch} in its environment, or use a version that supports it`,
         start,
       ],

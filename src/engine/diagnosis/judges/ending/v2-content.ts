@@ -1,5 +1,14 @@
-import { byHand } from "../../../../base/errors/advice.js";
+import { byHand, command, withBlank } from "../../../../base/errors/advice.js";
 import type { Ending } from "./ending.js";
+import type { Command } from "../../../../base/errors/remedy.js";
+import { known, line } from "../../../../platforms/words.js";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
+import { dataDirOf } from "../../site-of.js";
+
+const listV2Keys: Command = withBlank(command("env", "ETCDCTL_API=2", "etcdctl", "--endpoints", "URL", "ls", "-r"));
+
+const checkOf = (member: MemberEvidence): Command =>
+  line("etcdutl", "check", "v2store", "--data-dir", known(dataDirOf(member), "DATA_DIR"));
 
 export const v2Content: Ending = {
   id: "v2-content",
@@ -9,7 +18,11 @@ export const v2Content: Ending = {
   inFiles: ({ data, version, log }) => {
     // Older versions have nothing against them, and a log would show that etcd refuses them.
     const mayMatter = version === undefined ? log === undefined : !/^3\.[0-5]\./.test(version);
-    return mayMatter && data?.files?.hasV2Content === true ? "they have keys or requests of the v2 API" : undefined;
+    // 3.6 never starts on data of 3.4, whose own /health makes v2 requests.
+    const isTooOld = /^3\.[0-4]\./.test(data?.files?.database?.clusterVersion ?? "");
+    return mayMatter && !isTooOld && data?.files?.hasV2Content === true
+      ? "they have keys or requests of the v2 API"
+      : undefined;
   },
   explain: ({ member, event }) => ({
     clause: "its data has content of the v2 API, which etcd 3.6 refuses",
@@ -18,8 +31,9 @@ export const v2Content: Ending = {
       member.version === undefined && { certainty: "possible", test: "under etcd 3.5 or older, this is no fault" }),
     remedies: [
       byHand`start it with etcd 3.5 and --enable-v2 --snapshot-count=1`,
-      byHand`move the clients to v3, and delete the v2 keys and users`,
-      byHand`write a few v3 keys, so that it takes a new snapshot; upgrade when etcdutl check v2store finds nothing`,
+      byHand`move the clients to v3, and delete the v2 keys and users: ${listV2Keys} lists the keys`,
+      byHand`write a few v3 keys, so that it takes a new snapshot`,
+      byHand`stop it, and upgrade if ${checkOf(member)} finds nothing`,
     ],
     restoreIsUseless: true,
   }),

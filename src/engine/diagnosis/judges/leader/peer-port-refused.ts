@@ -5,8 +5,11 @@ import { runs } from "../peers/member-state.js";
 import { lackOfQuorum, outageOf } from "../peers/outage.js";
 import { namesOf, placeOf, type Peer } from "../peers/roster.js";
 import { apart } from "./apart.js";
+import { showListener } from "../host-commands.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
 
-const check = byHand`make listen-peer-urls cover the peer URL in the member list, and let no firewall reject it`;
+const check = (url?: string): Remedy =>
+  byHand`make listen-peer-urls cover the peer URL in the member list, and let no firewall reject it: ${showListener(placeOf(url)?.port)} shows what listens`;
 
 export const peerPortRefused: Judge = {
   id: "peer-port-refused",
@@ -18,7 +21,7 @@ export const peerPortRefused: Judge = {
     const [first] = links;
     if (first === undefined) {
       const open = apart(evidence);
-      return open === undefined ? [] : [{ ...open, what: "peer ports refuse connections", remedies: [check] }];
+      return open === undefined ? [] : [{ ...open, what: "peer ports refuse connections", remedies: [check()] }];
     }
     const members = namesOf(links.map(({ to }) => to));
     const elsewhere = links.map(({ to }) => to).find(listensElsewhere);
@@ -32,7 +35,7 @@ export const peerPortRefused: Judge = {
         evidence: [linkLine(first), ...(elsewhere === undefined ? [] : [`${listens}, not at ${elsewhere.url}`])],
         remedies:
           elsewhere === undefined
-            ? [check]
+            ? [check(first.to.url)]
             : [
                 { kind: "change-settings", members, change: "set listen-peer-urls to the peer URL in the member list" },
                 { kind: "restart", members },

@@ -7,6 +7,7 @@ import { runs } from "../peers/member-state.js";
 import { lackOfQuorum, outageOf } from "../peers/outage.js";
 import { namesOf, placeOf } from "../peers/roster.js";
 import { apart } from "./apart.js";
+import { dialPeer } from "../host-commands.js";
 
 export const peerUnreachable: Judge = {
   id: "peer-unreachable",
@@ -18,9 +19,12 @@ export const peerUnreachable: Judge = {
     const links = lastingLinks(evidence, "undelivered").filter(
       ({ to, event }) => runs(to.seen, event) === true || installedOf(to.seen)?.listensForPeers === true,
     );
-    if (links.length === 0) {
+    const [first] = links;
+    if (first === undefined) {
       const open = apart(evidence);
-      const remedies = [byHand`check the firewalls and routes between the members, for their peer ports`];
+      const remedies = [
+        byHand`check the firewalls and routes between the members, until ${dialPeer(undefined)} connects`,
+      ];
       return open === undefined ? [] : [{ ...open, what: "packets between the members are dropped", remedies }];
     }
     const odd = oddOneOut(links);
@@ -37,6 +41,7 @@ export const peerUnreachable: Judge = {
         evidence: links.slice(0, 2).map(linkLine),
         remedies: [
           byHand`check the firewalls and routes of ${odd === undefined ? "these hosts" : `the host of ${odd.name}`} for ${port}`,
+          byHand`test it on the host of ${first.from.name} with ${dialPeer(first.to.url ?? first.to.seen.service?.peerUrl)}`,
         ],
         explains: [...lackOfQuorum, { id: "peer-unreachable" }],
       },

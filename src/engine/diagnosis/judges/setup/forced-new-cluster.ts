@@ -61,7 +61,7 @@ function afterSplit(evidence: ClusterEvidence, member: MemberEvidence): Found | 
   const consequences = ["member-removed", "data-inconsistent", "revisions-differ", "cluster-id-mismatch", "peer-down"];
   return {
     members: [member.name],
-    symptom: `${member.name} and ${names} are no longer one cluster`,
+    symptom: `${member.name} is no longer in one cluster with ${names}`,
     impact: "member",
     certainty: wasForced(member) ? "certain" : "likely",
     what: `${member.name} has started with --force-new-cluster, and so has removed ${names} from its member list`,

@@ -1,8 +1,11 @@
-import { byHand, namesText } from "../../../../base/errors/advice.js";
+import { byHand, command, namesText } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Judge } from "../../finding.js";
 import { endOfLog, eventsOf, isExcerptOf, linesIn } from "../log-events.js";
 import { msText } from "./figures.js";
+import type { Command } from "../../../../base/errors/remedy.js";
+import { showClock } from "../host-commands.js";
+import { rosterOf } from "../peers/roster.js";
 
 /** Only the member whose clock is ahead logs it. */
 interface Drift {
@@ -16,6 +19,8 @@ interface Drift {
 
 /** etcd repeats the line every 30 seconds. */
 const overAfterMs = 70_000;
+
+const turnOnNtp: Command = command("timedatectl", "set-ntp", "true");
 
 export const clockDrift: Judge = {
   id: "clock-drift",
@@ -44,7 +49,9 @@ export const clockDrift: Judge = {
         certainty: isOne ? "likely" : "possible",
         test: isOne ? undefined : "compare each of these clocks with a time server",
         evidence: drifts.slice(-2).map(({ ahead, behind, ms }) => `${ahead} finds ${behind} ${msText(ms)} behind`),
-        remedies: [byHand`synchronise the clock on ${namesText(members)}, for example with chrony`],
+        remedies: [
+          byHand`on ${namesText(members)}, see ${showClock}, and synchronise the clock: ${turnOnNtp} starts chrony or timesyncd`,
+        ],
         isPast: latest.isPast,
         since: latest.first,
         until: latest.last,
@@ -61,7 +68,7 @@ function driftsAt(evidence: ClusterEvidence, member: MemberEvidence): Drift[] {
   const latestByPeer = new Map(events.map((event) => [event.fields["peer"] ?? "", event]));
   return [...latestByPeer].map(([peer, { fields, first, last }]) => ({
     ahead: member.name,
-    behind: [...evidence.members, ...(evidence.listed ?? [])].find(({ id }) => id === peer)?.name ?? peer,
+    behind: [...evidence.members, ...rosterOf(evidence)].find(({ id }) => id === peer)?.name ?? peer,
     ms: Number(fields["driftMs"]),
     first,
     last,

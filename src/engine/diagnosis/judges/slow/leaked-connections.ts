@@ -1,4 +1,4 @@
-import { byHand } from "../../../../base/errors/advice.js";
+import { byHand, command } from "../../../../base/errors/advice.js";
 import type { Judge } from "../../finding.js";
 import { latestValue } from "../metrics.js";
 import { countText } from "./figures.js";
@@ -21,7 +21,7 @@ export const leakedConnections: Judge = {
         certainty: "likely",
         evidence: [`${name} has ${countText(open)} of ${countText(limit)} file descriptors open`],
         remedies: [
-          byHand`count the connections to ${name} by address (ss -tn), and restart the client that has the most`,
+          byHand`list the connections of ${name} with ${command("ss", "-tnp")} where it runs, and restart the client that has the most`,
         ],
         prevent: "let each client reuse one connection, and raise etcd's limit of open files",
       };

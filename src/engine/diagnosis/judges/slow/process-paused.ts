@@ -1,4 +1,4 @@
-import { byHand, command, namesText } from "../../../../base/errors/advice.js";
+import { byHand, command, namesText, withBlank } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding, Found, Judge } from "../../finding.js";
 import { someWaiting } from "./consequences.js";
@@ -17,11 +17,12 @@ export const processPaused: Judge = {
       const signs = onHost(member) ?? inLogs(evidence, member) ?? atEndpoint(evidence, member) ?? inHeartbeats(member);
       if (signs === undefined) return [];
       const { name } = member;
+      const resume = withBlank(command("kill", "-CONT", "PID"));
       return {
         members: [name],
         symptom: `${name} ${signs.isPast === true ? "did" : "does"} not answer`,
         impact: "member",
-        remedies: [byHand`let ${name} continue: send it SIGCONT, or resume its container or virtual machine`],
+        remedies: [byHand`let ${name} continue: run ${resume} on its host, or resume its container or virtual machine`],
         prevent: "do not pause etcd for snapshots or backups",
         restoreIsUseless: true,
         explains: someWaiting,

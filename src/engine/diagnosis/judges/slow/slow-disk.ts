@@ -11,6 +11,7 @@ import { hostOf, othersOf, slowRequestsAt } from "./roles.js";
 import { syncsOf, syncsText } from "./syncs.js";
 import { lacksCpu } from "./too-little-cpu.js";
 import { afterTransfer } from "./transfer.js";
+import { showWriters } from "../host-commands.js";
 
 export const slowDisk: Judge = {
   id: "slow-disk",
@@ -30,7 +31,7 @@ export const slowDisk: Judge = {
 };
 
 const remedyFor = ({ name }: MemberEvidence): Remedy =>
-  byHand`move the data of ${name} to a faster disk, or stop the other writers on this one`;
+  byHand`move the data of ${name} to a faster disk, or stop the other writers on this one, which ${showWriters} lists`;
 
 function findingOf(evidence: ClusterEvidence, { member, when, ...signs }: SlowDisk): Found {
   const { name } = member;

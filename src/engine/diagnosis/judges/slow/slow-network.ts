@@ -9,6 +9,8 @@ import { isLeader } from "./roles.js";
 import { roundTripMs } from "./round-trips.js";
 import { syncsOf } from "./syncs.js";
 import { waitsOf } from "./waits.js";
+import { pingPeer } from "../host-commands.js";
+import { rosterOf } from "../peers/roster.js";
 
 /** Where etcd's own rules alert on the round trip between peers. */
 const slowMs = 150;
@@ -30,6 +32,7 @@ function measured(evidence: ClusterEvidence): Found[] | undefined {
   const isGeneral = waiters.includes(leader);
   const names = waiters.map(({ name }) => name);
   const ends = `the leader ${leader.name} and ${isGeneral ? "its peers" : namesText(names)}`;
+  const far = rosterOf(evidence).find(({ seen }) => (isGeneral ? seen !== leader : seen === worst));
   const probedMs = roundTripMs(worst) ?? 0;
   return [
     {
@@ -44,7 +47,7 @@ function measured(evidence: ClusterEvidence): Found[] | undefined {
         ...(probedMs >= slowMs ? [`its probes of its peers take ${msText(probedMs)} on average`] : []),
       ],
       remedies: [
-        byHand`measure delay and loss between ${ends}, with ping or mtr; repair that path, or move the members closer`,
+        byHand`measure delay and loss from ${leader.name} with ${pingPeer(far?.url)}; repair that path, or move the members closer`,
       ],
       restoreIsUseless: true,
       explains: someWaiting,
@@ -68,6 +71,6 @@ function suspected(evidence: ClusterEvidence): Found[] {
   const waits = waitsOf(evidence);
   const isLeaderLate = evidence.members.some((member) => lateLeader(evidence, member) !== undefined);
   if (waits === undefined || isLeaderLate) return [];
-  const remedies = [byHand`measure delay and loss between the members, with ping or mtr`];
+  const remedies = [byHand`measure delay and loss between the members with ${pingPeer(undefined)}`];
   return [{ ...waits, what: "the network between the members may be slow", remedies }];
 }

@@ -70,13 +70,13 @@ function reasonOnHost(member: MemberEvidence): Reason | undefined {
   const { name } = member;
   const host = hostOf(member);
   if (host?.process.state !== "running") return undefined;
-  const { throttled = 0, cpuCores, controlGroup } = host.limits ?? {};
+  const { throttled = 0, cpuCores } = host.limits ?? {};
   if (throttled >= 0.5 && cpuCores !== undefined) {
     return {
       what: `${name} is throttled: it may use ${Number(cpuCores.toFixed(2))} cores`,
       certainty: "certain",
       evidence: [`its control group was throttled in ${percentText(throttled)} of the periods`],
-      remedies: [byHand`lift the CPU limit of ${controlGroup ?? name} (CPUQuota= of a unit, limits.cpu of a pod)`],
+      remedies: [{ kind: "raise-cpu", member: name, limitCores: cpuCores }],
     };
   }
   const steal = host.cpu?.steal ?? 0;

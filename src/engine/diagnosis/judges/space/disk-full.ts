@@ -8,6 +8,8 @@ import type { Found, Judge } from "../../finding.js";
 import { idleHostOf, isGivenUp, startAgain } from "../ending/cleared.js";
 import { eventsOf, isFollowedBy, isOngoing, lastEvent, spanOf } from "../log-events.js";
 import { runs } from "../peers/member-state.js";
+import { showRoom } from "../host-commands.js";
+import { dataDirOf } from "../../site-of.js";
 
 /** etcd allocates the next file of its log in advance, and ends when it cannot. */
 const logFileBytes = 64_000_000;
@@ -30,11 +32,14 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found |
   if (state === undefined) return undefined;
   const hasEnded = state === "ended";
   const place = disk === undefined ? "on its disk" : `in ${disk.mount}`;
-  const free = byHand`have ${size(dataRoom)} free ${place}, and inodes too, but delete none of etcd's files`;
+  const path = disk?.mount ?? dataDirOf(member);
+  const free = byHand`have ${size(dataRoom)} free ${place} (${showRoom("-h", path)}), and inodes too, but delete none of etcd's files`;
   const room = hasEnded ? roomOf(evidence, member) : undefined;
   const start: Remedy = { kind: "start", members: [name] };
   const toStart =
-    room === undefined ? [free, start] : startAgain(start, byHand`free inodes (df -i), or raise its disk quota`);
+    room === undefined
+      ? [free, start]
+      : startAgain(start, byHand`free inodes (${showRoom("-i", path)}), or raise its disk quota`);
   return {
     members: [name],
     symptom: state === "risk" ? `${name} crashes when its files must grow` : `${name} could not write its files`,

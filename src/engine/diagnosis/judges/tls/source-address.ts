@@ -1,4 +1,4 @@
-import { byHand, command, joined } from "../../../../base/errors/advice.js";
+import { byHand, joined, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
@@ -8,6 +8,7 @@ import { installedOf } from "../of-observed.js";
 import { isLinked, lastingLinks, linkLine } from "../peers/failed-links.js";
 import { placeOf, rosterOf, type Peer } from "../peers/roster.js";
 import { aboutRefusals } from "./refusals.js";
+import { known, line } from "../../../../platforms/words.js";
 
 /** A peer dials several times a second. An operator who tries a member's certificate is rejected in the same words. */
 const leastLines = 20;
@@ -49,11 +50,9 @@ function judgePeer(evidence: ClusterEvidence, peer: Peer): Found | undefined {
 
 function remediesFor(peer: Peer, by: Peer, source: string): Remedy[] {
   const add: Remedy = { kind: "add-certificate-address", member: peer.name, address: source };
-  if (peer.seen.service === undefined)
-    return [add, joined(", or ", byHand`make its host dial from an address that it names`)];
-  const route = command("ip", "route", "get", hostOf(by) ?? by.name);
+  const route = line("ip", "route", "get", known(hostOf(by), "PEER_ADDRESS"));
   const dial = byHand`make its host dial from ${hostOf(peer) ?? "its own address"} (${route} there shows the source)`;
-  return [dial, joined(", or ", add)];
+  return [dial, peer.seen.service === undefined ? onlyIf("that is impossible", add) : joined(", or ", add)];
 }
 
 const hostOf = ({ url, seen }: Peer): string | undefined => placeOf(url ?? seen.service?.peerUrl)?.host;
