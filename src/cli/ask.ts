@@ -1,6 +1,5 @@
 /** Interactive questions. Called only when the terminal is interactive. */
 import { Writable } from "node:stream";
-import { byHand, quorate, withFile, withoutFile } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import type { Session } from "./session.js";
 
@@ -67,15 +66,9 @@ export async function demandConsent(
 ): Promise<void> {
   if (yes) return;
   if (!session.terminal.interactive || session.json) {
-    const remedies = [
-      withFile(byHand`check ${quorate("plan")}, then run the same command again with --yes`),
-      withoutFile(byHand`check the plan, then run the same command again and agree, or give --yes`),
-    ];
-    const advice =
-      preview === undefined
-        ? { remedies }
-        : { next: `check \`${preview}\`, then run the same command again with --yes` };
-    throw new QuorateError("E_NOT_CONFIRMED", "there is no terminal to ask at; nothing was changed", advice);
+    const printed = session.json ? "what it prints without --json" : "the output above";
+    const next = `check ${preview === undefined ? printed : `\`${preview}\``}, then run the same command again with --yes`;
+    throw new QuorateError("E_NOT_CONFIRMED", "there is no terminal to ask at; nothing was changed", { next });
   }
   if (/^\s*y(es)?\s*$/i.test(await ask(session, `${question} [y/N] `))) return;
   throw new QuorateError("E_NOT_CONFIRMED", "nothing was changed");

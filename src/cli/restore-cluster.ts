@@ -33,7 +33,7 @@ export async function restoreCluster(
   options: RestoreOptions,
 ): Promise<number> {
   const context = contextOf(session, options);
-  const following = { ...options, preview: "quorate restore --dry-run", onEvent: restoreView(session, options) };
+  const following = { ...options, preview: `${session.command} --dry-run`, onEvent: restoreView(session, options) };
   const result = await restore(context, { ...options, ...followChange(session, context, following), backup });
   if (options.dryRun === true) return printRestorePlan(session, result);
   if (result.undoable) offerWayBack(session, await context.readSpec());

@@ -17,7 +17,7 @@ export async function undoRestore(
 ): Promise<number> {
   if (name !== undefined) throw new QuorateError("E_USAGE", "--undo takes no backup");
   const context = contextOf(session, options);
-  const preview = "quorate restore --undo --dry-run";
+  const preview = `${session.command} --dry-run`;
   const result = await undo(context, followChange(session, context, { ...options, preview }));
   if (options.dryRun === true) return printRestorePlan(session, result);
   if (result.outcome === "done") session.print("", "The restore is undone: the members have their old data and units.");

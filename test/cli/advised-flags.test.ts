@@ -7,6 +7,11 @@ import { quorate } from "./memory-terminal.js";
 const cwd = mkdtempSync(join(tmpdir(), "quorate-advice-"));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
+test("--dry-run on a verb that asks first says how to see the plan", async () => {
+  const failed = await quorate(["undo", "--dry-run", "--json"], { cwd });
+  expect(JSON.parse(failed.out).problems[0].next).toContain("leave out --dry-run and --yes");
+});
+
 test("without a cluster file, the advised command names the vault, and works as it is printed", async () => {
   mkdirSync(join(cwd, "my vault"));
   const sitting = { cwd, env: { XDG_STATE_HOME: join(cwd, "state") } };

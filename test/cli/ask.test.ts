@@ -52,7 +52,7 @@ describe("confirmation", () => {
   it("fails without a terminal, and names the flag to use instead", async () => {
     await expect(demandConsent(fakeTerminal().session, "Do it?")).rejects.toMatchObject({
       code: "E_NOT_CONFIRMED",
-      next: expect.stringContaining("--yes"),
+      next: "check the output above, then run the same command again with --yes",
     });
   });
 });

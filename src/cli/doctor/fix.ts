@@ -54,7 +54,7 @@ async function fixIn(session: Session, flags: FixFlags): Promise<FixResult> {
     if (here !== undefined && event.type === "repair-started" && needsHosts(event.repair)) throw new FileNeeded();
   }
   const { name, acceptDowntime, sample } = flags;
-  const following = { ...flags, preview: "quorate doctor --fix --dry-run", onEvent };
+  const following = { ...flags, preview: `${session.command} --dry-run`, onEvent };
   const change = followChange(session, context, following);
   const result = await fix(context, { ...change, name, acceptDowntime, sampleMs: sample && sample * 1000 });
   printEnd(session, result, flags);

@@ -11,6 +11,18 @@ export const logOrLogs = "`quorate logs MEMBER` prints etcd's log, and `quorate 
 export const repeatFlag = (flag: "--data-dir" | "--ssh"): string =>
   `repeat ${flag} for each ${flag === "--ssh" ? "host" : "directory"}: ${flag} A ${flag} B`;
 
+const askAfterPlan: readonly string[] = [
+  "up",
+  "undo",
+  "upgrade",
+  "restart",
+  "stop",
+  "rebuild",
+  "compact",
+  "defrag",
+  "recover-space",
+];
+
 /** @returns undefined when the verb's help is the best next step */
 export function hintFor({ code }: CommanderError, { program, command, words }: Tree): string | undefined {
   if (command === undefined) return code === "commander.unknownCommand" ? hintForEtcdctl(...program.args) : undefined;
@@ -24,6 +36,8 @@ export function hintFor({ code }: CommanderError, { program, command, words }: T
     case "commander.unknownOption":
       if (has("--write-out") || (has("-w") && call !== "health"))
         return "of etcdctl's formats, use -w json or -w table";
+      if (has("--dry-run") && askAfterPlan.includes(call))
+        return "leave out --dry-run and --yes: it prints its plan, and changes nothing unless you agree";
       return call === "logs" && has("--hosts") ? logOrLogs : undefined;
     case "commander.excessArguments": {
       if (call === "backups") return backupsOrKeys;
