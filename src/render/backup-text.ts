@@ -155,7 +155,10 @@ export function backupsTable(
     RPO: shortSpan(row.rpoMs),
     WHERE: row.copies.map(({ vault, damage }) => `${vaults.indexOf(vault) + 1}${damage ? "✗" : ""}`).join(","),
   }));
-  const body = rows.length === 0 ? ["No backup was found."] : titledTable(cells, layout);
+  const body =
+    rows.length === 0
+      ? ["No backup was found. Name any other backup location with --vault."]
+      : titledTable(cells, layout);
   const legend: string[] = [];
   if (rows.some(({ stale, breaksFrom }) => stale !== undefined && breaksFrom === undefined))
     legend.push("stale: may lack writes or have wrong data; restored only when it is named");

@@ -19,7 +19,7 @@ export function foldersLines(restored: RestoredFolders, layout: TextLayout): str
     `Cluster ${clusterId} continues at revision ${bumpedTo}${bumpedTo === revision ? ", without a bump" : ""}.`,
   ];
   const next = [
-    "1. Stop every member of the old cluster.",
+    "1. If this replaces a cluster, stop every member of that one.",
     "2. Make each directory its member's --data-dir, owned by etcd's user.",
     `3. Start ${etcd} on all of them, with these names and peer URLs.`,
     ...(v2Keys === 0 ? [] : ["   Add --enable-v2, since the directories have keys of the v2 API."]),

@@ -83,7 +83,7 @@ function stepLines(step: Step, layout: PlanLayout, diffs: MemberDiffs): string[]
   const final = kindOf(step).final?.(step);
   return [
     ...spreadLines(`     ${paint(sign)} `, title(step), style.yellow(risks[risk]), width),
-    ...(final === undefined ? [] : hanging("       ", style.dim(`cannot be restored: ${final}`), width)),
+    ...(final === undefined ? [] : hanging("       ", style.dim(`lost for good: ${final}`), width)),
     ...fileLines(step, layout, diffs),
   ];
 }

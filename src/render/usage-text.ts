@@ -15,6 +15,9 @@ const cells: Readonly<Record<string, (amounts: Amounts) => string>> = {
   WRITES: ({ writes }) => String(writes),
 };
 
+const withoutHistory =
+  "SIZE leaves out old revisions, which also fill the database. To count them, give a snapshot to --snapshot.";
+
 export function usageLines(usage: Usage, layout: TextLayout): string[] {
   const { total, others } = usage;
   const history = total.revisions === undefined ? [] : ["STORED", "REVISIONS"];
@@ -32,6 +35,7 @@ export function usageLines(usage: Usage, layout: TextLayout): string[] {
     ...columnLines([...history, "SIZE", "KEYS", "WRITES"], title, [...prefixes, [total, "(total)"]], layout),
     ...keyLines("LARGEST KEYS", usage.largest),
     ...keyLines("MOST REWRITTEN KEYS", usage.mostRewritten),
+    ...(history.length === 0 ? ["", ...wrap(withoutHistory, layout.width)] : []),
   ];
 }
 

@@ -132,7 +132,7 @@ describe.each(sampled("auth/auth", ["3.5.30", "3.4.23"]))("users and roles of et
       text.replace(/^etcd:.*\n/m, (line) => `${line}  settings: { snapshot-count: 20000 }\n`),
     );
     const done = await cluster.must("up", "--yes");
-    expect(done).toContain("cannot be restored: the password and the roles of intruder");
+    expect(done).toContain("lost for good: the password and the roles of intruder");
     for (const title of ["remove the user intruder", "remove the role theirs", "set the permissions of the role app"])
       expect(done).toContain(title);
     const users = await cluster.etcdctl({ user: "root" }, "user", "list");

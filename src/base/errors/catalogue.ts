@@ -150,7 +150,7 @@ export const catalogue = define({
   E_RELEASE_BINARY: { title: "an etcd binary does not run, or is not the requested version", next: "give the binaries of the requested version, or another source" },
   E_RELEASE_UNREACHABLE: { title: "a source of binaries cannot be reached, or does not have this release", next: "check the network or the mirror, or name another source" },
   E_RELEASE_GIVEN: { title: "the given directory or archive contains no usable etcd", next: "give a directory with etcd and etcdctl in it, a release archive (.tar.gz) or etcd's Debian packages" },
-  E_RELEASE_NOT_FOUND: { title: "no source has this etcd", next: "fetch a release archive on another machine and name its path as `release.from` in the cluster file" },
+  E_RELEASE_NOT_FOUND: { title: "no source has this etcd", next: "set `release.from` in the cluster file to a directory with etcd and etcdctl, or to a release archive; see docs/start.md#without-a-network" },
   E_RELEASE_CACHE: { title: "quorate's cache of binaries cannot be used", next: "free space or correct the owner of the directory, or set QUORATE_CACHE to another one" },
 
   E_VERSION_RISKY: { title: "a version with known risks", next: "prefer the newest patch of the same minor version" },
@@ -200,7 +200,7 @@ export const catalogue = define({
   E_AUTH: { title: "etcd rejected a change of users or roles", next: "read etcd's message, and run the same command again" },
 
   // the command line
-  E_NOT_CONFIRMED: { title: "the change was not confirmed", ...step(withFile(byHand`check ${quorate("plan")}, then run the same command again`), withoutFile(byHand`check the plan, then run the same command again and agree, or give --yes`)) },
+  E_NOT_CONFIRMED: { title: "the change was not confirmed", next: "run the same command again and agree, or give --yes" },
   E_NO_TERMINAL: { title: "a prompt is needed but there is no terminal", next: "give the answer with a flag; see `--help`" },
   E_FILE_EXISTS: { title: "the file already exists", next: "name another file with --file, or move the old one away" },
   E_NO_WAY_BACK: { title: "this run cannot be undone", ...step(byHand`see ${quorate("log")}`) },
@@ -233,7 +233,7 @@ export const catalogue = define({
   E_FENCE: { title: "a fenced member could not be reached", next: "set `AllowTcpForwarding local` for this user in the host's sshd, and run the same command again" },
   E_VAULT: { title: "a vault cannot be read or written", next: "check that the vault is reachable, has space and accepts your credentials" },
   E_VAULT_TAKEN: { title: "a name in a vault is taken", next: "run the same command again" },
-  E_BACKUP_ABSENT: { title: "there is no such backup", ...step(byHand`see ${onVaults("backups")}, or take one with ${onVaults("backup")}`) },
+  E_BACKUP_ABSENT: { title: "there is no such backup", ...step(byHand`see ${onVaults("backups")}; name any other backup location with --vault; or take a new one with ${onVaults("backup")}`) },
   E_BACKUP_MISSING: { title: "a vault no longer shows its newest backup", next: "check that the vault is mounted, and was not rolled back" },
   E_BACKUP_BREAK: { title: "the cluster's data does not continue its last backup", ...step(byHand`if data was lost, restore that backup; if the data is right, run ${onVaults("backup", "--accept-break")}`) },
   E_BACKUP_SIGNATURE: { title: "a backup has no valid signature of a trusted key", next: "give its key with --signing-key, or --allow-unsigned if you know who wrote it" },

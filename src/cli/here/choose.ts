@@ -79,7 +79,7 @@ async function atUsualPort(): Promise<Choice | undefined> {
 function several(all: readonly Choice[]): QuorateError {
   const offers = all.map(({ words, title }) => `\`${words.map(adviceWord).join(" ")}\` for ${title}`);
   return new QuorateError("E_ADOPT_SEVERAL", `${all.length} etcd were found on this machine`, {
-    next: `choose with ${offers.join(", or ")}`,
+    next: `choose with ${offers.join(", or ")}; or name their cluster file with --file`,
   });
 }
 

@@ -55,7 +55,7 @@ export function unknownsOf({ goal, stages, before }: Plan, observation: ListedOb
     problems.push({ ...notSeen(undefined, message, next), limits: true });
   }
   if (steps.length > 0 && isFull(before)) {
-    const message = "a full etcd grants no lease, so this run excludes only runs with the same directory for records";
+    const message = "a full etcd grants no lease, so quorate cannot lock out other operators during this run";
     problems.push({ code: "E_LOCAL_LOCK", member: undefined, message, severity: "warn" });
   }
   return problems;
