@@ -57,8 +57,8 @@ describe("a run of another operator", () => {
 
   it("causes a warning unless it is known to have applied the same cluster file", () => {
     const later = { run: "r", operator: "a", machine: "m", command: "c", at: "t" };
-    expect(laterRunProblem({ ...later, sameFile: "yes" })).toEqual([]);
-    expect(laterRunProblem({ ...later, sameFile: "unknown" })).toMatchObject([
+    expect(laterRunProblem(spec, { ...later, sameFile: "yes" })).toEqual([]);
+    expect(laterRunProblem(spec, { ...later, sameFile: "unknown" })).toMatchObject([
       { code: "E_LATER_CHANGE", severity: "warn", message: expect.stringContaining("cannot be compared") },
     ]);
   });

@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import { hasHosts, type RunWorld, type UpkeepWorld } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import { equal } from "../observe/facts.js";
@@ -202,6 +203,7 @@ async function runStages(
     if (!(error instanceof QuorateError)) throw error;
     await emitRest(unconfirmed, new Map(), stageContext);
     const last = hasHosts(stageContext) ? await putControlPlanesBack(plan, stagesDone, error, stageContext) : error;
+    last.putInWords((remedies) => adviceFor(stageContext.spec, ...remedies));
     return { outcome: "failed", failure: failureOf(last), stagesDone };
   }
 }

@@ -4,7 +4,7 @@
  * other.
  */
 import { again, byHand, quorate } from "../../base/errors/advice.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { hasClusterFile, specBehind, type Connection } from "../../cluster-file/connection.js";
 import { adviceFor, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { Plans } from "../../platforms/platform.js";
 import { needsHosts } from "../../cluster-file/needs-hosts.js";
@@ -38,11 +38,13 @@ const membership: Check = ({ spec }, { observation }) => membershipDeviations(sp
 const alarms: Check<Connection> = (_expected, { observation }) => alarmDeviations(observation);
 
 /** Users and roles are those of the backup, and the usual advice, to repeat the command, would restore again. */
-const asFileSays: Check = (expected, evidence) =>
-  deviationsFrom({ ...expected, goal: "running" }, evidence).map((deviation) => ({
-    next: "the data is restored; `quorate plan` shows what is left to do",
-    ...deviation,
-  }));
+const asFileSays: Check = (expected, evidence) => {
+  const verb = hasClusterFile(expected.spec) ? "plan" : "doctor";
+  const remedies = [byHand`the data is restored; ${quorate(verb)} shows what is left to do`];
+  return deviationsFrom({ ...expected, goal: "running" }, evidence).map((deviation) =>
+    deviation.next === undefined ? { ...deviation, remedies } : deviation,
+  );
+};
 
 const files: Check<Connection> = (_expected, { observation }) => [
   ...fragmentDeviations(observation),

@@ -1,4 +1,5 @@
 /** The nodes of a cluster of kubeadm. Their manifests and certificates are not compared with anything. */
+import { byHand, quorate } from "../../base/errors/advice.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
 import { reachableHost, servingIn, type Observation } from "../observe/observation.js";
@@ -19,12 +20,12 @@ function ofControlPlane(member: MemberSpec, observation: Observation): Deviation
   const { name } = member;
   const { controlPlane = [], apiServer } = reachableHost(observation, name)?.node ?? {};
   const stopped = controlPlane.filter(({ manifest }) => manifest === "stopped").map(({ program }) => program);
-  const next = "run `quorate up`";
-  if (stopped.length > 0) return [{ ...deviates(name, "a control plane", `${stopped.join(", ")} stopped`), next }];
+  const remedies = [byHand`run ${quorate("up")}`];
+  if (stopped.length > 0) return [{ ...deviates(name, "a control plane", `${stopped.join(", ")} stopped`), remedies }];
   if (apiServer?.ready !== "no" && reachableHost(observation, name)?.texts[newNodeFile(member)] !== undefined)
-    return [{ ...deviates(name, "a registered node", "one that a restore has not finished"), next }];
+    return [{ ...deviates(name, "a registered node", "one that a restore has not finished"), remedies }];
   if (controlPlane.length === 0 || apiServer?.ready !== "no") return [];
-  return [{ ...transient(deviates(name, "a ready API server", apiServer.why)), next }];
+  return [{ ...transient(deviates(name, "a ready API server", apiServer.why)), remedies }];
 }
 
 /** Its node has no manifest, and the member list is known not to have it. */

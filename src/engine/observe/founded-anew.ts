@@ -6,13 +6,14 @@
  */
 import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.js";
 import type { Reachable } from "../../adapters/host/host.js";
-import { adviceWord } from "../../base/errors/advice.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { byHand, joined, quorate } from "../../base/errors/advice.js";
+import type { Instructions } from "../../base/errors/remedy.js";
+import { hasClusterFile, specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { evidenceOf, kubeSystemOf } from "../../data/lineage/collect.js";
 import { compareLineage, reasonText, wasBroughtIn } from "../../data/lineage/compare.js";
 import { identityInHistory, identityInStatus, type DataIdentity } from "../../data/lineage/identity.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
+import { adviceFor, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import { identityOnDisk } from "./data-owner.js";
 import { readMarker } from "./member-marker.js";
@@ -115,8 +116,13 @@ export function replacedData(
     : undefined;
 }
 
-export const replacedDataStep = (name: string): string =>
-  `run \`quorate restore\`; or, if this data is right, \`quorate up --replace-data ${adviceWord(name)}\``;
+/** Without a cluster file there is no `up`, so the data is accepted by restoring a backup of it. */
+export function replacedDataStep(spec: Spec, name: string): Instructions {
+  const accept = hasClusterFile(spec)
+    ? byHand`or, if this data is right, ${quorate("up", "--replace-data", name)}`
+    : byHand`or, if this data is right, ${quorate("backup", "--accept-break")}, and restore that backup`;
+  return adviceFor(spec, byHand`run ${quorate("restore")}`, joined("; ", accept));
+}
 
 /** Milliseconds for each request. */
 const deadline = 2_000;

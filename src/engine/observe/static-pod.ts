@@ -1,4 +1,6 @@
 /** The manifest of a static pod → etcd's command line, and the host's paths for those in the container. */
+import { byHand, quorate } from "../../base/errors/advice.js";
+import type { Remedy } from "../../base/errors/remedy.js";
 import { yamlIn } from "../../base/files/yaml.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { flagsInForce, type Flags } from "./flags.js";
@@ -66,8 +68,8 @@ export function dataInContainer(text: string): string | undefined {
 }
 
 /** Any change of the manifest ends the container. */
-export const dataInContainerStep = ({ unit }: Pick<MemberSpec["paths"], "unit">): string =>
-  `save the data with \`quorate backup\` first; then, in ${unit}, make --data-dir the mountPath of its hostPath volume`;
+export const dataInContainerStep = ({ unit }: Pick<MemberSpec["paths"], "unit">): Remedy =>
+  byHand`save the data with ${quorate("backup")} first; then, in ${unit}, make --data-dir the mountPath of its hostPath volume`;
 
 /** The files besides `manifest` that describe a pod of the same name. @param others by path */
 export function manifestCopies(

@@ -1,4 +1,6 @@
 /** What a finished plan does not reach of the state in the cluster file, with the reasons. */
+import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import { factsAbout, type Facts, type MemberFacts } from "../observe/facts.js";
 import { isLive, quorum, formatQuorum } from "../observe/quorum.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
@@ -46,8 +48,11 @@ export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, b
     ...staying.map(([name, { listed, listedPeerUrl }]) => {
       const message = `${name} cannot be removed yet: ${formatQuorum(quorum(after))}`;
       if (listed !== "unstarted") return problem("E_NOT_LEFT", name, message);
-      const next = `start it first: name a member with the peer URL ${listedPeerUrl} in the file, and run \`quorate up\``;
-      return problem("E_NOT_LEFT", name, `${message}; it was added, and has never started`, next);
+      const advice = adviceFor(
+        request.spec,
+        byHand`start it first: name a member with the peer URL ${listedPeerUrl} in the file, and run ${quorate("up")}`,
+      );
+      return problem("E_NOT_LEFT", name, `${message}; it was added, and has never started`, advice);
     }),
   );
   // A run that starts a stopped cluster can read the member list only at its end.
@@ -57,7 +62,13 @@ export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, b
   problems.push(
     ...unlisted.map(([name]): Problem => {
       const message = `${name} may still be a member; that is known once the cluster serves`;
-      return { code: "E_NOT_LEFT", member: name, message, severity: "warn", next: "run `quorate up` once more" };
+      return {
+        code: "E_NOT_LEFT",
+        member: name,
+        message,
+        severity: "warn",
+        ...adviceFor(request.spec, byHand`run ${quorate("up")} once more`),
+      };
     }),
   );
   return [
@@ -116,8 +127,11 @@ function trustUnmetGoals(request: PlanRequest, after: Facts, severity: Problem["
   const both = servedBothWays(request, after);
   if (both.length > 0) {
     const message = `${both.join(", ")} ${both.length === 1 ? "serves" : "serve"} clients with TLS and without`;
-    const next = "give every client https:// endpoints and a certificate; then run `quorate up --close-plaintext`";
-    return [{ code: "E_PLAINTEXT", member: undefined, message, severity: "degraded", next }];
+    const advice = adviceFor(
+      request.spec,
+      byHand`give every client https:// endpoints and a certificate; then run ${quorate("up", "--close-plaintext")}`,
+    );
+    return [{ code: "E_PLAINTEXT", member: undefined, message, severity: "degraded", ...advice }];
   }
   const { desired = [], waiting = [] } = request.trustAnchors ?? {};
   const others = casIn(after.trusted).filter((root) => !desired.includes(root));
@@ -125,8 +139,11 @@ function trustUnmetGoals(request: PlanRequest, after: Facts, severity: Problem["
   const change = `the change to the CA ${desired.join(" and ")}`;
   if (phaseOf(request, after) === "wait") {
     const message = `${change} waits for clients with certificates of ${others.join(" and ")}: ${waiting.join(", ")}`;
-    const next = `give each a new one with \`quorate certs issue NAME\`, together with its ca.pem, and run \`quorate up\` again; or go on without them with --drop-old-ca`;
-    return [{ code: "E_CA_WAITS", member: undefined, message, severity: "degraded", next }];
+    const advice = adviceFor(
+      request.spec,
+      byHand`give each a new one with ${withBlank(quorate("certs", "issue", "NAME"))}, together with its ca.pem, and run ${quorate("up")} again; or go on without them with --drop-old-ca`,
+    );
+    return [{ code: "E_CA_WAITS", member: undefined, message, severity: "degraded", ...advice }];
   }
   const late = unsettledMember(request, after);
   const message = `${change} needs every member${late === undefined ? "" : `, and waits for ${late}`}`;

@@ -1,5 +1,5 @@
 /** Finds out which case a cluster is in. Changes nothing. */
-import { adviceWord, again } from "../../base/errors/advice.js";
+import { adviceWord, again, byHand, quorate } from "../../base/errors/advice.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { healthDeadline } from "../observe/health.js";
 import { servingIn } from "../observe/observation.js";
@@ -30,7 +30,7 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
     surveySurvivors(situation, world),
     situation.hasQuorum ? 0n : savedRevision(world, situation.facts.formed),
   ]);
-  const unknown = survivors.flatMap(unknownFormat);
+  const unknown = survivors.flatMap((one) => unknownFormat(situation, one));
   if (unknown.length > 0) return { survivors, diagnosis: unclear("Not all data could be judged.", ...unknown) };
   if (fork !== undefined) return { survivors, diagnosis: askAboutFork(situation, fork) };
   if (situation.hasQuorum) return { survivors, diagnosis: withQuorum(situation, survivors, split) };
@@ -46,10 +46,13 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
 }
 
 /** Data that this release cannot read may be sound, and the newest there is. */
-function unknownFormat({ name, damage }: Survivor): Objection[] {
+function unknownFormat({ spec }: Situation, { name, damage }: Survivor): Objection[] {
   if (damage?.kind !== "unknown-format") return [];
-  const next = `use a newer quorate, or run \`quorate restore\`; to give this data up, add --replace-data ${adviceWord(name)}`;
-  return [{ code: "E_DATA_FORMAT", member: name, message: `the data of ${name} has an unknown format`, next }];
+  const advice = adviceFor(
+    spec,
+    byHand`use a newer quorate, or run ${quorate("restore")}; to give this data up, add --replace-data ${adviceWord(name)}`,
+  );
+  return [{ code: "E_DATA_FORMAT", member: name, message: `the data of ${name} has an unknown format`, ...advice }];
 }
 
 function behindFence({ facts: { recovery } }: Situation, world: World): Diagnosis | undefined {

@@ -1,6 +1,7 @@
 /** What has to be resolved before any case can be diagnosed. */
 import { everyone, memberNamed } from "../../cluster-file/spec.js";
-import { adviceWord } from "../../base/errors/advice.js";
+import { adviceWord, byHand, quorate, withBlank } from "../../base/errors/advice.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import { mayBeFoundedAnew, replacedData, replacedDataStep } from "../observe/founded-anew.js";
 import { readMarker } from "../observe/member-marker.js";
 import { reachableHost } from "../observe/observation.js";
@@ -16,14 +17,21 @@ export function obstacles(situation: Situation): Objection[] {
         ...all,
         code: "E_UNFINISHED",
         message: "a restore is unfinished",
-        next: "run `quorate restore`, which continues it",
+        ...adviceFor(spec, byHand`run ${quorate("restore")}, which continues it`),
       },
     ];
   if (facts.formed === "no")
     return [{ ...all, code: "E_NO_SURVIVOR", message: "neither a host nor this machine has a record of the cluster" }];
   if (Object.values(observation.etcd).some(({ state }) => state === "not-asked")) {
     const message = "this machine has no client certificate, so it cannot ask whether the members serve";
-    return [{ ...all, code: "E_MAY_SERVE", message, next: "run `quorate state import FILE` first" }];
+    return [
+      {
+        ...all,
+        code: "E_MAY_SERVE",
+        message,
+        ...adviceFor(spec, byHand`run ${withBlank(quorate("state", "import", "FILE"))} first`),
+      },
+    ];
   }
   return everyone(spec).flatMap(({ name, paths }) => (facts.members[name] ? onHost(situation, name, paths.data) : []));
 }
@@ -34,7 +42,7 @@ function onHost({ spec, facts, observation, options }: Situation, member: string
   const why = replacedData(spec, observation, member);
   if (why !== undefined) {
     const message = `${member} does not serve the data that it had: ${why}`;
-    return [{ code: "E_DATA_LOST", member, message, next: replacedDataStep(member) }];
+    return [{ code: "E_DATA_LOST", member, message, ...replacedDataStep(spec, member) }];
   }
   const { data } = host;
   const { occupied, mount = "" } = facts.members[member] ?? {};

@@ -1,5 +1,6 @@
 /** The diagnosis of a cluster that has a leader: at most single members need a repair, and no write is lost. */
-import { hasClusterFile } from "../../cluster-file/connection.js";
+import { quorateText } from "../../base/errors/instructions.js";
+import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { factsAbout } from "../observe/facts.js";
@@ -81,7 +82,8 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
   if (suspect !== undefined)
     return rebuilding(suspect, { kind: "suspected", detail: "a CORRUPT alarm names it, so all writes are rejected" });
   const away = spec.members.filter((member) => !reachable.includes(member)).map(({ name }) => name);
-  const advice = `Bring back the host of ${away.join(", ")}, or ${toDoWithout(spec)}, and run \`quorate recover\` again.`;
+  const recover = quorateText(connectionFlags(spec), "recover");
+  const advice = `Bring back the host of ${away.join(", ")}, or ${toDoWithout(spec)}, and run ${recover} again.`;
   const rest = `No damage was found${repairable.length < reachable.length ? " on the nodes that have a manifest" : ""}.`;
   return { case: "healthy", summary: `${found} ${away.length > 0 ? advice : rest}`, members: [] };
 }
@@ -117,6 +119,6 @@ function troubleOf({ facts }: Situation, one: Survivor): Damage | undefined {
 function toDoWithout(spec: Spec): string {
   if (!hasClusterFile(spec)) return "remove its member with `etcdctl member remove`";
   return platformKeeps(spec, "nodes")
-    ? "remove its member with `quorate up --remove MEMBER`"
+    ? `remove its member with ${quorateText(connectionFlags(spec), "up", "--remove", "MEMBER")}`
     : "replace it in the cluster file";
 }

@@ -1,6 +1,7 @@
 /** The diagnosis of a cluster in which no member reports a leader. */
 import { promotedBy } from "../../adapters/etcd/wal/member-changes.js";
-import { adviceWord } from "../../base/errors/advice.js";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import { quorumOf } from "../observe/quorum.js";
 import { choose } from "./choose.js";
 import { stoppedMembers, unclear, type Diagnosis, type Objection } from "./diagnosis.js";
@@ -65,8 +66,11 @@ export function withoutQuorum(
     objections.push(objection("E_NO_SURVIVOR", message, "put it back as it was, and change it after the recovery"));
   }
   if (split && options.from === undefined) {
-    const next = `choose one, for example the most advanced with --from ${adviceWord(first.name)}, or run \`quorate restore\``;
-    objections.push(objection("E_HASH_SPLIT", "the survivors' data differs at the same revision", next));
+    const advice = adviceFor(
+      spec,
+      byHand`choose one, for example the most advanced with --from ${adviceWord(first.name)}, or run ${quorate("restore")}`,
+    );
+    objections.push({ ...objection("E_HASH_SPLIT", "the survivors' data differs at the same revision"), ...advice });
   }
   const why =
     chosen === first

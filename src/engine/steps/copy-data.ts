@@ -1,5 +1,7 @@
+import { quorateText } from "../../base/errors/instructions.js";
+import { connectionFlags } from "../../cluster-file/connection.js";
 import { memberNamed } from "../../cluster-file/spec.js";
-import { adviceWord } from "../../base/errors/advice.js";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { quotaOf } from "../observe/database.js";
 import { withMember } from "../observe/facts.js";
@@ -48,8 +50,10 @@ export const copyData: StepKind<CopyData> = {
 async function sendAndTry(step: CopyData, context: StepContext, salvaged: Salvaged): Promise<void> {
   const { files } = salvaged;
   const total = files.reduce((sum, { length }) => sum + length, 0);
-  if (total >= (quotaOf(context.spec, { dbSizeQuota: 0n }) ?? Infinity))
-    context.warn("the database fills its quota, so etcd will reject writes: run `quorate recover-space` afterwards");
+  if (total >= (quotaOf(context.spec, { dbSizeQuota: 0n }) ?? Infinity)) {
+    const recoverSpace = quorateText(connectionFlags(context.spec), "recover-space");
+    context.warn(`the database fills its quota, so etcd will reject writes: run ${recoverSpace} afterwards`);
+  }
   const staged = step.copies.map(({ to }) => to);
   const actions = files.map((file) => receiving(staged, file, { owner: step.user, group: step.group }));
   const sent = context.world
@@ -61,6 +65,8 @@ async function sendAndTry(step: CopyData, context: StepContext, salvaged: Salvag
 
 function withAlternative(member: string, error: unknown): unknown {
   if (!(error instanceof QuorateError) || error.code !== "E_SCRATCH_ETCD") return error;
-  const next = `no member was stopped or changed. If TMPDIR has room for twice the database, choose another member than ${adviceWord(member)} with --from, or run \`quorate restore\``;
-  return new QuorateError(error.code, error.message, { where: member, next });
+  const remedies = [
+    byHand`no member was stopped or changed. If TMPDIR has room for twice the database, choose another member than ${adviceWord(member)} with --from, or run ${quorate("restore")}`,
+  ];
+  return new QuorateError(error.code, error.message, { where: member, remedies });
 }

@@ -1,3 +1,4 @@
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Hidden } from "../../adapters/pki/passwords.js";
 import { authAt, authIn, needsQuorum, onAccess, withAuth, type AskedAuth } from "./ask-auth.js";
@@ -70,7 +71,10 @@ async function makeAnew(auth: AskedAuth, step: PutUser, password: Hidden | undef
     throw new QuorateError(
       "E_AUTH_LOCKOUT",
       "how root logs in can only be changed by creating the user again, and etcd does not delete root while authentication is on",
-      { where: step.member, next: "write `enabled: false` under `auth`, run `quorate up`, and turn it on again" },
+      {
+        where: step.member,
+        remedies: [byHand`write \`enabled: false\` under \`auth\`, run ${quorate("up")}, and turn it on again`],
+      },
     );
   await auth.change({ what: "drop-user", user });
   await auth.change({ what: "add-user", user, password: password?.reveal() });

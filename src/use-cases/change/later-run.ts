@@ -1,11 +1,12 @@
 /** Whether another operator changed the cluster after this one did: the hosts keep the journals of all operators. */
 import { readFile } from "node:fs/promises";
-import { adviceWord } from "../../base/errors/advice.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Observation } from "../../engine/observe/observation.js";
 import type { Problem } from "../../engine/plan/plan.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { RunEvent } from "../../engine/apply/events.js";
 import type { Ledger } from "../../adapters/records/ledger.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import { applied, readJournals, runsOn } from "../inspect/log.js";
 
@@ -51,10 +52,13 @@ async function lastApplied(ledger: Records["ledger"], runs: readonly string[]): 
 }
 
 /** A warning that the plan may undo another operator's last change; none if both have the same cluster file. */
-export function laterRunProblem({ run, operator, machine, command, at, sameFile }: LaterRun): Problem[] {
+export function laterRunProblem(spec: Spec, { run, operator, machine, command, at, sameFile }: LaterRun): Problem[] {
   if (sameFile === "yes") return [];
   const file = sameFile === "no" ? "that differs from yours" : "that cannot be compared with yours";
   const message = `${operator} on ${machine} changed this cluster last, at ${at} (\`${command}\`), from a cluster file ${file}; this plan may undo it`;
-  const next = `compare with \`quorate log --hosts ${adviceWord(run)}\`, or get that cluster file first`;
-  return [{ code: "E_LATER_CHANGE", member: undefined, severity: "warn", message, next }];
+  const advice = adviceFor(
+    spec,
+    byHand`compare with ${quorate("log", "--hosts", run)}, or get that cluster file first`,
+  );
+  return [{ code: "E_LATER_CHANGE", member: undefined, severity: "warn", message, ...advice }];
 }

@@ -39,6 +39,7 @@ import { rememberTrust } from "./remember-trust.js";
 import { findUpgradePath, type UpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
+import { withUsualRemedies } from "./usual-remedies.js";
 
 export interface Survey<C extends Connection = Spec> {
   /**
@@ -257,18 +258,19 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
   const free = converge(request, facts, found);
   const unfit = [...installHazards(context, free), ...loggedInputHazards(context, free)];
   const planned = unfit.length === 0 ? free : converge(request, facts, [...found, ...unfit]);
-  const later = surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(surveyed.later);
+  const later =
+    surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);
   const closed = closedPortHazards(context, planned);
   const stuck = [...(unmended?.(spec, observation, planned) ?? []), ...disconnectedMembers(observation, planned)];
   const plan = { ...planned, problems: [...planned.problems, ...closed, ...stuck, ...later] };
-  if (refused(plan) || !isEmpty(plan)) return plan;
+  if (refused(plan) || !isEmpty(plan)) return withUsualRemedies(spec, plan);
   const evidence = {
     observation,
     unexpectedMembers: unexpectedMembersIn(spec, observation),
     differing: upkeep?.condemned,
   };
   const deviations = deviationsFrom(expectationOf(surveyed, options), evidence);
-  return { ...plan, problems: [...plan.problems, ...problemsOf(deviations, plan.problems)] };
+  return withUsualRemedies(spec, { ...plan, problems: [...plan.problems, ...problemsOf(deviations, plan.problems)] });
 }
 
 /** What the cluster is compared with when no step is planned, and at the end of a run. */

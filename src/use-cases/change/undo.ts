@@ -2,6 +2,7 @@
  * Undoing a run, by means of the cluster file that was applied before it. Every run records the text of its file. The
  * plan leads from the present state to that file, so it keeps the quorum like any other.
  */
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { World } from "../../world/world.js";
 import { applied, runNamed } from "../inspect/log.js";
@@ -36,7 +37,7 @@ export async function wayBack({ ledger }: World, runName: string): Promise<WayBa
   if (before !== undefined) return { past: before, undone: pasts.filter(({ run }) => run >= name) };
   throw new QuorateError("E_NO_WAY_BACK", `no cluster file from before ${name} is on record`, {
     where: name,
-    next: "the first run created the cluster; `quorate destroy` removes it",
+    remedies: [byHand`the first run created the cluster; ${quorate("destroy")} removes it`],
   });
 }
 

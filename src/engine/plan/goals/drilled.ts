@@ -1,3 +1,5 @@
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
 import { formatQuorum, isVoter, quorum } from "../../observe/quorum.js";
 import type { HazardCheck } from "../hazards.js";
@@ -10,12 +12,19 @@ import type { GoalKind } from "./goal.js";
 import { asItIs } from "./restarted.js";
 
 /** The drill's fault must be the only one. No option overrides this: a drill can always wait. */
-export const onlyFault: HazardCheck = ({ facts }) => {
+export const onlyFault: HazardCheck = ({ spec, facts }) => {
   const needed = Object.entries(facts.members).filter(([, one]) => isVoter(one) || one.membership === "desired");
   const unfit = needed.find(([name]) => !isFit(facts, name))?.[0];
   if (unfit !== undefined) {
     const message = `${unfit} is not a voter that serves, has caught up and is connected; a drill needs all members`;
-    return [refuse("E_NO_SPARE", unfit, message, "run `quorate up`, and then the same command again")];
+    return [
+      refuse(
+        "E_NO_SPARE",
+        unfit,
+        message,
+        adviceFor(spec, byHand`run ${quorate("up")}, and then the same command again`),
+      ),
+    ];
   }
   if (quorum(facts).spare < 1) {
     const message = `a drill needs a voter to spare: ${formatQuorum(quorum(facts))}`;
@@ -38,7 +47,7 @@ const comesBack: HazardCheck = (context) => {
   const unfit = Object.entries({ "data files": data === "ours", ...own }).find(([, fits]) => !fits)?.[0];
   if (unfit === undefined) return problems;
   const message = `${victim.name} might not start again: the ${unfit} on its host are missing or not as expected`;
-  return [refuse("E_DRILL", victim.name, message, "see `quorate plan`")];
+  return [refuse("E_DRILL", victim.name, message, adviceFor(request.spec, byHand`see ${quorate("plan")}`))];
 };
 
 /** One member has had one fault, and serves again. */

@@ -1,3 +1,6 @@
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { hasClusterFile } from "../../../cluster-file/connection.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "../hazards/places.js";
 import { accessHazards, rebuildHazards } from "../hazards/upkeep.js";
 import { writeLimitHazards } from "../hazards/write-limits.js";
@@ -15,13 +18,14 @@ export const rebuilt: GoalKind<"rebuilt"> = {
   goal: "rebuilt",
   rules: [removeCorruptMember, disarmCorrupt, ...[setAside, prepare, startRest, join, mark].map(ofRebuilt)],
   hazards: [unitHazards, accessHazards, placeHazards, ownerHazards, closedHazards, writeLimitHazards, rebuildHazards],
-  unmetGoals({ upkeep = noUpkeep }, { members }, begun) {
+  unmetGoals({ spec, upkeep = noUpkeep }, { members }, begun) {
     const { rebuild } = upkeep;
     const { listed, learner } = members[rebuild] ?? { listed: "unknown", learner: false };
     if (!learner && (listed === "started" || listed === "unknown")) return [];
     const message = `${rebuild} is not a voter again yet`;
     const severity = begun ? "degraded" : "refuse";
-    return [{ code: "E_NOT_JOINED", member: rebuild, message, severity, next: "run `quorate up`" }];
+    const advice = adviceFor(spec, byHand`run ${quorate(hasClusterFile(spec) ? "up" : "recover")}`);
+    return [{ code: "E_NOT_JOINED", member: rebuild, message, severity, ...advice }];
   },
   nothingToDo: () => "Nothing to do: the member has the data that the others have.",
 };

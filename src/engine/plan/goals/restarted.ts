@@ -1,3 +1,5 @@
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { configIn } from "../../observe/unit-flags.js";
 import { restartMember, type RestartMember } from "../../steps/restart-member.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
@@ -62,7 +64,15 @@ export const asItIs: HazardCheck = (context) =>
         : isSame
           ? (["E_NOT_AS_WANTED", "warn", "keeps its settings and version, and the cluster file has others"] as const)
           : (["E_NOT_AS_WANTED", "refuse", "runs with another unit than the one on its host"] as const);
-    return [{ code, member: name, message: `${name} ${what}`, severity, next: "run `quorate up`" }];
+    return [
+      {
+        code,
+        member: name,
+        message: `${name} ${what}`,
+        severity,
+        ...adviceFor(context.spec, byHand`run ${quorate("up")}`),
+      },
+    ];
   });
 
 /** Members have been restarted with the unit and settings that they had. */

@@ -1,4 +1,9 @@
 import type { DataFact } from "../../../adapters/host/host.js";
+import { byHand, joined, quorate, withFile } from "../../../base/errors/advice.js";
+import { quorateText } from "../../../base/errors/instructions.js";
+import type { Remedy } from "../../../base/errors/remedy.js";
+import { connectionFlags, hasClusterFile } from "../../../cluster-file/connection.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { denied } from "../../diagnosis/etcd-failure.js";
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
 import { readMarker } from "../../observe/member-marker.js";
@@ -61,24 +66,29 @@ function missingData(context: HazardContext, member: MemberSpec, now: MemberFact
   if (marker === "yes" || listed === "started") {
     const witness = listed === "started" ? "the cluster's member list" : `the member marker in ${state}`;
     const message = `the data of ${member.name} is missing in ${data}: according to ${witness}, it had data before`;
-    return [leaveAlone(facts, { ...refuse("E_DATA_LOST", member.name, message), ...whileOthersStart(facts) })];
+    return [leaveAlone(context, { ...refuse("E_DATA_LOST", member.name, message), ...whileOthersStart(facts) })];
   }
   if (facts.formed === "no" || listed !== "unknown") return [];
   const message = `${data} is empty although cluster ${facts.formed} was formed, and no member serves that could say whether ${member.name} had started`;
-  return [leaveAlone(facts, { ...refuse("E_DATA_LOST", member.name, message), ...whileOthersStart(facts) })];
+  return [leaveAlone(context, { ...refuse("E_DATA_LOST", member.name, message), ...whileOthersStart(facts) })];
 }
 
 /** Asks before a member whose data is missing is removed. */
-export function isDiskMounted({ observation }: HazardContext, member: MemberSpec, { mount }: MemberFacts): Problem {
+export function isDiskMounted(
+  { spec, observation }: HazardContext,
+  member: MemberSpec,
+  { mount }: MemberFacts,
+): Problem {
   const { name, paths } = member;
   const before = readMarker(reachableHost(observation, name)?.marker)?.mount;
   const message = `the data of ${name} is missing in ${paths.data}; is its disk mounted?`;
-  const next = `mount the disk and run the same command again; if the data is gone for good, run \`quorate up --replace-data ${name}\``;
+  const givingUp = hasClusterFile(spec) ? quorate("up", "--replace-data", name) : quorate("rebuild", name);
+  const remedy = byHand`mount the disk and run the same command again; if the data is gone for good, run ${givingUp}`;
   const moved = before !== undefined && mount !== undefined && before !== mount;
   return {
     ...refuse("E_DATA_LOST", member.name, message),
     ...(moved && { expected: `a disk mounted at ${before}`, found: `a directory on the disk mounted at ${mount}` }),
-    next,
+    ...adviceFor(spec, remedy),
   };
 }
 
@@ -89,16 +99,24 @@ const whileOthersStart = ({ members }: Facts): Pick<Problem, "passing"> =>
 const isLeftAlone = (facts: Facts): boolean => facts.formed !== "no" && canServeWithout(facts);
 
 /** If the others can serve without the member, they start first, and can then list whether it had started. */
-function leaveAlone(facts: Facts, problem: Problem): Problem {
+function leaveAlone({ spec, facts }: HazardContext, problem: Problem): Problem {
   if (isLeftAlone(facts)) return { ...problem, severity: "degraded", next: mountFirst };
   const isAllLost = Object.values(facts.members).every(({ data }) => data === "absent");
-  return isAllLost ? { ...problem, next: beginAnew } : problem;
+  return isAllLost ? { ...problem, ...adviceFor(spec, ...beginAnew(connectionFlags(spec))) } : problem;
 }
 
 const mountFirst = "if its disk is not mounted, mount it; then run the same command again when the other members serve";
 
-const beginAnew =
-  "mount the disk and run the same command again; if the data is gone for good, `quorate restore` brings a backup back, or `quorate destroy` and then `quorate up` make an empty cluster";
+/** `destroy` is only text, so that a program which runs `commands` in order does not destroy what it has restored. */
+const beginAnew = (flags: string): Remedy[] => [
+  byHand`mount the disk and run the same command again; if the data is gone for good, ${quorate("restore")} brings a backup back`,
+  withFile(
+    joined(
+      ", or ",
+      byHand`${quorateText(flags, "destroy")} and then ${quorateText(flags, "up")} make an empty cluster`,
+    ),
+  ),
+];
 
 /** Enough members have their data to make a quorum, which then lists the members that have started. */
 function canServeWithout({ members }: Facts): boolean {
@@ -106,21 +124,25 @@ function canServeWithout({ members }: Facts): boolean {
   return all.filter(({ process, data }) => process === "up" || data === "ours").length >= quorumOf(all.length);
 }
 
-function describeForeign({ observation, clusterId }: HazardContext, member: MemberSpec): Problem {
+function describeForeign({ spec, observation, clusterId }: HazardContext, member: MemberSpec): Problem {
   const { name, paths } = member;
   const data = reachableHost(observation, name)?.data;
-  const moving = `\`quorate up --move-aside ${name}\` renames it`;
+  const moving = hasClusterFile(spec) ? quorate("up", "--move-aside", name) : quorate("rebuild", name);
   if (data?.kind === "member" && data.clusterId === clusterId) {
     const message = `the cluster has removed ${name}, whose old data is in ${paths.data}`;
     return {
       ...refuse("E_DATA_FOREIGN", member.name, message),
-      next: `${moving}, and ${name} joins again as a new member`,
+      ...adviceFor(spec, byHand`${moving} renames it, and ${name} joins again as a new member`),
     };
   }
   const message = `${paths.data} holds ${describeData(data)}, not data that ${name} has in cluster ${clusterId}`;
   return {
     ...refuse("E_DATA_FOREIGN", member.name, message),
-    next: `check what it is; then ${moving}, or set another \`paths.data\``,
+    ...adviceFor(
+      spec,
+      byHand`check what it is; then ${moving} renames it`,
+      withFile(joined(", or ", byHand`set another \`paths.data\``)),
+    ),
   };
 }
 

@@ -1,4 +1,6 @@
 /** Expired certificates make a cluster look broken in many ways. Each goal either replaces them or names the command. */
+import { byHand, joined, quorate, withBlank } from "../../../base/errors/advice.js";
+import type { Remedy } from "../../../base/errors/remedy.js";
 import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
@@ -21,7 +23,7 @@ export const expiryHazards: HazardCheck = (context) => {
   }
   if (!isCaExpired && installsCertificates(context) && goal !== "renewed") return [];
   const message = `the CA expired on ${end}, so the members accept no new connection`;
-  return [refuse("E_CERT_EXPIRED", undefined, message, howToReplace(context, isCaExpired))];
+  return [refuse("E_CERT_EXPIRED", undefined, message, adviceFor(context.spec, howToReplace(context, isCaExpired)))];
 };
 
 /** What a plan that replaces an expired CA means for the clients. */
@@ -32,8 +34,11 @@ export const replacementHazards: HazardCheck = (context) => {
   if (!restarts && !(hasOld && replacesExpiredCa(request, facts))) return [];
   const effect = restarts ? "; the members restart together, and open connections end" : "";
   const message = `the former CA expired on ${expiryOf(context)}${effect}`;
-  const next = "give every client the new ca.pem and a new certificate: `quorate certs issue NAME`";
-  return [{ code: "E_CERT_EXPIRED", member: undefined, message, severity: "warn", next }];
+  const advice = adviceFor(
+    context.spec,
+    byHand`give every client the new ca.pem and a new certificate: ${withBlank(quorate("certs", "issue", "NAME"))}`,
+  );
+  return [{ code: "E_CERT_EXPIRED", member: undefined, message, severity: "warn", ...advice }];
 };
 
 /** A recovery prepares the hosts only if it continues from a survivor. */
@@ -53,9 +58,10 @@ function isValidOnHosts({ spec, observation }: HazardContext, end: string): bool
   return skews.filter((skew) => observation.at + skew < Date.parse(end)).length * 2 > skews.length;
 }
 
-function howToReplace({ spec }: HazardContext, needsNewCa: boolean): string {
-  if (spec.tls?.ca.kind !== "given") return "run `quorate certs rotate-ca`, which restarts all members with a new CA";
-  return needsNewCa ? "name a new CA under `tls.ca`, and run `quorate up`" : "run `quorate up`";
+function howToReplace({ spec }: HazardContext, needsNewCa: boolean): Remedy {
+  if (spec.tls?.ca.kind !== "given")
+    return byHand`run ${quorate("certs", "rotate-ca")}, which restarts all members with a new CA`;
+  return needsNewCa ? byHand`name a new CA under \`tls.ca\`, and run ${quorate("up")}` : byHand`run ${quorate("up")}`;
 }
 
 /** While some member serves, a goal can do its work, or finds its own reason not to. */
@@ -72,7 +78,8 @@ function expiredLeaves({ spec, observation }: HazardContext): Problem[] {
     return [
       refuse("E_CERT_EXPIRED", undefined, message, adviceFor(spec, { kind: "by-platform", topic: "certificates" })),
     ];
-  const renew = "run `quorate certs renew`, and then this command again";
+  const renew = byHand`run ${quorate("certs", "renew")}, and then this command again`;
   const missing = spec.tls?.supplied === undefined ? "put the CA's key in place" : "replace the supplied files";
-  return [refuse("E_CERT_EXPIRED", undefined, message, first.renewable === false ? `${missing}; ${renew}` : renew)];
+  const remedies = first.renewable === false ? [byHand`${missing}`, joined("; ", renew)] : [renew];
+  return [refuse("E_CERT_EXPIRED", undefined, message, adviceFor(spec, ...remedies))];
 }

@@ -1,4 +1,5 @@
-import { adviceWord, namesText } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { Facts } from "../../observe/facts.js";
 import { readListing } from "../../observe/member-list.js";
 import { mayHaveData, quorumOf } from "../../observe/quorum.js";
@@ -38,7 +39,14 @@ export const removedHazards: HazardCheck = ({ request, facts }) =>
     const problem = { code: "E_USAGE", member: undefined } as const;
     if (membership === "desired") {
       const message = `--remove ${name}: this member is in the cluster file`;
-      return [{ ...problem, message, severity: "refuse", next: "remove it from the file, and run `quorate up`" }];
+      return [
+        {
+          ...problem,
+          message,
+          severity: "refuse",
+          ...adviceFor(request.spec, byHand`remove it from the file, and run ${quorate("up")}`),
+        },
+      ];
     }
     if (membership !== undefined) return [];
     if (request.past?.includes(name) === true)
@@ -78,9 +86,12 @@ export const unlistedHazards: HazardCheck = ({ request, facts }) => {
   const away = former.flatMap(([name, { reachable }]) => (reachable === "yes" ? [] : [`--remove ${name}`]));
   const left = away.length === 0 ? "" : `; if a member had left before the cluster stopped, give ${away.join(" ")}`;
   const message = `no member serves that could list the members, and ${names} may still be voters: ${startable.length} of ${voters.length} would run, ${needed} are needed`;
-  const next = `put ${names} back into the file, run \`quorate up\`, then take ${former.length === 1 ? "it" : "them"} out${left}`;
+  const advice = adviceFor(
+    request.spec,
+    byHand`put ${names} back into the file, run ${quorate("up")}, then take ${former.length === 1 ? "it" : "them"} out${left}`,
+  );
   const passing = members.some(([, { process }]) => process === "up") ? ({ passing: true } as const) : {};
-  return [{ code: "E_NO_QUORUM", member: undefined, message, severity: "refuse", next, ...passing }];
+  return [{ code: "E_NO_QUORUM", member: undefined, message, severity: "refuse", ...advice, ...passing }];
 };
 
 /** A cluster is not stopped or destroyed while members run whose hosts are not in the file. */
@@ -94,7 +105,10 @@ export const unexpectedMemberHazards: HazardCheck = ({ facts, goal, request }) =
         ...{ code: "E_MEMBERSHIP", member: undefined, ...(isGivenUp && { limits: true as const }) },
         message: `${name} (${listedPeerUrl}) is a member, and neither the file nor the records name its host, so it is not reached`,
         severity: isGivenUp ? "warn" : "degraded",
-        next: `stop it on its own host; or remove it first, with \`quorate up --remove ${adviceWord(name)}\`${givingUp}`,
+        ...adviceFor(
+          request.spec,
+          byHand`stop it on its own host; or remove it first, with ${quorate("up", "--remove", name)}${givingUp}`,
+        ),
       };
     });
 
@@ -108,7 +122,10 @@ export const awayMembers = ({ spec, remove }: PlanRequest, before: Facts, after:
       message: `${name} is removed from the cluster, but its host is unreachable and cannot be cleaned up`,
       severity: "warn",
       limits: true,
-      next: `run \`quorate up\` when it is back; if it never will be, \`quorate up --remove ${name}\` forgets it`,
+      ...adviceFor(
+        spec,
+        byHand`run ${quorate("up")} when it is back; if it never will be, ${quorate("up", "--remove", name)} forgets it`,
+      ),
     }));
 
 /** The member list has another name at its peer URL: the member is not removed, but moves to another address. */

@@ -1,4 +1,6 @@
 /** No member is started on another member's data, and no data that has replaced a member's is accepted unasked. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { twinsOf } from "../../observe/data-owner.js";
 import { replacedData, replacedDataStep } from "../../observe/founded-anew.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
@@ -6,7 +8,7 @@ import type { HazardCheck, HazardContext } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
 
-const next = "run `quorate recover`, which keeps all keys; or put each directory back on its host";
+const putRight = byHand`run ${quorate("recover")}, which keeps all keys; or put each directory back on its host`;
 
 export function misplacedData(
   { spec, observation, facts, moveAside, request }: HazardContext,
@@ -17,12 +19,23 @@ export function misplacedData(
   if (moveAside.includes(name)) return [];
   const why = isGivenUp(request, name) ? undefined : replacedData(spec, observation, name);
   if (why !== undefined)
-    return [refuse("E_DATA_LOST", name, `${name} does not serve the data that it had: ${why}`, replacedDataStep(name))];
+    return [
+      refuse("E_DATA_LOST", name, `${name} does not serve the data that it had: ${why}`, replacedDataStep(spec, name)),
+    ];
   if (dataOf !== undefined)
-    return [refuse("E_DATA_FOREIGN", name, `${paths.data} on ${name} holds the data of ${dataOf}`, next)];
+    return [
+      refuse("E_DATA_FOREIGN", name, `${paths.data} on ${name} holds the data of ${dataOf}`, adviceFor(spec, putRight)),
+    ];
   const [twin] = twinsOf(spec, observation, name).filter((other) => facts.members[other]?.dataOf === undefined);
   if (twin === undefined || process === "up") return [];
-  return [refuse("E_DATA_FOREIGN", name, `the data of ${name} has the same member ID as that of ${twin}`, next)];
+  return [
+    refuse(
+      "E_DATA_FOREIGN",
+      name,
+      `the data of ${name} has the same member ID as that of ${twin}`,
+      adviceFor(spec, putRight),
+    ),
+  ];
 }
 
 export const misplacedHazards: HazardCheck = (context) =>

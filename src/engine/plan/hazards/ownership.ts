@@ -1,8 +1,11 @@
 /** quorate changes a host only where the member is its own, or where nothing is. `hazards` applies this to every goal. */
 import { basename } from "node:path";
+import { quorateText } from "../../../base/errors/instructions.js";
+import { connectionFlags } from "../../../cluster-file/connection.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceWord } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
 import { markerPath, type DataUser, type Reachable } from "../../../adapters/host/host.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { markerText, readMarker } from "../../observe/member-marker.js";
 import { reachableHost } from "../../observe/observation.js";
 import { hasFiles, ownershipOf, podOnPorts, type Ownership } from "../../observe/ownership.js";
@@ -40,8 +43,13 @@ export function otherFilesHazards(context: HazardContext, goal: GoalKind, report
     const found = reported.find(({ code, member }) => code === "E_DATA_FOREIGN" && member === name);
     if (found !== undefined) return [{ ...found, severity: "refuse" }];
     const message = `what is in ${paths.data} on the host of ${name} does not belong to this cluster`;
-    const next = `check what it is; then \`quorate up --move-aside ${adviceWord(name)}\` renames the data`;
-    return [refuse("E_DATA_FOREIGN", name, message, next)];
+    const advice = adviceFor(
+      context.spec,
+      byHand`check what it is`,
+      withFile(byHand`${quorate("up", "--move-aside", name)} renames the data`),
+      withoutFile(byHand`move it away, and run the same command again`),
+    );
+    return [refuse("E_DATA_FOREIGN", name, message, advice)];
   });
 }
 
@@ -167,7 +175,7 @@ function unitRefusal(place: Place, runs: boolean): Problem {
     );
   }
   const option = goal.goal === "recovered" && !hasFiles(host) ? "--replace-data" : "--move-aside";
-  const verb = goal.fences === true ? "the same command" : "`quorate up`";
+  const verb = goal.fences === true ? "the same command" : quorateText(connectionFlags(context.spec), "up");
   const next = `check the host and \`service.unit\` in the cluster file. To replace that unit, run \`${supervisorOf(context.spec).advice.stop(member)}\` there, and ${verb} with ${option} ${adviceWord(name)}`;
   return foreign(place, message, next);
 }

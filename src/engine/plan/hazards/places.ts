@@ -1,7 +1,8 @@
 /** Data, units and owners that differ from the cluster file: a member started as the file says would not find its data. */
 import { join } from "node:path";
 import type { DataFact } from "../../../adapters/host/host.js";
-import { adviceWord } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, command, joined, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout, type MemberFacts } from "../../observe/facts.js";
 import { reachableHost } from "../../observe/observation.js";
 import { dataFolders, trustPaths, trustRoot } from "../../observe/question.js";
@@ -20,9 +21,11 @@ export const unitHazards: HazardCheck = ({ spec, observation }) =>
   spec.members.flatMap(({ name, paths, recordedUnit = "" }): Problem[] => {
     if (reachableHost(observation, name)?.texts[recordedUnit] === undefined) return [];
     const message = `the unit of ${name} is to be ${paths.unit}, and is ${recordedUnit}`;
-    const next =
-      "put `service.unit` or `paths.unit` back as it was; or run `quorate stop` with the file of before, disable and remove the unit on each host, and run `quorate up`";
-    return [{ code: "E_UNIT_ELSEWHERE", member: name, message, severity: "refuse", next }];
+    const advice = adviceFor(
+      spec,
+      byHand`put \`service.unit\` or \`paths.unit\` back as it was; or run ${quorate("stop")} with the file of before, disable and remove the unit on each host, and run ${quorate("up")}`,
+    );
+    return [{ code: "E_UNIT_ELSEWHERE", member: name, message, severity: "refuse", ...advice }];
   });
 
 /** Members whose paths are in use by somebody else: nothing there is stopped, restarted or removed. */
@@ -57,12 +60,14 @@ export const ownerHazards: HazardCheck = ({ spec, request, observation, facts })
   // A plain process runs as the user who logs in, whatever the file says.
   if (found[0] === undefined || !supervisorOf(spec).switchesUser) return [];
   const message = `\`service.user\` is ${user}, but data or keys of members belong to another user`;
-  const give = `chown -RH ${user}:${group} ${found[0].folders.map(adviceWord).join(" ")}`;
-  const stop = found.some(({ isUp }) => isUp) ? "`quorate stop`, then " : "";
-  const next = `put \`service.user\` back if it was changed; or run ${stop}\`${give}\` as root on each of these hosts, and \`quorate up\``;
+  const give = command("chown", "-RH", `${user}:${group}`, ...found[0].folders);
+  const changeOwner = found.some(({ isUp }) => isUp)
+    ? byHand`or run ${quorate("stop")}, then ${give} as root on each of these hosts, and ${quorate("up")}`
+    : byHand`or run ${give} as root on each of these hosts, and ${quorate("up")}`;
+  const advice = adviceFor(spec, byHand`put \`service.user\` back if it was changed`, joined("; ", changeOwner));
   const severity = found.some(({ starts }) => starts) ? "refuse" : "warn";
   const owners = { expected: user, found: found.map(({ owner }) => owner).join(", ") };
-  return [{ code: "E_DATA_OWNER", member: undefined, message, severity, ...owners, next }];
+  return [{ code: "E_DATA_OWNER", member: undefined, message, severity, ...owners, ...advice }];
 };
 
 /** Folders above those of a member that its user may not enter. In quorate's unit, root has no capabilities. */
@@ -104,9 +109,14 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
   if (inFile === found && open === undefined) return [];
   // A link, or a disk that was mounted later, can hide the folder that a process uses.
   const message = `${what} of ${name} is to be in ${inFile}, and is in ${inFile === found ? "another directory of that name" : found}`;
-  const next =
-    "put the field or its link back as it was; or run `quorate stop`, move the directory on each host (a copy that was made before is out of date), and run `quorate up`";
-  return [{ code: "E_DATA_ELSEWHERE", member: name, message, severity: "refuse", next }];
+  const advice = adviceFor(
+    context.spec,
+    withFile(
+      byHand`put the field or its link back as it was; or run ${quorate("stop")}, move the directory on each host (a copy that was made before is out of date), and run ${quorate("up")}`,
+    ),
+    withoutFile(byHand`start ${name} with the directory that has its data`),
+  );
+  return [{ code: "E_DATA_ELSEWHERE", member: name, message, severity: "refuse", ...advice }];
 }
 
 /** Where the data and the log of an adopted member are, as far as the folders of the cluster file show it. */

@@ -1,5 +1,7 @@
 /** What keeps a recovery from being planned, and what a recovery keeps other goals from. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
 import { invariant } from "../../../base/errors/errors.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { servingIn } from "../../observe/observation.js";
 import { isLive } from "../../observe/quorum.js";
 import { settingsHazards } from "../etcd-settings.js";
@@ -54,10 +56,17 @@ export function hazardsOfDiagnosis(context: HazardContext, beforeStarts: readonl
 }
 
 /** Old members have the cluster's ID and a member list of their own, so a plan could take them for the cluster. */
-export const recoveryHazards: HazardCheck = ({ facts }) => {
+export const recoveryHazards: HazardCheck = ({ spec, facts }) => {
   invariant(facts.recovery !== undefined, "no recovery is recorded");
   if (facts.recovery.phase !== "done")
-    return [refuse("E_UNFINISHED", undefined, "a recovery is unfinished", "run `quorate recover`, which continues it")];
+    return [
+      refuse(
+        "E_UNFINISHED",
+        undefined,
+        "a recovery is unfinished",
+        adviceFor(spec, byHand`run ${quorate("recover")}, which continues it`),
+      ),
+    ];
   return Object.entries(facts.members)
     .filter(([, member]) => member.old === true && isLive(member))
     .map(([name]) =>

@@ -1,5 +1,6 @@
 import { basename, join } from "node:path";
-import { adviceWord } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost } from "../../observe/observation.js";
 import { releasePath } from "../../observe/question.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
@@ -28,8 +29,11 @@ export const replacedHazards: HazardCheck = ({ spec, request, observation, facts
   const running = runs(first);
   const names = replaced.flatMap((member) => (runs(member) === running ? [member.name] : [])).join(", ");
   const message = `etcd ${running} runs on ${names}, where quorate did not install it; before, the cluster ran ${from}`;
-  const next = `to keep ${running}, write \`version: ${running}\` under \`etcd\` in the file and run \`quorate up\`; to go back, run \`quorate upgrade --to ${version}\``;
-  return [{ code: "E_VERSION_REPLACED", member: undefined, message, severity: "refuse", next }];
+  const advice = adviceFor(
+    spec,
+    byHand`to keep ${running}, write \`version: ${running}\` under \`etcd\` in the file and run ${quorate("up")}; to go back, run ${quorate("upgrade", "--to", version)}`,
+  );
+  return [{ code: "E_VERSION_REPLACED", member: undefined, message, severity: "refuse", ...advice }];
 };
 
 /** The same before an adopted member's next start. Binaries that quorate installed itself are reinstalled. */
@@ -40,8 +44,11 @@ export const pendingHazards: HazardCheck = ({ spec, facts, observation }) =>
     if (adopted === undefined || version === "" || !executable.endsWith(deleted)) return [];
     const path = executable.slice(0, -deleted.length);
     const message = `${name} runs etcd ${version}, and ${path} has been replaced since: its next start may run another version`;
-    const next = `\`${adviceWord(path)} --version\` on its host shows which; to use that one, write it as \`version\` under \`etcd\` in the file and run \`quorate up\`; to stay, install ${version} there again`;
-    return [{ code: "E_VERSION_REPLACED", member: name, message, severity: "warn", next }];
+    const advice = adviceFor(
+      spec,
+      byHand`\`${adviceWord(path)} --version\` on its host shows which; to use that one, write it as \`version\` under \`etcd\` in the file and run ${quorate("up")}; to stay, install ${version} there again`,
+    );
+    return [{ code: "E_VERSION_REPLACED", member: name, message, severity: "warn", ...advice }];
   });
 
 /** Suffix that the kernel adds to the path of a deleted executable. */

@@ -1,5 +1,6 @@
 /** What keeps a restore from replacing what is there. */
-import { adviceWord } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
 import { isOccupied } from "../../observe/leftovers.js";
 import { reachableHost } from "../../observe/observation.js";
@@ -43,7 +44,14 @@ export const oldClusterHazards: HazardCheck = ({ spec, request, facts }) => {
     if (serving === "yes" && process !== "up")
       return [refuse("E_OLD_MEMBER", name, `${name} serves clients, and quorate cannot stop it`)];
     if (spec.tls === undefined || !listedPeerUrl.startsWith("http://")) return [];
-    return [refuse("E_TLS_SWITCH", name, `${name} runs without TLS, unlike the file`, "run `quorate stop` first")];
+    return [
+      refuse(
+        "E_TLS_SWITCH",
+        name,
+        `${name} runs without TLS, unlike the file`,
+        adviceFor(spec, byHand`run ${quorate("stop")} first`),
+      ),
+    ];
   });
   const next = "before that host returns, disable its etcd: it would answer clients with the old data";
   const gone = lost.map((name) =>

@@ -1,4 +1,6 @@
 /** What keeps a restore from building the new cluster. */
+import { byHand, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { roomToRestore } from "../../observe/database.js";
 import { plannedClusterId } from "../../observe/facts-of.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
@@ -21,8 +23,12 @@ export const continuationHazards: HazardCheck = ({ spec, request, observation, f
   const { record, snapshot, isChecked } = restorationOf(request);
   const latest = latestRestore(spec, observation)?.record;
   if (latest !== undefined && latest.token !== record.token && latest.number >= record.number) {
-    const next = "see `quorate log --hosts` and `quorate status` before you restore again";
-    return [refuse("E_CHANGED", undefined, `another run has begun to restore ${latest.source} meanwhile`, next)];
+    const advice = adviceFor(
+      spec,
+      withFile(byHand`see ${quorate("log", "--hosts")} and ${quorate("status")} before you restore again`),
+      withoutFile(byHand`see ${quorate("status")} before you restore again`),
+    );
+    return [refuse("E_CHANGED", undefined, `another run has begun to restore ${latest.source} meanwhile`, advice)];
   }
   if (isChecked) return [];
   const replaced = membersAt(request, facts, "replaced");
@@ -43,8 +49,8 @@ export const continuationHazards: HazardCheck = ({ spec, request, observation, f
       `the old cluster is beyond revision ${record.bumpedTo}`,
   ].filter((reason) => reason !== false);
   const message = `the restore of ${record.source} cannot continue: ${reasons.join("; ")}`;
-  const next = "`quorate restore --anew` begins again; all data is kept";
-  return reasons.length === 0 ? [] : [refuse("E_UNFINISHED", undefined, message, next)];
+  const advice = adviceFor(spec, byHand`${quorate("restore", "--anew")} begins again; all data is kept`);
+  return reasons.length === 0 ? [] : [refuse("E_UNFINISHED", undefined, message, advice)];
 };
 
 export const roomHazards: HazardCheck = ({ spec, request, observation }) => {

@@ -1,3 +1,5 @@
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
 import { flagIn } from "../../observe/unit-flags.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
@@ -31,8 +33,11 @@ export const tlsHazards: HazardCheck = (context) => {
   if (!isListed && schemes.includes("http") && !schemes.includes("https")) {
     const message =
       "the members were last started without TLS, and none of them answers; the change to TLS needs a cluster that serves";
-    const next = "put `tls: off` back into the file, run `quorate up`, and then change `tls`";
-    return [refuse("E_TLS_SWITCH", undefined, message, next)];
+    const advice = adviceFor(
+      spec,
+      byHand`put \`tls: off\` back into the file, run ${quorate("up")}, and then change \`tls\``,
+    );
+    return [refuse("E_TLS_SWITCH", undefined, message, advice)];
   }
   return spec.members.flatMap(({ name }): Problem[] => {
     const { listedPeerUrl = "", version = "" } = facts.members[name] ?? {};
@@ -53,8 +58,7 @@ const peerSchemes = ({ spec, facts, observation }: HazardContext): string[] =>
     return url?.split(":")[0] ?? [];
   });
 
-const changePeerCa =
-  "put `tls.peer-ca` back as it was; members cannot change that CA while they run, so for another one, run `quorate stop`, and then `quorate up`";
+const changePeerCa = byHand`put \`tls.peer-ca\` back as it was; members cannot change that CA while they run, so for another one, run ${quorate("stop")}, and then ${quorate("up")}`;
 
 /** A running member that trusts another CA, and certificates that expire and that quorate cannot renew. */
 export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
@@ -64,12 +68,15 @@ export const trustHazards: HazardCheck = ({ spec, observation, facts }) =>
     if (now?.reachable !== "yes" || certificates === undefined) return [];
     if (certificates.foreignCa && now.config !== "") {
       const message = `${member.name} runs with certificates of another CA: ${certificates.reasons.join("; ")}`;
-      const next = "that CA has expired: to change to the cluster file's, run `quorate stop`, and then `quorate up`";
+      const advice = adviceFor(
+        spec,
+        byHand`that CA has expired: to change to the cluster file's, run ${quorate("stop")}, and then ${quorate("up")}`,
+      );
       const problem: Problem = { code: "E_TRUST_REPLACED", member: member.name, message, severity: "refuse" };
       if (spec.tls?.peerCa !== undefined && certificates.reasons.some((reason) => reason.startsWith("peer-ca")))
-        return [{ ...problem, next: changePeerCa }];
+        return [{ ...problem, ...adviceFor(spec, changePeerCa) }];
       // With an own CA, the records that belong to this cluster may only be missing.
-      return [certificates.caExpired === true && spec.tls?.ca.kind === "given" ? { ...problem, next } : problem];
+      return [certificates.caExpired === true && spec.tls?.ca.kind === "given" ? { ...problem, ...advice } : problem];
     }
     return isBeyondUs(certificates)
       ? [{ code: "E_CERT_DUE", member: member.name, message: formatDue(member.name, certificates), severity: "warn" }]
@@ -88,9 +95,11 @@ export const suppliedClientHazards: HazardCheck = ({ spec, request, observation,
   if (running.length === 0 || !running.every(isApart)) return [];
   const message =
     "the members do not trust the CA of the cluster file yet, so they refuse quorate's supplied certificate";
-  const next =
-    "run `quorate up` three times: with both CAs in the CA's file and the old certificates, then with the new certificates, then with the new CA alone";
-  return [refuse("E_TRUST_REPLACED", undefined, message, next)];
+  const advice = adviceFor(
+    spec,
+    byHand`run ${quorate("up")} three times: with both CAs in the CA's file and the old certificates, then with the new certificates, then with the new CA alone`,
+  );
+  return [refuse("E_TRUST_REPLACED", undefined, message, advice)];
 };
 
 /** Clients that a member serves and will refuse after its restart, as far as its unit shows it. */

@@ -1,3 +1,5 @@
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost } from "../../observe/observation.js";
 import { latestRestore } from "../../observe/restore-record.js";
 import { isFencedUnit } from "../../observe/unit-flags.js";
@@ -9,7 +11,14 @@ import { recoveryHazards } from "./recovery.js";
 export const unfinishedHazards: HazardCheck = (context) => {
   const { spec, observation } = context;
   if (latestRestore(spec, observation)?.phases.some((phase) => phase !== "done") === true)
-    return [refuse("E_UNFINISHED", undefined, "a restore is unfinished", "run `quorate restore`, which continues it")];
+    return [
+      refuse(
+        "E_UNFINISHED",
+        undefined,
+        "a restore is unfinished",
+        adviceFor(spec, byHand`run ${quorate("restore")}, which continues it`),
+      ),
+    ];
   // A host that was down at the end of a recovery still has a fenced unit, which is then replaced like any other.
   if (context.facts.recovery !== undefined) return recoveryHazards(context);
   const names = spec.members

@@ -198,8 +198,11 @@ function folderStays({ spec, observation }: HazardContext, name: string): Proble
     const disk = path === undefined ? undefined : reachableHost(observation, name)?.disks[path];
     if (path === undefined || disk === undefined || disk.real === "/" || disk.real !== disk.mount) return [];
     const message = `a disk is mounted at ${disk.mount}, so the data of ${name} in ${path} cannot be renamed`;
-    const next = `stop its etcd, keep a copy, empty ${path}, and run \`quorate up --replace-data ${name}\``;
-    return [refuse("E_DATA_MOUNT", name, message, next)];
+    const advice = adviceFor(
+      spec,
+      byHand`stop its etcd, keep a copy, empty ${path}, and run ${quorate("up", "--replace-data", name)}`,
+    );
+    return [refuse("E_DATA_MOUNT", name, message, advice)];
   });
 }
 

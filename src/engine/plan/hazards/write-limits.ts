@@ -1,6 +1,8 @@
 /** Limits with which etcd starts and reports itself healthy, and then refuses every write. */
+import { byHand, joined, quorate } from "../../../base/errors/advice.js";
 import { settingValue } from "../../../cluster-file/flags/kinds.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { flagsOfStart } from "../../observe/drift.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
 import { flagIn } from "../../observe/unit-flags.js";
@@ -34,10 +36,11 @@ function quotaProblems(context: HazardContext): Problem[] {
   const isRaised = present.length > 0 && present.every((value) => value <= quota);
   const message = `a quota of ${quota} bytes leaves no room beside the database's ${size} bytes: etcd would refuse every write`;
   const enough = Math.max(2, Math.ceil((size * 1.25) / 2 ** 30));
-  const shrink =
-    size > 2 ** 20 ? "; for less, first shrink the database with `quorate compact` and `quorate defrag`" : "";
-  const next = `write \`${name}: ${enough}GiB\` or more (a number without a unit is bytes)${shrink}`;
-  return [{ ...refuse("E_SPEC_QUOTA", undefined, message, next), severity: isRaised ? "warn" : "refuse" }];
+  const raise = byHand`write \`${name}: ${enough}GiB\` or more (a number without a unit is bytes)`;
+  const shrink = byHand`for less, first shrink the database with ${quorate("compact")} and ${quorate("defrag")}`;
+  const remedies = size > 2 ** 20 ? [raise, joined("; ", shrink)] : [raise];
+  const advice = adviceFor(context.spec, ...remedies);
+  return [{ ...refuse("E_SPEC_QUOTA", undefined, message, advice), severity: isRaised ? "warn" : "refuse" }];
 }
 
 /** Bytes, as the members report them; the size of the files only when none serves, since a file grows in advance. */

@@ -2,6 +2,7 @@
  * The goals for a cluster of kubeadm. Each lists its rules and hazards anew, so that no rule which installs something
  * applies by accident. A goal that changes hosts and is not listed here is refused.
  */
+import { byHand, quorate } from "../../../base/errors/advice.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceFor, keptText } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
@@ -80,7 +81,14 @@ const isRestarted = ({ request }: HazardContext, { name }: MemberSpec): boolean 
 const runsHazards: HazardCheck = (context) =>
   context.spec.members
     .filter((member) => isRestarted(context, member) && factsAbout(context.facts, member).process !== "up")
-    .map(({ name }) => refuse("E_NOT_SERVING", name, `${name} is not known to run`, "run `quorate recover`"));
+    .map(({ name }) =>
+      refuse(
+        "E_NOT_SERVING",
+        name,
+        `${name} is not known to run`,
+        adviceFor(context.spec, byHand`run ${quorate("recover")}`),
+      ),
+    );
 
 const variants: Readonly<Partial<Record<Goal, Variant>>> = {
   running: {

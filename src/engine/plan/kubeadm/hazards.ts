@@ -1,10 +1,11 @@
 /** What keeps quorate from stopping and starting the static pods of a node. */
 import { basename } from "node:path";
 import type { NodeFact, Reachable } from "../../../adapters/host/host.js";
-import { adviceWord } from "../../../base/errors/advice.js";
+import { adviceWord, byHand, command, joined, quorate, withFile } from "../../../base/errors/advice.js";
 import { generally } from "../../../base/errors/instructions.js";
-import { tidy, type MemberSpec } from "../../../cluster-file/spec.js";
+import { tidy, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
 import { ways } from "../../../platforms/kubeadm/ways.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
 import { isFounder, mayBeFoundedAnew, replacedData } from "../../observe/founded-anew.js";
 import { reachableHost } from "../../observe/observation.js";
@@ -32,30 +33,34 @@ const nodesIn = ({ spec, observation }: HazardContext): Node[] =>
 
 /** Preconditions of every goal that changes a node. */
 export const manifestHazards: HazardCheck = (context) =>
-  nodesIn(context).flatMap((node) => [...rootProblems(node), ...copyProblems(node), ...dataPathProblems(node)]);
+  nodesIn(context).flatMap((node) => [
+    ...rootProblems(node),
+    ...copyProblems(context.spec, node),
+    ...dataPathProblems(context.spec, node),
+  ]);
 
 const rootProblems = ({ member: { name }, host }: Node): Problem[] =>
   host.root ? [] : [refuse("E_NOT_ROOT", name, `commands on ${name} do not run as root`)];
 
 /** kubelet would go on running the pod from the copy. */
-const copyProblems = ({ member, host, node }: Node): Problem[] =>
+const copyProblems = (spec: Spec, { member, host, node }: Node): Problem[] =>
   [...manifestCopies(member.paths.unit, host.texts[member.paths.unit], host.staticPods), ...node.manifestCopies].map(
-    (copy) => secondManifest(member.name, copy),
+    (copy) => secondManifest(member.name, copy, spec),
   );
 
-export const secondManifest = (member: string, copy: string): Problem =>
-  refuse(
-    "E_STATIC_POD",
-    member,
-    `${copy} on ${member} describes a pod a second time: kubelet reads every file in that directory, and either may win`,
-    `run \`mv ${adviceWord(copy)} ${adviceWord(`/root/${basename(copy)}`)}\` there, and the same command again; \`quorate doctor\` and \`quorate backup\` work meanwhile`,
-  );
+/** @param spec absent before the cluster is adopted */
+export function secondManifest(member: string, copy: string, spec?: Spec): Problem {
+  const message = `${copy} on ${member} describes a pod a second time: kubelet reads every file in that directory, and either may win`;
+  const move = command("mv", copy, `/root/${basename(copy)}`);
+  const remedy = byHand`run ${move} there, and the same command again; ${quorate("doctor")} and ${quorate("backup")} work meanwhile`;
+  return refuse("E_STATIC_POD", member, message, spec === undefined ? generally(remedy) : adviceFor(spec, remedy));
+}
 
-function dataPathProblems({ member: { name, paths }, host }: Node): Problem[] {
+function dataPathProblems(spec: Spec, { member: { name, paths }, host }: Node): Problem[] {
   const inside = dataInContainer(host.texts[paths.unit] ?? "");
   if (inside !== undefined) {
     const message = `the manifest of ${name} has its data in ${inside}, inside the container and on no volume of the node`;
-    return [refuse("E_DATA_ELSEWHERE", name, message, dataInContainerStep(paths))];
+    return [refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, dataInContainerStep(paths)))];
   }
   const written = staticPodFlags(host.texts[paths.unit] ?? "")?.["data-dir"]?.value;
   if (written === undefined) return [];
@@ -73,8 +78,11 @@ export const kubeletHazards =
       .filter(({ member }) => isNeeded(context, member))
       .flatMap(({ member: { name, paths }, node }): Problem[] => {
         if (node.manifest === "absent") {
-          const next = `put it back if it was moved. If the node was reset, run \`quorate up --remove ${adviceWord(name)}\`, and then \`kubeadm join --control-plane\` there`;
-          return [refuse("E_STATIC_POD", name, `there is no ${paths.unit} on ${name}`, next)];
+          const advice = adviceFor(
+            context.spec,
+            byHand`put it back if it was moved. If the node was reset, run ${quorate("up", "--remove", name)}, and then \`kubeadm join --control-plane\` there`,
+          );
+          return [refuse("E_STATIC_POD", name, `there is no ${paths.unit} on ${name}`, advice)];
         }
         if (node.hasKubelet) return [];
         const next =
@@ -101,8 +109,9 @@ export const nodeReachHazards: HazardCheck = (context) =>
     const name = problem.member ?? "";
     if (context.request.remove.includes(name)) return { ...problem, severity: "warn" };
     if (problem.severity === "refuse" || context.facts.members[name]?.listedPeerUrl === "") return problem;
-    const stale = `if the node is gone for good, \`quorate up --remove ${adviceWord(name)}\` removes its stale member, so that \`kubeadm join\` works again`;
-    return { ...problem, next: `${problem.next ?? "bring it back"}; ${stale}` };
+    const stale = byHand`if the node is gone for good, ${quorate("up", "--remove", name)} removes its stale member, so that \`kubeadm join\` works again`;
+    const bringBack = byHand`${problem.next ?? "bring it back"}`;
+    return { ...problem, ...adviceFor(context.spec, bringBack, withFile(joined("; ", stale))) };
   });
 
 /** `--remove` may name a member of the file too, since its node usually joins again under the same name. */
@@ -121,9 +130,9 @@ export const staleHazards: HazardCheck = (context) => {
   return [
     ...removedHazards({ ...context, request: { ...request, remove: others } }),
     ...serving.map(([name]) =>
-      refuse("E_KUBEADM", name, `${name} serves, so quorate does not remove it`, generally(ways.nodes)),
+      refuse("E_KUBEADM", name, `${name} serves, so quorate does not remove it`, adviceFor(spec, ways.nodes)),
     ),
-    ...reset.map(({ member }) => staleMember(member)),
+    ...reset.map(({ member }) => staleMember(spec, member)),
   ];
 };
 
@@ -137,12 +146,22 @@ export const nodeDataHazards: HazardCheck = (context) => {
     const endpoint = observation.etcd[member.name];
     if (isGivenUp(request, member.name) && factsAbout(facts, member).data === "foreign") return [];
     if (endpoint?.state === "silent" && isFounder(endpoint))
-      return [refuse("E_DATA_LOST", member.name, `${member.name}: ${endpoint.why}`, "run `quorate recover`")];
+      return [
+        refuse(
+          "E_DATA_LOST",
+          member.name,
+          `${member.name}: ${endpoint.why}`,
+          adviceFor(context.spec, byHand`run ${quorate("recover")}`),
+        ),
+      ];
     const problems = dataHazards(context).filter((problem) => problem.member === member.name);
     // What kubelet leaves when it starts a member without data looks foreign.
     const isLost = factsAbout(facts, member).listed === "started" && factsAbout(facts, member).data === "foreign";
-    const next = "`quorate recover` shows what is left of its data, and repairs it";
-    return problems.map((problem) => (isLost ? { ...problem, severity: "refuse", next } : problem));
+    const advice = adviceFor(
+      context.spec,
+      byHand`${quorate("recover")} shows what is left of its data, and repairs it`,
+    );
+    return problems.map((problem) => (isLost ? { ...problem, severity: "refuse", ...advice } : problem));
   });
 };
 

@@ -1,6 +1,7 @@
 /** What a finished plan does not reach in a cluster of kubeadm. */
-import { adviceWord } from "../../../base/errors/advice.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
 import { formatQuorum, quorum } from "../../observe/quorum.js";
 import type { GoalKind } from "../goals/goal.js";
@@ -22,15 +23,18 @@ export const resetNodes: NonNullable<GoalKind["unmetGoals"]> = ({ spec }, after)
   spec.members.flatMap((member): Problem[] => {
     const { unit, listed } = factsAbout(after, member);
     if (unit !== "absent" || listed === "unknown") return [];
-    return [listed === "absent" ? toJoin(member.name) : staleMember(member)];
+    return [listed === "absent" ? toJoin(member.name) : staleMember(spec, member)];
   });
 
-export const staleMember = ({ name, paths }: MemberSpec): Problem => ({
+export const staleMember = (spec: Spec, { name, paths }: MemberSpec): Problem => ({
   code: "E_STALE_MEMBER",
   member: name,
   message: `etcd lists ${name}, and its node has no ${paths.unit}, as after \`kubeadm reset\``,
   severity: "degraded",
-  next: `put the manifest back if it was moved; or run \`quorate up --remove ${adviceWord(name)}\`, so that \`kubeadm join\` works again`,
+  ...adviceFor(
+    spec,
+    byHand`put the manifest back if it was moved; or run ${quorate("up", "--remove", name)}, so that \`kubeadm join\` works again`,
+  ),
 });
 
 export const unmetGoals: NonNullable<GoalKind["unmetGoals"]> = (request, after, begun) => {
@@ -40,7 +44,13 @@ export const unmetGoals: NonNullable<GoalKind["unmetGoals"]> = (request, after, 
     .filter(([, { listedPeerUrl }]) => listedPeerUrl !== "")
     .map(([name]): Problem => {
       const message = `${name} cannot be removed yet: ${formatQuorum(quorum(after))}`;
-      return { code: "E_NOT_LEFT", member: name, message, severity, next: "run `quorate recover`" };
+      return {
+        code: "E_NOT_LEFT",
+        member: name,
+        message,
+        severity,
+        ...adviceFor(request.spec, byHand`run ${quorate("recover")}`),
+      };
     });
   const outside = request.spec.members.flatMap((member): Problem[] => {
     const { listed, learner } = factsAbout(after, member);
@@ -48,7 +58,7 @@ export const unmetGoals: NonNullable<GoalKind["unmetGoals"]> = (request, after, 
     if (listed !== "absent" && !learner) return [];
     const problem = { code: "E_NOT_JOINED", member: name, message: `${name} is no voter of the cluster` } as const;
     if (hasManifest(after, member) && !request.remove.includes(name))
-      return [{ ...problem, severity, next: "run `quorate recover`" }];
+      return [{ ...problem, severity, ...adviceFor(request.spec, byHand`run ${quorate("recover")}`) }];
     return [{ ...toJoin(name), ...(request.remove.includes(name) && { severity: "warn" }) }];
   });
   return [...staying, ...outside];
