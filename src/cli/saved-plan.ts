@@ -1,5 +1,6 @@
 /** `plan --json > FILE` and `up --plan FILE`: apply only the plan that was reviewed. */
 import { resolve } from "node:path";
+import { byHand, quorate } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import { mebibyte, readBounded, whyUnreadable } from "../base/files/bounded-file.js";
 import { demandText } from "../cluster-file/text/named-file.js";
@@ -12,7 +13,7 @@ export async function demandSavedPlan({ terminal }: Session, path: string, plan:
   const text = demandText(readPlan(terminal.cwd, path), path, "E_USAGE");
   if (text.includes(digestOf(plan))) return;
   throw new QuorateError("E_NOT_CONFIRMED", `this is not the plan in ${path}; nothing was changed`, {
-    next: "review the new plan: `quorate plan`",
+    remedies: [byHand`review the new plan: ${quorate("plan")}`],
   });
 }
 

@@ -1,4 +1,5 @@
 /** Checks of a job's options against the cluster file. Their messages name the flags of the command line. */
+import { byHand, quorate } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import type { Spec } from "../cluster-file/spec.js";
 
@@ -24,7 +25,7 @@ export function demandPrompts({ auth }: Spec, users: readonly string[]): void {
   throw new QuorateError("E_USAGE", `--new-password ${other}: the password of this user is not asked for`, {
     expected: asked.length === 0 ? "a user with `password: prompt` in the file" : asked.join(", "),
     found: other,
-    next: "change the file or the variable that the password is read from, and run `quorate up`",
+    remedies: [byHand`change the file or the variable that the password is read from, and run ${quorate("up")}`],
   });
 }
 

@@ -26,7 +26,18 @@ test("it also names a cluster file that is not the usual one, and is there as a 
   mkdirSync(join(cwd, "vault"));
   await quorate(["init", "--hosts", "local", "-f", "my.yaml"], { cwd });
   const failed = await quorate(["backup", "ls", "-f", "my.yaml", "--vault", "./vault", "--json"], { cwd });
-  expect(JSON.parse(failed.out).problems[0].commands).toContainEqual(
-    ["quorate", "backups", "-f", "my.yaml", "--vault", "./vault"],
-  );
+  expect(JSON.parse(failed.out).problems[0].commands).toContainEqual([
+    "quorate",
+    "backups",
+    "-f",
+    "my.yaml",
+    "--vault",
+    "./vault",
+  ]);
+});
+
+test("an error with advice of its own names the cluster file", async () => {
+  await quorate(["init", "--hosts", "local", "-f", "new.yaml"], { cwd });
+  const failed = await quorate(["up", "-f", "new.yaml", "--new-password", "app", "--json"], { cwd });
+  expect(JSON.parse(failed.out)).toMatchObject({ problems: [{ commands: [["quorate", "up", "-f", "new.yaml"]] }] });
 });

@@ -1,5 +1,6 @@
 /** CA rotation: the desired CA, the CAs that sign and are trusted until it is complete, and clients of former CAs. */
 import { join } from "node:path";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
 import { textNow } from "../../base/files/if-there.js";
@@ -177,6 +178,6 @@ function formerKeyAbsent(file: string): QuorateError {
   const message = "the cluster file no longer names the key of the CA that signs until the CA rotation is complete";
   return new QuorateError("E_CA_KEY_ABSENT", message, {
     where: file,
-    next: "finish the CA rotation first: run `quorate up`",
+    remedies: [byHand`finish the CA rotation first: run ${quorate("up")}`],
   });
 }

@@ -1,5 +1,6 @@
 /** Checks whether supplied certificates and keys, of a CA or others, can serve their purpose. */
 import type { X509Certificate, KeyObject } from "node:crypto";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberSpec, SuppliedPair } from "../../cluster-file/spec.js";
 import { mismatch, problemsOf, readCertificates } from "./certificate-problems.js";
@@ -64,7 +65,7 @@ export interface CheckedCa {
   readonly problems: readonly QuorateError[];
 }
 
-const replaceCa = "name a valid CA under `tls.ca`, and run `quorate up`; if this machine's clock is wrong, correct it";
+const replaceCa = byHand`name a valid CA under \`tls.ca\`, and run ${quorate("up")}; if this machine's clock is wrong, correct it`;
 
 /** Check a CA file and, if a key is passed, that the key belongs to it. */
 export async function checkCa(file: string, now: number, key?: { file: string; key: KeyObject }): Promise<CheckedCa> {
@@ -85,7 +86,7 @@ export async function checkCa(file: string, now: number, key?: { file: string; k
       problems.push(new QuorateError("E_CERT_CHAIN", message, details));
     }
     const faults = dateFaults(certificate, now).map((fault) =>
-      fault.code === "E_CERT_EXPIRED" ? { ...fault, next: replaceCa } : fault,
+      fault.code === "E_CERT_EXPIRED" ? { ...fault, remedies: [replaceCa] } : fault,
     );
     problems.push(...problemsOf(file, certificate, faults));
   }

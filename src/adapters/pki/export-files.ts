@@ -1,6 +1,7 @@
 /** Writes certificates and keys to folders that the operator chose. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -88,7 +89,7 @@ async function filesOf(authority: Authority, member: string): Promise<Record<str
   const trust = await authority.stored(member);
   if (trust === undefined)
     throw new QuorateError("E_USAGE", `no certificates in the records for ${member}`, {
-      next: "create the cluster with `quorate up`",
+      remedies: [byHand`create the cluster with ${quorate("up")}`],
     });
   const files = trust.files.map(async (file) => [names[file.name], await file.bytes()] as const);
   return Object.fromEntries(await Promise.all(files));

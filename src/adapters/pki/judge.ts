@@ -2,6 +2,7 @@
 import { isIP } from "node:net";
 import type { X509Certificate } from "node:crypto";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import type { Remedy } from "../../base/errors/remedy.js";
 import type { CertificateCheck } from "./authority.js";
 import { chainTo } from "./chain.js";
 import { alternativeNames, certificatesIn, commonNameOf, fingerprintsOf, validityOf } from "./pem.js";
@@ -153,7 +154,7 @@ export interface Fault {
   /** For example "lacks the extended key usage clientAuth". */
   readonly reason: string;
   readonly found?: string;
-  readonly next?: string;
+  readonly remedies?: readonly Remedy[];
 }
 
 /** Why a leaf certificate cannot serve its purpose at this instant; empty when it can. */

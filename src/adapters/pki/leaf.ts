@@ -1,5 +1,6 @@
 /** Issues certificates with the CA that signs now, and generates their keys. */
 import type { KeyObject } from "node:crypto";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { nowOf, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
@@ -61,7 +62,7 @@ function demandUnexpired({ file }: Ca, { validity }: Signer, options: AuthorityO
   if (validity.notAfter.getTime() >= nowOf(options)) return;
   throw new QuorateError("E_CERT_EXPIRED", `the CA expired on ${validity.notAfter.toISOString()}`, {
     where: file,
-    next: "run `quorate certs rotate-ca`, which restarts all members with a new CA",
+    remedies: [byHand`run ${quorate("certs", "rotate-ca")}, which restarts all members with a new CA`],
   });
 }
 

@@ -1,4 +1,5 @@
 /** Creates a new own CA to replace the present one: `quorate certs rotate-ca`. */
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { AuthorityOptions } from "./ca.js";
@@ -18,14 +19,14 @@ export async function makeNextCa(spec: Spec, options: AuthorityOptions = {}): Pr
   if (tls.ca.kind === "given")
     throw new QuorateError("E_CA_GIVEN", `${spec.file}: the CA is supplied by the file, so quorate creates no other`, {
       where: tls.ca.cert,
-      next: "name the new CA's files under `tls.ca`, and run `quorate up`",
+      remedies: [byHand`name the new CA's files under \`tls.ca\`, and run ${quorate("up")}`],
     });
   const folder = pkiFolder(spec);
   const count = ownCaCount(folder);
   if (count === 0)
     throw new QuorateError("E_CA_NONE", `${spec.name} has no CA yet`, {
       where: folder,
-      next: "run `quorate up` first",
+      remedies: [byHand`run ${quorate("up")} first`],
     });
   const before = await successionOf(spec, tls, options).trustAnchors();
   const hasExpired = before.desired.some((root) => before.expired?.[root] !== undefined);

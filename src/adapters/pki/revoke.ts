@@ -1,5 +1,7 @@
 /** Revokes certificates: `quorate certs revoke`. This only changes the records; the next `up` updates the members. */
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError, invariant } from "../../base/errors/errors.js";
+import type { Remedy } from "../../base/errors/remedy.js";
 import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
 import { nowOf, type AuthorityOptions } from "./ca.js";
 import { issuedClients } from "./issued-clients.js";
@@ -84,13 +86,13 @@ function matching(known: readonly Known[], what: string): Known[] {
 
 /** Refuse to revoke what quorate cannot replace by itself: a supplied certificate, or the CA's. */
 function demandSpare(tls: TlsSpec, what: string, name: string): void {
-  if (name === "ca") throw needed(what, "this is the CA", "change the CA: `quorate certs rotate-ca`");
+  if (name === "ca") throw needed(what, "this is the CA", byHand`change the CA: ${quorate("certs", "rotate-ca")}`);
   const isSupplied = tls.supplied?.[name] !== undefined || (name === "root" && tls.suppliedClient !== undefined);
   if (isSupplied)
     throw needed(
       what,
       "the cluster file supplies this certificate",
-      "name another pair in the file, and run `quorate up`",
+      byHand`name another pair in the file, and run ${quorate("up")}`,
     );
 }
 
@@ -109,8 +111,8 @@ function demandList(spec: Spec): void {
     refuse("the CA's key is not here, so no CRL can be signed", "have the CA's owner issue one, for `client-crl-file`");
 }
 
-const needed = (what: string, why: string, next: string): QuorateError =>
-  new QuorateError("E_REVOKE_NEEDED", `${what}: ${why}`, { where: what, next });
+const needed = (what: string, why: string, remedy: Remedy): QuorateError =>
+  new QuorateError("E_REVOKE_NEEDED", `${what}: ${why}`, { where: what, remedies: [remedy] });
 
 const unknown = (what: string): QuorateError =>
   new QuorateError("E_REVOKE_UNKNOWN", `${JSON.stringify(what)}: no certificate is known by this name or serial`, {

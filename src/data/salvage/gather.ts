@@ -1,6 +1,7 @@
 /** Brings a member's two stores to this machine, with every entry applied that is to be kept. */
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { byHand, quorate, withFile, withoutFile } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { headBytes, metaIn } from "../../adapters/etcd/database/bolt-meta.js";
@@ -80,8 +81,11 @@ async function copyAtRest(files: MemberFiles, name: string, to: string): Promise
     if ((await transaction()) === before) return;
     await pause(1_000);
   }
-  const next = "run `quorate stop`, and the same command again";
-  throw new QuorateError("E_CHANGED", "the database keeps changing while it is copied", { next });
+  const remedies = [
+    withFile(byHand`run ${quorate("stop")}, and the same command again`),
+    withoutFile(byHand`stop all members, and run the same command again`),
+  ];
+  throw new QuorateError("E_CHANGED", "the database keeps changing while it is copied", { remedies });
 }
 
 /** @returns the entries for these stores, and the number of all entries in the range */

@@ -53,7 +53,7 @@ export async function lostNodes(context: Context, choice: SourceChoice): Promise
 async function readSaved(world: BackupWorld, { snapshot, backup }: SourceChoice): Promise<SavedControlPlane> {
   if (snapshot === undefined) return savedControlPlane(await world.backups(), backup);
   const message = "a snapshot file has no files of the control plane";
-  throw new QuorateError("E_CONTROL_PLANE_FILES", message, { next: withoutFilesAdvice });
+  throw new QuorateError("E_CONTROL_PLANE_FILES", message, { remedies: withoutFilesAdvice });
 }
 
 function falseWithoutLogin(error: unknown): false {

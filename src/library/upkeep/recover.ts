@@ -1,3 +1,4 @@
+import { byHand, quorate, withBlank, withFile, withoutFile } from "../../base/errors/advice.js";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { memberNamed, type Spec } from "../../cluster-file/spec.js";
 import { isEmpty } from "../../engine/plan/plan.js";
@@ -77,7 +78,10 @@ async function repairOne(repairs: Repairs, options: RecoverOptions): Promise<End
   if (repaired.has(key) && !(diagnosis.case === "healthy" && isEmpty(plan)))
     throw new QuorateError("E_NO_EFFECT", "the same trouble is back after its repair", {
       found: diagnosis.summary,
-      next: "see `quorate logs MEMBER`",
+      remedies: [
+        withFile(byHand`see ${withBlank(quorate("logs", "MEMBER"))}`),
+        withoutFile(byHand`see ${quorate("doctor")}`),
+      ],
     });
   const needsName = diagnosis.case === "quorum-lost" || diagnosis.case === "old-members";
   const question = needsName ? `This may lose writes of ${spec.name}.` : `Repair ${spec.name}?`;

@@ -1,4 +1,5 @@
 /** One repair that a diagnosis calls for, carried out by the job that exists for it. */
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import type { Repair } from "../../engine/diagnosis/repair.js";
@@ -98,7 +99,7 @@ async function byRecover(context: Context, repair: Repair, options: RepairOption
     if (options.exactly === true && !isHealthy && !isMeant(diagnosis, repair))
       throw new QuorateError("E_CHANGED", "the members' files show another trouble than the examination did", {
         found: diagnosis.summary,
-        next: "run `quorate doctor`",
+        remedies: [byHand`run ${quorate("doctor")}`],
       });
   }
   function onEvent(event: JobEvent): unknown {

@@ -1,5 +1,7 @@
 /** Chooses the backup whose control-plane files a restore uses. */
+import { byHand, joined, quorate, withBlank } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import type { Remedy } from "../../base/errors/remedy.js";
 import { isUsable, type Backup } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { chooseBackup } from "../../data/backup/choose.js";
@@ -14,11 +16,12 @@ export interface SavedControlPlane {
   readonly insteadOf: string | undefined;
 }
 
-export const withoutFilesAdvice =
-  "put back a manifest that was moved. If a member serves, run `quorate up --remove MEMBER` and `kubeadm join --control-plane` " +
-  "for each lost node; or keep only the nodes with a manifest in the cluster file, restore, and join the others. If no node " +
-  "is left, copy your own /etc/kubernetes/pki and encryption configuration to one host, run `kubeadm init` there, " +
-  "`quorate adopt HOST`, and restore again. `backup.control-plane: true` saves these files from then on";
+export const withoutFilesAdvice: readonly Remedy[] = [
+  byHand`put back a manifest that was moved`,
+  byHand`If a member serves, run ${withBlank(quorate("up", "--remove", "MEMBER"))} and \`kubeadm join --control-plane\` for each lost node; or keep only the nodes with a manifest in the cluster file, restore, and join the others`,
+  byHand`If no node is left, copy your own /etc/kubernetes/pki and encryption configuration to one host, run \`kubeadm init\` there, \`quorate adopt HOST\`, and restore again`,
+  byHand`\`backup.control-plane: true\` saves these files from then on`,
+].map((sentence) => joined(". ", sentence));
 
 /**
  * One failed reading must not force the operator to older data, so another backup of the cluster may stand in.
@@ -39,5 +42,5 @@ export async function savedControlPlane(store: Store, which: string | undefined)
     return { part, backup: backup.name, insteadOf: backup === chosen ? undefined : chosen.name };
   const message = `neither backup ${chosen.name} nor another one has the files of the control plane`;
   const found = chosen.manifest.controlPlaneMissing;
-  throw new QuorateError("E_CONTROL_PLANE_FILES", message, { found, next: withoutFilesAdvice });
+  throw new QuorateError("E_CONTROL_PLANE_FILES", message, { found, remedies: withoutFilesAdvice });
 }

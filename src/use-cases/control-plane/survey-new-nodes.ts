@@ -7,6 +7,7 @@ import { newNodeFile } from "../../engine/observe/new-node.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { refuse, type Problem } from "../../engine/plan/plan.js";
 import type { NewNodes } from "../../engine/plan/restoration.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
 import { differencesOn, otherCa } from "./make-node.js";
@@ -43,7 +44,8 @@ async function newNodesIn(
   });
   if (saved instanceof QuorateError) {
     const message = `there is no manifest of etcd on ${members.join(", ")}, and ${saved.message}`;
-    const problems = bare.length === 0 ? [] : [refuse(saved.code, undefined, message, saved.next)];
+    const advice = adviceFor(spec, ...saved.instructions.remedies);
+    const problems = bare.length === 0 ? [] : [refuse(saved.code, undefined, message, advice)];
     return { backup: undefined, members, problems };
   }
   const checked = bare.length === 0 ? [] : nodes;

@@ -52,7 +52,7 @@ export async function applyDrill(options: ApplyPlanOptions): Promise<Report & { 
         { ...evidence, troubles, doubts: [...evidence.doubts, ...doubts] },
       );
       await recordDrill(ledger, drill);
-      return endOfDrill(ended, drill);
+      return endOfDrill(options.survey.spec, ended, drill);
     },
   });
   invariant(drill !== undefined, "a run that has ended was concluded");

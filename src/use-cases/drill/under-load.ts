@@ -1,12 +1,14 @@
 /** Performs the stages of a drill while clients use the cluster. */
+import type { Spec } from "../../cluster-file/spec.js";
 import type { Ending, Report, StagesResult } from "../../engine/apply/apply.js";
 import { failureOf } from "../../engine/apply/step-events.js";
 import type { Deviation } from "../../engine/conformance/deviation.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import { recordDelays, wasHeldUp } from "./own-delays.js";
 import type { DrillEvidence } from "./report.js";
 import type { Workload } from "./clients/workload.js";
 import { changeName, defaultLimits, type Verdict } from "./verdict.js";
-import { adviceWord } from "../../base/errors/advice.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { DrillReport } from "../../adapters/records/drill-report.js";
 import type { Clock } from "../../base/time/clock.js";
@@ -65,10 +67,13 @@ export function endOfRun({
 }
 
 /** How the run of a drill ends in its journal: as "done" only when the drill has held. */
-export function endOfDrill({ outcome, failure }: Ending, { run, verdict, findings }: DrillReport): Ending {
+export function endOfDrill(spec: Spec, { outcome, failure }: Ending, { run, verdict, findings }: DrillReport): Ending {
   if (verdict === "held" || failure !== undefined) return { outcome, failure };
   if (verdict === "inconclusive") return { outcome: outcome === "done" ? "degraded" : outcome, failure };
   const message = `the drill was violated: ${findings.map(({ kind }) => kind).join(", ")}`;
-  const next = `read the findings with \`quorate drills ${adviceWord(run)}\`, and run \`quorate status\``;
-  return { outcome: "failed", failure: failureOf(new QuorateError("E_DRILL_VIOLATED", message, { next })) };
+  const advice = adviceFor(
+    spec,
+    byHand`read the findings with ${quorate("drills", run)}, and run ${quorate("status")}`,
+  );
+  return { outcome: "failed", failure: failureOf(new QuorateError("E_DRILL_VIOLATED", message, advice)) };
 }

@@ -1,4 +1,5 @@
 /** Checks that use only the members' API. They change nothing and issue no certificate. */
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
 import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
@@ -79,6 +80,6 @@ export async function demandClient<Identity>(
   const identity = await authority.storedClient();
   if (!needsRecordedClient(connection) || identity !== undefined) return identity;
   throw new QuorateError("E_NOT_SERVING", `${connection.name} has no client certificate here yet`, {
-    next: "create the cluster with `quorate up`",
+    remedies: [byHand`create the cluster with ${quorate("up")}`],
   });
 }

@@ -1,4 +1,5 @@
 /** Adds to a survey what a restore needs: continues the one that the hosts record, or prepares a new one. */
+import { byHand, onVaults, quorate } from "../../base/errors/advice.js";
 import { everyone } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { factsOf } from "../../engine/observe/facts-of.js";
@@ -73,11 +74,11 @@ function toContinue({ spec, observation, formed }: Survey, asked: string): Resto
   }
   if (record.undone === true)
     throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is partly undone`, {
-      next: "`quorate restore --undo` continues that",
+      remedies: [byHand`${quorate("restore", "--undo")} continues that`],
     });
   if (asked === "" || asked === record.asked) return record;
   throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
-    next: "`quorate restore` continues it; to give it up for this one, add --anew",
+    remedies: [byHand`${onVaults("restore")} continues it; to give it up for this one, add --anew`],
   });
 }
 

@@ -1,6 +1,7 @@
 /** Adds to a survey what undoing the unfinished restore needs. */
-import { quorateText } from "../../base/errors/instructions.js";
-import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
+import type { Remedy } from "../../base/errors/remedy.js";
+import { hasClusterFile } from "../../cluster-file/connection.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Reachable } from "../../adapters/host/host.js";
@@ -19,7 +20,8 @@ interface Changed {
   readonly kept: Kept;
 }
 
-const refusal = (message: string, next?: string): QuorateError => new QuorateError("E_RESTORE_UNDO", message, { next });
+const refusal = (message: string, remedy?: Remedy): QuorateError =>
+  new QuorateError("E_RESTORE_UNDO", message, { remedies: remedy && [remedy] });
 
 /** For `settledPlan` with the goal "restore-undone". @throws QuorateError E_RESTORE_UNDO */
 export async function withWayBack(surveyed: Survey, world: World): Promise<Survey> {
@@ -28,20 +30,17 @@ export async function withWayBack(surveyed: Survey, world: World): Promise<Surve
   const starting = hasClusterFile(spec) ? "up" : "recover";
   if (latest === undefined || latest.phases.every((phase) => phase === "done"))
     throw latest?.record.undone === true
-      ? refusal(
-          "the latest restore is undone already",
-          `${quorateText(connectionFlags(spec), starting)} starts members that do not run`,
-        )
+      ? refusal("the latest restore is undone already", byHand`${quorate(starting)} starts members that do not run`)
       : refusal("no host records an unfinished restore");
   const { record, phases } = latest;
   if (record.undone !== true && phases.includes("done"))
-    throw refusal("the restore has ended on some hosts already", "`quorate restore` finishes it");
+    throw refusal("the restore has ended on some hosts already", byHand`${quorate("restore")} finishes it`);
   const changed = (await Promise.all(spec.members.map((member) => changedOn(surveyed, world, member)))).flat();
   const { replaces = record.replaces } = changed[0]?.kept ?? {};
   if (record.undone !== true && changed.every(({ kept }) => kept.data !== replaces))
     throw refusal(
       "no member of the cluster file had data of the old cluster",
-      "`quorate restore` continues the restore, and `quorate restore --anew` begins another",
+      byHand`${quorate("restore")} continues the restore, and ${quorate("restore", "--anew")} begins another`,
     );
   return {
     ...surveyed,
@@ -67,7 +66,7 @@ async function changedOn({ observation }: Survey, world: World, member: MemberSp
   if (kept !== undefined) return [{ member, host, phase, kept }];
   throw refusal(
     `${member.name} has no record of its old unit; earlier releases of quorate kept none`,
-    "`quorate restore` finishes the restore; the old data stays in the directories *.aside-restore-*",
+    byHand`${quorate("restore")} finishes the restore; the old data stays in the directories *.aside-restore-*`,
   );
 }
 

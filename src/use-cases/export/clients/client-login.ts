@@ -1,4 +1,5 @@
 /** How a client logs in: as a user of the cluster file, by its certificate or with that user's password. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import type { World } from "../../../world/world.js";
@@ -40,6 +41,6 @@ function unfitUser(file: string, { name, prefix, needsPassword }: NeededUser, li
   return new QuorateError("E_SPEC_AUTH", `${message}; nothing was written`, {
     where: file,
     expected: lines.join("\n"),
-    next: `${first}, run \`quorate up\`, and export again; or name another user with --etcd-user`,
+    remedies: [byHand`${first}, run ${quorate("up")}, and export again; or name another user with --etcd-user`],
   });
 }
