@@ -2,6 +2,7 @@ import type { Health, MemberHealth } from "../engine/observe/health.js";
 import { healthLines, healthSummary } from "../render/health-lines.js";
 import { verdictLines } from "../render/verdict-text.js";
 import { fitted } from "../render/wrap.js";
+import { flagsOfRun } from "./connection/access.js";
 import type { Session } from "./session.js";
 
 export function printHealth(session: Session, health: Health): void {
@@ -13,5 +14,6 @@ export function printHealth(session: Session, health: Health): void {
   // Standard output has only the lines that etcdctl prints too, so that scripts written for etcdctl work.
   if (health.remarks.length > 0 || !health.healthy)
     session.note(...fitted(healthSummary(health), session.layout.width));
-  if (health.verdict !== undefined) session.note(...verdictLines("The cluster", health.verdict, session.layout));
+  if (health.verdict !== undefined)
+    session.note(...verdictLines("The cluster", health.verdict, session.layout, flagsOfRun(session)));
 }

@@ -1,15 +1,17 @@
 /** Prints what a recovery reports besides its plan and its run. */
+import { quorateText } from "../base/errors/instructions.js";
 import type { JobEvent } from "../library/events.js";
 import type { RecoverResult } from "../library/upkeep/recover.js";
 import { diagnosisJson } from "../render/diagnosis-json.js";
 import { diagnosisLines } from "../render/diagnosis-text.js";
+import { flagsOfRun } from "./connection/access.js";
 import type { Session } from "./session.js";
 
 export function printDiagnosis(session: Session, event: JobEvent): void {
   if (event.type !== "diagnosed") return;
   const { recovery, repairs } = event;
   session.event(diagnosisJson(recovery.plan.cluster, recovery));
-  session.print(...(repairs > 0 ? [""] : []), ...diagnosisLines(recovery, session.layout));
+  session.print(...(repairs > 0 ? [""] : []), ...diagnosisLines(recovery, session.layout, flagsOfRun(session)));
 }
 
 export function printSurvivor(session: Session, { plan, survivor }: Pick<RecoverResult, "plan" | "survivor">): void {
@@ -21,6 +23,6 @@ export function printSurvivor(session: Session, { plan, survivor }: Pick<Recover
   if (survivor.missing.length === 0) return;
   session.print(
     `Not members yet: ${survivor.missing.join(", ")}.`,
-    "When their hosts are back, or replaced in the file, run `quorate recover` again.",
+    `When their hosts are back, or replaced in the file, run ${quorateText(flagsOfRun(session), "recover")} again.`,
   );
 }

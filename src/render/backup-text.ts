@@ -7,7 +7,6 @@ import { isOfConnection } from "../data/backup/owner.js";
 import type { BackupRow } from "../data/backup/rows.js";
 import type { PassedOver } from "../data/backup/source.js";
 import type { BackupState } from "../data/backup/state.js";
-import { adviceWord } from "../base/errors/advice.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { size } from "./size.js";
@@ -75,7 +74,7 @@ export function backupWarnings(
   const { stale, lineage, v2Missing, controlPlaneMissing } = manifest;
   const hasHosts = !isOfConnection(manifest);
   const warnings = passedOver.map(({ member, reason, message }) => {
-    const rebuild = hasHosts ? `, then \`quorate rebuild ${adviceWord(member)}\`` : "";
+    const rebuild = hasHosts ? `, then ${quorateText(flags, "rebuild", member)}` : "";
     const next = reason === "differs" ? ` See \`quorate hash-check${flags}\`${rebuild}.` : "";
     return `${member} was not used: it ${message}.${next}`;
   });
@@ -84,7 +83,7 @@ export function backupWarnings(
   if (controlPlaneMissing !== undefined)
     warnings.push(`The files of the control plane are not in this backup: ${controlPlaneMissing}.`);
   if (lineage?.breaksFrom !== undefined) {
-    const back = hasHosts ? "`quorate restore` brings that backup back" : "restore that backup";
+    const back = hasHosts ? `${quorateText(flags, "restore")} brings that backup back` : "restore that backup";
     const accept = quorateText(flags, "backup", "--accept-break");
     warnings.push(
       `This copy does not continue backup ${lineage.breaksFrom}, so it is restored only by its name, and nothing was ` +
@@ -93,7 +92,7 @@ export function backupWarnings(
   } else if (stale !== undefined)
     warnings.push(
       `This copy may lack writes or have wrong data: ${stale}. It does not count as a backup, and is restored only ` +
-        (hasHosts ? `by its name: \`quorate restore ${name}\`.` : `by its name, ${name}.`),
+        (hasHosts ? `by its name: ${quorateText(flags, "restore", name)}.` : `by its name, ${name}.`),
     );
   return warnings;
 }

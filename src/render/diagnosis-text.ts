@@ -1,4 +1,5 @@
 /** The survey of the survivors, the choice, and what it loses, as text. */
+import { quorateText } from "../base/errors/instructions.js";
 import type { Diagnosed, Choice } from "../engine/recovery/diagnosis.js";
 import type { LoggedRequest } from "../adapters/etcd/wal/requests.js";
 import type { SetAside } from "../engine/recovery/set-aside.js";
@@ -13,7 +14,7 @@ import { hanging, wrap } from "./wrap.js";
 const heading = ["MEMBER", "READ", "TERM", "LAST", "COMMIT", "APPLIED", "REVISION", "HASH"];
 const mostShown = 20;
 
-export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: TextLayout): string[] {
+export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: TextLayout, flags = ""): string[] {
   const { summary, choice, record, setAside = [] } = diagnosis;
   const rows = survivors.map(survivorJson).map((one) => {
     const last = one.lastIndex && `${one.lastTerm}/${one.lastIndex}`;
@@ -35,7 +36,7 @@ export function diagnosisLines({ diagnosis, survivors }: Diagnosed, { width }: T
       ? [
           "",
           ...wrap(`Continuing from ${choice.survivor} means:`, width),
-          ...costs(choice, record?.bumpTo).flatMap(item),
+          ...costs(choice, flags, record?.bumpTo).flatMap(item),
         ]
       : []),
     ...(setAside.length > 0 ? ["", "Data that is moved aside:", ...setAside.map(onlyIn).flatMap(item)] : []),
@@ -70,7 +71,7 @@ function entryLines(entries: readonly LoggedRequest[]): string[] {
   return entries.length > mostShown ? [...shown, `and ${entries.length - mostShown} more, which --json lists`] : shown;
 }
 
-function costs({ loss, source, survivor, saved = 0n }: Choice, bumpTo = "0"): string[] {
+function costs({ loss, source, survivor, saved = 0n }: Choice, flags: string, bumpTo = "0"): string[] {
   const { keep, revision, unapplied, ahead, unread } = loss;
   const replayed = unapplied > 0n ? `, and at most ${unapplied} more from its log` : "";
   return [
@@ -90,7 +91,7 @@ function costs({ loss, source, survivor, saved = 0n }: Choice, bumpTo = "0"): st
       : []),
     ...(saved === "unknown" ? ["The vaults could not be read; a backup may have later revisions."] : []),
     ...(saved !== "unknown" && saved > revision + unapplied
-      ? [`The backups reach revision ${saved}: \`quorate restore --revision latest\` loses less.`]
+      ? [`The backups reach revision ${saved}: ${quorateText(flags, "restore", "--revision", "latest")} loses less.`]
       : []),
     `${survivor} serves clients alone until the others have joined. Alarms are cleared.`,
     bumpTo === "0"

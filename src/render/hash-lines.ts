@@ -1,10 +1,10 @@
 /** A comparison of hashes, as lines and as data. */
-import { adviceWord } from "../base/errors/advice.js";
+import { quorateText } from "../base/errors/instructions.js";
 import type { HashComparison } from "../engine/observe/hashes.js";
 import { table } from "./table.js";
 import { wrap } from "./wrap.js";
 
-export function hashLines(compared: HashComparison, width: number, { hasHosts = true } = {}): string[] {
+export function hashLines(compared: HashComparison, width: number, { hasHosts = true, flags = "" } = {}): string[] {
   const { members, odd } = compared;
   const hasRevisions = members.some(({ own }) => own !== undefined && own.lacks.length > 0);
   const rows = members.map(({ name, hash, compactRevision, own, why }) => [
@@ -17,11 +17,15 @@ export function hashLines(compared: HashComparison, width: number, { hasHosts = 
   return [
     ...table([["MEMBER", "HASH", "COMPACTED", ...(hasRevisions ? ["REVISION"] : []), ""], ...rows], width),
     ...(hasRevisions ? wrap("They have applied the same Raft entries, and have different revisions.", width) : []),
-    ...hashSummary(compared, hasHosts).flatMap((sentence) => wrap(sentence, width)),
+    ...hashSummary(compared, hasHosts, flags).flatMap((sentence) => wrap(sentence, width)),
   ];
 }
 
-function hashSummary({ revision, members, verdict: is, odd, majority }: HashComparison, hasHosts: boolean): string[] {
+function hashSummary(
+  { revision, members, verdict: is, odd, majority }: HashComparison,
+  hasHosts: boolean,
+  flags: string,
+): string[] {
   if (is === "equal") return [`All ${members.length} members have the same data at revision ${revision}.`];
   if (is === "open") return ["Not every member could be compared; no difference between members was proven."];
   if (!majority) return ["The members have different data, and no majority of them agrees on any."];
@@ -32,7 +36,7 @@ function hashSummary({ revision, members, verdict: is, odd, majority }: HashComp
       `${odd.join(", ")} differs from the majority; remove it from the cluster, and add it again with an empty data directory.`,
     ];
   return [
-    `${odd.join(", ")} differs from the majority; \`quorate rebuild ${adviceWord(odd[0] ?? "MEMBER")}\` takes its data from the others.`,
+    `${odd.join(", ")} differs from the majority; ${quorateText(flags, "rebuild", odd[0] ?? "MEMBER")} takes its data from the others.`,
   ];
 }
 

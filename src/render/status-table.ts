@@ -1,4 +1,5 @@
 /** The status as a table with one line per member, and remarks below. */
+import { quorateText } from "../base/errors/instructions.js";
 import { connectionFlags, type Connection } from "../cluster-file/connection.js";
 import { elapsed, until } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
@@ -26,6 +27,7 @@ export function statusTable(
   layout: TextLayout,
   wide = false,
   arePods = false,
+  flags = "",
 ): string[] {
   const { style, width } = layout;
   const cells = rows.map((row) => ({
@@ -50,7 +52,7 @@ export function statusTable(
   return [
     ...titledTable(cells, layout),
     ...fitted(
-      rows.flatMap((row) => remarks(row)),
+      rows.flatMap((row) => remarks(row, flags)),
       width,
     ),
   ];
@@ -125,13 +127,13 @@ function apiCell({ apiServer }: StatusRow, style: TextLayout["style"]): string {
   return { yes: "ready", no: style.red("not ready"), unknown: style.yellow("unknown") }[apiServer.ready];
 }
 
-const listRemarks = {
+const listRemarks = (flags: string) => ({
   current: undefined,
   former: undefined, // valid until the CA that signed it is dropped
-  stale: "its CRL is out of date; `quorate up` updates it",
+  stale: `its CRL is out of date; ${quorateText(flags, "up")} updates it`,
   foreign: "its CRL is not in this machine's records",
-  missing: "it has no CRL, so it accepts revoked certificates; see `quorate plan`",
-};
+  missing: `it has no CRL, so it accepts revoked certificates; see ${quorateText(flags, "plan")}`,
+});
 
 function remarks(
   { member, why, host, certificate, fragmented, revocations, apiServer }: StatusRow,
@@ -139,7 +141,7 @@ function remarks(
 ): string[] {
   const unasked = apiServer?.ready === "unknown" ? `its API server cannot be asked: ${apiServer.why}` : undefined;
   const loose = fragmented ? `much of its database file is free; \`quorate defrag${flags}\` shrinks it` : undefined;
-  const list = revocations === undefined ? undefined : listRemarks[revocations];
+  const list = revocations === undefined ? undefined : listRemarks(flags)[revocations];
   const texts = [why, host, unasked, loose, list, ...(certificate?.state === "wrong" ? certificate.reasons : [])];
   return texts.flatMap((text) => {
     if (text === undefined) return [];

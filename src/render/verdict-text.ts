@@ -1,5 +1,5 @@
 /** A verdict for people: the state, its causes with their evidence, and the next step. */
-import { adviceWord } from "../base/errors/advice.js";
+import { quorateText } from "../base/errors/instructions.js";
 import type { ClusterVerdict, UnfinishedRun } from "../engine/observe/verdict.js";
 import type { TextLayout } from "./error-text.js";
 import { hanging } from "./wrap.js";
@@ -13,7 +13,7 @@ const looks = {
 
 const indent = 11;
 
-export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: TextLayout): string[] {
+export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: TextLayout, flags = ""): string[] {
   const { state, summary, causes, next } = verdict;
   const { sign, colour } = looks[state];
   const head = `${cluster} is ${state === "unknown" ? "in an unknown state" : state}: ${summary}`;
@@ -27,12 +27,16 @@ export function verdictLines(cluster: string, verdict: ClusterVerdict, layout: T
       ...labelled("next", own, layout),
     ]),
     ...(causes.some((cause) => cause.next === next) ? [] : labelled("next", next ?? "", layout)),
-    ...labelled("note", verdict.unfinishedRun === undefined ? "" : unfinishedText(verdict.unfinishedRun), layout),
+    ...labelled(
+      "note",
+      verdict.unfinishedRun === undefined ? "" : unfinishedText(verdict.unfinishedRun, flags),
+      layout,
+    ),
   ];
 }
 
-const unfinishedText = ({ run, command }: UnfinishedRun): string =>
-  `the last run has not finished: ${command}. \`quorate log ${adviceWord(run)}\` shows how far it is`;
+const unfinishedText = ({ run, command }: UnfinishedRun, flags: string): string =>
+  `the last run has not finished: ${command}. ${quorateText(flags, "log", run)} shows how far it is`;
 
 function labelled(label: string, text: string, { style, width }: TextLayout): string[] {
   if (text === "") return [];

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { endpointIn } from "../../cluster-file/connection-to.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { UserLogin } from "../../cluster-file/login.js";
 import type { Access } from "../../library/cluster-source.js";
 import { fitted } from "../../render/wrap.js";
@@ -30,6 +30,10 @@ function memoryOf(session: Session): Memory {
 }
 
 export const clusterOfRun = (session: Session): Connection | undefined => memoryOf(session).cluster;
+
+/** As `connectionFlags`, for the cluster that the verb has read. */
+export const flagsOfRun = (session: Session): string =>
+  connectionFlags(clusterOfRun(session) ?? { words: fileWords(session) });
 
 /** A variable names the file for the next command too. */
 export const fileWords = ({ file, fileFrom }: Session): string[] =>

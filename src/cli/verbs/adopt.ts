@@ -1,10 +1,12 @@
 /** `quorate adopt`: describe a cluster that quorate did not create, and take it over as it is. */
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
+import { quorateText } from "../../base/errors/instructions.js";
 import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
 import { problemLines } from "../../render/error-text.js";
 import { targetsOf } from "../../use-cases/adopt/target.js";
 import { inspectAdoption, takeOver, type AdoptOptions, type Subject } from "../adoption.js";
+import { flagsOfRun } from "../connection/access.js";
 import { declareLogin } from "../login.js";
 import { declareSecrets } from "../secrets.js";
 import { exit, type Session } from "../session.js";
@@ -72,7 +74,9 @@ export const verb: Verb = {
       `${session.file} describes ${spec.name}, which quorate manages from now on. Nothing was restarted.`,
     );
     if (problems.some(({ code: one }) => one === "E_ADOPT_UNVERIFIED"))
-      session.print("Nothing was repaired: `quorate recover --dry-run` shows what is broken.");
+      session.print(
+        `Nothing was repaired: ${quorateText(flagsOfRun(session), "recover", "--dry-run")} shows what is broken.`,
+      );
     return exit.done;
   },
 };

@@ -7,6 +7,7 @@ import { statusRows, unexpectedRows } from "../../render/status-rows.js";
 import { membersTable, statusJson, statusTable, unexpectedLines } from "../../render/status-table.js";
 import { verdictLines } from "../../render/verdict-text.js";
 import { fitted } from "../../render/wrap.js";
+import { flagsOfRun } from "../connection/access.js";
 import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
@@ -41,11 +42,18 @@ export const verb: Verb = {
     const unexpected = unexpectedRows(connection, observation);
     const serving = Object.values(observation.etcd).find((endpoint) => endpoint.state === "serving");
     session.answer({ ...statusJson(connection.name, serving?.status.clusterId, rows, unexpected), backup, verdict });
-    session.print(...verdictLines(connection.name, verdict, session.layout), "");
+    session.print(...verdictLines(connection.name, verdict, session.layout, flagsOfRun(session)), "");
     const wide = options.output === "wide";
     if (members === undefined)
       session.print(
-        ...statusTable(rows, Date.now(), session.layout, wide, platformOfCluster(given).hasControlPlane === true),
+        ...statusTable(
+          rows,
+          Date.now(),
+          session.layout,
+          wide,
+          platformOfCluster(given).hasControlPlane === true,
+          flagsOfRun(session),
+        ),
       );
     else session.print(...membersTable(rows, connection, session.layout, wide));
     session.print(...fitted(unexpectedLines(unexpected), session.layout.width));

@@ -1,8 +1,10 @@
 /** `quorate undo`: apply the cluster file from before a run, as a plan like any other. */
+import { quorateText } from "../../base/errors/instructions.js";
 import { undo } from "../../library/change/undo.js";
 import type { JobEvent } from "../../library/events.js";
 import { unifiedDiff } from "../../render/diff.js";
 import { diffLines } from "../../render/diff-text.js";
+import { flagsOfRun } from "../connection/access.js";
 import { followChange } from "../follow-change.js";
 import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
 import { printProof } from "../prove.js";
@@ -42,10 +44,10 @@ function printUndone(session: Session, event: JobEvent): void {
   if (event.type !== "undoing") return;
   session.print("Undoes:", ...event.undone.map(({ run, command }) => `  ${run}  ${command}`), "");
   session.print(...diffLines(unifiedDiff(event.present, event.earlier), "  ", session.layout), "");
-  if (event.usersStay) session.warn(...usersStay);
+  if (event.usersStay) session.warn(...usersStay(session));
 }
 
-const usersStay = [
+const usersStay = (session: Session): string[] => [
   "! The earlier file has no `auth`, so users, roles and authentication stay as they are.",
-  "  To turn authentication off, write `enabled: false` under `auth` first, and run `quorate up`.",
+  `  To turn authentication off, write \`enabled: false\` under \`auth\` first, and run ${quorateText(flagsOfRun(session), "up")}.`,
 ];

@@ -1,7 +1,9 @@
 /** `quorate unlock`: show who holds the cluster's lock, and release it. */
+import { quorateText } from "../../base/errors/instructions.js";
 import { lockHolders, unlock } from "../../library/change/unlock.js";
 import type { HeldLock } from "../../use-cases/change/locking.js";
 import { demandConsent } from "../ask.js";
+import { flagsOfRun } from "../connection/access.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import { exit } from "../session.js";
 import { examples, notes, type Verb } from "../verb.js";
@@ -41,7 +43,9 @@ export const verb: Verb = {
     });
     if (ended.length === 0) return exit.done;
     session.answer({ locked: false, ended });
-    session.print("The lock is free. `quorate plan` shows what the aborted run left to do.");
+    session.print(
+      `The lock is free. ${quorateText(flagsOfRun(session), "plan")} shows what the aborted run left to do.`,
+    );
     return exit.done;
   },
 };
