@@ -24,7 +24,9 @@ describe.each(sampled("recovery/quorum", versions))("a lost quorum of etcd %s", 
     await cluster.withClient(async ({ kv }) => {
       await kv.range("connect");
       await cluster.kill("etcd-1", "etcd-2");
-      await expect(kv.put("too-late", "a secret", {}, { deadline: 1_000 })).rejects.toThrow(/no answer/);
+      // etcd gets the same deadline, so either side may report it.
+      const late = kv.put("too-late", "a secret", {}, { deadline: 1_000 });
+      await expect(late).rejects.toThrow(/no answer|request timed out/);
     });
     cluster.wipe("etcd-1", "etcd-2");
     const unnamed = said(await cluster.quorate("recover", "--yes"));
