@@ -57,7 +57,8 @@ async function planOnce(found: Survey, world: World, options: RecoveryOptions): 
     planning,
     plan: planOf(surveyed, planning),
   });
-  if (diagnosis.case === "member-list") return by(found, { goal: "running", remove: members });
+  const { replaceData = [] } = options;
+  if (diagnosis.case === "member-list") return by(found, { goal: "running", remove: members, replaceData });
   if (diagnosis.case === "damaged-member") {
     const [rebuild = ""] = members;
     const { listed, learner, caughtUp } = facts.members[rebuild] ?? {};
@@ -75,7 +76,7 @@ async function planOnce(found: Survey, world: World, options: RecoveryOptions): 
     blocked: undefined,
     pathWarnings: [],
   };
-  const planned = by({ ...found, ...pinned, diagnosis }, { goal: "recovered", replaceData: options.replaceData ?? [] });
+  const planned = by({ ...found, ...pinned, diagnosis }, { goal: "recovered", replaceData });
   const fenced = record === undefined || !isFenced(record) || refused(planned.plan) ? [] : spec.members;
   await Promise.all(
     fenced.map(async ({ name }) => facts.members[name]?.reachable === "yes" && world.checkFence?.(name)),
