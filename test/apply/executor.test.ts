@@ -33,6 +33,13 @@ describe("waiting", () => {
     expect(locked(world)).toEqual([]);
   });
 
+  it("that fails has the advised commands as lists of arguments", async () => {
+    const world = new FakeWorld({ ...sampleSpec(), words: ["-f", "my.yaml"] });
+    vi.spyOn(world.etcd, "serves").mockReturnValue(false);
+    const { report } = await attempt(world);
+    expect(report?.failure?.commands).toEqual([["quorate", "status", "-f", "my.yaml"]]);
+  });
+
   it("ends at once with the log when the supervisor no longer restarts the member", async () => {
     const world = new FakeWorld(sampleSpec({ members: 1 }));
     world.machine("a").supervisor.sabotage = ["bind: address already in use"];

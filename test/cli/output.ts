@@ -206,6 +206,7 @@ export const answers = {
 
 const failed = z.strictObject({
   ...{ code: text, message: text, next: text, log: texts.optional() },
+  ...ifRemedies,
 });
 const deviation = z.strictObject({
   ...{ member: text.optional(), expected: text, found: text, next: text.optional() },

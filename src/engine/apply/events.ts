@@ -2,8 +2,9 @@
 import type { Deviation } from "../conformance/deviation.js";
 import type { ErrorCode } from "../../base/errors/errors.js";
 import type { Plan } from "../plan/plan.js";
+import type { Instructions } from "../../base/errors/remedy.js";
 
-export interface Failure {
+export interface Failure extends Partial<Instructions> {
   readonly code: ErrorCode;
   readonly message: string;
   readonly next: string;

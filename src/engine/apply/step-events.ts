@@ -24,8 +24,9 @@ export function emitDone({ id, step, since }: Begun, { emit, world }: RunContext
   });
 }
 
-export function failureOf({ code, message, next, details: { found } }: QuorateError): Failure {
-  return { code, message, next, ...(found !== undefined && found !== "" && { log: found.split("\n") }) };
+export function failureOf({ code, message, next, instructions, details: { found } }: QuorateError): Failure {
+  const advice = instructions.commands.length > 0 ? instructions : { next };
+  return { code, message, ...advice, ...(found !== undefined && found !== "" && { log: found.split("\n") }) };
 }
 
 /**
