@@ -95,7 +95,10 @@ describe("the library", () => {
     expect(past.file).toBe(text(""));
     expect(undone.map(({ run: name }) => name)).toEqual([names.at(-1)]);
     expect(parseSpec(past.file, { file: "/x/cluster.yaml", cwd: "/x", env: {} }).name).toBe("tutorial");
-    await expect(wayBack(world, names[0] ?? "")).rejects.toMatchObject({ code: "E_NO_WAY_BACK" });
+    await expect(wayBack(world, names[0] ?? "")).rejects.toMatchObject({
+      code: "E_NO_WAY_BACK",
+      instructions: { commands: [["quorate", "plan"]] },
+    });
     await expect(wayBack(world, "1999")).rejects.toMatchObject({ code: "E_NO_RUN" });
   });
 

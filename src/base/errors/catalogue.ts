@@ -243,7 +243,7 @@ export const catalogue = define({
   E_BACKUP_PROOF: { title: "the test restore of a backup differs from its source", ...step(byHand`run ${quorate("hash-check")}, and take a new backup`) },
   E_SCHEDULE: { title: "a systemd unit on this machine could not be managed", next: "choose --system or --user; without systemd, let cron run the command that --dry-run shows" },
   E_SCRATCH_ETCD: { title: "a throw-away etcd did not start from the snapshot", next: "read etcd's message; if the disk is full, set TMPDIR to a directory with room for twice the database" },
-  E_RESTORE_CHECK: { title: "the members do not have the restored data", ...step(byHand`run ${quorate("restore")} to check again, or ${quorate("restore", "--anew")}`) },
+  E_RESTORE_CHECK: { title: "the members do not have the restored data", ...step(byHand`run ${quorate("restore")} to check again, or repeat the command that began it, with --anew`) },
   E_RESTORE_TRIAL: { title: "the restored cluster would not work on this host", next: "correct the cause, and run the same command again; no member was stopped" },
   E_RESTORE_UNDO: { title: "there is no restore that can be undone", ...step(byHand`see ${quorate("status")}; ${quorate("restore")} continues an unfinished restore`) },
   E_RESTORE_USED: { title: "clients may have used the restored cluster", next: "restart these clients after the restore is undone" },

@@ -37,7 +37,7 @@ export async function wayBack({ ledger }: World, runName: string): Promise<WayBa
   if (before !== undefined) return { past: before, undone: pasts.filter(({ run }) => run >= name) };
   throw new QuorateError("E_NO_WAY_BACK", `no cluster file from before ${name} is on record`, {
     where: name,
-    remedies: [byHand`the first run created the cluster; ${quorate("destroy")} removes it`],
+    remedies: [byHand`change the cluster file by hand, and see ${quorate("plan")}`],
   });
 }
 

@@ -49,7 +49,8 @@ export const continuationHazards: HazardCheck = ({ spec, request, observation, f
       `the old cluster is beyond revision ${record.bumpedTo}`,
   ].filter((reason) => reason !== false);
   const message = `the restore of ${record.source} cannot continue: ${reasons.join("; ")}`;
-  const advice = adviceFor(spec, byHand`${quorate("restore", "--anew")} begins again; all data is kept`);
+  // Without the source of the first command, --anew would restore the newest backup.
+  const advice = adviceFor(spec, byHand`repeat the command that began it, with --anew; all data is kept`);
   return reasons.length === 0 ? [] : [refuse("E_UNFINISHED", undefined, message, advice)];
 };
 
