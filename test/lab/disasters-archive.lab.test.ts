@@ -39,10 +39,13 @@ async function writerOf({ operator, clients }: Scene) {
   return { events, archived, end, has: (text: string) => JSON.stringify(events).includes(text) };
 }
 
-async function etcdctl({ operator }: Scene, ...args: string[]): Promise<string> {
-  const ended = await operator.etcdctl([...args, "--command-timeout=30s"]);
-  expect(ended.code, said(ended)).toBe(0);
-  return ended.stdout;
+async function etcdctlOf({ operator }: Scene) {
+  const run = await operator.exportedEtcdctl();
+  return async (...args: string[]): Promise<string> => {
+    const ended = await run([...args, "--command-timeout=30s"]);
+    expect(ended.code, said(ended)).toBe(0);
+    return ended.stdout;
+  };
 }
 
 async function loseAndRestore(scene: Scene, revision: number): Promise<void> {
@@ -85,9 +88,10 @@ disaster(
   "Compaction overtakes the archive",
   "the writer takes a new backup; a revision in the gap is refused, and a later one is restored",
   async (scene) => {
+    const etcdctl = await etcdctlOf(scene);
     await scene.must("archive", "--once");
     const lost = await scene.clients.write();
-    await etcdctl(scene, "compact", `${await scene.clients.write()}`);
+    await etcdctl("compact", `${await scene.clients.write()}`);
     const writer = await writerOf(scene);
     expect(writer.has("compacted")).toBe(true);
     const revision = await writer.archived();
@@ -117,24 +121,23 @@ disaster(
   "Leases of the backup expire before the replay ends",
   "no write is skipped; keys have their versions and leases, and the expired key is gone",
   async (scene) => {
-    const lease = async (ttl: string): Promise<string> =>
-      (await etcdctl(scene, "lease", "grant", ttl)).split(" ")[1] ?? "";
+    const etcdctl = await etcdctlOf(scene);
+    const lease = async (ttl: string): Promise<string> => (await etcdctl("lease", "grant", ttl)).split(" ")[1] ?? "";
     const short = await lease("10");
-    await etcdctl(scene, "put", "/leased/short", "", "--lease", short);
+    await etcdctl("put", "/leased/short", "", "--lease", short);
     const starting = writerOf(scene);
     while ((await Promise.race([starting, setTimeout(500)])) === undefined)
-      await etcdctl(scene, "lease", "keep-alive", "--once", short);
+      await etcdctl("lease", "keep-alive", "--once", short);
     const [writer, long] = [await starting, await lease("3600")];
     expect((await scene.must("backup", "ls", "/leased")).stdout).toContain("/leased/short");
-    for (const value of ["1", "2"]) await etcdctl(scene, "put", "/leased/long", value, "--lease", long);
-    await until("the lease to expire", 90_000, async () => (await etcdctl(scene, "get", "/leased/short")) === "");
-    const leased = async () =>
-      (await etcdctl(scene, "get", "--prefix", "/leased", "-w", "json")).replace(/^.*"kvs"/, "");
+    for (const value of ["1", "2"]) await etcdctl("put", "/leased/long", value, "--lease", long);
+    await until("the lease to expire", 90_000, async () => (await etcdctl("get", "/leased/short")) === "");
+    const leased = async () => (await etcdctl("get", "--prefix", "/leased", "-w", "json")).replace(/^.*"kvs"/, "");
     const [before, revision] = [await leased(), await writer.archived()];
     await writer.end();
     await loseAndRestore(scene, revision);
     expect(await leased()).toBe(before);
-    expect(await etcdctl(scene, "lease", "timetolive", long)).toContain("TTL(3600s)");
+    expect(await etcdctl("lease", "timetolive", long)).toContain("TTL(3600s)");
   },
 );
 
@@ -183,14 +186,15 @@ disaster(
   "A prefix is deleted by mistake",
   "`restore --into-live --time` puts it back; no member restarts, and no other write is lost",
   async (scene) => {
+    const etcdctl = await etcdctlOf(scene);
     const [writer, before] = [await writerOf(scene), await pids(scene)];
-    await etcdctl(scene, "put", "/app/setting", "precious");
+    await etcdctl("put", "/app/setting", "precious");
     await writer.archived();
     const time = new Date().toISOString();
-    await etcdctl(scene, "del", "--prefix", "/app");
+    await etcdctl("del", "--prefix", "/app");
     await writer.archived();
     await scene.must("restore", "--prefix", "/app", "--into-live", "--time", time, "--yes");
-    expect(await etcdctl(scene, "get", "--prefix", "/app")).toBe("/app/setting\nprecious\n");
+    expect(await etcdctl("get", "--prefix", "/app")).toBe("/app/setting\nprecious\n");
     expect(await pids(scene)).toEqual(before);
     await scene.clients.expectKept();
   },

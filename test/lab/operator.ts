@@ -99,11 +99,18 @@ export class Operator {
    * @param overrides variables to replace, because etcdctl accepts no flag whose variable is also set
    */
   async etcdctl(args: readonly string[], overrides: Readonly<Record<string, string>> = {}): Promise<Ended> {
+    const run = await this.exportedEtcdctl(overrides);
+    return await run(args);
+  }
+
+  /** For calls in quick succession: the variables are exported only once. */
+  async exportedEtcdctl(overrides: Readonly<Record<string, string>> = {}) {
     const exported = await this.quorate(["export", "etcdctl"]);
     if (exported.code !== 0) throw new Error(said(exported));
     const more = Object.entries(overrides).map(([name, value]) => `export ${name}='${value}'\n`);
     const script = `${exported.stdout}\n${more.join("")}exec "$0" "$@"`;
-    return await this.lab.run(["sh", "-c", script, join(this.etcd, "etcdctl"), ...args], { cwd: this.folder });
+    return (args: readonly string[]) =>
+      this.lab.run(["sh", "-c", script, join(this.etcd, "etcdctl"), ...args], { cwd: this.folder });
   }
 }
 
