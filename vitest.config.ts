@@ -1,70 +1,46 @@
 import { defineConfig } from "vitest/config";
-import { leftOut } from "./test/support/sample.js";
-import { slowUnitFiles } from "./test/support/long-files.js";
-import { LongestFirst } from "./test/support/longest-first.js";
 
-// Nobody waits so long unless something hangs, even on a machine that has other work to do.
-const shared = { testTimeout: 600_000, hookTimeout: 300_000 };
-// Files that need a program which this machine lacks; scripts/tiers.mjs reports them.
-const lacking = (process.env["QUORATE_LACKING"] ?? "").split(" ").filter((file) => file !== "");
-// "quick" for `npm test`, "slow" for `npm run test:slow`; otherwise the project has all unit tests.
-const unitPart = process.env["QUORATE_UNIT"];
 // Other runs have their etcd on this machine. A test that looks for one does so on a host of the lab.
 process.env["QUORATE_FIND"] = "off";
+
 const life = "test/cli/life.e2e.test.ts";
-const lab = {
-  globalSetup: "test/lab/before-all.ts",
+const propertySeed = "test/support/property-seed.ts";
+const shared = {
+  setupFiles: [propertySeed],
+  // Nobody waits so long unless something hangs.
   testTimeout: 600_000,
   hookTimeout: 600_000,
+  // The runner starts vitest once for each slow file, and each would compile the product again.
+  experimental: { fsModuleCache: true },
 };
-const leftOutOfLab = [...leftOut("lab"), ...leftOut("layouts"), ...leftOut("kubeadm"), ...lacking];
-// Each has three control planes. Two such clusters at once starve each other on two cores.
-const controlPlanes = "test/lab/kubeadm-*.lab.test.ts";
 
+// test/runner chooses the files, and gives each its turn and its namespace. Without it, files run one at a time.
 export default defineConfig({
   test: {
-    sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {
           ...shared,
           name: "unit",
-          include: unitPart === "slow" ? slowUnitFiles : ["test/**/*.test.ts"],
-          exclude: ["test/**/*.e2e.test.ts", "test/lab/**", ...(unitPart === "quick" ? slowUnitFiles : []), ...lacking],
+          include: ["test/**/*.test.ts"],
+          exclude: ["test/**/*.e2e.test.ts", "test/lab/**"],
+          setupFiles: [propertySeed, "test/runner/each-unit-file.ts"],
           // Files share what a process has loaded, which saves a third of their time; none may leave a module replaced.
           isolate: false,
-          // The end-to-end tests, which run beside it, mostly wait.
           maxWorkers: 2,
         },
       },
-      { test: { ...shared, name: "life", include: [life] } },
+      { test: { ...shared, name: "life", include: [life], fileParallelism: false } },
       {
-        test: {
-          name: "e2e",
-          include: ["test/**/*.e2e.test.ts"],
-          exclude: ["test/lab/**", life, ...leftOut("e2e"), ...lacking],
-          testTimeout: 360_000,
-          hookTimeout: 360_000,
-          maxWorkers: 3,
-        },
+        test: { ...shared, name: "e2e", include: ["test/**/*.e2e.test.ts"], exclude: [life], fileParallelism: false },
       },
       {
         test: {
-          ...lab,
+          ...shared,
           name: "lab",
           include: ["test/lab/**/*.lab.test.ts"],
-          exclude: [controlPlanes, ...leftOutOfLab],
-          maxWorkers: 3,
-        },
-      },
-      {
-        test: {
-          ...lab,
-          name: "lab-alone",
-          include: [controlPlanes],
-          exclude: leftOutOfLab,
-          maxWorkers: 1,
-          sequence: { groupOrder: 1 },
+          globalSetup: "test/lab/before-all.ts",
+          fileParallelism: false,
         },
       },
     ],

@@ -7,6 +7,7 @@ import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { project } from "../test/lab/folders.js";
+import { Queue } from "../test/runner/queue.js";
 import { cases } from "./cases.js";
 import { evaluate, type EvaluatedFigure } from "./measure.js";
 import { table } from "./report.js";
@@ -38,6 +39,7 @@ if (unknown !== undefined)
 
 if (values.list) for (const entry of cases) console.log(`${entry.name.padEnd(12)} ${entry.title}`);
 else {
+  const endTurn = await new Queue().enter("npm run bench", Infinity, () => console.error("waiting for a run of tests"));
   const figures: EvaluatedFigure[] = [];
   const skipped: string[] = [];
   const failed: string[] = [];
@@ -54,6 +56,7 @@ else {
       failed.push(`${entry.name} failed: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
+  endTurn();
   const folder = join(project, ".cache", "bench-results");
   mkdirSync(folder, { recursive: true });
   const at = new Date().toISOString();

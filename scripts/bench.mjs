@@ -1,6 +1,6 @@
 /** `npm run bench`: compiles and runs the benches. Options: --only NAME, --runs N, --list. */
 import { spawnSync } from "node:child_process";
-import { copyFileSync, cpSync, rmSync } from "node:fs";
+import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { labLacks } from "./lab-needs.mjs";
 import { project, ready, run } from "./ready.mjs";
@@ -17,9 +17,7 @@ const compiled = join(project, ".cache", "bench");
 rmSync(compiled, { recursive: true, force: true });
 run(process.execPath, [join(project, "node_modules", "typescript-7", "bin", "tsc"), "-p", "bench/tsconfig.json"]);
 copyFileSync(join(project, "test/support/programs.json"), join(compiled, "test/support/programs.json"));
-// The lab of kubeadm finds Kubernetes' programs through this script.
-cpSync(join(project, "scripts/test-clients.mjs"), join(compiled, "scripts/test-clients.mjs"));
-const env = { ...process.env, QUORATE_TEST_ETCD: process.env.QUORATE_TEST_ETCD ?? join(project, ".cache", "etcd") };
+const env = { ...process.env };
 // Node would need 80 ms per process to read extra CA certificates, which neither quorate nor the anchors use.
 delete env.NODE_EXTRA_CA_CERTS;
 if (lacks !== undefined) env.QUORATE_BENCH_LAB_LACKS = lacks;

@@ -1,8 +1,8 @@
 /**
- * Fetches the etcd versions for the tests to .cache/etcd/VERSION, with the code of the built product. With --cfssl,
- * also fetches cfssl to .cache/cfssl, from the distribution's package. Does not require root. For existing binaries,
- * only checks that they start. Exits with 1 and prints what is missing when a required version could not be fetched.
- * `--only VERSION` fetches one version, and `--no-build` compiles none.
+ * Fetches the etcd versions for the tests into their cache, with the code of the built product. With --cfssl, also
+ * fetches cfssl, from the distribution's package. Does not require root. For existing binaries, only checks that they
+ * start. Exits with 1 and prints what is missing when a version could not be fetched. `--only VERSION` fetches one
+ * version, and `--no-build` compiles none.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -17,29 +17,17 @@ import {
   rmSync,
 } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { testCache as cache } from "./test-cache.mjs";
 
 const { values: options } = parseArgs({
   options: { cfssl: { type: "boolean" }, only: { type: "string" }, "no-build": { type: "boolean" } },
 });
 
-const project = fileURLToPath(new URL("..", import.meta.url));
-const cache = join(project, ".cache");
 const built = (file) => import(new URL(`../dist/adapters/release/${file}`, import.meta.url).href);
 
-/**
- * needed: the tests require this version. build: it may be built from source, which requires Go and takes minutes. By
- * default, only required versions are built.
- */
-const versions = [
-  { version: "3.4.23", needed: true },
-  { version: "3.5.30", needed: true },
-  { version: "3.5.16", needed: false },
-  { version: "3.5.35", needed: false, build: true },
-  { version: "3.6.16", needed: false, build: true },
-  { version: "3.7.3", needed: false, build: true },
-];
+/** A version that cannot be downloaded is built from source, which requires Go and takes minutes. */
+const versions = ["3.4.23", "3.5.16", "3.5.30", "3.5.35", "3.6.16", "3.7.3"];
 /** Debian suites that contain these versions. */
 const suites = ["bookworm", "trixie", "forky", "sid"];
 
@@ -70,12 +58,12 @@ function progressPrinter() {
   };
 }
 
-async function fetchEtcd({ version, needed, build = needed }) {
+async function fetchEtcd(version) {
   const folder = join(cache, "etcd", version);
   if (prints(join(folder, "etcd"), ["--version"], `etcd Version: ${version}`)) return undefined;
   const [{ openRelease }, { thisArch }] = [await built("open-release.js"), await built("arch.js")];
   const mirror = "https://github.com/etcd-io/etcd/releases/download";
-  const sources = ["cache", "distribution", "official", ...(build && options["no-build"] !== true ? ["build"] : [])];
+  const sources = ["cache", "distribution", "official", ...(options["no-build"] === true ? [] : ["build"])];
   try {
     console.log(`etcd ${version}`);
     const release = await openRelease({ sources, given: undefined, mirror, suites }).fetch(
@@ -90,7 +78,7 @@ async function fetchEtcd({ version, needed, build = needed }) {
     console.log(`  ${release.source}`);
     return undefined;
   } catch (error) {
-    return { needed, text: `etcd ${version}: ${error.message}` };
+    return `etcd ${version}: ${error.message}`;
   }
 }
 
@@ -118,7 +106,7 @@ async function fetchCfssl() {
     console.log(`  ${deb}`);
     return undefined;
   } catch (error) {
-    return { needed: true, text: `cfssl: ${error.message}` };
+    return `cfssl: ${error.message}`;
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
@@ -134,11 +122,11 @@ if (!existsSync(new URL("../dist/adapters/release/open-release.js", import.meta.
   process.exit(1);
 }
 const lacking = [];
-for (const one of versions) if ((options.only ?? one.version) === one.version) lacking.push(await fetchEtcd(one));
+for (const one of versions) if ((options.only ?? one) === one) lacking.push(await fetchEtcd(one));
 if (options.cfssl === true) lacking.push(await fetchCfssl());
 const found = lacking.filter((one) => one !== undefined);
-for (const { needed, text } of found) console.error(`${needed ? "lacking" : "left out"}: ${text}`);
-if (found.some(({ needed }) => needed)) {
+for (const text of found) console.error(`lacking: ${text}`);
+if (found.length > 0) {
   console.error(
     "One of these is required: apt with a network, access to the official release site, or Go with a module proxy.",
   );

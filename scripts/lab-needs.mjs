@@ -30,7 +30,7 @@ export function labLacks() {
   if (!isDebian()) return "the lab needs Debian 12 or newer, because its hosts are built from Debian packages";
   if (process.getuid() !== 0) {
     const after = packages.length === 0 ? "" : `, after \`apt-get install ${packages.join(" ")}\``;
-    return `the lab needs root, for namespaces and mounts: run \`npm run test:lab\` as root${after}`;
+    return `the lab needs root, for namespaces and mounts: run the tests as root${after}`;
   }
   if (!mayMakeHosts()) return "the lab needs permission to create namespaces and mounts, which root does not have here";
   if (!/\boverlay$/m.test(readFileSync("/proc/filesystems", "utf8")))

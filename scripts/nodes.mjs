@@ -1,7 +1,8 @@
-/** Fetches other Node versions from the npm registry to .cache/nodes. They are not dependencies of the project. */
+/** Fetches other Node versions from the npm registry into the tests' cache. They are not dependencies of the project. */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { project, run } from "./ready.mjs";
+import { run } from "./ready.mjs";
+import { testCache } from "./test-cache.mjs";
 
 /** The oldest supported version, and the newer supported release lines. */
 export const nodeVersions = ["20", "22", "24", "26"];
@@ -12,7 +13,7 @@ export const nodeVersions = ["20", "22", "24", "26"];
  * @returns the path of the binary, which is fetched when it is missing
  */
 export function nodeBinary(version, arch = process.arch) {
-  const folder = join(project, ".cache", "nodes", `${version}-${arch}`);
+  const folder = join(testCache, "nodes", `${version}-${arch}`);
   const binary = join(folder, "bin", "node");
   if (existsSync(binary)) return binary;
   const fresh = `${folder}.${process.pid}`;

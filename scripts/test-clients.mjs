@@ -5,19 +5,18 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { homedir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { testCache } from "./test-cache.mjs";
 
 const kubernetes = "1.34.3";
 const patroni = "4.1.0";
 /** Later versions may refuse the API of Debian 12's dockerd. */
 const compose = "2.29";
 const coreDns = "1.8.4";
-const cache = process.env.XDG_CACHE_HOME || join(homedir(), ".cache");
-const folder = join(cache, "quorate-tests", `kubernetes-${kubernetes}-patroni-${patroni}`);
-const kubectlFolder = join(cache, "quorate-tests", `kubectl-${kubernetes}`);
-const containersFolder = join(cache, "quorate-tests", `compose-${compose}-coredns-${coreDns}`);
+const folder = join(testCache, `kubernetes-${kubernetes}-patroni-${patroni}`);
+const kubectlFolder = join(testCache, `kubectl-${kubernetes}`);
+const containersFolder = join(testCache, `compose-${compose}-coredns-${coreDns}`);
 
 export const clients = {
   apiServer: join(folder, "bin", "kube-apiserver"),

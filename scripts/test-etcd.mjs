@@ -1,27 +1,18 @@
 /** Fetches the etcd versions that the tests use, and cfssl. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { project } from "./ready.mjs";
-import { runToEnd } from "./tiers.mjs";
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
 
-/** Seconds. Three etcd versions are compiled when they cannot be downloaded, which takes some minutes on two cores. */
-const limit = 900;
-
-/** The version for `npm test`. */
-export const lifeVersion = "3.5.30";
-
-/** Fetches that version alone, and never builds it. @returns undefined when it is available, else the problem */
-export const lifeEtcdLacks = () => fetchBinaries("--only", lifeVersion, "--no-build");
+/** Fetches the version of `npm test` alone, and never builds it. @returns undefined when it is there, else the problem */
+export const lifeEtcdLacks = () => fetchBinaries("--only", "3.5.30", "--no-build");
 
 /** @returns undefined when the binaries are available, else the problem */
 export const testEtcdLacks = () => fetchBinaries("--cfssl");
 
-async function fetchBinaries(...args) {
-  const script = join(project, "scripts", "fetch-test-etcd.mjs");
+function fetchBinaries(...args) {
   if (process.env.QUORATE_TEST_ETCD !== undefined && process.env.QUORATE_TEST_CFSSL !== undefined) return undefined;
-  if (!existsSync(script)) return "no etcd binaries: set QUORATE_TEST_ETCD to a folder that contains VERSION/etcd";
-  const how = await runToEnd([process.execPath, script, ...args], { limit });
-  return how === "ok"
+  const script = fileURLToPath(new URL("fetch-test-etcd.mjs", import.meta.url));
+  const { status } = spawnSync(process.execPath, [script, ...args], { stdio: ["ignore", "inherit", "inherit"] });
+  return status === 0
     ? undefined
     : "scripts/fetch-test-etcd.mjs could not fetch the etcd binaries; see its output above";
 }

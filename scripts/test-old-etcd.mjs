@@ -4,15 +4,15 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
-import { homedir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { testCache } from "./test-cache.mjs";
 
 /** conda-forge has no 3.1 before 3.1.12. */
 export const oldVersions = ["3.1.12", "3.2.21", "3.3.15"];
 
 /** Has a folder for each version, with etcd and etcdctl. */
-export const oldEtcdRoot = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "quorate-tests", "old-etcd");
+export const oldEtcdRoot = join(testCache, "old-etcd");
 
 const isInstalled = (version) => existsSync(join(oldEtcdRoot, version, "etcd"));
 

@@ -4,12 +4,12 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
-import { homedir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { testCache } from "./test-cache.mjs";
 
 const version = "v1.8.0";
-const folder = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "quorate-tests", `versitygw-${version}`);
+const folder = join(testCache, `versitygw-${version}`);
 
 /** Where the program is once it has been built. */
 export const s3Server = join(folder, "versitygw");

@@ -5,11 +5,10 @@
  */
 import { labLacks } from "./lab-needs.mjs";
 import { runCases } from "./seeded-cases.mjs";
-import { installPrograms } from "./test-programs.mjs";
+import { installClients } from "./test-clients.mjs";
 
 if (process.argv.some((word) => word.startsWith("--place"))) {
-  installPrograms();
-  const lacks = labLacks();
+  const lacks = labLacks() ?? installClients();
   if (lacks !== undefined) {
     console.error(lacks);
     process.exit(3);

@@ -4,11 +4,12 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { snapshotAt } from "../../src/data/archive/snapshot-at.js";
 import { compareWithManifest } from "../../src/data/backup/proof.js";
 import { op } from "../../src/adapters/etcd/keys/txn.js";
-import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { onVersion } from "../support/matrix.js";
 import { until } from "../support/until.js";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
 
-describe.each(testedVersions)("a replay of etcd %s", (version) => {
+describe.each(onVersion("3.5.30"))("a replay of etcd %s", (version) => {
   let cluster: ArchivedCluster;
   let beforeExpiry: bigint;
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { healthLines } from "../cli/quorate.js";
 import { SecuredCluster } from "./secured-cluster.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 
 const first = "canary-7a41-first";
 const second = "canary-7a41-second";
@@ -19,7 +19,7 @@ const auth = `auth:
 `;
 
 /** Each test continues with the state that the previous one left. */
-describe.each(sampled("auth/auth", ["3.5.30", "3.4.23"]))("users and roles of etcd %s", (version) => {
+describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
   const cluster = new SecuredCluster();
   const issued = (name: string): string => join(cluster.folder, `of-${name}`);
 

@@ -7,7 +7,6 @@ import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import { ChangingSite, type Wanted } from "../changes/site.js";
 import { healthLines, said } from "../cli/quorate.js";
-import { sampled } from "../support/sample.js";
 
 const auth = `auth:
   roles:
@@ -25,7 +24,7 @@ const upgrades = [
   { from: "3.5.16", to: "3.5.30" },
 ] as const;
 
-describe.each(sampled("auth/changes", upgrades))("with authentication on, a cluster of etcd $from", ({ from, to }) => {
+describe.each(upgrades)("with authentication on, a cluster of etcd $from", ({ from, to }) => {
   let site: ChangingSite;
   let app: TlsMaterial;
   const issued = async (name: string): Promise<{ cert: string; key: string }> => {

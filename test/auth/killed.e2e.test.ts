@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { SecuredCluster } from "./secured-cluster.js";
-import { sampled } from "../support/sample.js";
+import { everyPoint, oneOf, onVersion } from "../support/matrix.js";
 
 const auth = `auth:
   exclusive: true
@@ -15,32 +15,29 @@ const nothing = "auth: { enabled: false, exclusive: true }\n";
 /** Three steps: create the role, create the user, enable authentication. Each has a boundary before and after it. */
 const boundaries = 6;
 
-describe.each(sampled("auth/killed", ["3.5.30", "3.4.23"]))(
-  "quorate killed while it creates users on etcd %s",
-  (version) => {
-    const cluster = new SecuredCluster();
-    beforeAll(async () => {
-      await cluster.start(version);
-      Object.assign(cluster.env, { APP_PASSWORD: "a password" });
+describe.each(onVersion("3.4.23"))("quorate killed while it creates users on etcd %s", (version) => {
+  const cluster = new SecuredCluster();
+  beforeAll(async () => {
+    await cluster.start(version);
+    Object.assign(cluster.env, { APP_PASSWORD: "a password" });
+    cluster.write(nothing);
+    await cluster.must("up", "--yes");
+  });
+  afterAll(() => cluster.leave());
+
+  test("at a step boundary, completes the change in the next run", { timeout: 600_000 }, async () => {
+    for (const boundary of oneOf(4, everyPoint(boundaries))) {
       cluster.write(nothing);
       await cluster.must("up", "--yes");
-    });
-    afterAll(() => cluster.leave());
-
-    test("at every step boundary, completes the change in the next run", { timeout: 600_000 }, async () => {
-      for (let boundary = 1; boundary <= boundaries; boundary += 1) {
-        cluster.write(nothing);
-        await cluster.must("up", "--yes");
-        cluster.write(auth);
-        const killed = await cluster.killedAt(boundary, "up", "--yes");
-        expect(killed.code, `boundary ${boundary}: ${said(killed)}`).toBe(255);
-        await cluster.must("up", "--yes");
-        expect(await cluster.must("plan"), `boundary ${boundary}`).toContain("Nothing to do");
-        expect((await cluster.etcdctl({ user: "app", password: "a password" }, "put", "/app/x", "1")).stdout).toBe(
-          "OK\n",
-        );
-        expect((await cluster.etcdctl({ user: "app", password: "a password" }, "put", "/x", "1")).code).not.toBe(0);
-      }
-    });
-  },
-);
+      cluster.write(auth);
+      const killed = await cluster.killedAt(boundary, "up", "--yes");
+      expect(killed.code, `boundary ${boundary}: ${said(killed)}`).toBe(255);
+      await cluster.must("up", "--yes");
+      expect(await cluster.must("plan"), `boundary ${boundary}`).toContain("Nothing to do");
+      expect((await cluster.etcdctl({ user: "app", password: "a password" }, "put", "/app/x", "1")).stdout).toBe(
+        "OK\n",
+      );
+      expect((await cluster.etcdctl({ user: "app", password: "a password" }, "put", "/x", "1")).code).not.toBe(0);
+    }
+  });
+});

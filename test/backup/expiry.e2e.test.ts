@@ -4,40 +4,34 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { compareWithManifest } from "../../src/data/backup/proof.js";
 import { fetchSnapshot, takeBackup } from "../../src/index.js";
-import { presentVersions, projectCache } from "../support/etcd-binaries.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { BackupSite } from "./site.js";
 
-const versions = [...new Set([...presentVersions, ...(existsSync(join(projectCache, "3.7.3")) ? ["3.7.3"] : [])])];
-
-test.each(sampled("backup/expiry", versions))(
-  "etcd %s: only an expired lease may change a proof's keys",
-  async (version) => {
-    const site = await BackupSite.start(version);
-    onTestFinished(() => site.remove());
-    await site.inWorld(async (spec, world, member) => {
-      const { kv, lease } = await member.keys();
-      await kv.put("lasting", "1");
-      await kv.put("lasting", "2");
-      await kv.put("leased", "", { lease: (await lease.grant(900n, 5n)).ID });
-      for (const state of ["with history", "compacted"]) {
-        if (state === "compacted") await member.compact(4n, 60_000);
-        const { backup } = await takeBackup(spec, world, { verify: false });
-        const file = site.at(`${state}.db`);
-        await fetchSnapshot(await world.backups(), backup, file);
-        const scratch = await world.scratchEtcd(file, version);
-        try {
-          const restored = await scratch.member.keys();
-          await restored.lease.revoke(5n);
-          await expect(compareWithManifest(scratch.member, backup.manifest, file)).resolves.toBeUndefined();
-          await restored.kv.deleteRange("lasting");
-          await expect(compareWithManifest(scratch.member, backup.manifest, file)).rejects.toMatchObject({
-            code: "E_BACKUP_PROOF",
-          });
-        } finally {
-          await scratch.stop();
-        }
+test.each(onVersion("3.7.3"))("etcd %s: only an expired lease may change a proof's keys", async (version) => {
+  const site = await BackupSite.start(version);
+  onTestFinished(() => site.remove());
+  await site.inWorld(async (spec, world, member) => {
+    const { kv, lease } = await member.keys();
+    await kv.put("lasting", "1");
+    await kv.put("lasting", "2");
+    await kv.put("leased", "", { lease: (await lease.grant(900n, 5n)).ID });
+    for (const state of ["with history", "compacted"]) {
+      if (state === "compacted") await member.compact(4n, 60_000);
+      const { backup } = await takeBackup(spec, world, { verify: false });
+      const file = site.at(`${state}.db`);
+      await fetchSnapshot(await world.backups(), backup, file);
+      const scratch = await world.scratchEtcd(file, version);
+      try {
+        const restored = await scratch.member.keys();
+        await restored.lease.revoke(5n);
+        await expect(compareWithManifest(scratch.member, backup.manifest, file)).resolves.toBeUndefined();
+        await restored.kv.deleteRange("lasting");
+        await expect(compareWithManifest(scratch.member, backup.manifest, file)).rejects.toMatchObject({
+          code: "E_BACKUP_PROOF",
+        });
+      } finally {
+        await scratch.stop();
       }
-    });
-  },
-);
+    }
+  });
+});

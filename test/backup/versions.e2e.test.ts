@@ -4,13 +4,10 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { readContext, takeBackup } from "../../src/index.js";
-import { presentVersions, projectCache } from "../support/etcd-binaries.js";
-import { sampled } from "../support/sample.js";
+import { everyVersion } from "../support/etcd-binaries.js";
 import { BackupSite } from "./site.js";
 
-const versions = [...new Set([...presentVersions, ...(existsSync(join(projectCache, "3.7.3")) ? ["3.7.3"] : [])])];
-
-test.each(sampled("backup/versions", versions))("etcd %s, with authentication", async (version) => {
+test.each(everyVersion)("etcd %s, with authentication", async (version) => {
   const site = await BackupSite.start(version, {
     auth: { roles: { app: [] }, users: { app: { roles: ["app"], certificate: true } } },
   });

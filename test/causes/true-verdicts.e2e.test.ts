@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { answers } from "../cli/output.js";
 import { quorate } from "../cli/memory-terminal.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
 import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../support/real-etcd.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { tcpBalancer } from "../support/tcp-balancer.js";
 
 async function started(options: Partial<RealEtcdOptions> = {}) {
@@ -37,7 +37,7 @@ async function put(etcd: RealEtcd, from: number, to: number) {
 }
 
 // Later versions do not start with such files.
-describe.each(sampled("true-verdicts/no-log", ["3.4.23", "3.5.30"]))("etcd %s", (version) => {
+describe.each(onVersion("3.4.23", testedVersions))("etcd %s", (version) => {
   it("a member that answers reads and cannot commit is down", async () => {
     const etcd = await started({ version });
     const [member] = etcd.members;
@@ -61,7 +61,7 @@ describe.each(sampled("true-verdicts/no-log", ["3.4.23", "3.5.30"]))("etcd %s", 
   });
 });
 
-describe.each(["3.4.23", "3.5.30", "3.6.16", "3.7.3"])("etcd %s", (version) => {
+describe.each(onVersion("3.7.3"))("etcd %s", (version) => {
   it("a check of the health is an entry of Raft's log, writes no key, and needs no role", async () => {
     const etcd = await started({ version });
     const counters = async () => JSON.parse((await etcd.etcdctl("endpoint", "status", "-w", "json")).stdout)[0].Status;

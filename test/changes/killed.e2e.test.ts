@@ -3,7 +3,6 @@ import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { said } from "../cli/quorate.js";
 import { ChangingSite } from "./site.js";
-import { inTurn } from "../support/sample.js";
 
 /** More runs than this mean that a change makes no progress. */
 const mostRuns = 60;
@@ -56,28 +55,24 @@ describe("quorate, killed repeatedly on a cluster of three members", () => {
   }
 
   type Named = [what: string, change: () => void | Promise<void>, options?: readonly string[]];
-  /** The changes of one row are tested in this order. */
-  const changes: readonly (readonly Named[])[] = [
-    [["other settings", () => site.write({ settings: { "snapshot-count": "20000" } })]],
+  /** They build on each other. */
+  const changes: readonly Named[] = [
+    ["other settings", () => site.write({ settings: { "snapshot-count": "20000" } })],
+    ["an additional member", () => site.write({ members: ["m0", "m1", "m2", "m3"] })],
+    ["one member less", () => site.write({ members: ["m0", "m1", "m2"] })],
     [
-      ["an additional member", () => site.write({ members: ["m0", "m1", "m2", "m3"] })],
-      ["one member less", () => site.write({ members: ["m0", "m1", "m2"] })],
+      "a member whose data is lost",
+      async () => {
+        await site.kill("m1");
+        rmSync(site.dataOf("m1"), { recursive: true, force: true });
+      },
+      ["--replace-data=m1"],
     ],
-    [
-      [
-        "a member whose data is lost",
-        async () => {
-          await site.kill("m1");
-          rmSync(site.dataOf("m1"), { recursive: true, force: true });
-        },
-        ["--replace-data=m1"],
-      ],
-    ],
-    [["another address for one member", () => site.write({ moved: ["m2"] })]],
-    [["another version", () => site.write({ version: "3.5.30" })]],
+    ["another address for one member", () => site.write({ moved: ["m2"] })],
+    ["another version", () => site.write({ version: "3.5.30" })],
   ];
 
-  it.each(inTurn("changes/killed", changes).flat())(
+  it.each(changes)(
     "completes the change: %s",
     async (what, change, options = []) => {
       await change();

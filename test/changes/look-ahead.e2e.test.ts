@@ -10,10 +10,10 @@ import { etcdFolder } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { RealMember } from "../support/real-member.js";
 import { until } from "../support/until.js";
-import { howToGet, newestOf } from "./releases.js";
 import { ChangingSite } from "./site.js";
 
-const [new35 = "", new36 = ""] = ["3.5", "3.6"].map((line) => newestOf(line));
+const new35 = "3.5.35";
+const new36 = "3.6.16";
 const members = ["m0", "m1", "m2"];
 const timeoutMs = 600_000;
 
@@ -40,35 +40,28 @@ describe("keys of the v2 API", { timeout: timeoutMs }, () => {
   const versions = (): Promise<string[]> =>
     Promise.all(site.urls().map((url) => site.at(url, async (client) => (await client.maintenance.status()).version)));
 
-  if (new36 === "" || new35 === "") console.log(`not tested on this machine: no etcd 3.5 and 3.6; ${howToGet}`);
-  else
-    it.each([...new Set(["3.5.30", new35])])(
-      "prevent the upgrade from %s to 3.6 until they are deleted",
-      async (version) => {
-        site = await ChangingSite.of([version, new36], {
-          ...{ version, members, settings: { "enable-v2": "true" } },
-          accept: version === new35 ? [] : ["gate-3.6"],
-        });
-        await site.up();
-        await site.put("new/1");
-        expect(await v2("PUT")).toBe(201);
-        site.write({ version: new36, settings: {} });
-        const refused = await site.quorate("up", "--yes");
-        expect(refused.code, said(refused)).toBe(1);
-        expect(said(refused)).toMatch(
-          /E_V2_CONTENT[^]*on the data of m[012] in [^]*detected custom content in v2store/,
-        );
-        expect(await versions()).toEqual([version, version, version]);
-        site.write({ version, settings: { "enable-v2": "true" } });
-        await site.up();
-        expect(await v2("DELETE")).toBe(200);
-        site.write({ version: new36, settings: {} });
-        await site.up();
-        expect(await versions()).toEqual([new36, new36, new36]);
-      },
-    );
+  it.each(["3.5.30", new35])("prevent the upgrade from %s to 3.6 until they are deleted", async (version) => {
+    site = await ChangingSite.of([version, new36], {
+      ...{ version, members, settings: { "enable-v2": "true" } },
+      accept: version === new35 ? [] : ["gate-3.6"],
+    });
+    await site.up();
+    await site.put("new/1");
+    expect(await v2("PUT")).toBe(201);
+    site.write({ version: new36, settings: {} });
+    const refused = await site.quorate("up", "--yes");
+    expect(refused.code, said(refused)).toBe(1);
+    expect(said(refused)).toMatch(/E_V2_CONTENT[^]*on the data of m[012] in [^]*detected custom content in v2store/);
+    expect(await versions()).toEqual([version, version, version]);
+    site.write({ version, settings: { "enable-v2": "true" } });
+    await site.up();
+    expect(await v2("DELETE")).toBe(200);
+    site.write({ version: new36, settings: {} });
+    await site.up();
+    expect(await versions()).toEqual([new36, new36, new36]);
+  });
 
-  it.runIf(new35 !== "" && new36 !== "")("cannot be written after the first member runs 3.6", async () => {
+  it("cannot be written after the first member runs 3.6", async () => {
     const settings = { "enable-v2": "true" };
     site = await ChangingSite.of([new35, new36], { version: new35, members, settings });
     await site.up();

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { AlarmType } from "../etcd-client/client.js";
-import { sampledPoints } from "../support/sample.js";
+import { everyPoint, oneOf } from "../support/matrix.js";
 import { ChangingSite } from "./site.js";
 
 /** Before and after each of 28 steps. */
@@ -44,7 +44,7 @@ describe("quorate restore", () => {
     expect(kept()).toBe(0);
   });
 
-  test.each(sampledPoints("changes/restore", boundaries, 2))("continues after kill -9 at boundary %i", async (at) => {
+  test.each(oneOf(30, everyPoint(boundaries)))("continues after kill -9 at boundary %i", async (at) => {
     const before = kept();
     await site.put("k/later");
     expect((await site.killedAt(at, "restore", "--yes")).code).toBe(255);

@@ -4,9 +4,7 @@ import type { Verdict } from "../../src/use-cases/drill/verdict.js";
 import { compareVersions } from "../../src/base/versions/versions.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import { said } from "../cli/quorate.js";
-import { howToGet, newestOf } from "./releases.js";
 import { ChangingSite } from "./site.js";
-import { inTurn } from "../support/sample.js";
 
 const members = ["m0", "m1", "m2"];
 
@@ -82,10 +80,9 @@ describe("three members with active clients", { timeout: timeoutMs }, () => {
     for (const name of members) expect(site.process(name)?.argv).toContain(flagFor(version));
   }
 
-  const [new35 = "", new36 = "", new37 = ""] = ["3.5", "3.6", "3.7"].map((line) => newestOf(line));
-  const past36 = new36 !== "" && compareVersions(new35 || "0.0.0", "3.5.32") >= 0;
-  if (!past36) console.log(`not tested on this machine: no etcd 3.6, or no 3.5 from 3.5.32 on; ${howToGet}`);
-  else if (new37 === "") console.log(`not tested on this machine: no etcd 3.7; ${howToGet}`);
+  const new35 = "3.5.35";
+  const new36 = "3.6.16";
+  const new37 = "3.7.3";
 
   const paths: (readonly [string, () => Promise<void>])[] = [
     [
@@ -103,27 +100,25 @@ describe("three members with active clients", { timeout: timeoutMs }, () => {
         await upgrade({ from: "3.4.23", hops: ["3.5.30"] });
       },
     ],
-  ];
-  if (past36)
-    paths.splice(1, 0, [
+    [
       "are upgraded from 3.5.30 through the newest 3.5 to the newest 3.6, and downgraded to 3.5",
       async () => {
         await createCluster("3.5.30", ["3.5.30", new35, new36]);
         await upgrade({ from: "3.5.30", hops: [new35, new36] });
         await upgrade({ from: new36, hops: [new35] });
       },
-    ]);
-  if (past36 && new37 !== "")
-    paths.push([
+    ],
+    [
       "are upgraded from 3.5 to 3.7 in one run, and downgraded in one run",
       async () => {
         await createCluster(new35, [new35, new36, new37]);
         await upgrade({ from: new35, hops: [new36, new37] });
         await upgrade({ from: new37, hops: [new36, new35] });
       },
-    ]);
+    ],
+  ];
 
-  it.each(inTurn("changes/versions", paths))("%s", (_, expectUpgrade) => expectUpgrade());
+  it.each(paths)("%s", (_, expectUpgrade) => expectUpgrade());
 
   it("are not upgraded from 3.4 to 3.5 before the first write", async () => {
     await createCluster("3.4.23", ["3.4.23", "3.5.30"]);

@@ -5,14 +5,11 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { until } from "../support/until.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { healthLines, LocalOperator, said } from "./quorate.js";
 
-const pinned = process.env["QUORATE_LIFE_ETCD"];
-const versions = pinned === undefined ? sampled("cli/life", ["3.5.30", "3.4.23"]) : [pinned];
-
 /** One cluster on this machine from `plan` to `destroy`. Each test continues from the state that the last one left. */
-describe.each(versions)("three members of etcd %s on this machine", (version) => {
+describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (version) => {
   const operator = new LocalOperator();
   const state = join(operator.folder, ".quorate", "trial");
   const memberFile = (...path: string[]): string => join(state, "members", "etcd-1", ...path);

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { everyFlag, flagsOf } from "../../src/cluster-file/flags/lines.js";
-import { etcdFolder, presentVersions } from "../support/etcd-binaries.js";
+import { etcdFolder, everyVersion } from "../support/etcd-binaries.js";
 
 /** No version has the second flag, so that etcd always exits before it starts. */
 function outputOf(etcd: string, flag: string): Promise<string> {
@@ -13,7 +13,7 @@ function outputOf(etcd: string, flag: string): Promise<string> {
   });
 }
 
-test.each(presentVersions)("etcd %s has exactly the flags that quorate lists for it", async (version) => {
+test.each(everyVersion)("etcd %s has exactly the flags that quorate lists for it", async (version) => {
   const etcd = join(etcdFolder(version), "etcd");
   const has: string[] = [];
   for (const flag of everyFlag) {
@@ -24,7 +24,7 @@ test.each(presentVersions)("etcd %s has exactly the flags that quorate lists for
   expect(has.sort()).toEqual([...flagsOf(version)].sort());
 });
 
-test.each(presentVersions)("quorate knows every flag that etcd %s lists in its help", async (version) => {
+test.each(everyVersion)("quorate knows every flag that etcd %s lists in its help", async (version) => {
   const help = await new Promise<string>((resolve) =>
     execFile(join(etcdFolder(version), "etcd"), ["--help"], (_error, stdout, stderr) => resolve(stdout + stderr)),
   );

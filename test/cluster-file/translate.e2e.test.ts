@@ -8,9 +8,8 @@ import { gatesOf } from "../../src/cluster-file/flags/gates.js";
 import { everyFlag } from "../../src/cluster-file/flags/lines.js";
 import { settingsFor, type Settings } from "../../src/cluster-file/flags/translate.js";
 import { effectiveSettings } from "../../src/engine/plan/etcd-settings.js";
-import { etcdFolder, presentVersions } from "../support/etcd-binaries.js";
+import { etcdFolder, minorVersions } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
-import { sampled } from "../support/sample.js";
 
 /** The first error of etcd, which reads flags in order. No version has the last flag, so etcd always exits. */
 function firstErrorOf(version: string, flags: readonly (readonly [string, string])[]): Promise<string> {
@@ -84,7 +83,7 @@ async function acceptedValue(version: string, name: string, flag: string): Promi
   return undefined;
 }
 
-describe.each(sampled("cluster-file/translate", presentVersions, 2))("etcd %s", (version) => {
+describe.each(minorVersions)("etcd %s", (version) => {
   test("accepts every flag as translated for it", { timeout: 240_000 }, async () => {
     const refused: string[] = [];
     let accepted = 0;

@@ -7,13 +7,12 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { DrillReport } from "../../src/index.js";
 import { said } from "../cli/quorate.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { until } from "../support/until.js";
 
 const consent = ["--yes", "--name", "trial"];
 
-describe.each(sampled("drill/drill", testedVersions))("a drill on etcd %s", (version) => {
+describe.each(onVersion("3.7.3"))("a drill on etcd %s", (version) => {
   const cluster = new DatabaseCluster(version);
   beforeAll(async () => {
     await cluster.start();

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.js";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { testedVersions } from "../support/etcd-binaries.js";
+import { onVersion } from "../support/matrix.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { until } from "../support/until.js";
 
 const deadline = 5000;
 
 /** Tests that need a real cluster, and so are not in the contract: etcdctl, certificates and paused members. */
-describe.each(testedVersions)("three members of etcd %s over mutual TLS", (version) => {
+describe.each(onVersion("3.4.23"))("three members of etcd %s over mutual TLS", (version) => {
   let etcd: RealEtcd;
   let cluster: Cluster;
   let members: Member[];

@@ -3,11 +3,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { AlarmType, openClient, type EtcdClient } from "../etcd-client/client.js";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { proveHealth, type Health } from "../../src/engine/observe/health.js";
-import { presentVersions } from "../support/etcd-binaries.js";
+import { onVersion } from "../support/matrix.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { until } from "../support/until.js";
 
-describe.each(presentVersions)("three members of etcd %s", (version) => {
+describe.each(onVersion("3.6.16"))("three members of etcd %s", (version) => {
   let etcd: RealEtcd;
   let client: EtcdClient;
   beforeAll(async () => {

@@ -3,13 +3,12 @@ import { etcdErrorName, openClient, type EtcdClient } from "../etcd-client/clien
 import { EtcdError, type Cluster } from "../../src/adapters/etcd/cluster.js";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
 import { configChange } from "../support/config-change.js";
-import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import type { RealMember } from "../support/real-member.js";
 import { until } from "../support/until.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 
-describe.each(sampled("etcd/learner", testedVersions))("a learner of etcd %s", (version) => {
+describe.each(onVersion("3.4.23"))("a learner of etcd %s", (version) => {
   let etcd: RealEtcd;
   let cluster: Cluster;
   let client: EtcdClient;

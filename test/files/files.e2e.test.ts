@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { quorate, type Said } from "../cli/memory-terminal.js";
 import { demandDescribed } from "../cli/output.js";
 import { op, openClient } from "../etcd-client/client.js";
-import { etcdFolder, etcdVersionsHere } from "../support/etcd-binaries.js";
+import { etcdFolder, minorVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 
 const quick = ["--heartbeat-interval=50", "--election-timeout=500"];
@@ -16,7 +16,7 @@ async function ask(etcd: RealEtcd, ...args: string[]) {
   return JSON.parse(stdout);
 }
 
-describe.each(etcdVersionsHere(["3.4.23", "3.5.30", "3.6.16", "3.7.3"]))("a snapshot of etcd %s", (version) => {
+describe.each(minorVersions)("a snapshot of etcd %s", (version) => {
   let source: RealEtcd;
   let endpoints: string;
   let saved: { header: { revision: number }; kvs: unknown[] };

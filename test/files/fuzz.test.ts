@@ -23,8 +23,7 @@ import { raftMembers } from "../../src/engine/recovery/raft-members.js";
 import { entry, read, segmentsOf, state } from "../recovery/sample-log.js";
 import { databaseOf, nodesIn, pageBytes, type Write } from "./sample-database.js";
 
-const { QUORATE_LAW_RUNS: runs = "400", QUORATE_LAW_SEED: seed = "27" } = process.env;
-const settings = { numRuns: Number(runs), seed: Number(seed) };
+const settings = { numRuns: Number(process.env["QUORATE_LAW_RUNS"] ?? 400) };
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-fuzz-"));
 afterAll(() => rmSync(folder, { recursive: true }));

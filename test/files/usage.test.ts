@@ -74,7 +74,7 @@ test("has the keys of any history at any revision", async () => {
     const largest = sizes.sort((one, other) => other.bytes - one.bytes).map(({ name }) => name);
     expect(namesOf((await snapshot.du({ top: 2 })).largest)).toEqual(largest.slice(0, 2));
   });
-  await fc.assert(property, { numRuns: 25, seed: 27 });
+  await fc.assert(property, { numRuns: 25 });
 });
 
 test("a table keeps its rows while it grows, also with a name that is longer than a block", () => {

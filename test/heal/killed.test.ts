@@ -1,6 +1,6 @@
 /** `quorate serve` is killed after each change that its repair makes, and started again. */
 import { afterEach, expect, test } from "vitest";
-import { sampledPoints } from "../support/sample.js";
+import { spreadPoints } from "../support/matrix.js";
 import { graceMs, Site } from "./site.js";
 
 let site: Site;
@@ -28,7 +28,7 @@ async function killedAt(point: number, kind: keyof typeof failures): Promise<(()
 }
 
 const cases = (["rebuild", "replace"] as const).flatMap((kind) =>
-  sampledPoints(`heal/killed-${kind}`, failures[kind].changes, 3).map((point) => [kind, point] as const),
+  spreadPoints(`heal/killed-${kind}`, failures[kind].changes, 3).map((point) => [kind, point] as const),
 );
 
 test.each(cases)("a %s that is killed after change %i goes on to three voters", async (kind, point) => {

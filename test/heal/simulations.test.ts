@@ -5,13 +5,13 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import { sampleOffset } from "../support/sample.js";
+import { seed as runSeed } from "../support/matrix.js";
 import { Dice, names } from "./dice.js";
 import { episodes } from "./episodes.js";
 import { graceMs, Site } from "./site.js";
 
 const kinds = Object.entries(episodes);
-const usualFirst = 1 + 2 * kinds.length * sampleOffset("heal/simulations", 55);
+const usualFirst = 1 + 2 * kinds.length * (runSeed - 1);
 const usual = `${usualFirst}-${usualFirst + 2 * kinds.length - 1}`;
 const [first = 1, last = first] = (process.env["QUORATE_HEAL_SEEDS"] ?? usual).split("-").map(Number);
 const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index);

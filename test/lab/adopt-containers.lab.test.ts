@@ -9,7 +9,7 @@ import { tutorialCertificates, type TutorialFiles } from "./by-hand.js";
 import { buildByKubelet } from "./by-kubelet.js";
 import { buildByRow, type Row } from "./by-row.js";
 import { containers, rows, staticPods } from "./rows.js";
-import { kubeletProgram } from "../recovery/real-clients.js";
+import { needClients } from "../recovery/real-clients.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
 
@@ -17,13 +17,10 @@ const byRow =
   (row: Row) =>
   (lab: Lab, certificates: TutorialFiles): Promise<void> =>
     buildByRow(lab, row, certificates, "3.5.30");
-const hasKubelet = existsSync(kubeletProgram);
-if (!hasKubelet) console.log("skipped: static pods; they need `node scripts/test-clients.mjs`");
+needClients();
 const supervisors: Readonly<Record<string, (lab: Lab, certificates: TutorialFiles) => Promise<void>>> = {
   ...Object.fromEntries(Object.entries(containers).map(([name, row]) => [name, byRow(row)])),
-  ...(hasKubelet && {
-    [staticPods]: (lab, certificates) => buildByKubelet(lab, certificates, "3.5.30"),
-  }),
+  [staticPods]: (lab, certificates) => buildByKubelet(lab, certificates, "3.5.30"),
 };
 
 describe.each(Object.entries(supervisors))("%s", (name, build) => {

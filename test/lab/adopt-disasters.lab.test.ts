@@ -5,7 +5,6 @@ import { debian } from "../adopt/layouts.js";
 import { Scene } from "../disasters/scene.js";
 import { backUp } from "../disasters/restoring.js";
 import { recover } from "../recovery/lab-scene.js";
-import { inTurn } from "../support/sample.js";
 import { trust } from "./adopt-each.js";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
 import { buildByLayout } from "./by-layout.js";
@@ -49,7 +48,7 @@ const cells = Object.entries(builders).flatMap((builder) =>
   ["restore", "recover"].map((verb) => [verb, ...builder] as const),
 );
 
-test.each(inTurn("lab/adopt-disasters", cells))("%s after adopting a cluster with %s", async (verb, _, build) => {
+test.each(cells)("%s after adopting a cluster with %s", async (verb, _, build) => {
   const lab = await createLab({ resolves: true });
   const scene = new Scene(lab, await Operator.of(lab), {});
   onTestFinished(() => {

@@ -11,9 +11,9 @@ import { Operator, said } from "./operator.js";
 
 export const trust = ["--cacert", "ca.pem", "--cert", "etcd.pem", "--key", "etcd-key.pem"];
 
-/** Tests each row in a separate lab. @param names of the rows that this run tests */
-export function adoptEach(rows: Readonly<Record<string, Row>>, names: readonly string[]): void {
-  describe.each(Object.entries(rows).filter(([name]) => names.includes(name)))("%s", (_name, row) => {
+/** Tests each row in a separate lab. */
+export function adoptEach(rows: Readonly<Record<string, Row>>): void {
+  describe.each(Object.entries(rows))("%s", (_name, row) => {
     let lab: Lab;
     let operator: Operator;
     beforeAll(async () => {

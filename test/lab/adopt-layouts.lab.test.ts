@@ -2,7 +2,6 @@
 import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { inTurn } from "../support/sample.js";
 import { adoptEach, trust } from "./adopt-each.js";
 import { tutorialCertificates } from "./by-hand.js";
 import { buildByRow } from "./by-row.js";
@@ -11,11 +10,9 @@ import type { Ended } from "./execute.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
 
-const sample = inTurn("lab/adopt-layouts", [...Object.keys(settings), twoClusters]);
+adoptEach(settings);
 
-adoptEach(settings, sample);
-
-describe.each([twoClusters].filter((name) => sample.includes(name)))("%s", () => {
+describe(twoClusters, () => {
   let lab: Lab;
   const operators: Record<string, Operator> = {};
   const quorate = async (cluster: string, ...words: string[]): Promise<Ended> => {

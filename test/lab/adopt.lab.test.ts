@@ -8,7 +8,6 @@ import { buildByKubespray, buildByTutorial, memberCertificate, tutorialCertifica
 import { buildByLayout } from "./by-layout.js";
 import { members, underLoad } from "./change.js";
 import { Guide } from "./guide.js";
-import { inTurn } from "../support/sample.js";
 import { createLab, type Lab } from "./lab.js";
 import { healthLine, Operator, said } from "./operator.js";
 
@@ -42,10 +41,8 @@ const clusters = {
   kubespray: "a cluster that kubespray built, with a certificate per member",
   etcdadm: "a cluster that etcdadm built",
 };
-const sample = inTurn("lab/adopt", Object.keys(clusters));
-const taken = (builder: keyof typeof clusters): string[] => (sample.includes(builder) ? [clusters[builder]] : []);
 
-describe.each(taken("tutorial"))("%s", () => {
+describe(clusters.tutorial, () => {
   let lab: Lab;
   let operator: Operator;
   const guide = new Guide("adopt");
@@ -149,7 +146,7 @@ describe.each(taken("tutorial"))("%s", () => {
   });
 });
 
-describe.each(taken("kubespray"))("%s", () => {
+describe(clusters.kubespray, () => {
   let lab: Lab;
   let operator: Operator;
   beforeAll(async () => {
@@ -197,7 +194,7 @@ describe.each(taken("kubespray"))("%s", () => {
   });
 });
 
-describe.each(taken("debian"))("%s", () => {
+describe(clusters.debian, () => {
   let lab: Lab;
   let operator: Operator;
   beforeAll(async () => {
@@ -240,7 +237,7 @@ describe.each(taken("debian"))("%s", () => {
   });
 });
 
-describe.each(taken("etcdadm"))("%s", () => {
+describe(clusters.etcdadm, () => {
   let lab: Lab;
   let operator: Operator;
   beforeAll(async () => {

@@ -9,7 +9,7 @@ const site = await createDockerLab();
 afterAll(() => site.destroy());
 
 repairsIn(
-  "lab/anywhere-docker",
+  "with TLS and a password",
   [
     {
       title: "without TLS",

@@ -9,7 +9,7 @@ const site = await createPodsLab();
 afterAll(() => site.destroy());
 
 repairsIn(
-  "lab/anywhere-pods",
+  "without TLS",
   [
     {
       title: "without TLS",

@@ -1,6 +1,6 @@
 /** The faults that `doctor --fix` meets in containers and pods alike. etcdctl judges. The tests build on each other. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { sampled } from "../support/sample.js";
+import { bySeed, explores } from "../support/matrix.js";
 import type { Ended } from "./execute.js";
 import type { Place, PlaceOptions } from "./place.js";
 
@@ -89,8 +89,9 @@ export class Scene {
   }
 }
 
-export function repairsIn(file: string, variants: readonly Variant[], name: (place: Place) => string) {
-  for (const variant of sampled(file, variants)) {
+/** @param fixed the title of the variant that the fixed sets run */
+export function repairsIn(fixed: string, variants: readonly Variant[], name: (place: Place) => string) {
+  for (const variant of variants.filter(({ title }) => explores || title === fixed)) {
     describe(`three members, ${variant.title}`, () => {
       ofThree(new Scene(variant.three, name));
     });
@@ -124,7 +125,7 @@ function ofThree(scene: Scene) {
 
   test("a removed member joins again, also when the first run is killed", async () => {
     await scene.place.removeMember("etcd-1");
-    const [boundary = 2] = sampled("lab/anywhere/killed", [4, 2, 6]);
+    const boundary = bySeed([2, 4, 6]);
     const killed = await scene.killed(boundary, "recover", "--yes");
     expect(killed.code, said(killed)).not.toBe(0);
     await scene.expectWhole(await scene.fix());
@@ -171,7 +172,7 @@ function ofThree(scene: Scene) {
 function ofOne(scene: Scene) {
   test("a damaged database is made anew from the member's own log, also when the first run is killed", async () => {
     await scene.place.damageDatabase("etcd-0");
-    const [boundary = 8] = sampled("lab/anywhere/killed-alone", [8, 6, 10]);
+    const boundary = bySeed([6, 8, 10]);
     const killed = await scene.killed(boundary, "recover", "--yes", "--name", scene.name(scene.place));
     expect(killed.code, said(killed)).not.toBe(0);
     await scene.expectWhole(await scene.fixWithLoss());

@@ -1,14 +1,13 @@
 /** Follows docs/guides/change.md to downgrade, if this machine has etcd 3.6, and tries a downgrade that is always refused. */
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { presentVersions } from "../support/etcd-binaries.js";
 import { archivesOf } from "./archives.js";
 import { leadBy, members, underLoad } from "./change.js";
 import { Guide } from "./guide.js";
 import { createLab, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
 
-const newest = presentVersions.includes("3.6.16") ? "3.6.16" : "3.5.30";
+const newest = "3.6.16";
 
 describe(`a cluster that was created with etcd ${newest}`, () => {
   let lab: Lab;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { createLab } from "./lab.js";
-import { sampled } from "../support/sample.js";
+import { everyPoint, oneOf } from "../support/matrix.js";
 import { healthLine, Operator, said } from "./operator.js";
 
 /** Six steps on each of three hosts, and a boundary before and after each. */
-const boundaries = Array.from({ length: 36 }, (_, index) => index + 1);
+const boundaries = everyPoint(36);
 
 /** Kill the first `up` at a boundary, and let a second one finish. @returns false when the run has no such boundary */
 async function survives(at: number): Promise<boolean> {
@@ -34,7 +34,7 @@ async function survives(at: number): Promise<boolean> {
 
 describe("a second `up`", () => {
   test("completes the cluster, at whichever step boundary the first one was killed", async () => {
-    const some = sampled("lab/crash", boundaries, 4);
+    const some = oneOf(27, boundaries);
     // Always include the last boundary and the one after it, which must not exist. This checks their number.
     const taken = boundaries.filter((at) => some.includes(at) || at === boundaries.length);
     const queue = [...taken, boundaries.length + 1];

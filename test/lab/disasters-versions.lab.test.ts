@@ -2,7 +2,6 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect } from "vitest";
 import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
-import { newestOf } from "../changes/releases.js";
 import { disastersOf } from "../disasters/disaster.js";
 import { backUp } from "../disasters/restoring.js";
 import type { Scene } from "../disasters/scene.js";
@@ -49,15 +48,15 @@ disaster(
   },
 );
 
-describe.runIf(newestOf("3.6"))("with etcd 3.6", () => {
+describe("with etcd 3.6", () => {
   disaster("A backup of 3.5 is restored onto 3.6", "the members run 3.6 with its data", (scene) =>
-    restoreOnto(scene, newestOf("3.6")),
+    restoreOnto(scene, "3.6.16"),
   );
 });
 
-describe.runIf(newestOf("3.7"))("with etcd 3.7", () => {
+describe("with etcd 3.7", () => {
   disaster("A backup of 3.6 is restored onto 3.7", "the members run 3.7 with its data", (scene) =>
-    restoreOnto(scene, newestOf("3.7")),
+    restoreOnto(scene, "3.7.3"),
   );
 });
 

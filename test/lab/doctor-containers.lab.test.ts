@@ -4,7 +4,7 @@ import { copyFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { kubeletProgram } from "../recovery/real-clients.js";
+import { needClients } from "../recovery/real-clients.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { tutorialCertificates } from "./by-hand.js";
 import { buildByKubelet } from "./by-kubelet.js";
@@ -75,27 +75,20 @@ test("docker, podman and a unit", async () => {
   expect(await members()).toMatchObject(expected("absent", "failed"));
 }, 600_000);
 
-const hasKubelet = existsSync(kubeletProgram);
-if (!hasKubelet) console.log("skipped: static pods; they need `node scripts/test-clients.mjs`");
+needClients();
 
-test.runIf(hasKubelet)(
-  "static pods under kubelet",
-  async () => {
-    const { lab, operator, members } = await labWithoutFile();
-    const addresses = lab.hosts.map(({ address }) => address);
-    await buildByKubelet(lab, await tutorialCertificates(operator.folder, addresses), "3.5.30");
-    const [broken] = lab.hosts as [LabHost];
-    await broken.must(
-      "sed -i 's/^\\( *\\)- --data-dir=.*/&\\n\\1- --no-such-flag/' /etc/kubernetes/manifests/etcd.yaml",
-    );
-    const hasFailed = "journalctl -u kubelet | grep -q 'etcd.*CrashLoopBackOff'";
-    await until("the pod to fail", 180_000, async () => (await broken.exec(hasFailed)).code === 0);
-    const [down, ...others] = await members();
-    const running = { log: hasStarted, served: { peer: {} }, host: { process: { state: "running" } } };
-    expect(others).toMatchObject([running, running]);
-    expect(down).toMatchObject({ data: { content: "member" }, host: { supervisor: { kind: "kubelet" } } });
-    expect(JSON.stringify(down?.log)).toContain("no-such-flag");
-    expect(JSON.stringify(down?.host)).toContain("CrashLoopBackOff");
-  },
-  600_000,
-);
+test("static pods under kubelet", async () => {
+  const { lab, operator, members } = await labWithoutFile();
+  const addresses = lab.hosts.map(({ address }) => address);
+  await buildByKubelet(lab, await tutorialCertificates(operator.folder, addresses), "3.5.30");
+  const [broken] = lab.hosts as [LabHost];
+  await broken.must("sed -i 's/^\\( *\\)- --data-dir=.*/&\\n\\1- --no-such-flag/' /etc/kubernetes/manifests/etcd.yaml");
+  const hasFailed = "journalctl -u kubelet | grep -q 'etcd.*CrashLoopBackOff'";
+  await until("the pod to fail", 180_000, async () => (await broken.exec(hasFailed)).code === 0);
+  const [down, ...others] = await members();
+  const running = { log: hasStarted, served: { peer: {} }, host: { process: { state: "running" } } };
+  expect(others).toMatchObject([running, running]);
+  expect(down).toMatchObject({ data: { content: "member" }, host: { supervisor: { kind: "kubelet" } } });
+  expect(JSON.stringify(down?.log)).toContain("no-such-flag");
+  expect(JSON.stringify(down?.host)).toContain("CrashLoopBackOff");
+}, 600_000);

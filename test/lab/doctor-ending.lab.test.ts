@@ -27,7 +27,7 @@ async function starve({ atEnd }: Setting, pid: number, work: (value: string) => 
 
 const nobody = { uid: 65_534, gid: 65_534 };
 
-runTrials("lab/doctor-ending", [
+runTrials([
   {
     name: "a member that the kernel has killed for lack of memory",
     causes: ["out-of-memory"],

@@ -13,7 +13,7 @@ import { Operator } from "./operator.js";
 const untilUnhealthy = (cluster: LabCluster): Promise<void> =>
   until("a member is unhealthy", 60_000, async () => !(await cluster.isHealthy()));
 
-runTrials("lab/doctor-peers", [
+runTrials([
   {
     name: "a firewall drops the packets between one member and the others",
     causes: ["peer-unreachable"],

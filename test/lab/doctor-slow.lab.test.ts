@@ -22,11 +22,10 @@ function starve(setting: Setting, member: StagedMember): End {
   return throttle(setting, member, 3, 100);
 }
 
-runTrials("lab/doctor-slow", [
+runTrials([
   {
     name: "the disk of the leader is slow",
     causes: ["slow-disk"],
-    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await plainCluster(setting);
       const { leader, follower } = await rolesIn(cluster);
@@ -63,7 +62,6 @@ runTrials("lab/doctor-slow", [
   {
     name: "the disks of all members are slow at once",
     causes: ["shared-storage"],
-    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await plainCluster(setting);
       const { leader } = await rolesIn(cluster);
@@ -81,7 +79,6 @@ runTrials("lab/doctor-slow", [
   {
     name: "the leader is throttled to 3 % of a core",
     causes: ["too-little-cpu"],
-    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await builtCluster(setting);
       const { leader } = await rolesIn(cluster);
@@ -119,7 +116,6 @@ runTrials("lab/doctor-slow", [
   {
     name: "one follower has a slow disk, and the other is throttled",
     causes: ["slow-disk", "too-little-cpu"],
-    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await builtCluster(setting);
       const { leader, follower, other } = await rolesIn(cluster);

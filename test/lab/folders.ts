@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { testCache } from "../../scripts/test-cache.mjs";
 
 function findProject(): string {
   let folder = dirname(fileURLToPath(import.meta.url));
@@ -16,7 +17,7 @@ function findProject(): string {
 export const project = findProject();
 
 /**
- * Root file systems and running labs. An overlay mount needs a real disk below it: where the checkout itself lies on an
+ * Root file systems and running labs. An overlay mount needs a real disk below it: where the user's cache lies on an
  * overlay (inside a container), name another folder with QUORATE_LAB_FOLDER.
  */
-export const labFolder = process.env["QUORATE_LAB_FOLDER"] ?? join(project, ".cache", "lab");
+export const labFolder = process.env["QUORATE_LAB_FOLDER"] ?? join(testCache, "lab");

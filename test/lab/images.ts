@@ -6,7 +6,7 @@ import { basename, join } from "node:path";
 import { clients } from "../recovery/real-clients.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { must } from "./execute.js";
-import { labFolder } from "./folders.js";
+import { labFolder, project } from "./folders.js";
 import type { LabHost } from "./host.js";
 
 export interface Image {
@@ -77,7 +77,9 @@ export function imageLoader(host: LabHost, loader: string): (image: Image) => Pr
 
 /** @returns a file as `docker save` writes it, which is kept for later labs */
 async function archiveOf(image: Image): Promise<string> {
-  const archive = join(folder, `${image.name.replace(":", "-")}.tar`);
+  const recipe = await readFile(join(project, "test", "lab", "images.ts"), "utf8");
+  const digest = createHash("sha256").update(recipe).digest("hex").slice(0, 12);
+  const archive = join(folder, `${image.name.replace(":", "-")}-${digest}.tar`);
   if (existsSync(archive)) return archive;
   await mkdir(folder, { recursive: true });
   const work = await mkdtemp(`${archive}.`);

@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Scene } from "../disasters/scene.js";
 import { recover } from "../recovery/lab-scene.js";
-import { inTurn } from "../support/sample.js";
 import { partition } from "./faults.js";
 import { createLab, tutorialHosts, type Lab } from "./lab.js";
 import { healthLine, Operator, said } from "./operator.js";
@@ -64,7 +63,7 @@ describe("three hosts behind a jump host", () => {
     }
   });
 
-  test.each(inTurn("lab/jump-host", [["restore", "--yes"], recover]))(
+  test.each([["restore", "--yes"], recover])(
     "get their data back with `%s`, also for a login that needs sudo",
     async (...verb) => {
       const options = { members, jump: "root@gate", user: "ops", folder: operator.folder };

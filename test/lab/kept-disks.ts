@@ -3,10 +3,12 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { clients } from "../../scripts/test-clients.mjs";
 import { must } from "./execute.js";
 import { labFolder, project } from "./folders.js";
 import type { LabHost } from "./host.js";
 import { createLab, type Lab, type LabOptions } from "./lab.js";
+import { rootFileSystem } from "./rootfs.js";
 
 export interface Installation {
   readonly name: string;
@@ -30,7 +32,9 @@ export async function createInstalledLab(installation: Installation): Promise<La
 /** @returns a folder with the disk of each host. They are made anew each month, since certificates expire. */
 async function disksOf(installation: Installation): Promise<string> {
   const texts = installation.sources.map((file) => readFile(join(project, "test", "lab", file), "utf8"));
-  const recipe = [installation.variant, new Date().toISOString().slice(0, 7), ...(await Promise.all(texts))];
+  const below = await rootFileSystem(installation.options.containers);
+  const month = new Date().toISOString().slice(0, 7);
+  const recipe = [installation.variant, below, ...Object.values(clients), month, ...(await Promise.all(texts))];
   const digest = createHash("sha256").update(recipe.join("\n")).digest("hex").slice(0, 12);
   const folder = join(labFolder, `${installation.name}-${digest}`);
   if (existsSync(folder)) return folder;

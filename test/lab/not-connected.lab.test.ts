@@ -2,7 +2,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { inTurn } from "../support/sample.js";
 import { leadBy } from "./change.js";
 import { must } from "./execute.js";
 import type { LabHost } from "./host.js";
@@ -63,7 +62,7 @@ describe("the first restarted member gets its earlier settings back, and no othe
   let lab: Lab;
   let operator: Operator;
   let settings = 10_000;
-  const causes = inTurn<Cause>("lab/not-connected", [
+  const causes: readonly Cause[] = [
     {
       label: "its environment has a proxy",
       cause: async (host) => {
@@ -121,7 +120,7 @@ describe("the first restarted member gets its earlier settings back, and no othe
       cure: async (host) => void (await noDropIn(host)),
       reported: [/certificate\s+of\s+etcd-host0\s+is\s+refused/, /10\.9\.9\.9|10\.64\.3\.7/],
     },
-  ]);
+  ];
   const pids = (): Promise<string[]> =>
     Promise.all(lab.hosts.map((host) => host.must("systemctl show --value -p MainPID etcd")));
   beforeAll(async () => {

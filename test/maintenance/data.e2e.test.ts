@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { DatabaseCluster } from "./database-cluster.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 
 interface Compared {
   readonly verdict: string;
@@ -11,7 +11,7 @@ interface Compared {
   readonly members: readonly { readonly hash: number; readonly compactRevision: string }[];
 }
 
-describe.each(sampled("maintenance/data", ["3.5.30", "3.4.23"]))("the data of three members of etcd %s", (version) => {
+describe.each(onVersion("3.4.23"))("the data of three members of etcd %s", (version) => {
   const cluster = new DatabaseCluster(version);
   const compared = (): Promise<Compared> => cluster.json<Compared>("hash-check");
   const newest = async (): Promise<number> =>

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { DatabaseCluster } from "./database-cluster.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 
-describe.each(sampled("maintenance/defragment", ["3.5.30", "3.4.23"]))("a fragmented cluster of etcd %s", (version) => {
+describe.each(onVersion("3.6.16"))("a fragmented cluster of etcd %s", (version) => {
   const cluster = new DatabaseCluster(version);
   const quota = 20 << 20;
   // Half a MiB stays in use. The database is small, but is defragmented because it is near its quota.

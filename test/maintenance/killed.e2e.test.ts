@@ -1,17 +1,18 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { until } from "../support/until.js";
+import { everyPoint, oneOf } from "../support/matrix.js";
 import { DatabaseCluster } from "./database-cluster.js";
 
 /** Two boundaries per step: one compaction, three defragmentations, one transfer of leadership, one disarmed alarm. */
 const boundaries = 12;
 
-describe("quorate, killed at each boundary while it recovers space", () => {
+describe("quorate, killed at a boundary while it recovers space", () => {
   const cluster = new DatabaseCluster("3.5.30");
   beforeAll(() => cluster.start({ "quota-backend-bytes": String(4 << 20) }));
   afterAll(() => cluster.leave());
 
-  test.each(Array.from({ length: boundaries }, (_, index) => index + 1))(
+  test.each(oneOf(5, everyPoint(boundaries)))(
     "continues after boundary %i until the cluster accepts writes",
     async (boundary) => {
       await expect(cluster.fill(32, 64)).rejects.toThrow(/database space exceeded/);

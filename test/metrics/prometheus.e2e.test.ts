@@ -7,15 +7,14 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { openClient } from "../etcd-client/client.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { presentVersions } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
 import { needProgram } from "../support/programs.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { ask, startServe } from "../web/served.js";
 
 const patiently = { timeout: 120_000, interval: 500 };
 
-describe.each(sampled("metrics/prometheus", presentVersions))("Prometheus with etcd %s", (version) => {
+describe.each(onVersion("3.6.16"))("Prometheus with etcd %s", (version) => {
   const cluster = new DatabaseCluster(version);
   const at = (name: string): string => join(cluster.folder, "monitoring", name);
   const read = (name: string): string => readFileSync(at(name), "utf8");

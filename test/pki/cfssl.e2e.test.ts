@@ -7,7 +7,8 @@ import { fromCfssl } from "../../src/adapters/pki/cfssl.js";
 import { checkSupplied } from "../../src/adapters/pki/supplied.js";
 import { inspectPem } from "./inspect-pem.js";
 import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { onVersion } from "../support/matrix.js";
 import { gencert } from "./real-cfssl.js";
 import { testFolder } from "./test-folder.js";
 import { loopbackSpec, trustedEtcd } from "./trusted-etcd.js";
@@ -92,7 +93,7 @@ test("issues an equivalent certificate from cfssl's own configuration files", as
   expect(Math.abs((ours?.daysLeft ?? 0) - (theirs?.daysLeft ?? 0))).toBeLessThanOrEqual(1);
 });
 
-test.each(testedVersions)("etcd %s: three members and etcdctl use the tutorial's shared pair", async (version) => {
+test.each(onVersion("3.4.23"))("etcd %s: three members and etcdctl use the tutorial's shared pair", async (version) => {
   const folder = testFolder();
   tutorial(folder, { algo: "rsa", size: 2048 });
   const etcd = { cert: join(folder, "etcd.pem"), key: join(folder, "etcd-key.pem") };

@@ -2,14 +2,12 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-
-const projectCache = fileURLToPath(new URL("../../.cache/cfssl", import.meta.url));
+import { testCache } from "../../scripts/test-cache.mjs";
 
 /** @throws Error that says how to get them */
 export function cfsslFolder(): string {
   const given = process.env["QUORATE_TEST_CFSSL"];
-  const folders = [...(given === undefined ? [] : [given, join(given, "usr", "bin")]), projectCache];
+  const folders = [...(given === undefined ? [] : [given, join(given, "usr", "bin")]), join(testCache, "cfssl")];
   const found = folders.find((folder) => existsSync(join(folder, "cfssl")) && existsSync(join(folder, "cfssljson")));
   if (found !== undefined) return found;
   throw new Error(

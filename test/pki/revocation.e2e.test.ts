@@ -6,16 +6,15 @@ import { issueClient } from "../../src/adapters/pki/issue-client.js";
 import { caOf } from "../../src/adapters/pki/open-authority.js";
 import { serialOf } from "./inspect-pem.js";
 import { revocationList } from "../../src/adapters/pki/revocations.js";
-import { presentVersions } from "../support/etcd-binaries.js";
+import { onVersion } from "../support/matrix.js";
 import { httpStatus } from "../support/http-status.js";
 import { testFolder } from "./test-folder.js";
 import { loopbackSpec, trustedEtcd } from "./trusted-etcd.js";
 
 const day = 86_400_000;
 /** One patch version per minor version. */
-const versions = presentVersions.filter((version) => version !== "3.5.16");
 
-test.each(versions)(
+test.each(onVersion("3.5.30"))(
   "etcd %s checks only the serial numbers in a CRL, not its issuer or expiry, and refuses every client when the file is missing",
   async (version) => {
     const folder = testFolder();

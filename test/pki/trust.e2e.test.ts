@@ -12,15 +12,15 @@ import { serialOf } from "./inspect-pem.js";
 import { revocationList } from "../../src/adapters/pki/revocations.js";
 import { servedCertificate } from "../../src/adapters/pki/served.js";
 import type { KeyAlgorithm } from "../../src/cluster-file/spec.js";
-import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
 import { httpStatus } from "../support/http-status.js";
 import { until } from "../support/until.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { testFolder } from "./test-folder.js";
 import { loopbackSpec, trustedEtcd, type TrustedEtcd } from "./trusted-etcd.js";
 
 const algorithms: readonly KeyAlgorithm[] = ["ecdsa-p256", "rsa-2048", "ed25519"];
-const cases = testedVersions.flatMap((version) => algorithms.map((algorithm) => [version, algorithm] as const));
+const cases = onVersion("3.4.23").flatMap((version) => algorithms.map((algorithm) => [version, algorithm] as const));
 
 /** Runs the etcdctl of the version, as an operator would. */
 function etcdctl(version: string, etcd: TrustedEtcd, files: ClientIdentity["files"], ...args: string[]): string {
@@ -47,7 +47,7 @@ function gateway(url: string, client: ClientIdentity): Promise<number> {
   });
 }
 
-test.each(sampled("pki/trust", cases, 2))(
+test.each(cases)(
   "etcd %s with %s: members, etcdctl and the gateway connect; unknown clients, and clients on the peer port, are refused",
   async (version, algorithm) => {
     const folder = testFolder();
@@ -72,7 +72,7 @@ test.each(sampled("pki/trust", cases, 2))(
   },
 );
 
-test.each(testedVersions)("etcd %s: serves renewed certificates without a restart", async (version) => {
+test.each(onVersion("3.5.30"))("etcd %s: serves renewed certificates without a restart", async (version) => {
   const folder = testFolder();
   const etcd = await trustedEtcd(version, await loopbackSpec(folder, {}, 1), folder);
   const { port } = etcd.spec.members[0]!.client;
@@ -88,19 +88,22 @@ test.each(testedVersions)("etcd %s: serves renewed certificates without a restar
   expect(etcdctl(version, etcd, etcd.client.files, "put", "k", "v")).toBe("OK\n");
 });
 
-test.each(testedVersions)("etcd %s: refuses a client that was added to the CRL, without a restart", async (version) => {
-  const folder = testFolder();
-  const spec = await loopbackSpec(folder, {}, 1);
-  const ca = caOf(spec, spec.tls!, {});
-  const lost = await issueClient(spec, "lost");
-  const listFile = join(folder, "crl.der");
-  const now = Date.now();
-  writeFileSync(listFile, await revocationList(ca, [], { now, days: 30, number: 1 }));
-  const etcd = await trustedEtcd(version, spec, folder, [`--client-crl-file=${listFile}`]);
-  expect(etcdctl(version, etcd, lost.files, "put", "k", "v")).toBe("OK\n");
-  const entries = (await issuedClients(spec)).map(({ cert }) => ({ serial: serialOf(cert), at: now }));
-  writeFileSync(listFile, await revocationList(ca, entries, { now, days: 30, number: 2 }));
-  const identity = { ca: etcd.client.ca, cert: lost.cert, key: readFileSync(lost.files.key, "utf8") };
-  await until(async () => (await httpStatus(`${etcd.members[0]!.clientUrl}/health`, identity)) === 0);
-  expect(etcdctl(version, etcd, etcd.client.files, "put", "k", "v")).toBe("OK\n");
-});
+test.each(onVersion("3.5.30"))(
+  "etcd %s: refuses a client that was added to the CRL, without a restart",
+  async (version) => {
+    const folder = testFolder();
+    const spec = await loopbackSpec(folder, {}, 1);
+    const ca = caOf(spec, spec.tls!, {});
+    const lost = await issueClient(spec, "lost");
+    const listFile = join(folder, "crl.der");
+    const now = Date.now();
+    writeFileSync(listFile, await revocationList(ca, [], { now, days: 30, number: 1 }));
+    const etcd = await trustedEtcd(version, spec, folder, [`--client-crl-file=${listFile}`]);
+    expect(etcdctl(version, etcd, lost.files, "put", "k", "v")).toBe("OK\n");
+    const entries = (await issuedClients(spec)).map(({ cert }) => ({ serial: serialOf(cert), at: now }));
+    writeFileSync(listFile, await revocationList(ca, entries, { now, days: 30, number: 2 }));
+    const identity = { ca: etcd.client.ca, cert: lost.cert, key: readFileSync(lost.files.key, "utf8") };
+    await until(async () => (await httpStatus(`${etcd.members[0]!.clientUrl}/health`, identity)) === 0);
+    expect(etcdctl(version, etcd, etcd.client.files, "put", "k", "v")).toBe("OK\n");
+  },
+);

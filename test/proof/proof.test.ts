@@ -1,11 +1,8 @@
-/**
- * A sample of the proof, for every test run. Each commit has another sample, unless QUORATE_LAW_SEED is set. The whole
- * proof is `npm run proof`.
- */
+/** A sample of the proof. The whole proof is `npm run proof`. */
 import { describe, expect, it } from "vitest";
 import { converge } from "../../src/engine/plan/converge.js";
 import { changes } from "./changes.js";
-import { runsEverything, sampleOffset } from "../support/sample.js";
+import { explores, seed } from "../support/matrix.js";
 import { endings, judgeEnding } from "./endings.js";
 import { mutations } from "./mutations.js";
 import { newTally, prove, proveAgain } from "./proof.js";
@@ -13,9 +10,8 @@ import { cachingPlanner } from "./remember.js";
 import { all, some } from "./sample.js";
 import { formatTally } from "./say.js";
 
-const seed = Number(process.env["QUORATE_LAW_SEED"] ?? 1 + sampleOffset("proof", 1_000_000));
 /** A sample has a sixth of the worlds. */
-const nth = (every: number): number => (runsEverything ? every : 6 * every);
+const nth = (every: number): number => (explores ? every : 6 * every);
 const timeout = 600_000;
 
 describe("plans for members in every state and every change of the cluster file", () => {

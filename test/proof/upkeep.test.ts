@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { converge } from "../../src/engine/plan/converge.js";
 import { goals } from "../../src/engine/plan/goals/goals.js";
 import type { Rule } from "../../src/engine/plan/request.js";
-import { runsEverything, sampledPoints, sampleOffset } from "../support/sample.js";
+import { explores, seed, spread } from "../support/matrix.js";
 import { upkeepGoals, type UpkeepGoal } from "./promises.js";
 import { newTally, prove, proveAgain, type Planner } from "./proof.js";
 import { all } from "./sample.js";
@@ -11,13 +11,11 @@ import { formatTally } from "./say.js";
 import { carefulPlanner, nearlyWell, casesOf } from "./upkeep.js";
 import type { World } from "./worlds.js";
 
-const seed = Number(process.env["QUORATE_LAW_SEED"] ?? 1 + sampleOffset("upkeep", 1_000_000));
-const every = runsEverything ? 37 : 6 * 97;
+const every = explores ? 37 : 6 * 97;
 const timeout = 600_000;
 
 /** @param most how many a sample has */
-const some = (worlds: readonly World[], most: number): readonly World[] =>
-  sampledPoints("upkeep", worlds.length, most).flatMap((point) => worlds[point - 1] ?? []);
+const some = (worlds: readonly World[], most: number): readonly World[] => spread("upkeep", worlds, most);
 
 const worlds = [...some([...nearlyWell([1, 2, 3, 4, 5])], 50), ...all([1, 2, 3], every, seed)];
 

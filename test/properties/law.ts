@@ -1,16 +1,12 @@
 import fc from "fast-check";
-import { runsEverything } from "../support/sample.js";
+import { explores } from "../support/matrix.js";
 
-/**
- * Number of runs of each property. QUORATE_LAW_RUNS changes it. QUORATE_LAW_SEED repeats a run with its printed seed.
- */
-const runs = Number(process.env["QUORATE_LAW_RUNS"] ?? (runsEverything ? 300 : 100));
-const seed = process.env["QUORATE_LAW_SEED"];
+/** Number of runs of each property. QUORATE_LAW_RUNS changes it. */
+const runs = Number(process.env["QUORATE_LAW_RUNS"] ?? (explores ? 300 : 100));
 
 const parameters = <T>(share: number, examples: readonly T[]): fc.Parameters<[T]> => ({
   numRuns: Math.max(1, Math.round(runs * share)) + examples.length,
   examples: examples.map((example): [T] => [example]),
-  ...(seed !== undefined && { seed: Number(seed) }),
 });
 
 /**

@@ -6,7 +6,7 @@ import { effectOf } from "../../src/engine/steps/kinds.js";
 import { planOf, survey } from "../../src/use-cases/change/survey.js";
 import { attempt, factsNow } from "../fake/attempt.js";
 import { sampleSpec } from "../fake/sample-spec.js";
-import { sampled } from "../support/sample.js";
+import { spread } from "../support/matrix.js";
 import { allOf, arrange, formOnce, stateNames, type Formed, type State } from "./arrange.js";
 
 let formed: Formed;
@@ -48,7 +48,7 @@ describe("plans for every small world", () => {
       const kinds: Record<string, number> = {};
       let startsWithoutEvidence = 0;
       const worlds = allOf(3);
-      const taken = sampled("properties/small-worlds", worlds, Math.ceil(worlds.length / 6));
+      const taken = spread("properties/small-worlds", worlds, Math.ceil(worlds.length / 6));
       for (const states of taken) {
         for (const known of [true, false]) {
           const label = `${states.join(", ")}${known ? ", known" : ""}`;
@@ -108,7 +108,7 @@ describe("runs in small worlds", () => {
     { timeout: 300_000 },
     async () => {
       const outcomes: Record<string, number> = {};
-      const taken = sampled("properties/small-runs", [...combinations.entries()], Math.ceil(combinations.length / 6));
+      const taken = spread("properties/small-runs", [...combinations.entries()], Math.ceil(combinations.length / 6));
       for (const [index, states] of taken) {
         const known = index % 2 === 0;
         const label = `${states.join(", ")}${known ? ", known" : ""}`;

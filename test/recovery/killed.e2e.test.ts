@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
-import { runsEverything, sampleOffset } from "../support/sample.js";
+import { explores } from "../support/matrix.js";
 import { BrokenCluster, recover } from "./broken-cluster.js";
 
 const cluster = new BrokenCluster("3.5.30");
 beforeAll(() => cluster.start());
 afterAll(() => cluster.leave());
 
-/** Each step has two boundaries. A sample skips some. */
-const stride = runsEverything ? 2 : 11 + sampleOffset("recovery/killed", 6);
+/** Each step has two boundaries. The fixed sets skip most. */
+const stride = explores ? 2 : 13;
 
 /** The plan as far as it shows progress. */
 async function remaining(): Promise<string> {

@@ -2,17 +2,13 @@ import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
-import { presentVersions, testRoots } from "../support/etcd-binaries.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { BrokenCluster, recover } from "./broken-cluster.js";
-
-const newest = ["3.7.3"].filter((version) => testRoots().some((root) => existsSync(`${root}/${version}`)));
-const versions = [...new Set([...presentVersions, ...newest])];
 
 const digestsIn = (folder: string): string =>
   execFileSync("sh", ["-c", "find . -type f | sort | xargs cksum"], { cwd: folder, encoding: "utf8" });
 
-describe.each(sampled("recovery/quorum", versions))("a lost quorum of etcd %s", (version) => {
+describe.each(onVersion("3.6.16"))("a lost quorum of etcd %s", (version) => {
   const cluster = new BrokenCluster(version);
   beforeAll(() => cluster.start());
   afterAll(() => cluster.leave());

@@ -8,15 +8,11 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
+import { clients, hasClients } from "../../scripts/test-clients.mjs";
 import { freePorts } from "../support/free-ports.js";
 import { testAuthority } from "../support/test-certificates.js";
 
-export const { clients, hasClients } = (await import(
-  new URL("../../scripts/test-clients.mjs", import.meta.url).href
-)) as {
-  clients: Record<"apiServer" | "controllerManager" | "kubectl" | "compose" | "coreDns" | "python", string>;
-  hasClients: () => boolean;
-};
+export { clients };
 
 /** It comes with kube-apiserver. */
 export const kubeletProgram: string = join(clients.apiServer, "..", "kubelet");

@@ -6,11 +6,10 @@ import { afterAll, describe, expect, test } from "vitest";
 import { metaChecksum } from "../../src/adapters/etcd/database/bolt-meta.js";
 import { said } from "../cli/quorate.js";
 import { AlarmType, compare, op } from "../etcd-client/client.js";
-import { etcdVersionsHere } from "../support/etcd-binaries.js";
-import { sampled } from "../support/sample.js";
+import { testedVersions } from "../support/etcd-binaries.js";
+import { onVersion } from "../support/matrix.js";
 import { BrokenCluster } from "./broken-cluster.js";
 
-const versions = etcdVersionsHere(["3.4.23", "3.5.30", "3.6.16", "3.7.3"]);
 const recover = ["recover", "--yes", "--name", "trial"];
 const all = ["etcd-0", "etcd-1", "etcd-2"];
 
@@ -86,7 +85,7 @@ test.concurrent("data in an unknown format is given up only on request", async (
   await cluster.must("hash-check");
 });
 
-describe.concurrent.each(sampled("recovery/salvage", versions))("with etcd %s", (version) => {
+describe.concurrent.each(onVersion("3.7.3"))("with etcd %s", (version) => {
   test.concurrent("the best database is used when no log is sound, and a pending one is sound", async () => {
     const cluster = await started(version, { "snapshot-count": "20" });
     const older = await keepDatabase(cluster, "etcd-0");
@@ -154,7 +153,7 @@ describe.concurrent.each(sampled("recovery/salvage", versions))("with etcd %s", 
   );
 });
 
-test.concurrent.each(sampled("recovery/salvage", ["3.4.23", "3.5.30"]))(
+test.concurrent.each(onVersion("3.4.23", testedVersions))(
   "v2 keys of etcd %s survive with their indexes",
   async (version) => {
     const cluster = await started(version, {

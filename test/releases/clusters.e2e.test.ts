@@ -3,7 +3,6 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { said } from "../cli/quorate.js";
-import { sampled } from "../support/sample.js";
 import { valuePaths } from "./json-keys.js";
 import { ReleasedCluster } from "./released-cluster.js";
 import { buildReleases, releases } from "./releases.js";
@@ -25,9 +24,7 @@ const valuesIn = (output: string): unknown[] =>
         .split("\n")
         .map((line) => JSON.parse(line));
 
-const inTurn = [...sampled("releases/clusters", releases.slice(0, -1)), ...releases.slice(-1)];
-
-describe.each(inTurn)("the cluster of $name", (release) => {
+describe.each(releases)("the cluster of $name", (release) => {
   const cluster = new ReleasedCluster(release);
   afterAll(() => cluster.leave());
 

@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { LocalOperator, said, type Ended } from "../cli/quorate.js";
 import { openClient, type EtcdClient } from "../etcd-client/client.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
-import { releasePorts, reservePorts } from "../support/free-ports.js";
+import { freePorts } from "../support/free-ports.js";
 import { until } from "../support/until.js";
 import { clientOptions } from "../workload/child.js";
 import type { RescueCase } from "./cases.js";
@@ -50,7 +50,7 @@ export class RescueCluster extends LocalOperator {
   /** Makes the cluster one of so many members. */
   async up(members: number): Promise<void> {
     const { version, snapshotCount, hasV2 } = this.#case;
-    if (this.#ports.length === 0) this.#ports = await reservePorts(6);
+    if (this.#ports.length === 0) this.#ports = await freePorts(6);
     const file = {
       name: "trial",
       hosts: "local",
@@ -181,7 +181,6 @@ export class RescueCluster extends LocalOperator {
   /** Ends all members, and frees their ports. */
   async close(): Promise<void> {
     if (existsSync(this.folder)) await this.end([0, 1, 2], "SIGKILL");
-    releasePorts(this.#ports);
   }
 }
 

@@ -4,14 +4,13 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { said } from "../cli/quorate.js";
-import { etcdVersionsHere } from "../support/etcd-binaries.js";
 import type { RescueCase } from "./cases.js";
 import { damages } from "./damage.js";
 import { liveThrough } from "./history.js";
 import { login, RescueCluster } from "./rescue-cluster.js";
 
 /** 3.5.16 keeps promoted learners as learners in its database. */
-export const versions = etcdVersionsHere(["3.4.23", "3.5.16", "3.5.30", "3.6.16", "3.7.3"]);
+export const versions = ["3.4.23", "3.5.16", "3.5.30", "3.6.16", "3.7.3"];
 
 interface Way {
   readonly name: string;

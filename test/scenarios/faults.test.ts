@@ -14,7 +14,7 @@ import { sampleSpec } from "../fake/sample-spec.js";
 import { changes, type Change } from "./changes.js";
 import { cutOff, losesPower, type HostFault } from "./host-faults.js";
 import { withAnyLeader } from "./reference.js";
-import { sampled, sampledPoints, sampleOffset } from "../support/sample.js";
+import { seed, spreadPoints } from "../support/matrix.js";
 
 interface FaultedChange extends Change {
   readonly goal?: Goal;
@@ -114,7 +114,7 @@ const down = ({ members }: Facts): string[] =>
   });
 
 describe("a fault at any step boundary of a change", () => {
-  it.each(sampled("scenarios/faults", all, Math.ceil(all.length / 6)))(
+  it.each(all)(
     "stops no other member, and the next runs complete the change: $label",
     { timeout: 1_800_000 },
     async (change) => {
@@ -125,9 +125,9 @@ describe("a fault at any step boundary of a change", () => {
       waitForElection(undisturbed);
       const expected = await runToCompletion(undisturbed, change, "undisturbed");
       const outcomes: Record<string, number> = {};
-      const points = sampledPoints(`scenarios/faults/${change.label}`, boundaries, 10);
-      // Which fault is injected at a boundary depends on the commit.
-      const turn = sampleOffset(`scenarios/faults/${change.label}/fault`, faults.length);
+      const points = spreadPoints(`scenarios/faults/${change.label}`, boundaries, 3);
+      // Each change begins with another fault.
+      const turn = seed + 3 * all.indexOf(change);
       for (const [index, fault] of faults.entries()) {
         for (const [place, at] of points.entries()) {
           if (!everyFault && (place + turn) % faults.length !== index) continue;

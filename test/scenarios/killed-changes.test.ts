@@ -4,7 +4,7 @@ import type { Facts } from "../../src/engine/observe/facts.js";
 import { quorum } from "../../src/engine/observe/quorum.js";
 import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
-import { sampled, sampledPoints } from "../support/sample.js";
+import { spread, spreadPoints } from "../support/matrix.js";
 import { changes, type Change } from "./changes.js";
 import { die, killedAtAction } from "./killed-at-action.js";
 import { withAnyLeader } from "./reference.js";
@@ -44,14 +44,13 @@ function waitForRemovedMembers(world: FakeWorld): void {
 }
 
 describe("a change reaches the same state after quorate was killed at any step boundary and run again", () => {
-  const some = sampled("scenarios/killed-changes", changes, Math.ceil(changes.length / 3));
-  it.each(some)("$label", { timeout: 900_000 }, async (change) => {
+  it.each(changes)("$label", { timeout: 900_000 }, async (change) => {
     const undisturbed = await prepareWorld(change);
     const { boundaries, report } = await attempt(undisturbed, { spec: change.to, ...change.options });
     expect([report?.outcome, report?.failure], change.label).toEqual(["done", undefined]);
     waitForRemovedMembers(undisturbed);
     const expected = withAnyLeader(await factsNow(undisturbed, { spec: change.to }));
-    const points = sampledPoints(`scenarios/killed-changes/${change.label}`, boundaries, 12);
+    const points = spreadPoints(`scenarios/killed-changes/${change.label}`, boundaries, 5);
     for (const at of points) {
       const world = await prepareWorld(change);
       const first = await attempt(world, {
@@ -82,7 +81,7 @@ describe("a change of all addresses", () => {
     async () => {
       if (change === undefined) throw new Error("no such change");
       let kills = 0;
-      for (const at of sampled("scenarios/killed-readdressing", points, 10)) {
+      for (const at of spread("scenarios/killed-readdressing", points, 10)) {
         const world = await prepareWorld(change);
         kills += Number((await killedAtAction(world, at, { spec: change.to })).killed);
         waitForRemovedMembers(world);

@@ -4,7 +4,7 @@ import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
 import type { Goal } from "../../src/engine/plan/plan.js";
 import { die, killedAtAction } from "./killed-at-action.js";
-import { sampledPoints } from "../support/sample.js";
+import { spreadPoints } from "../support/matrix.js";
 import { Scenario } from "./scenario.js";
 import { formedFacts, withAnyLeader } from "./reference.js";
 
@@ -31,7 +31,7 @@ describe("a cluster reaches the same state after quorate was killed at any step 
   it.each(specs)("$label", async (options) => {
     const spec = sampleSpec(options);
     const { facts, boundaries } = await formedFacts(spec);
-    const points = sampledPoints(`scenarios/killed/${options.label}`, boundaries, 12);
+    const points = spreadPoints(`scenarios/killed/${options.label}`, boundaries, 12);
     for (const at of points) {
       const world = new FakeWorld(spec);
       const first = await attempt(world, { atBoundary: (n, session) => (n === at ? die(session) : undefined) });
@@ -68,7 +68,7 @@ describe("a cluster reaches the same state after quorate was killed in the middl
   it.each(specs.filter(({ members }) => members !== 5))("$label", async (options) => {
     const spec = sampleSpec(options);
     const { facts, actions } = await formedFacts(spec);
-    const points = sampledPoints(`scenarios/killed-at-action/${options.label}`, actions, 12);
+    const points = spreadPoints(`scenarios/killed-at-action/${options.label}`, actions, 12);
     let kills = 0;
     for (const at of points) {
       const world = new FakeWorld(spec);

@@ -3,7 +3,7 @@ import { attempt, factsNow } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { cutOff, losesPower } from "./host-faults.js";
-import { sampled } from "../support/sample.js";
+import { spread } from "../support/matrix.js";
 import { formedFacts, withAnyLeader } from "./reference.js";
 import { Scenario } from "./scenario.js";
 
@@ -17,7 +17,7 @@ describe("a host that fails at any step boundary", () => {
       const spec = sampleSpec();
       const { facts, boundaries } = await formedFacts(spec);
       const outcomes: Record<string, number> = {};
-      for (const name of sampled(`scenarios/lost-host/${label}`, ["a", "b", "c"])) {
+      for (const name of spread(label, ["a", "b", "c"], 1)) {
         for (let at = 1; at <= boundaries; at += 1) {
           const world = new FakeWorld(spec);
           const first = await attempt(world, {

@@ -11,7 +11,7 @@ import { placeOf, readIdentity, writeIdentity } from "../fake/fake-identity.js";
 import type { FakeWorld } from "../fake/fake-world.js";
 import { CountingWorld, killedIn, restore, running, undo } from "../fake/restoring.js";
 import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
-import { sampledPoints } from "../support/sample.js";
+import { spreadPoints } from "../support/matrix.js";
 
 const codes = ({ plan, error, report }: Attempt): unknown[] =>
   [...(plan?.problems ?? []), error, report?.failure].flatMap((one) => one?.code ?? []);
@@ -51,7 +51,7 @@ describe("a restore", () => {
     { reboots: true, fence: true },
   ])("ends the same after a kill at any boundary and an `up`: %j", async ({ reboots, fence }) => {
     const { boundaries } = await restore(await running(), { fence });
-    for (const at of sampledPoints(`restore-${reboots}-${fence}`, boundaries, 4)) {
+    for (const at of spreadPoints(`restore-${reboots}-${fence}`, boundaries, 4)) {
       const world = await running();
       const old = plannedClusterId(world.spec);
       const killed = await restore(world, { fence, atBoundary: (n, session) => void (n === at && session.kill()) });
@@ -194,7 +194,7 @@ describe("undoing a restore", () => {
 
   it("brings back the old data and units after a kill at any boundary of the restore", async () => {
     const { boundaries } = await restore(await running({ wal: true }));
-    for (const at of sampledPoints("restore-undo", boundaries, 8)) {
+    for (const at of spreadPoints("restore-undo", boundaries, 8)) {
       const world = await running({ wal: true });
       const units = unitsOf(world);
       await restore(world, killedAt(at));
@@ -207,7 +207,7 @@ describe("undoing a restore", () => {
   });
 
   it("ends the same after a kill at any of its own boundaries, and the restore cannot continue meanwhile", async () => {
-    for (const at of sampledPoints("restore-undo-killed", 17, 4)) {
+    for (const at of spreadPoints("restore-undo-killed", 17, 4)) {
       const world = await running();
       const units = unitsOf(world);
       await restore(world, killedIn("check the new"));

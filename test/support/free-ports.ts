@@ -1,38 +1,32 @@
-import { createServer, type Server } from "node:net";
+import { createServer } from "node:net";
 
 /** Below Linux's range of ephemeral ports, so that no outgoing connection takes one of these ports. */
-const [lowest, highest] = [10_240, 32_767];
+const lowest = 10_240;
+const highest = 32_767;
+const perWorker = 5_000;
 
-/** Finds distinct TCP ports that are free on loopback. All are kept open until the last one is found. */
+/** In a network of its own, a test gets the same ports every time. Elsewhere, other runs begin at other ports. */
+function firstOffset(): number {
+  if (process.env["QUORATE_OWN_NETWORK"] !== "yes") return Math.floor(Math.random() * (highest - lowest));
+  return (Number(process.env["VITEST_POOL_ID"] ?? 1) - 1) * perWorker;
+}
+
+let offset = firstOffset();
+
+function isFree(port: number): Promise<boolean> {
+  const server = createServer();
+  return new Promise((resolve) => {
+    server.once("error", () => resolve(false)).listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
+  });
+}
+
+/** Free TCP ports on loopback. No other caller in this process gets them, even while their members are stopped. */
 export async function freePorts(count: number): Promise<number[]> {
-  const held: Server[] = [];
   const ports: number[] = [];
   while (ports.length < count) {
-    const port = lowest + Math.floor(Math.random() * (highest - lowest));
-    const server = createServer();
-    const free = await new Promise<boolean>((resolve) => {
-      server.once("error", () => resolve(false)).listen(port, "127.0.0.1", () => resolve(true));
-    });
-    if (!free) continue;
-    held.push(server);
-    ports.push(port);
+    offset += 1;
+    const port = lowest + (offset % (highest - lowest));
+    if (await isFree(port)) ports.push(port);
   }
-  await Promise.all(held.map((server) => new Promise((resolve) => server.close(resolve))));
   return ports;
-}
-
-const taken = new Set<number>();
-
-/** Free ports that no other caller in this process gets, even while their members are stopped. */
-export async function reservePorts(count: number): Promise<number[]> {
-  for (;;) {
-    const ports = await freePorts(count);
-    if (ports.some((port) => taken.has(port))) continue;
-    for (const port of ports) taken.add(port);
-    return ports;
-  }
-}
-
-export function releasePorts(ports: readonly number[]): void {
-  for (const port of ports) taken.delete(port);
 }

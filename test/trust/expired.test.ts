@@ -6,7 +6,7 @@ import { FakeWorld } from "../fake/fake-world.js";
 import { Killed } from "../fake/killed.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { withAnyLeader } from "../scenarios/reference.js";
-import { sampledPoints } from "../support/sample.js";
+import { spreadPoints } from "../support/matrix.js";
 
 const hour = 3_600_000;
 
@@ -57,7 +57,7 @@ it("has the same result when it is killed at any step boundary and run again", a
   const uninterrupted = await expired();
   const { boundaries } = await attempt(uninterrupted);
   const expected = withAnyLeader(await factsNow(uninterrupted));
-  for (const at of sampledPoints("trust/expired", boundaries, 8)) {
+  for (const at of spreadPoints("trust/expired", boundaries, 8)) {
     const world = await expired();
     const first = await attempt(world, {
       atBoundary(n, session) {

@@ -5,7 +5,7 @@ import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
 import { Killed } from "../fake/killed.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { withAnyLeader } from "../scenarios/reference.js";
-import { sampledPoints } from "../support/sample.js";
+import { spreadPoints } from "../support/matrix.js";
 
 function killSession(session: FakeSession): never {
   session.kill();
@@ -89,7 +89,7 @@ describe("a change of the CA", () => {
     const { boundaries } = await attempt(uninterrupted);
     expect(boundaries).toBeGreaterThan(20);
     const expected = withAnyLeader(await factsNow(uninterrupted));
-    const points = sampledPoints("trust/phases", boundaries, 12);
+    const points = spreadPoints("trust/phases", boundaries, 12);
     for (const at of points) {
       const world = await changing();
       const first = await attempt(world, { atBoundary: (n, session) => (n === at ? killSession(session) : undefined) });

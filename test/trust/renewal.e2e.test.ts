@@ -5,8 +5,7 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { openAuthority } from "../../src/adapters/pki/open-authority.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { ownFiles, startHandshakes } from "./handshakes.js";
 import { TrustSite } from "./site.js";
 
@@ -20,7 +19,7 @@ const serverOf = (spec: Spec, index: number): X509Certificate =>
 const publicKeyOf = (certificate: X509Certificate): string =>
   certificate.publicKey.export({ type: "spki", format: "pem" }).toString();
 
-describe.each(sampled("trust/renewal", testedVersions))("three members of etcd %s", (version) => {
+describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
   let site: TrustSite;
   afterEach(() => site?.remove());
 

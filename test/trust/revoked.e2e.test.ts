@@ -9,9 +9,8 @@ import { serialOf } from "../pki/inspect-pem.js";
 import { readRevocations } from "../../src/adapters/pki/revocation-record.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { presentVersions } from "../support/etcd-binaries.js";
 import { httpStatus } from "../support/http-status.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { ownFiles, type Files } from "./handshakes.js";
 import { textsOf, writeTo } from "./load.js";
 import { TrustSite } from "./site.js";
@@ -31,9 +30,8 @@ const answersTo = async (spec: Spec, files: Files): Promise<string[]> =>
 const [yes, refused] = [Array(3).fill("yes"), Array(3).fill("refused")];
 
 /** One patch version per minor version. */
-const versions = presentVersions.filter((version) => version !== "3.5.16");
 
-describe.each(sampled("trust/revoked", versions))("three members of etcd %s", (version) => {
+describe.each(onVersion("3.6.16"))("three members of etcd %s", (version) => {
   let site: TrustSite;
   afterEach(() => site?.remove());
 

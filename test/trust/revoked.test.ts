@@ -9,7 +9,7 @@ import { FakeWorld, fakeOperator } from "../fake/fake-world.js";
 import { Killed } from "../fake/killed.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { withAnyLeader } from "../scenarios/reference.js";
-import { sampledPoints } from "../support/sample.js";
+import { spreadPoints } from "../support/matrix.js";
 
 const kindsOf = ({ plan }: Attempt): string[][] =>
   (plan?.stages ?? []).map(({ steps }) => steps.map(({ kind }) => kind));
@@ -60,7 +60,7 @@ describe("a first revocation", () => {
     const { boundaries } = await attempt(uninterrupted);
     expect(boundaries).toBeGreaterThan(10);
     const expected = withAnyLeader(await factsNow(uninterrupted));
-    for (const at of sampledPoints("trust/revoked", boundaries, 8)) {
+    for (const at of spreadPoints("trust/revoked", boundaries, 8)) {
       const world = await running();
       world.operator.authority.revoke();
       const first = await attempt(world, {

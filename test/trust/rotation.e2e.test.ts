@@ -7,8 +7,7 @@ import { issueClient } from "../../src/adapters/pki/issue-client.js";
 import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
 import { verdictLine } from "../workload/verdict-line.js";
 import type { Spec } from "../../src/cluster-file/spec.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 import { connectTo, ownFiles, startHandshakes, type Files } from "./handshakes.js";
 import { TrustSite } from "./site.js";
 
@@ -26,7 +25,7 @@ const issued = async (spec: Spec, folder: string): Promise<Files> =>
 const connectToAll = async (spec: Spec, files: Files): Promise<(string | undefined)[]> =>
   Promise.all(spec.members.map(({ client }) => connectTo(client.url, files)));
 
-describe.each(sampled("trust/rotation", testedVersions))("three members of etcd %s change to another CA", (version) => {
+describe.each(onVersion("3.5.30"))("three members of etcd %s change to another CA", (version) => {
   let site: TrustSite;
   afterEach(() => site?.remove());
 

@@ -7,8 +7,7 @@ import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { etcdVersionsHere } from "../support/etcd-binaries.js";
-import { releasePorts, reservePorts } from "../support/free-ports.js";
+import { freePorts } from "../support/free-ports.js";
 import { dropsTraffic, type Layout, type TruthCase } from "./case.js";
 import { portsPerSite } from "./site.js";
 import type { Judgement } from "./trial.js";
@@ -60,7 +59,6 @@ export class Runner {
 
   /** @returns what this machine lacks for the case, if anything */
   lacks(one: TruthCase): string | undefined {
-    if (etcdVersionsHere([one.version]).length === 0) return `it needs etcd ${one.version}`;
     return dropsTraffic(one) && !this.#canDrop ? "dropping traffic needs root, unshare, ip and nft" : undefined;
   }
 
@@ -108,7 +106,7 @@ export class Runner {
     const seenAt = isIsolated ? join(this.#work, "site") : folder;
     const ports = isIsolated
       ? Array.from({ length: portsPerSite }, (_, index) => 20_000 + index)
-      : await reservePorts(portsPerSite);
+      : await freePorts(portsPerSite);
     const place = { folder: seenAt, main: this.#main, ports, isIsolated };
     const loader = join(import.meta.dirname, "../support/typescript-loader.mjs");
     const worker = ["--import", loader, join(import.meta.dirname, "worker.ts"), JSON.stringify({ ...order, place })];
@@ -134,7 +132,6 @@ export class Runner {
       return ended.stdout;
     } finally {
       idlest.cases -= 1;
-      releasePorts(ports);
     }
   }
 }

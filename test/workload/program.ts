@@ -1,5 +1,5 @@
 /** The workload as one file of plain JavaScript, which Node 20 can run in any network namespace. */
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -23,7 +23,7 @@ async function bundle(): Promise<string> {
   const path = join(folder, `${createHash("sha256").update(output[0].code).digest("hex")}.mjs`);
   if (existsSync(path)) return path;
   mkdirSync(folder, { recursive: true });
-  const fresh = `${path}.${process.pid}`;
+  const fresh = `${path}.${randomUUID()}`;
   writeFileSync(fresh, output[0].code);
   renameSync(fresh, path);
   return path;

@@ -4,15 +4,14 @@ import { openClient } from "../etcd-client/client.js";
 import { startWorkload, type Workload } from "./clients/workload.js";
 import type { Verdict } from "../../src/use-cases/drill/verdict.js";
 import { verdictLine } from "./verdict-line.js";
-import { testedVersions } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import type { RealMember } from "../support/real-member.js";
 import { until } from "../support/until.js";
-import { sampled } from "../support/sample.js";
+import { onVersion } from "../support/matrix.js";
 
 const sleep = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-describe.each(sampled("workload/workload", testedVersions))("clients of etcd %s", (version) => {
+describe.each(onVersion("3.6.16"))("clients of etcd %s", (version) => {
   let etcd: RealEtcd;
 
   afterEach(() => etcd?.remove());

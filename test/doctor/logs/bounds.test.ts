@@ -6,8 +6,7 @@ import { readLogs } from "../../../src/use-cases/doctor/read-logs.js";
 import { inputOf, linesOfKind, read, sample } from "./reading.js";
 import { logOf, runtimes, writtenBy } from "./runtimes.js";
 
-const { QUORATE_LAW_RUNS: runs = "100", QUORATE_LAW_SEED: seed = "28" } = process.env;
-const settings = { numRuns: Number(runs), seed: Number(seed) };
+const settings = { numRuns: Number(process.env["QUORATE_LAW_RUNS"] ?? 100) };
 
 const begin = Date.parse("2026-12-01T00:00:00Z");
 const line = (minute: number, msg: string, fields: object = {}): string =>

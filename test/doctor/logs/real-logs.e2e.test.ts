@@ -5,12 +5,11 @@ import type { MemberEvidence } from "../../../src/engine/diagnosis/evidence/clus
 import { digestLines } from "../../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
 import { readLogs } from "../../../src/use-cases/doctor/read-logs.js";
 import { realEtcd, type RealEtcd } from "../../support/real-etcd.js";
-import { sampled } from "../../support/sample.js";
 import { until } from "../../support/until.js";
 import { linesOfKind, read, storyOf } from "./reading.js";
 import { interleaved, logOf, naming, writtenBy, type Written } from "./runtimes.js";
 
-describe.each(sampled("doctor/logs", ["3.4.23", "3.5.30", "3.6.16"]))("etcd %s", (version) => {
+describe.each(["3.4.23", "3.5.30", "3.6.16"])("etcd %s", (version) => {
   let etcd: RealEtcd;
   let listed: { name: string; id: string | undefined }[];
   let texts: string[];

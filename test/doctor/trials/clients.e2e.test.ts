@@ -26,7 +26,7 @@ function repeat({ atEnd }: Setting, everyMs: number, act: () => unknown): void {
   atEnd(() => clearInterval(timer));
 }
 
-runTrials("doctor/trials/clients", [
+runTrials([
   {
     name: "a client of the v2 API",
     causes: [],

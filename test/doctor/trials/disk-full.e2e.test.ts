@@ -10,7 +10,7 @@ import { localShell, runAdvice } from "./shell.js";
 import { compactAll, fill, smallEtcd } from "./staging/filling.js";
 import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl, plainEtcd } from "./staging/plain-etcd.js";
 
-runTrials("doctor/trials/disk-full", [
+runTrials([
   {
     name: "a member that has ended on a full file system",
     causes: ["disk-full"],

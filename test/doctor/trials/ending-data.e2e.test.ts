@@ -28,7 +28,7 @@ const folderFirst = ({ member }: Staged): Scene["looks"] => ({
 
 const replayLog = ({ etcd, scene }: Staged, finding: Finding): Promise<void> => follow(etcd, scene.shell, finding);
 
-runTrials("doctor/trials/ending-data", [
+runTrials([
   {
     name: "a damaged log of the only member",
     causes: ["damaged-log"],

@@ -13,7 +13,7 @@ async function failsToStart({ operator }: FileCluster, cause: string): Promise<v
   expect(up.stderr.replaceAll(/\s+/g, " "), said(up)).toContain(cause);
 }
 
-runTrials("doctor/trials/ending-file", [
+runTrials([
   {
     name: "a damaged database beside a quorum",
     causes: ["damaged-database"],

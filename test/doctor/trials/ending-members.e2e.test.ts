@@ -31,7 +31,7 @@ const rejoining = (staged: Staged, more: Scene["looks"] = {}): Scene => ({
   follow: (finding) => follow(staged.etcd, staged.scene.shell, finding, { holds: /still wanted|are not needed/ }),
 });
 
-runTrials("doctor/trials/ending-members", [
+runTrials([
   {
     name: "a known member without data",
     causes: ["data-missing"],

@@ -48,7 +48,7 @@ async function withoutPeers(setting: Setting, isKept: (line: string) => boolean)
   };
 }
 
-runTrials("doctor/trials/ending-start", [
+runTrials([
   {
     name: "a variable that conflicts with a flag",
     causes: ["conflicting-variable"],

@@ -27,7 +27,7 @@ async function untilServing({ members }: Staged): Promise<void> {
   for (const member of members) await until(`${member.name} to serve`, 60_000, () => isQuick(member, 5000));
 }
 
-runTrials("doctor/trials/healthy", [
+runTrials([
   {
     name: "a healthy cluster is idle",
     causes: [],

@@ -24,7 +24,7 @@ const untilNoLeader = (etcd: RealEtcd): Promise<void> =>
     return stdout.includes("no leader");
   });
 
-runTrials("doctor/trials/leader", [
+runTrials([
   {
     name: "two of three voters are stopped",
     causes: ["quorum-lost"],

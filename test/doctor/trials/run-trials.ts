@@ -3,7 +3,7 @@ import { rmSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.js";
 import { until } from "../../lab/execute.js";
-import { inTurn, sampled } from "../../support/sample.js";
+import { oneOf } from "../../support/matrix.js";
 import { grade } from "./grade.js";
 import { bundlePath, saveOutcome, type Look, type Outcome } from "./outcomes.js";
 import { quoted, runAdvice } from "./shell.js";
@@ -11,11 +11,11 @@ import type { Line, Scene, Trial, Truth } from "./trial.js";
 
 const versions: Readonly<Record<Line, string>> = { "3.4": "3.4.23", "3.5": "3.5.30", "3.6": "3.6.16" };
 
-/** @param matrix the name of the test file, such as "doctor/trials/space"; a sampled run has each trial on one line */
-export function runTrials(matrix: string, trials: readonly Trial[]): void {
-  const cells = inTurn(matrix, trials).flatMap((trial) => {
-    const lines = sampled<Line>(`${matrix}/${trial.name}`, trial.lines ?? ["3.5", "3.6"]);
-    return lines.map((line) => ({ trial, version: versions[line] }));
+/** The fixed sets run each trial on one of its versions, and the next trial on the next one. */
+export function runTrials(trials: readonly Trial[]): void {
+  const cells = trials.flatMap((trial, index) => {
+    const lines = trial.lines ?? (["3.5", "3.6"] as const);
+    return oneOf(lines[index % lines.length]!, lines).map((line) => ({ trial, version: versions[line] }));
   });
   for (const { trial, version } of cells) {
     test(`${trial.name}, on ${version}`, async () => {
@@ -23,7 +23,7 @@ export function runTrials(matrix: string, trials: readonly Trial[]): void {
       saveOutcome(outcome);
       expect(outcome.error).toBeUndefined();
       expect(outcome.looks.filter(({ mark }) => mark === "wrong")).toEqual([]);
-      if (trial.needsQuietMachine !== true) expect(outcome.looks[0]).toMatchObject({ mark: "right", why: "" });
+      expect(outcome.looks[0]).toMatchObject({ mark: "right", why: "" });
     });
   }
 }

@@ -21,7 +21,7 @@ import {
 
 const forcing = "--force-new-cluster";
 
-runTrials("doctor/trials/setup", [
+runTrials([
   {
     name: "force-new-cluster stays in the flags of one of three members",
     causes: ["forced-new-cluster"],

@@ -14,11 +14,10 @@ const pending = "etcd_server_proposals_pending";
 
 const firstOf = ({ members }: Staged): StagedMember => must(members[0], "there is a member");
 
-runTrials("doctor/trials/slow-clients", [
+runTrials([
   {
     name: "a client lists 100,000 keys again and again",
     causes: ["large-reads"],
-    needsQuietMachine: true,
     lines: ["3.4", "3.5", "3.6"],
     async stage(setting) {
       const cluster = await plainCluster(setting, { size: 1, flags: ["--max-txn-ops=5000"] });
@@ -42,7 +41,6 @@ runTrials("doctor/trials/slow-clients", [
   {
     name: "2,000 clients write without a pause",
     causes: ["too-many-writes"],
-    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await plainCluster(setting, { size: 1 });
       const member = firstOf(cluster);
@@ -98,7 +96,6 @@ runTrials("doctor/trials/slow-clients", [
     name: "one compaction drops a long history in a single batch",
     causes: [],
     past: ["long-compaction"],
-    needsQuietMachine: true,
     async stage(setting) {
       const batch = `--${setting.version.startsWith("3.5.") ? "experimental-" : ""}compaction-batch-limit=1000000`;
       const cluster = await plainCluster(setting, { size: 1, flags: ["--max-txn-ops=5000", batch] });

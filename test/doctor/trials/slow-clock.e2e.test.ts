@@ -36,7 +36,7 @@ async function offsetMs(peerUrl: string): Promise<number> {
   return Math.abs(Date.parse(Now) - Date.now());
 }
 
-runTrials("doctor/trials/slow-clock", [
+runTrials([
   {
     name: "the clock of a member is 30 seconds behind",
     causes: ["clock-drift"],

@@ -25,7 +25,7 @@ async function probedMs({ client }: StagedMember): Promise<number> {
 
 const terms = async ({ client }: StagedMember): Promise<bigint> => (await client.maintenance.status()).raftTerm;
 
-runTrials("doctor/trials/slow-peers", [
+runTrials([
   {
     name: "the process of a follower is paused",
     causes: ["process-paused"],
@@ -77,7 +77,6 @@ runTrials("doctor/trials/slow-peers", [
   {
     name: "the network to one follower is slow",
     causes: ["slow-network"],
-    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await farPeers(setting);
       const { follower } = await rolesIn(cluster);
@@ -96,7 +95,6 @@ runTrials("doctor/trials/slow-peers", [
   {
     name: "the network between all members is slow",
     causes: ["slow-network"],
-    needsQuietMachine: true,
     async stage(setting) {
       const cluster = await farPeers(setting);
       const { leader, follower } = await rolesIn(cluster);

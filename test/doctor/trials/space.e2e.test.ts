@@ -18,7 +18,7 @@ const sceneOf = (etcd: RealEtcd): Scene => ({
   isRepaired: () => acceptWrites(etcd),
 });
 
-runTrials("doctor/trials/space", [
+runTrials([
   {
     name: "a full database that was never compacted",
     causes: ["no-compaction"],

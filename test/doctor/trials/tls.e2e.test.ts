@@ -16,7 +16,7 @@ import {
 } from "./staging/peer-certificates.js";
 import { acceptWrites, endpointsOf, isConnected, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.js";
 
-runTrials("doctor/trials/tls", [
+runTrials([
   {
     name: "an expired peer certificate",
     causes: ["certificate-expired"],

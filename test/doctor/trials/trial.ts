@@ -13,8 +13,6 @@ export interface Trial {
   readonly notes?: readonly string[];
   /** 3.5 and 3.6 by default. */
   readonly lines?: readonly Line[];
-  /** Other work on the machine can hide this fault, so "not known" fails only `npm run test:doctor`, by its count. */
-  readonly needsQuietMachine?: true;
   /** Resolves when etcd's own tools, log or metrics show the fault. */
   stage(setting: Setting): Promise<Scene>;
 }

@@ -4,7 +4,7 @@ import { attempt, type Attempt, type AttemptOptions } from "../../fake/attempt.j
 import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
 import { rebuild, recover } from "../../fake/kubeadm/repairs.js";
 import { killedIn, restore, undo } from "../../fake/restoring.js";
-import { sampledPoints } from "../../support/sample.js";
+import { spreadPoints } from "../../support/matrix.js";
 import { killedAtAction } from "../killed-at-action.js";
 import { codesOf, expectWhole, foundings, kubeadmFiles, upgradeAll } from "./expectations.js";
 
@@ -55,7 +55,7 @@ describe.each(Object.entries(commands))("%s", (name, { prepare, run, tooLate, ex
   it.each([false, true])("ends the same after a kill at any boundary; all nodes reboot: %s", async (reboots) => {
     const [undisturbed] = [await run((await prepared()).world, {})].flat();
     expect(undisturbed?.report?.outcome).toBe("done");
-    for (const at of sampledPoints(`kubeadm-${name}-${reboots}`, undisturbed?.boundaries ?? 0, 4)) {
+    for (const at of spreadPoints(`kubeadm-${name}-${reboots}`, undisturbed?.boundaries ?? 0, 4)) {
       const { world, files } = await prepared();
       const founded = foundings(world);
       await run(world, { atBoundary: (n, session) => void (n === at && session.kill()) });

@@ -1,8 +1,9 @@
-/** The two repairs that replace data, on systemd's units. Every run has this file. The tests build on each other. */
+/** The short way through quorate's own units: form, break, repair, back up, restore. The tests build on each other. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Scene } from "../disasters/scene.js";
 import { recover } from "../recovery/lab-scene.js";
 import { createLab } from "./lab.js";
+import { shred } from "./on-the-host.js";
 import { Operator } from "./operator.js";
 
 let scene: Scene;
@@ -23,8 +24,16 @@ async function expectKeys(keys: string[]) {
   expect((health.stdout + health.stderr).match(/is healthy/g)).toHaveLength(3);
 }
 
-test("restore brings back what the backup has, and nothing later", async () => {
+test("`doctor --fix` repairs a damaged database", async () => {
   await put("/saved");
+  const host = scene.lab.host("etcd-host2");
+  await host.must(`systemctl stop etcd; ${shred("/var/lib/etcd")}`);
+  expect((await host.exec("systemctl start etcd")).code).not.toBe(0);
+  await scene.must("doctor", "--sample", "0.5", "--fix", "--yes");
+  await expectKeys(["/saved"]);
+});
+
+test("restore brings back what the backup has, and nothing later", async () => {
   await scene.must("backup");
   await put("/later");
   await scene.must("restore", "--yes");

@@ -1,9 +1,12 @@
 /** quorate on the only node of a kubeadm cluster, without a file or SSH. kubectl judges. */
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { needClients } from "../recovery/real-clients.js";
 import { createKubeadmLab, kubectl } from "./by-kubeadm.js";
 import { until } from "./execute.js";
 import { tutorialHosts, type Lab } from "./lab.js";
 import { OnTheHost, shred } from "./on-the-host.js";
+
+needClients();
 
 let lab: Lab;
 let here: OnTheHost;
@@ -32,4 +35,13 @@ test("recovers a damaged database, and ends with an API server that has every ob
   const printed = await here.must(`${doctor} --fix --yes --name etcd`);
   expect(printed).toContain("the database of etcd-host0 is damaged");
   expect((await kubectl(host, "get configmap kept -o name")).stdout).toBe("configmap/kept\n");
+}, 900_000);
+
+test("a restore brings back the objects of the backup, and nothing later", async () => {
+  const { host } = here;
+  await here.must("backup --vault /root/backups");
+  expect((await kubectl(host, "create configmap later")).code).toBe(0);
+  await here.must("restore --vault /root/backups --yes");
+  const names = (await kubectl(host, "get configmaps -o name")).stdout.split("\n");
+  expect([names.includes("configmap/kept"), names.includes("configmap/later")]).toEqual([true, false]);
 }, 900_000);

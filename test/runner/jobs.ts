@@ -1,0 +1,77 @@
+/** A job is one process that the queue admits: a test file, the quick unit tests together, or a check. */
+import type { Duration, Durations } from "./durations.js";
+import { tierOf, type Tier } from "./files.js";
+import { aloneFiles } from "./lists.js";
+
+export type Job = TestJob | CheckJob;
+
+interface Queued {
+  /** In the ledger, the durations and the output. */
+  readonly name: string;
+  /** The cores that it keeps busy. Infinity: it runs alone. */
+  readonly weight: number;
+  readonly expectedSeconds: number;
+}
+
+export interface TestJob extends Queued {
+  readonly kind: "tests";
+  readonly tier: Tier;
+  readonly files: readonly string[];
+}
+
+/** A script of package.json, which counts as one test. */
+export interface CheckJob extends Queued {
+  readonly kind: "check";
+  readonly script: string;
+}
+
+export const checkScripts: readonly string[] = ["check", "lint"];
+export const checkName = (script: string): string => `npm run ${script}`;
+export const unitJobName = "quick unit tests";
+
+/** For a new file. */
+const unmeasured: Duration = { wallSeconds: 120, cpuSeconds: 80 };
+/** A file that mostly waits still needs a core when its members start or elect a leader. */
+const lightest = 0.5;
+const heaviest = 1;
+/** The checks and the quick unit tests use two cores, and leave room for the cluster of `life`. */
+const ofTwoWorkers = 2 - lightest;
+
+/** @returns the jobs in the order of a run: the longest first, and at the end those that run alone */
+export function jobsOf(files: readonly string[], scripts: readonly string[], durations: Durations): Job[] {
+  const secondsOf = (name: string): number => (durations[name] ?? unmeasured).wallSeconds;
+  const jobs: Job[] = scripts.map((script) => {
+    const name = checkName(script);
+    return { kind: "check", name, script, weight: ofTwoWorkers, expectedSeconds: secondsOf(name) };
+  });
+  const quick = files.filter((file) => tierOf(file) === "unit");
+  if (quick.length > 0) {
+    const name = unitJobName;
+    jobs.push({
+      kind: "tests",
+      name,
+      tier: "unit",
+      files: quick,
+      weight: ofTwoWorkers,
+      expectedSeconds: secondsOf(name),
+    });
+  }
+  for (const name of files.filter((file) => tierOf(file) !== "unit")) {
+    const weight = weightOf(name, durations[name] ?? unmeasured);
+    jobs.push({ kind: "tests", name, tier: tierOf(name), files: [name], weight, expectedSeconds: secondsOf(name) });
+  }
+  return jobs.sort((one, other) => rankOf(one) - rankOf(other) || other.expectedSeconds - one.expectedSeconds);
+}
+
+function weightOf(file: string, { wallSeconds, cpuSeconds }: Duration): number {
+  if (aloneFiles.includes(file)) return Infinity;
+  if (tierOf(file) === "life") return lightest;
+  return Math.min(heaviest, Math.max(lightest, cpuSeconds / wallSeconds));
+}
+
+/** Jobs of like weight follow each other, since a heavy one waits until lighter ones have ended. */
+function rankOf(job: Job): number {
+  if (job.kind === "tests" && job.tier === "life") return 0;
+  if (job.weight === ofTwoWorkers) return 1;
+  return job.weight === Infinity ? 3 : 2;
+}

@@ -1,0 +1,111 @@
+/** The runner of `npm test`, `test:gate`, `test:all` and `test:explore`. scripts/test.mjs starts it. */
+import { randomInt } from "node:crypto";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { project } from "../lab/folders.js";
+import { readDurations, renewed, writeDurations } from "./durations.js";
+import { exploredFiles, shuffled } from "./explored-files.js";
+import { everyFile, filesOf } from "./files.js";
+import { checkName, checkScripts, jobsOf } from "./jobs.js";
+import { passedNames, readLedger } from "./ledger.js";
+import { killRunning } from "./measured.js";
+import { optionsOf, usage, UsageError, type Options } from "./options.js";
+import { sumOf } from "./results.js";
+import { runJobs } from "./run-jobs.js";
+import { failuresOf, linesOf, type Summary } from "./summary.js";
+import { commitsSince, treeOf } from "./tree.js";
+
+interface Chosen {
+  readonly files: readonly string[];
+  readonly scripts: readonly string[];
+}
+
+const exploreMinutes = 60;
+
+function choose({ set, words }: Options): Chosen {
+  const files = set === "explore" ? exploredFiles() : filesOf(set);
+  if (words.length === 0) return { files, scripts: set === "quick" || set === "all" ? checkScripts : [] };
+  const unknown = words.find((word) => !files.some((file) => file.includes(word)));
+  if (unknown !== undefined) throw new UsageError(`no file of this set has "${unknown}" in its path`);
+  return { files: files.filter((file) => words.some((word) => file.includes(word))), scripts: [] };
+}
+
+/** Only `test:all` goes on from earlier runs. CI always runs its whole set. */
+function withoutPassed(chosen: Chosen, options: Options, tree: string | undefined): Chosen {
+  const { set, words, again, since } = options;
+  if (set !== "all" || again || (words.length > 0 && since === undefined)) return chosen;
+  const commits = since === undefined ? new Set<string>() : commitsSince(project, since);
+  if (commits === undefined) throw new UsageError(`--since: "${since}" is no commit in the history of HEAD`);
+  const passed = passedNames(readLedger(), tree, commits);
+  const files = chosen.files.filter((file) => !passed.has(file));
+  const where = since === undefined ? "on this tree" : `since ${since}`;
+  if (!options.list)
+    console.log(`${chosen.files.length - files.length} of ${chosen.files.length} files have passed ${where}.`);
+  return { files, scripts: chosen.scripts.filter((script) => !passed.has(checkName(script))) };
+}
+
+const secondsLeftOf = (minutes: number) => (): number => minutes * 60 - process.uptime();
+
+/** One round after the other, each with the next seed. With `--seed` and no `--minutes`, one round. */
+async function explore({ files }: Chosen, options: Options, tree: string | undefined): Promise<Summary> {
+  const isOneRound = options.seed !== undefined && options.minutes === undefined;
+  const secondsLeft = secondsLeftOf(isOneRound ? Infinity : (options.minutes ?? exploreMinutes));
+  const rounds: Summary[] = [];
+  for (let seed = options.seed ?? randomInt(2, 1_000_000); ; seed += 1) {
+    console.log(`Seed ${seed}. \`npm run test:explore -- --seed ${seed} FILE\` repeats a file.`);
+    const jobs = shuffled(jobsOf(files, [], readDurations()), seed);
+    const round = await runJobs(jobs, { tree, secondsLeft, explored: seed });
+    rounds.push({ ...round, failures: round.failures.map((failure) => `seed ${seed}: ${failure}`) });
+    if (isOneRound || round.left.length > 0 || round.passed === 0 || secondsLeft() <= 0)
+      return { ...sumOf(rounds), lacks: round.lacks, left: [] };
+  }
+}
+
+function renewDurations(): void {
+  const known = readDurations();
+  const names = jobsOf(everyFile(), checkScripts, known).map(({ name }) => name);
+  const durations = renewed(known, names, readLedger());
+  writeDurations(durations);
+  console.log(`test/runner/durations.json has ${Object.keys(durations).length} of ${names.length} jobs.`);
+}
+
+/** For the last line of .ci/run. */
+function keepCount({ set }: Options, summary: Summary): void {
+  const folder = join(project, ".cache", "tests");
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, `${set}.count`), `${summary.passed} ${failuresOf(summary).length}\n`);
+}
+
+/** @returns the exit code */
+async function main(options: Options): Promise<number> {
+  if (options.writeDurations) {
+    renewDurations();
+    return 0;
+  }
+  const tree = treeOf(project);
+  if (options.list) {
+    const chosen = choose(options);
+    const { files } = options.since === undefined ? chosen : withoutPassed(chosen, options, tree);
+    for (const file of files) console.log(file);
+    return 0;
+  }
+  const chosen = withoutPassed(choose(options), options, tree);
+  const jobs = jobsOf(chosen.files, chosen.scripts, readDurations());
+  const secondsLeft = secondsLeftOf(options.minutes ?? Infinity);
+  const summary =
+    options.set === "explore" ? await explore(chosen, options, tree) : await runJobs(jobs, { tree, secondsLeft });
+  keepCount(options, summary);
+  console.log(`\nAfter ${(process.uptime() / 60).toFixed(1)} minutes:\n${linesOf(summary).join("\n")}`);
+  return failuresOf(summary).length === 0 ? 0 : 1;
+}
+
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(130));
+process.on("exit", killRunning);
+
+try {
+  process.exitCode = await main(optionsOf(process.argv.slice(2)));
+} catch (error) {
+  if (!(error instanceof UsageError)) throw error;
+  console.error(`${error.message}\n${usage}`);
+  process.exitCode = 2;
+}

@@ -1,0 +1,97 @@
+/** Runs one job, and gives its count and its lines for the ledger. */
+import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { project } from "../lab/folders.js";
+import type { Duration } from "./durations.js";
+import type { Tier } from "./files.js";
+import type { Job, TestJob } from "./jobs.js";
+import type { Entry } from "./ledger.js";
+import { downloadingFiles } from "./lists.js";
+import { runMeasured, type Measured } from "./measured.js";
+import { isRoot, type Isolate } from "./namespaces.js";
+import { readReport, type Line } from "./report.js";
+import { countFile, failuresOfJob, sumOf, type Count } from "./results.js";
+
+export type Result = Pick<Entry, "name" | "result" | "wallSeconds" | "cpuSeconds">;
+
+export interface Outcome extends Count, Duration {
+  /** Of each of its files, or of the check. */
+  readonly results: readonly Result[];
+  readonly log: string;
+}
+
+export interface Setting {
+  readonly isolate: Isolate | undefined;
+  /** The seed, in a run of `test:explore`. */
+  readonly explored: number | undefined;
+}
+
+const logs = join(project, ".cache", "tests");
+const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
+const projects: Readonly<Record<Tier, string>> = { unit: "unit", slow: "unit", life: "life", e2e: "e2e", lab: "lab" };
+
+/** Whether the job has listeners that would meet those of others. A lab makes its own namespaces. */
+export const needsNamespace = (job: Job): boolean =>
+  job.kind === "tests" && job.tier === "e2e" && !downloadingFiles.includes(job.name);
+
+/** Unit tests get one only from root, since a user namespace would hide who owns a file. */
+const takesNamespace = (job: Job): boolean =>
+  needsNamespace(job) || (job.kind === "tests" && projects[job.tier] === "unit" && isRoot());
+
+function argvOf(job: Job): string[] {
+  if (job.kind === "check") return ["npm", "run", job.script];
+  const reporters = ["--reporter=default", `--reporter=${join(project, "test", "runner", "reporter.ts")}`];
+  const files = job.files.map((file) => join(project, file));
+  return [process.execPath, vitest, "run", "--project", projects[job.tier], ...reporters, ...files];
+}
+
+export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
+  mkdirSync(logs, { recursive: true });
+  const log = join(logs, `${job.name.replace(/^test\/|\.test\.ts$/g, "").replaceAll(/[/ ]/g, "-")}.log`);
+  // A short name, since the path of a socket has at most 107 bytes. Some tests act as another user.
+  const scratch = mkdtempSync(join(tmpdir(), "q"));
+  chmodSync(scratch, 0o1777);
+  const report = join(scratch, "report.jsonl");
+  const isolate = takesNamespace(job) ? setting.isolate : undefined;
+  const env = {
+    TMPDIR: scratch,
+    QUORATE_REPORT: report,
+    QUORATE_OWN_NETWORK: isolate === undefined ? "no" : "yes",
+    QUORATE_EXPLORE: String(setting.explored ?? ""),
+  };
+  const measured = await runMeasured({ argv: argvOf(job), env, isolate, log, report });
+  const outcome = job.kind === "check" ? ofCheck(job.name, measured) : ofTests(job, measured, readReport(report));
+  if (outcome.failures.length === 0) rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
+  return { ...outcome, log };
+}
+
+function ofCheck(name: string, { exit, wallSeconds, cpuSeconds }: Measured): Omit<Outcome, "log"> {
+  const count = exit === "ok" ? { passed: 1, failures: [] } : { passed: 0, failures: [`${name} failed`] };
+  const results = [{ name, result: resultOf(count), wallSeconds, cpuSeconds }];
+  return { ...count, wallSeconds, cpuSeconds, results };
+}
+
+function ofTests(job: TestJob, measured: Measured, lines: readonly Line[]): Omit<Outcome, "log"> {
+  const whole = {
+    wallSeconds: measured.wallSeconds,
+    cpuSeconds: measured.cpuSeconds + secondsOf(lines, "cpu of host"),
+  };
+  const ofJob = { passed: 0, failures: failuresOfJob(job.name, lines, measured.exit) };
+  const counts: Count[] = [ofJob];
+  const results: Result[] = [];
+  for (const file of job.files) {
+    const own = lines.filter((line) => "file" in line && line.file === file);
+    const count = countFile(file, own);
+    const share = { wallSeconds: secondsOf(own, "file ended"), cpuSeconds: secondsOf(own, "cpu of file") };
+    counts.push(count);
+    results.push({ name: file, result: resultOf(sumOf([ofJob, count])), ...(job.tier === "unit" ? share : whole) });
+  }
+  return { ...sumOf(counts), ...whole, results };
+}
+
+export const resultOf = ({ failures }: Count): Result["result"] => (failures.length === 0 ? "passed" : "failed");
+
+function secondsOf(lines: readonly Line[], kind: "file ended" | "cpu of file" | "cpu of host"): number {
+  return lines.reduce((sum, line) => (line.kind === kind ? sum + line.seconds : sum), 0);
+}

@@ -1,0 +1,73 @@
+/** Provides what jobs need, runs them, prints each result, and adds it to the ledger. */
+import { readFileSync } from "node:fs";
+import { relative } from "node:path";
+import { project } from "../lab/folders.js";
+import { filesOf, tierOf } from "./files.js";
+import { unitJobName, type Job } from "./jobs.js";
+import { append } from "./ledger.js";
+import { findIsolation } from "./namespaces.js";
+import { provideFor } from "./needs.js";
+import { Queue } from "./queue.js";
+import { sumOf, type Count } from "./results.js";
+import { needsNamespace, resultOf, runJob, type Outcome, type Result } from "./run-job.js";
+import { runInTurn } from "./schedule.js";
+import type { Summary } from "./summary.js";
+import { headOf, treeOf } from "./tree.js";
+
+export interface Run {
+  /** The hash of the tree from which `dist` was built. */
+  readonly tree: string | undefined;
+  readonly secondsLeft: () => number;
+  /** The seed, in a run of `test:explore`. */
+  readonly explored?: number;
+}
+
+export async function runJobs(jobs: readonly Job[], { tree, secondsLeft, explored }: Run): Promise<Summary> {
+  const commit = headOf(project);
+  const lacks = await provideFor(jobs.flatMap((job) => (job.kind === "tests" ? job.files : [])));
+  const isolate = findIsolation();
+  let runnable = jobs.filter(({ name }) => !lacks.has(name));
+  if (isolate === undefined && runnable.some(needsNamespace)) {
+    console.log("This user may make no network namespace, so the e2e files run one at a time.");
+    runnable = runnable.map((job) => (needsNamespace(job) ? { ...job, weight: Infinity } : job));
+  }
+
+  const counts: Count[] = [];
+  const run = async (job: Job): Promise<void> => {
+    const outcome = await runJob(job, { isolate, explored });
+    counts.push(outcome);
+    const tested = {
+      at: new Date().toISOString(),
+      tree: treeOf(project) === tree ? tree : undefined,
+      commit,
+      explored,
+    };
+    append(resultsOf(job, outcome).map((result) => ({ ...rounded(result), ...tested })));
+    print(job, outcome, `${counts.length}/${runnable.length}`);
+  };
+  const left = await runInTurn(runnable, { queue: new Queue(), secondsLeft, run, say: console.log });
+  return { ...sumOf(counts), lacks, left };
+}
+
+/** The quick unit tests have a duration as a job only when all of them ran. */
+function resultsOf(job: Job, outcome: Outcome): Result[] {
+  const isEveryUnitFile =
+    job.kind === "tests" &&
+    job.tier === "unit" &&
+    job.files.length === filesOf("quick").filter((file) => tierOf(file) === "unit").length;
+  if (!isEveryUnitFile) return [...outcome.results];
+  const { wallSeconds, cpuSeconds } = outcome;
+  return [...outcome.results, { name: unitJobName, result: resultOf(outcome), wallSeconds, cpuSeconds }];
+}
+
+function rounded(result: Result): Result {
+  const toTenths = (seconds: number): number => Math.round(seconds * 10) / 10;
+  return { ...result, wallSeconds: toTenths(result.wallSeconds), cpuSeconds: toTenths(result.cpuSeconds) };
+}
+
+function print({ name }: Job, outcome: Outcome, progress: string): void {
+  const hasFailed = outcome.failures.length > 0;
+  const times = `${outcome.wallSeconds.toFixed(0).padStart(4)} s, CPU ${outcome.cpuSeconds.toFixed(0).padStart(4)} s`;
+  if (hasFailed) console.log(`\n── ${relative(project, outcome.log)}\n${readFileSync(outcome.log, "utf8")}`);
+  console.log(`${progress.padStart(7)} ${hasFailed ? "failed" : "passed"} ${times}  ${name}`);
+}

@@ -1,0 +1,34 @@
+/** Takes jobs through the machine's queue, in their order. */
+import type { Job } from "./jobs.js";
+import type { Queue } from "./queue.js";
+
+export interface Schedule {
+  readonly queue: Pick<Queue, "enter">;
+  /** A job does not start unless it is expected to end in time. The first one always starts. */
+  readonly secondsLeft: () => number;
+  readonly run: (job: Job) => Promise<void>;
+  readonly say: (line: string) => void;
+}
+
+/** @returns the jobs for which there was no time */
+export async function runInTurn(jobs: readonly Job[], { queue, secondsLeft, run, say }: Schedule): Promise<Job[]> {
+  const started: Promise<void>[] = [];
+  const left: Job[] = [];
+  const isInTime = (job: Job): boolean => started.length === 0 || job.expectedSeconds <= secondsLeft();
+  for (const job of jobs) {
+    if (!isInTime(job)) {
+      left.push(job);
+      continue;
+    }
+    const release = await queue.enter(job.name, job.weight, ([other]) => {
+      say(`waiting for another run (process ${other?.pid}: ${other?.name})`);
+    });
+    if (isInTime(job)) started.push(run(job).finally(release));
+    else {
+      release();
+      left.push(job);
+    }
+  }
+  await Promise.all(started);
+  return left;
+}

@@ -1,0 +1,31 @@
+/** The last lines of a run. */
+import type { Job } from "./jobs.js";
+import type { Lack } from "./needs.js";
+import type { Count } from "./results.js";
+
+export interface Summary extends Count {
+  readonly lacks: ReadonlyMap<string, Lack>;
+  /** For which there was no time. */
+  readonly left: readonly Job[];
+}
+
+/** The logs have all of them. */
+const mostNamed = 40;
+
+/** Only the lab needs what no script can fetch: root, on Debian. Any other file that cannot run is a failure. */
+export function failuresOf({ failures, lacks }: Summary): string[] {
+  const unfetched = [...lacks].filter(([, { need }]) => need !== "lab");
+  return [...failures, ...unfetched.map(([file, { why }]) => `${file} did not run: ${why}`)];
+}
+
+export function linesOf(summary: Summary): string[] {
+  const failures = failuresOf(summary);
+  const lines = summary.left.map(({ name }) => `LEFT ${name}`);
+  if (summary.left.length > 0) lines.push(`${summary.left.length} left; the same command goes on with them`);
+  const withoutLab = [...summary.lacks.values()].filter(({ need }) => need === "lab");
+  if (withoutLab.length > 0) lines.push(`${withoutLab.length} files did not run: ${withoutLab[0]?.why}`);
+  lines.push(...failures.slice(0, mostNamed).map((failure) => `FAILED ${failure}`));
+  if (failures.length > mostNamed) lines.push(`FAILED and ${failures.length - mostNamed} more`);
+  lines.push(`${summary.passed} passed, ${failures.length} failed`);
+  return lines;
+}
