@@ -1,7 +1,6 @@
 /**
  * Installs real clients of etcd for tests: Kubernetes' control plane and kubectl from conda-forge, and Patroni from PyPI.
- * Docker Compose and CoreDNS, for the lab, come from conda-forge too. They are kept in the user's cache folder, where every
- * checkout finds them.
+ * Docker Compose and CoreDNS, for the lab, come from conda-forge too. They are kept in the tests' cache.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
