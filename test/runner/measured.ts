@@ -8,7 +8,8 @@ import type { Exit } from "./results.js";
 
 export interface Command {
   readonly argv: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
+  /** Added to the own variables; undefined removes one. */
+  readonly env: NodeJS.ProcessEnv;
   readonly isolate: Isolate | undefined;
   /** Gets all output. */
   readonly log: string;

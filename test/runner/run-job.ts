@@ -59,6 +59,8 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
     QUORATE_REPORT: report,
     QUORATE_OWN_NETWORK: isolate === undefined ? "no" : "yes",
     QUORATE_EXPLORE: String(setting.explored ?? ""),
+    // Each start of Node would read these CAs, and only a download needs them.
+    NODE_EXTRA_CA_CERTS: downloadingFiles.includes(job.name) ? process.env["NODE_EXTRA_CA_CERTS"] : undefined,
   };
   const measured = await runMeasured({ argv: argvOf(job), env, isolate, log, report });
   const outcome = job.kind === "check" ? ofCheck(job.name, measured) : ofTests(job, measured, readReport(report));
