@@ -60,6 +60,15 @@ test("a requested renewal treats certificates issued in the current second as ne
   expect(withRenewal(now + 100)).toMatchObject({ state: "renewal-due", forced: true });
 });
 
+test("a requested renewal includes certificates of a CA that was supplied a moment ago", async () => {
+  const folder = testFolder();
+  const spec = exampleSpec(folder, { ca: { kind: "given", ...opensslCa(folder, "ca") } });
+  const { pair } = await issued(spec);
+  const later = Date.now() + 2_000;
+  const renewing = openAuthority(spec, { renew: { members: ["kube-node1"], before: later } });
+  expect(renewing.judge("kube-node1", pair, later)).toMatchObject({ state: "renewal-due", forced: true });
+});
+
 test("issues a new set only when renewal is due", async () => {
   const folder = testFolder();
   const spec = exampleSpec(folder, { leafDays: 100 });

@@ -23,13 +23,14 @@ export function validityFor(days: number, now: number): Validity {
 }
 
 /**
- * Like validityFor, but within the CA's lifetime: a leaf neither starts before its CA nor ends after it. `clamped`: the
- * leaf ends more than a day earlier than requested.
+ * Like validityFor, but a leaf ends with its CA at the latest, and starts with a CA that is not valid yet. Otherwise it
+ * is back-dated in full, even beyond the start of a new CA, since `issuedAt` relies on that. `clamped`: the leaf ends
+ * more than a day earlier than requested.
  */
 export function validityWithin(ca: Validity, days: number, now: number): Validity & { readonly clamped: boolean } {
   const validity = validityFor(days, now);
   return {
-    notBefore: validity.notBefore < ca.notBefore ? ca.notBefore : validity.notBefore,
+    notBefore: now < ca.notBefore.getTime() ? ca.notBefore : validity.notBefore,
     notAfter: validity.notAfter > ca.notAfter ? ca.notAfter : validity.notAfter,
     clamped: validity.notAfter.getTime() > ca.notAfter.getTime() + day,
   };
