@@ -13,7 +13,7 @@ export async function sshTrue(lab: Lab): Promise<number> {
   return performance.now() - begin;
 }
 
-/** Certificates as in the tutorial: one pair for all members, with all their addresses. */
+/** One pair of certificate and key for all members, with all their addresses. */
 export function tutorialCertificates(lab: Lab): string {
   const folder = join(lab.folder, "tutorial");
   rmSync(folder, { recursive: true, force: true });

@@ -17,7 +17,7 @@ export interface TutorialFiles {
 }
 
 /**
- * As in the tutorial's third chapter: creates a CA, and one certificate for all hosts.
+ * Creates a CA with the tutorial's subject, and one certificate for all hosts. The tutorial issues one per host.
  * @param hosts their addresses or names
  * @param intermediate an intermediate CA signs the certificate, and is appended to its file
  */

@@ -13,7 +13,7 @@ import { testFolder } from "./test-folder.js";
 const allAddresses = `IP:127.0.0.1,${exampleMembers.map((member) => `IP:${member.address}`).join(",")}`;
 const dayMilliseconds = 24 * 60 * 60 * 1000;
 
-/** The tutorial's files: one CA, one pair for all members. */
+/** One CA, and one pair for all members. */
 function tutorial(
   folder: string,
   leaf: Parameters<typeof opensslLeaf>[3] = {},

@@ -1,4 +1,4 @@
-/** Members that share one certificate, as in the tutorial, get separate ones while clients write. */
+/** Members that share one certificate get separate ones while clients write. */
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -22,7 +22,7 @@ function isUnanswered(error: unknown): boolean {
 /**
  * A peer listener closes the connection after the handshake when the client's certificate names other hosts
  * (checkCertSAN in etcd's transport package), and may first look these up for long. For an operator who has only a
- * member's certificate, as in the tutorial, the handshake is its only answer.
+ * member's certificate, the handshake is its only answer.
  */
 async function hasNames({ tls }: Pick<ConnectionOptions, "tls">): Promise<boolean> {
   const cert = (await tls())?.cert;

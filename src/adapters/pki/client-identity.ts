@@ -90,7 +90,7 @@ export function clientIdentity(context: TrustContext): ClientPart {
     });
   }
 
-  /** The supplied client pair. If there is none and quorate cannot sign: a member's pair, as in the tutorial. */
+  /** The supplied client pair. If there is none and quorate cannot sign: a member's pair. */
   const suppliedPair = (): SuppliedPair | undefined =>
     tls.suppliedClient ?? (cas.desired.canSign() ? undefined : Object.values(tls.supplied ?? {})[0]);
 

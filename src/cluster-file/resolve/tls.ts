@@ -21,7 +21,7 @@ export function resolveTls(written: WrittenTls, members: readonly string[], cont
   const path = (text: string): string => operatorPath(context, text);
   const pair = ({ cert, key }: SuppliedPair): SuppliedPair => ({ cert: path(cert), key: path(key) });
   const { ca, certificates } = written;
-  // A pair that all members share, as in the tutorial, is quorate's too, unless the CA's key allows a separate one.
+  // A pair that all members share is quorate's too, unless the CA's key allows a separate one.
   const shared =
     certificates !== undefined && isShared(certificates) && ca?.key === undefined ? certificates : undefined;
   const client = written.client ?? shared;
@@ -64,7 +64,7 @@ function byMember(
   return Object.fromEntries(Object.entries(written).map(([name, each]) => [name, pair(each)]));
 }
 
-/** Whether all members share one pair, as in the tutorial. */
+/** Whether all members share one pair. */
 export const isShared = (written: NonNullable<WrittenTls["certificates"]>): written is SuppliedPair =>
   typeof written["cert"] === "string";
 

@@ -124,7 +124,7 @@ export const trustNeeded = (where: string): QuorateError =>
     next: "name the files that etcdctl is used with, or export ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY",
   });
 
-/** Whether all listeners of all members present this certificate, as in the tutorial. */
+/** Whether all listeners of all members present this certificate. */
 const isShared = (members: readonly DiscoveredMember[], leaf: X509Certificate): boolean =>
   members.every((member) => roles.every((role) => leafOf(member, role)?.fingerprint256 === leaf.fingerprint256));
 
