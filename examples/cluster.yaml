@@ -99,7 +99,7 @@ members:
     #key: /etc/kubernetes/ssl/ca-key.pem
   # A second given CA, only for the members among themselves; not together with `certificates`.
   #peer-ca: { cert: /etc/etcd/ssl/peer-ca.pem, key: /etc/etcd/ssl/peer-ca-key.pem }
-  # Given certificates instead of issued ones: one shared pair, as in the tutorial, or a pair under each member's name.
+  # Given certificates instead of issued ones: one shared pair, or a pair under each member's name.
   #certificates:
     #cert: /etc/etcd/ssl/etcd.pem
     #key: /etc/etcd/ssl/etcd-key.pem
@@ -158,6 +158,14 @@ members:
   #binaries: /opt/etcd
   #unit: /etc/systemd/system/etcd.service
   #state: /var/lib/quorate/k8s-etcd
+  # Symbolic links for people and scripts, here the tutorial's. They never replace another file. Default: none.
+  #links:
+    #etcd: /root/local/bin/etcd
+    #etcdctl: /root/local/bin/etcdctl
+    #cert: /etc/etcd/ssl/etcd.pem
+    #key: /etc/etcd/ssl/etcd-key.pem
+  # The certificate of `tls.ca`, for other programs. Written if it is missing; never changed or removed. Default: none.
+  #ca-copy: /etc/kubernetes/ssl/ca.pem
 
 #service:
   #unit: etcd

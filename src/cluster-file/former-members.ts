@@ -1,5 +1,5 @@
 /** Members and places (a machine and its paths) in the operator's records that the cluster file no longer has. */
-import type { MemberSpec, Spec } from "./spec.js";
+import type { LinkPaths, MemberSpec, Spec } from "./spec.js";
 
 /**
  * @returns the spec with its former members, renamed when a desired member has the same name, and with the recorded
@@ -44,11 +44,21 @@ function withRecorded(member: MemberSpec, knownMembers: readonly MemberSpec[]): 
   const earlierUrls = [known.client.url, ...(known.earlierUrls ?? [])].filter(
     (url) => url !== member.client.url && schemeOf(url) === schemeOf(member.client.url),
   );
+  const earlierLinks = earlierLinksOf(member, known);
   return {
     ...member,
+    ...(earlierLinks.length > 0 && { earlierLinks }),
     ...(unit !== member.paths.unit && { recordedUnit: unit }),
     ...(earlierUrls.length > 0 && { earlierUrls }),
   };
+}
+
+function earlierLinksOf(member: MemberSpec, known: MemberSpec): LinkPaths[] {
+  const linkPaths = ({ links, binaries, certificates }: LinkPaths): LinkPaths => ({ links, binaries, certificates });
+  const recorded = [known.paths, ...(known.earlierLinks ?? [])].filter(({ links }) => links !== undefined);
+  const distinct = new Map(recorded.map(linkPaths).map((paths) => [JSON.stringify(paths), paths]));
+  distinct.delete(JSON.stringify(linkPaths(member.paths)));
+  return [...distinct.values()];
 }
 
 const schemeOf = (url: string): string => new URL(url).protocol;

@@ -18,6 +18,7 @@ import { ports } from "./rules/ports.js";
 import { references } from "./rules/references.js";
 import { release } from "./rules/release.js";
 import { settings } from "./rules/settings.js";
+import { sharedPaths } from "./rules/shared-paths.js";
 import { tls } from "./rules/tls.js";
 import { acceptance, version } from "./rules/version.js";
 
@@ -35,6 +36,7 @@ const rules: readonly Rule[] = [
   hosts,
   kubeadm,
   paths,
+  sharedPaths,
   sharedMachine,
   version,
   acceptance,

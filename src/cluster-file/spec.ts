@@ -112,6 +112,8 @@ export interface MemberSpec {
   readonly recordedUnit?: string | undefined;
   /** Previous client URLs, back to the last run that ended well. The member may still use one of them. */
   readonly earlierUrls?: readonly string[] | undefined;
+  /** The links of earlier cluster files, back to the last run that ended well. They may still be on the host. */
+  readonly earlierLinks?: readonly LinkPaths[] | undefined;
 }
 
 /** One listener: the URL that others dial, and the URLs that etcd binds. */
@@ -161,7 +163,16 @@ export interface PathsSpec {
   readonly unit: string;
   /** quorate's own records on the host: the lock, the journal, the member marker. */
   readonly state: string;
+  /** Symbolic links to the member's programs, and to its server certificate and key, for people and their scripts. */
+  readonly links?: Readonly<Partial<Record<LinkName, string | undefined>>> | undefined;
+  /** A file with the CA's certificate for other programs. It is written where there is none, and then never changed. */
+  readonly caCopy?: string | undefined;
 }
+
+export type LinkName = "etcd" | "etcdctl" | "cert" | "key";
+
+/** Links, and the directories that they lead into. */
+export type LinkPaths = Pick<PathsSpec, "links" | "binaries" | "certificates">;
 
 /** Folders of the operating system and its users. Folders of quorate may be inside them, but not the same. */
 export const systemFolders: ReadonlySet<string> = new Set(
@@ -199,7 +210,7 @@ export interface TlsSpec {
   readonly peerCa?: SuppliedPair | undefined;
   /**
    * Certificates and keys that the operator supplies, by member name, instead of issued ones. A pair that all members
-   * share, as in the tutorial, is listed for each member. Absolute paths.
+   * share is listed for each member. Absolute paths.
    */
   readonly supplied: Readonly<Record<string, SuppliedPair>> | undefined;
   /** Client certificate and key that the operator supplies, for quorate itself and for etcdctl. */

@@ -66,6 +66,20 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     files.write(posix.join(path, "manifest"), lines.join("\n"), { mode: "0644", owner: "root", group: "root" });
   },
   link: ({ files }, { path, target }) => files.link(path, target),
+  "swap-link": ({ files, name }, { path, from, to }) => {
+    const found = files.stat(path);
+    const leadsTo = (target: string | undefined): boolean => found?.kind === "link" && found.target === target;
+    if (to === undefined) return leadsTo(from) ? files.remove(path) : undefined;
+    if (found !== undefined && !leadsTo(from) && !leadsTo(to))
+      throw new QuorateError("E_HOST_IN_THE_WAY", `${name}: ${path} is there, and quorate did not write it`);
+    files.makeParents(path);
+    files.link(path, to);
+  },
+  "add-file": ({ files }, { path, mode, bytes }) => {
+    if (files.stat(path) !== undefined) return;
+    files.makeParents(path);
+    files.write(path, bytes, { mode, owner: "root", group: "root" });
+  },
   "move-aside": (machine, { path, to }) => {
     const place = machine.files.place(path);
     const isDone = place !== path && machine.files.stat(to)?.kind === "link";

@@ -133,6 +133,10 @@ export class FakeAuthority implements Authority {
     return this.#trusted.filter((ca) => trustedCas.includes(tagOf(ca))).join("");
   }
 
+  fingerprints(pem: string): readonly string[] {
+    return casIn(pem).map(tagOf).sort();
+  }
+
   async renew(member: string, shown: { server: string; peer: string }): Promise<{ server: string; peer: string }> {
     if (shown.server === "" || shown.peer === "")
       throw new Error("bug in quorate: the existing certificates are missing");

@@ -161,6 +161,9 @@ export class FakeHost implements Host {
       addresses: machine.addresses,
       userExists: machine.users.has(question.user),
       texts,
+      ...(question.certificates !== undefined && {
+        certificates: look(question.certificates, (path) => files.text(path)),
+      }),
       ...kubelet?.nodeIn(texts),
       stats: look(question.stats, (path) =>
         statOf(machine, [...(question.folders ?? []), question.binaries].includes(path) ? files.place(path) : path),

@@ -8,7 +8,6 @@ export const kubeadmActions = {
   "read-bytes": noNode,
   "read-config-map": noNode,
   "find-node-programs": noNode,
-  "add-file": noNode,
   "prepare-node": noNode,
   "register-node": noNode,
 };

@@ -4,6 +4,7 @@
  */
 import { afterEach, beforeEach, describe } from "vitest";
 import { fileContract } from "./contract-files.js";
+import { linkContract } from "./contract-links.js";
 import { workContract } from "./contract-work.js";
 import type { Trial } from "./trial.js";
 
@@ -24,6 +25,7 @@ export function hostContract(name: string, makeTrial: () => Promise<Trial>): voi
       return trial;
     };
     fileContract(current);
+    linkContract(current);
     workContract(current);
   });
 }

@@ -324,6 +324,8 @@ const cases = (): readonly Case[] => [
   ["", "prepare-host"],
   ["", "install-unit"],
   ["", "trust-cas", { "authority.bundle": "CAs" }],
+  ["", "put-links"],
+  ["", "copy-ca", { "authority.bundle": "CAs" }],
   ["", "put-list"],
   ["", "install-trust"],
   ["keys that stay on the host", "install-trust", {}, { keysOn: "host" }],

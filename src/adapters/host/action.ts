@@ -34,6 +34,16 @@ export type HostAction =
   | { readonly do: "seal-release"; readonly path: string; readonly verified?: Readonly<Record<string, string>> }
   /** Point a symbolic link at the target, atomically. */
   | { readonly do: "link"; readonly path: string; readonly target: string }
+  /**
+   * Create, redirect or remove (without `to`) a link among the files of others. Only a link to `from` is replaced or
+   * removed. Missing folders are created.
+   */
+  | {
+      readonly do: "swap-link";
+      readonly path: string;
+      readonly from?: string | undefined;
+      readonly to?: string | undefined;
+    }
   | { readonly do: "move-aside"; readonly path: string; readonly to: string }
   /** Remove a file or a folder tree that quorate made. With `data`, a linked folder is emptied and its link stays. */
   | { readonly do: "remove"; readonly path: string; readonly data?: boolean }

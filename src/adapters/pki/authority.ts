@@ -54,6 +54,8 @@ export interface Authority {
   judgeList(sha256: string, now: number): CrlCheck;
   /** Check the certificates on a member's host against this authority and the cluster file. */
   judge(member: string, pair: InstalledSet, now: number): CertificateCheck;
+  /** The certificates of a PEM text, as in TrustAnchors; empty when it is unreadable. Absent when quorate has no CA. */
+  fingerprints?(pem: string): readonly string[];
   /** The names that the member's next peer certificate will have, if quorate issues it. */
   peerNames?(member: string): readonly string[];
   /** Absent when this authority must not write to the records. */

@@ -1,4 +1,4 @@
-import { invariant } from "../../base/errors/errors.js";
+import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { memberNamed, type Spec, type TlsSpec } from "../../cluster-file/spec.js";
 import { adoptedNames, recordAdoptedNames } from "./adopted-names.js";
 import type { Authority, TrustMemory } from "./authority.js";
@@ -9,6 +9,7 @@ import { suppliedCa } from "./supplied.js";
 import { memberSets } from "./member-sets.js";
 import { ownCa } from "./own-ca.js";
 import { pkiFolder } from "./files.js";
+import { rootsIn } from "./pem.js";
 import { revocations } from "./revocations.js";
 import { proveListeners } from "./prove-listeners.js";
 import { removeStrayKeys, strayKeysWarning } from "./stray-keys.js";
@@ -44,6 +45,7 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
     ...(peerCa !== undefined && { trustedByPeers: peerCa.trusted }),
     trustAnchors: () => cas.trustAnchors(),
     bundle: async (trustedCas) => cas.bundle(trustedCas),
+    fingerprints,
     ...memberSets(context),
     storedClient: client.storedClient,
     async client() {
@@ -62,6 +64,15 @@ export function openAuthority(spec: Spec, options: AuthorityOptions = {}): Autho
     },
     prove: (listeners, shown) => proveListeners(listeners, shown, context, client),
   };
+}
+
+function fingerprints(pem: string): readonly string[] {
+  try {
+    return rootsIn(pem, "a file on a host");
+  } catch (error) {
+    if (error instanceof QuorateError) return [];
+    throw error;
+  }
 }
 
 const trustMemory = (context: TrustContext): TrustMemory => ({

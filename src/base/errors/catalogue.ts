@@ -158,6 +158,7 @@ export const catalogue = define({
   // trust: the CA, certificates and keys
   E_TLS_FILE: { title: "a certificate or key file cannot be read", next: "correct the path or the file's owner and mode" },
   E_PEM: { title: "a file does not hold the certificate or key it should", next: "give a PEM file of the named kind" },
+  E_CA_COPY: { title: "the file at `paths.ca-copy` does not have the cluster's CA", next: "append the certificate of `tls.ca` to that file, or remove `paths.ca-copy`" },
   E_CA_IS_LEAF: { title: "a file given as CA contains a certificate that is not a CA", next: "give the certificate that signed it, in cfssl's naming ca.pem" },
   E_CA_KEY_ABSENT: { title: "a certificate must be signed but the CA's key is not available", next: "put the CA's key in place for this run, or provide signed certificates" },
   E_CA_PASSPHRASE: { title: "the CA's key is encrypted and could not be opened", next: "run the command again and give the right passphrase" },

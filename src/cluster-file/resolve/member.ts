@@ -82,6 +82,8 @@ function pathsOf(file: ClusterFile, entry: MemberEntry, stateDir: string, contex
     binaries: at("binaries", join(stateDir, "bin"), "/opt/etcd"),
     unit: at("unit", join(own, "run"), usual.unit),
     state: at("state", join(own, "state"), `/var/lib/quorate/${file.name}`),
+    ...(written.links !== undefined && { links: written.links }),
+    ...(written["ca-copy"] !== undefined && { caCopy: written["ca-copy"] }),
   };
 }
 

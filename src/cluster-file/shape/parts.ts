@@ -88,6 +88,19 @@ export const paths = (description: string) =>
         "Unit file. Default: /etc/systemd/system/UNIT.service; with kubeadm, the manifest /etc/kubernetes/manifests/etcd.yaml.",
       ),
       state: text("path", "quorate's own records on the host. Default: /var/lib/quorate/NAME."),
+      links: optional(
+        z.strictObject({
+          etcd: text("path", "Leads to etcd of the member's release."),
+          etcdctl: text("path", "Leads to etcdctl of that release."),
+          cert: text("path", "Leads to the member's server certificate, which is also valid for a client."),
+          key: text("path", "Leads to its key, which only root and etcd's user may read."),
+        }),
+        "Symbolic links for people and scripts on the host. They never replace another file. Default: none.",
+      ),
+      "ca-copy": text(
+        "path",
+        "A file with the certificate of `tls.ca`, for other programs. Written if it is missing; never changed or removed. Default: none.",
+      ),
     }),
     description,
   );

@@ -44,7 +44,7 @@ export async function recordMemberList({ ledger }: World, observation: Observati
 export async function recordReached(world: World, spec: Spec, plan: Plan, reached: Facts): Promise<void> {
   const isPast = ({ name, peer }: MemberSpec): boolean =>
     movedFrom(plan).includes(peer.url) || plan.after.found?.forgotten?.includes(name) === true;
-  const members = spec.members.map((member) => ({ ...member, earlierUrls: undefined }));
+  const members = spec.members.map((member) => ({ ...member, earlierUrls: undefined, earlierLinks: undefined }));
   await record(world, { ...spec, members }, reached, isPast);
   const versions = new Set(spec.members.map(({ name }) => reached.members[name]?.version ?? ""));
   const [version = ""] = [...versions];

@@ -3,6 +3,7 @@ import type { HostObservation, Reachable } from "../../adapters/host/host.js";
 import { belongsToOtherCluster, isOccupied, isVacated, otherUsers } from "../observe/leftovers.js";
 import { type Observation, servingIn, reachableHost } from "../observe/observation.js";
 import { currentLink, trustRoot } from "../observe/question.js";
+import { ownLinks } from "../observe/shared-files.js";
 import { everyPlace, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
 import type { Evidence, Expectation, UnexpectedMember } from "./expectation.js";
@@ -37,6 +38,7 @@ function remainders(
     ...host.moved.filter((path) => path.startsWith(`${unit}.d/`)),
     ...folders.filter((path) => host.stats[path] !== undefined && !isVacated(member, host, path)),
     ...binaries.filter((path) => host.stats[path] !== undefined || host.releases[path] !== undefined),
+    ...Object.keys(ownLinks(spec, member, host)),
     ...(host.marker === undefined ? [] : [`${state}/member.json`]),
   ];
 }

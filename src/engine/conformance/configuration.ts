@@ -6,6 +6,7 @@ import { desiredOf, settledSpec } from "../plan/desired.js";
 import { digestOf } from "../../base/files/digest.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
+import { sharedFileDeviations } from "./shared-files.js";
 import { trustPaths } from "../observe/question.js";
 
 export function configurationDeviations(fileSpec: Spec, version: string, observation: Observation): Deviation[] {
@@ -54,6 +55,7 @@ function hostDeviations(
       ? []
       : [deviates(name, "a unit that starts at boot", service.enabled ? "one that systemd has not reloaded" : "none")]),
     ...certificateDeviations(spec, member, host, observation),
+    ...sharedFileDeviations(spec, member, version, host),
   ];
 }
 

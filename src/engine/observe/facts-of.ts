@@ -23,8 +23,9 @@ import { authFacts } from "./auth.js";
 import { driftFacts, type ConfigFacts } from "./drift.js";
 import { isFragmented, isBelowQuota } from "./database.js";
 import { connectedMembers } from "./connections.js";
-import { trustPaths, trustRoot } from "./question.js";
-import type { CertificateCheck } from "../../adapters/pki/authority.js";
+import { sharedFacts } from "./shared-files.js";
+import { trustRoot } from "./question.js";
+import { trustFact } from "./trust-fact.js";
 
 /** The cluster ID that etcd will derive from this spec at its first start. */
 export function plannedClusterId(spec: Spec): string {
@@ -149,6 +150,7 @@ function memberFacts(context: FactsContext, member: MemberSpec): MemberFacts {
       ? {
           reachable: "yes" as const,
           ...reachableFacts(context, member, host),
+          ...sharedFacts(spec, member, host),
           ...nodeFacts(host, context.clusterId),
           ...newNodeFacts(host, member),
         }
@@ -223,24 +225,6 @@ function configFacts(context: FactsContext, member: MemberSpec, host: Reachable,
 
 const issuerFact = (issuers: readonly string[], { trustAnchors }: Observation): "desired" | "former" =>
   includesAll(trustAnchors?.desired ?? issuers, issuers) ? "desired" : "former";
-
-function trustFact(
-  spec: Spec,
-  host: Reachable,
-  member: MemberSpec,
-  certificates: CertificateCheck | undefined,
-): MemberFacts["trust"] {
-  const keys = trustPaths(spec, member).keys.flatMap((path) => {
-    const stat = host.stats[path];
-    return stat === undefined ? [] : [stat];
-  });
-  if (certificates === undefined && keys.length === 0) return "none";
-  if (certificates === undefined || keys.length < 2) return "wrong";
-  if (keys.some((stat) => (Number.parseInt(stat.mode, 8) & 0o077) !== 0)) return "wrong";
-  // A renewal that quorate cannot perform is reported, but not planned.
-  if (certificates.state !== "renewal-due") return certificates.state;
-  return certificates.renewable === false ? "ok" : certificates.forced === true ? "renewal-forced" : "renewal-due";
-}
 
 /** Data of a member that was removed from the cluster counts as foreign: a new member cannot start with it. */
 function dataFact({ data, service }: Reachable, up: boolean, clusterId: string, listing: Listing): MemberFacts["data"] {

@@ -120,6 +120,10 @@ export interface MemberFacts {
   readonly issuer?: "desired" | "former" | undefined;
   /** State of the CRL on the host; absent when there is none, or it is unknown. */
   readonly list?: CrlCheck | undefined;
+  /** Targets of quorate's links (`paths.links`), by path; absent when there are none. */
+  readonly links?: Readonly<Record<string, string>> | undefined;
+  /** Paths of `paths.links` and `paths.ca-copy` that quorate may not write, sorted; absent when there are none. */
+  readonly taken?: readonly string[] | undefined;
   /** Digest of the unit file on disk; "absent" or "unknown". */
   readonly unit: string;
   /** Whether the supervisor starts the member at boot and has loaded the current unit file. */

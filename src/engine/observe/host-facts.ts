@@ -1,10 +1,12 @@
 /** Facts about what is on a host, whether a member is there or not. */
 import type { Reachable } from "../../adapters/host/host.js";
+import { sharedPathsToObserve } from "../../cluster-file/shared-paths.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { silent, type MemberFacts } from "./facts.js";
 import { belongsToOtherCluster, isVacated, otherUsers } from "./leftovers.js";
 import { reachableHost, type Observation } from "./observation.js";
 import { dataFolders, releasePath, trustRoot } from "./question.js";
+import { sharedFacts } from "./shared-files.js";
 
 export const unknownHost = {
   arch: "",
@@ -20,12 +22,15 @@ export const unknownHost = {
   marker: "unknown",
 } as const satisfies Partial<MemberFacts>;
 
-export const directoriesOn = (member: MemberSpec, host: Reachable): Record<string, string> =>
-  Object.fromEntries(
-    Object.entries(host.stats).flatMap(([path, stat]) =>
+export function directoriesOn(member: MemberSpec, host: Reachable): Record<string, string> {
+  const shared = sharedPathsToObserve(member);
+  const own = Object.entries(host.stats).filter(([path]) => !shared.includes(path));
+  return Object.fromEntries(
+    own.flatMap(([path, stat]) =>
       stat.kind === "dir" && !isVacated(member, host, path) ? [[path, `${stat.mode} ${stat.owner}:${stat.group}`]] : [],
     ),
   );
+}
 
 export function mountPointsOn(member: MemberSpec, { stats, disks }: Reachable): Pick<MemberFacts, "mountPoints"> {
   const mountPoints = dataFolders(member).filter((path) => {
@@ -67,7 +72,9 @@ export function placeFacts(
   const others = otherUsers(spec, observation, place);
   const releases = others.length > 0 ? {} : releasesOf(place, host);
   const marker = host.marker === undefined ? "no" : "yes";
-  if (marker === "no" && [directories, releases].every((found) => Object.keys(found).length === 0)) return [];
+  const { links } = sharedFacts(spec, place, host);
+  if (marker === "no" && [directories, releases, links ?? {}].every((found) => Object.keys(found).length === 0))
+    return [];
   return [
     [
       place.name,
@@ -80,6 +87,7 @@ export function placeFacts(
           arch: host.arch,
           directories,
           releases,
+          ...(links !== undefined && { links }),
         },
         ...{ trust: "none", unit: "absent", enabled: "no", process: "stopped", data: "absent", marker },
       },

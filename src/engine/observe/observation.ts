@@ -20,6 +20,8 @@ export interface Observation {
   readonly trust: Readonly<Record<string, CertificateCheck>>;
   /** Check of the CRL that each host has; no entry when it has none. */
   readonly lists?: Readonly<Record<string, CrlCheck>>;
+  /** CAs in the file `paths.ca-copy` of each host, by fingerprint; no entry when there is no such file. */
+  readonly caCopies?: Readonly<Record<string, readonly string[]>>;
   /** Whether members are to read a CRL. */
   readonly revokes?: boolean;
   /** Absent without TLS. */

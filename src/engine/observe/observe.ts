@@ -195,9 +195,14 @@ export async function observeTrust(
   world: World,
   hosts: Observation["hosts"],
   now: number,
-): Promise<Pick<Observation, "trust" | "lists" | "revokes" | "trustAnchors">> {
+): Promise<Pick<Observation, "trust" | "lists" | "caCopies" | "revokes" | "trustAnchors">> {
   if (spec.tls === undefined) return { trust: {} };
+  const caCopies = spec.members.flatMap(({ name, paths: { caCopy = "" } }) => {
+    const pem = reachableHost({ hosts }, name)?.certificates?.[caCopy];
+    return pem === undefined ? [] : [[name, world.authority.fingerprints?.(pem) ?? []] as const];
+  });
   return {
+    ...(caCopies.length > 0 && { caCopies: Object.fromEntries(caCopies) }),
     trust: judgeAll(spec, world, hosts, now),
     lists: judgeLists(spec, world, hosts, now),
     revokes: world.authority.revokes(),

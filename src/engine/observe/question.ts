@@ -1,6 +1,7 @@
 /** Derives from the spec what to observe on one host. */
 import { dirname, join } from "node:path";
 import type { HostObservation, HostQuestion } from "../../adapters/host/host.js";
+import { sharedPathsToObserve } from "../../cluster-file/shared-paths.js";
 import type { MemberSpec, ServiceSpec, Spec } from "../../cluster-file/spec.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
 import { newNodeFile } from "./new-node.js";
@@ -122,7 +123,9 @@ export function questionFor(spec: Spec, member: MemberSpec, versions: readonly s
       currentLink(member),
       paths.state,
       ...(spec.tls === undefined ? [] : [trustRoot(spec, member), trust.live, ...trust.keys]),
+      ...sharedPathsToObserve(member),
     ],
+    ...(paths.caCopy !== undefined && { certificates: [paths.caCopy] }),
     digests: spec.tls === undefined ? [] : [...trust.keys, trust.list],
     releases: versions.map((version) => releasePath(member, version)),
     binaries: paths.binaries,

@@ -1,5 +1,6 @@
 import { withMember } from "../observe/facts.js";
 import { bringBack } from "./drop-ins.js";
+import { unlinking } from "./put-links.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /** Remove a member from its host, with its unit and data, also those of an adopted one. Only `quorate destroy` plans it. */
@@ -11,9 +12,13 @@ export interface RemoveFiles extends StepBase<"remove-files"> {
   readonly data: readonly string[];
   /** Versions whose release folders are among the paths. */
   readonly releases: readonly string[];
+  /** Targets of quorate's links there, by path. */
+  readonly links?: Readonly<Record<string, string>> | undefined;
   /** Drop-ins that quorate set aside when it replaced the unit; they are restored. */
   readonly dropIns?: readonly string[] | undefined;
 }
+
+const removed = ({ paths, links = {} }: RemoveFiles): string[] => [...paths, ...Object.keys(links)];
 
 export const removeFiles: StepKind<RemoveFiles> = {
   kind: "remove-files",
@@ -22,10 +27,12 @@ export const removeFiles: StepKind<RemoveFiles> = {
   actsOn: "host",
   guardedBy: ["host"],
   clearsHost: true,
-  removes: ({ paths }) => paths,
+  removes: removed,
   timeoutMs: 60_000,
-  title: ({ unit, paths }) =>
-    `remove the member: ${paths.length} path${paths.length === 1 ? "" : "s"}, ${unit === undefined ? "" : "unit and "}data included`,
+  title(step) {
+    const { length } = removed(step);
+    return `remove the member: ${length} path${length === 1 ? "" : "s"}, ${step.unit === undefined ? "" : "unit and "}data included`;
+  },
   final: () => "everything named here",
   guard(step, now) {
     if (now.members[step.member]?.process !== "up") return undefined;
@@ -46,14 +53,16 @@ export const removeFiles: StepKind<RemoveFiles> = {
       releases: without(before?.releases ?? {}, step.releases),
       directories: without(before?.directories ?? {}, step.paths),
       process: "stopped",
+      links: undefined,
       setAside: undefined,
     });
   },
-  run: ({ member, unit, paths, data, dropIns = [] }, { world }) =>
+  run: ({ member, unit, paths, data, links, dropIns = [] }, { world }) =>
     world
       .host(member)
       .act([
         ...(unit === undefined ? [] : [{ do: "disable", unit } as const]),
+        ...unlinking(links),
         ...paths.map((path) => ({ do: "remove" as const, path, data: data.includes(path) })),
         ...bringBack(paths[0] ?? "", dropIns),
         { do: "reload-units" },

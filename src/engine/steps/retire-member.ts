@@ -1,6 +1,7 @@
 import { silent, withMember } from "../observe/facts.js";
 import { markerPath, type HostAction } from "../../adapters/host/host.js";
 import { bringBack } from "./drop-ins.js";
+import { unlinking } from "./put-links.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /**
@@ -14,6 +15,8 @@ export interface RetireMember extends StepBase<"retire-member"> {
   /** Folder of the certificates and keys. */
   readonly trust: string;
   readonly state: string;
+  /** Targets of quorate's links there, by path. */
+  readonly links?: Readonly<Record<string, string>> | undefined;
   /** Drop-ins that quorate set aside when it replaced the unit; they are restored. */
   readonly dropIns?: readonly string[] | undefined;
 }
@@ -23,6 +26,7 @@ export const retireMember: StepKind<RetireMember> = {
   risk: "data",
   actsOn: "host",
   guardedBy: ["cluster"],
+  removes: ({ links = {} }) => Object.keys(links),
   timeoutMs: 60_000,
   title: (step) => `clear the host: stop and disable the unit, move the data to ${step.moves[0]?.to ?? "nowhere"}`,
   final: () => "its keys; its data is kept under the new name",
@@ -48,10 +52,11 @@ export const retireMember: StepKind<RetireMember> = {
       trust: "none",
       list: undefined,
       marker: "no",
+      links: undefined,
       setAside: undefined,
     });
   },
-  run: ({ member, unit, unitPath, moves, trust, state, dropIns = [] }, { world }) =>
+  run: ({ member, unit, unitPath, moves, trust, state, links, dropIns = [] }, { world }) =>
     world
       .host(member)
       .act([
@@ -61,6 +66,7 @@ export const retireMember: StepKind<RetireMember> = {
         ...bringBack(unitPath, dropIns),
         { do: "reload-units" },
         ...moves.map(({ path, to }): HostAction => ({ do: "move-aside", path, to })),
+        ...unlinking(links),
         { do: "remove", path: trust },
         { do: "remove", path: markerPath(state) },
       ]),

@@ -50,6 +50,10 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
       why: "a law asks for it",
     };
   },
+  "put-links": (spec, member) => ({
+    changes: [{ path: "/root/local/bin/etcdctl", to: `${releasePath(member, spec.etcd.version ?? "")}/etcdctl` }],
+  }),
+  "copy-ca": () => ({ path: "/etc/kubernetes/ssl/ca.pem", cas: [] }),
   "trust-cas": (spec, member) => ({ ...trustPlace(spec, member), cas: [], from: [] }),
   "renew-trust": (spec, member) => ({ ...trustPlace(spec, member), why: "a law asks for it" }),
   "put-list": (spec, member) => {

@@ -12,6 +12,7 @@ import {
   readFile,
   removePath,
   sealRelease,
+  swapLink,
   syncFolders,
 } from "./file-commands.js";
 import { findEtcd, readLogs, sample } from "../examine/examine-commands.js";
@@ -86,6 +87,8 @@ function commandFor(
       return sealRelease(action.path, { ...action.verified, ...digestsPutIn(action.path, actions.slice(0, index)) });
     case "link":
       return linkTo(action);
+    case "swap-link":
+      return swapLink(action);
     case "move-aside":
       return moveAside(action);
     case "remove":
@@ -171,6 +174,8 @@ function changedFolder(action: HostAction): string[] {
     case "link":
     case "make-key":
       return [posix.dirname(action.path)];
+    case "swap-link":
+      return action.to === undefined ? [] : [posix.dirname(action.path)];
     case "seal-release":
       return [action.path];
     case "move-aside":

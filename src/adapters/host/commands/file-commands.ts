@@ -86,6 +86,11 @@ export const linkTo = ({ path, target }: Action<"link">): Command => ({
   script: shellScript("host/scripts/link.sh", [quotePath(path), quotePath(target)]),
 });
 
+export const swapLink = ({ path, from, to }: Action<"swap-link">): Command => ({
+  intent: to === undefined ? `remove the link ${path}` : `point ${path} at ${to}`,
+  script: shellScript("host/scripts/swap-link.sh", [quotePath(path), quoteOptionalPath(from), quoteOptionalPath(to)]),
+});
+
 export function moveAside({ path, to }: Action<"move-aside">): Command {
   const ending = posix.basename(to).replace(posix.basename(path), "");
   const args = [quoteOwnPath(path), quoteOwnPath(to), quote(ending), quoteProtectedFolders()];

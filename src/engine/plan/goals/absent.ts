@@ -25,7 +25,8 @@ const removeEverything: Rule = ({ spec, version }, now) => {
     const data = dataFolders(member);
     const paths = [unit, ...data, trustRoot(spec, member), ...binaries(member, releases), state];
     const { name, unit: service } = member;
-    return [{ kind: "remove-files", member: name, unit: service, data, paths, releases, dropIns: facts.setAside }];
+    const { links, setAside: dropIns } = facts;
+    return [{ kind: "remove-files", member: name, unit: service, data, paths, releases, links, dropIns }];
   });
   const places = (spec.places ?? []).flatMap((place): RemoveFiles[] => {
     const facts = now.members[place.name];
@@ -38,9 +39,10 @@ const removeEverything: Rule = ({ spec, version }, now) => {
     const folders = Object.keys(facts.directories).filter((path) => !used.includes(path));
     const paths = [...folders, ...binaries(place, releases)];
     const data = dataFolders(place);
-    return paths.length === 0
+    const { links } = facts;
+    return paths.length === 0 && links === undefined
       ? []
-      : [{ kind: "remove-files", member: place.name, unit: undefined, data, paths, releases }];
+      : [{ kind: "remove-files", member: place.name, unit: undefined, data, paths, releases, links }];
   });
   return { title: "remove the members with their units and data", steps: [...members, ...places] };
 };
@@ -54,6 +56,7 @@ const isShared = ({ sharedWith = [] }: MemberFacts): boolean => sharedWith.lengt
 function leftovers(spec: Spec, member: MemberSpec, facts: MemberFacts): boolean {
   const folders = [...dataFolders(member), trustRoot(spec, member)];
   const kept =
+    facts.links !== undefined ||
     folders.some((path) => facts.directories[path] !== undefined) ||
     (!isShared(facts) && Object.keys(facts.releases).length > 0);
   return kept || facts.unit !== "absent" || facts.data !== "absent" || facts.trust !== "none" || facts.marker === "yes";

@@ -4,6 +4,7 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { closedHazards, ownerHazards, placeHazards, unitHazards } from "../hazards/places.js";
 import { accessHazards, rebuildHazards } from "../hazards/upkeep.js";
 import { writeLimitHazards } from "../hazards/write-limits.js";
+import { sharedFileHazards } from "../hazards/shared-files.js";
 import { disarmCorrupt } from "../rules/disarm.js";
 import { join } from "../rules/add-members.js";
 import { mark } from "../rules/mark.js";
@@ -17,7 +18,16 @@ import type { GoalKind } from "./goal.js";
 export const rebuilt: GoalKind<"rebuilt"> = {
   goal: "rebuilt",
   rules: [removeCorruptMember, disarmCorrupt, ...[setAside, prepare, startRest, join, mark].map(ofRebuilt)],
-  hazards: [unitHazards, accessHazards, placeHazards, ownerHazards, closedHazards, writeLimitHazards, rebuildHazards],
+  hazards: [
+    unitHazards,
+    accessHazards,
+    placeHazards,
+    ownerHazards,
+    closedHazards,
+    sharedFileHazards,
+    writeLimitHazards,
+    rebuildHazards,
+  ],
   unmetGoals({ spec, upkeep = noUpkeep }, { members }, begun) {
     const { rebuild } = upkeep;
     const { listed, learner } = members[rebuild] ?? { listed: "unknown", learner: false };

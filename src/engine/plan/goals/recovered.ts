@@ -1,4 +1,5 @@
 import { diagnosisHazards } from "../hazards/recovery.js";
+import { sharedFileHazards } from "../hazards/shared-files.js";
 import { leadingTo } from "../recovery.js";
 import type { Rule } from "../request.js";
 import { join } from "../rules/add-members.js";
@@ -54,7 +55,7 @@ export const recovered: GoalKind<"recovered"> = {
     ),
     ...leadingTo("done", "end the recovery", unfence),
   ],
-  hazards: [diagnosisHazards],
+  hazards: [diagnosisHazards, sharedFileHazards],
   nothingToDo: (cluster, but) => `Nothing to do: ${cluster} needs no recovery${but}.`,
   fulfilsFile: true,
   fences: true,

@@ -5,6 +5,7 @@ import { closedHazards, unitHazards } from "../hazards/places.js";
 import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.js";
 import { continuationHazards, everyHostHazards, roomHazards } from "../hazards/restore.js";
 import { listHazards } from "../hazards/trust.js";
+import { sharedFileHazards } from "../hazards/shared-files.js";
 import type { Rule } from "../request.js";
 import { isChecked } from "../restoration.js";
 import {
@@ -54,6 +55,7 @@ export const restored: GoalKind<"restored"> = {
     roomHazards,
     networkHazards,
     closedHazards,
+    sharedFileHazards,
     listHazards,
     settingsHazards,
   ],

@@ -18,6 +18,7 @@ import {
   trustHazards,
 } from "../hazards/trust.js";
 import { writeLimitHazards } from "../hazards/write-limits.js";
+import { sharedFileHazards } from "../hazards/shared-files.js";
 import { auth } from "../rules/auth.js";
 import { adoptCa, forgetCa, proveTrust } from "../rules/change-ca.js";
 import { moveForeignData } from "../rules/move-foreign-data.js";
@@ -76,6 +77,7 @@ export const running: GoalKind<"running"> = {
     dataHazards,
     ownerHazards,
     closedHazards,
+    sharedFileHazards,
     membershipHazards,
     removedHazards,
     unlistedHazards,

@@ -8,6 +8,7 @@ import { digestOf } from "../../../base/files/digest.js";
 import type { Rule, PlanRequest } from "../request.js";
 import { desiredNext } from "../goal-version.js";
 import { isBehind } from "./roll.js";
+import { sharedFileSteps } from "./shared-files.js";
 import { trustSteps } from "./trust.js";
 
 /**
@@ -52,7 +53,7 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
       ...desired.owner,
     });
   }
-  steps.push(...trustSteps(spec, member, facts));
+  steps.push(...trustSteps(spec, member, facts), ...sharedFileSteps(request, member, facts, version));
   if (!isBehind(request, now, member) && (facts.unit !== digestOf(desired.unit.text) || facts.enabled !== "yes")) {
     steps.push({
       kind: "install-unit",

@@ -60,14 +60,15 @@ export const retire: Rule = ({ spec, suffix }, now) => {
       moves: renamed(member, `removed-${suffix}`),
       trust: trustRoot(spec, member),
       state: member.paths.state,
+      links: now.members[member.name]?.links,
       dropIns: now.members[member.name]?.setAside,
     }));
   return { title: "clean up the hosts of removed members", steps };
 };
 
 /** An interrupted run may have left some of these. */
-export const hasRemains = ({ unit, data, trust, marker }: MemberFacts): boolean =>
-  unit !== "absent" || data !== "absent" || trust !== "none" || marker === "yes";
+export const hasRemains = ({ unit, data, trust, marker, links }: MemberFacts): boolean =>
+  unit !== "absent" || data !== "absent" || trust !== "none" || marker === "yes" || links !== undefined;
 
 /** Forgets former members whose hosts will not return, as the operator says: later plans no longer warn about them. */
 export const forget: Rule = ({ spec, remove: toRemove }, now) => {

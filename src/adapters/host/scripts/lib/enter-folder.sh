@@ -74,8 +74,8 @@ enter_parent() {
   enter_folder "${parent_folder:-/}"
 }
 
-# create_and_enter_folder FOLDER
-# Creates FOLDER if it is missing, with mode 0700, and the folders above it with mode 0755.
+# create_and_enter_folder FOLDER [UMASK]
+# Creates FOLDER if it is missing, by default with mode 0700, and the folders above it with mode 0755.
 create_and_enter_folder() {
   existing_part=$1
   while [ ! -d "${existing_part:-/}" ]; do
@@ -90,7 +90,7 @@ create_and_enter_folder() {
     expected_folder=${PWD%/}/$component
     [ ! -L "./$component" ] || fail_untrusted_link "$expected_folder"
     [ -d "./$component" ] || (
-      if [ -z "$missing_part" ]; then umask 077; else umask 022; fi
+      if [ -z "$missing_part" ]; then umask "${2:-077}"; else umask 022; fi
       mkdir -p -- "./$component"
     ) || fail_in_folder "$PWD"
     cd -P -- "./$component" || exit 1

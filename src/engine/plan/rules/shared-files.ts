@@ -1,0 +1,28 @@
+/** The steps for one member's `paths.links` and `paths.ca-copy`. They leave out every path that is taken. */
+import { linksIn } from "../../../cluster-file/shared-paths.js";
+import type { MemberSpec } from "../../../cluster-file/spec.js";
+import type { MemberFacts } from "../../observe/facts.js";
+import { linkTarget } from "../../observe/shared-files.js";
+import type { Step } from "../../steps/kinds.js";
+import type { LinkChange } from "../../steps/put-links.js";
+import type { PlanRequest } from "../request.js";
+
+/** @param version the release that the member runs next */
+export function sharedFileSteps(
+  { spec, trustAnchors }: PlanRequest,
+  member: MemberSpec,
+  { links = {}, taken = [] }: MemberFacts,
+  version: string,
+): Step[] {
+  const wanted = new Map(
+    linksIn(member.paths).map(({ name, path }) => [path, linkTarget(spec, member, name, version)]),
+  );
+  const changes = [...new Set([...wanted.keys(), ...Object.keys(links)])]
+    .map((path): LinkChange => ({ path, from: links[path], to: wanted.get(path) }))
+    .filter(({ path, from, to }) => from !== to && !taken.includes(path));
+  const steps: Step[] = changes.length === 0 ? [] : [{ kind: "put-links", member: member.name, changes }];
+  const { caCopy } = member.paths;
+  const cas = trustAnchors?.desired ?? [];
+  if (caCopy === undefined || taken.includes(caCopy) || cas.length === 0) return steps;
+  return [...steps, { kind: "copy-ca", member: member.name, path: caCopy, cas }];
+}
