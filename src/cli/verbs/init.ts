@@ -2,6 +2,7 @@
 import { count } from "../../render/plan-text.js";
 import { warningLines } from "../../render/error-text.js";
 import { tutorialVariables } from "../../cluster-file/environment.js";
+import { layouts } from "../../cluster-file/layouts.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { init, type InitRequest } from "../../use-cases/set-up/init.js";
 import { declareConnection } from "../connection/flags.js";
@@ -38,6 +39,13 @@ export const verb: Verb = {
       .option("--etcd <version>", "exact version of etcd (default: the newest acceptable one)")
       .option("--allow-single", "accept a single member, which tolerates no failure")
       .option("--allow-even", "accept an even number of members, which tolerates no more failures than one fewer")
+      .option("--ca-cert <path>", "certificate of your CA, which then signs in place of a new one")
+      .option("--ca-key <path>", "key of that CA; it goes to no host")
+      .addOption(
+        command
+          .createOption("--layout <name>", "paths and unit name on the hosts; needs --ca-cert and --ca-key")
+          .choices(Object.keys(layouts)),
+      )
       .option("--no-tls", "plaintext; for experiments only");
     declareLogin(command);
     underHeading(command, "Read the tutorial's files", () =>
@@ -55,6 +63,7 @@ export const verb: Verb = {
       ["quorate init --member a=10.64.3.7 --member b=10.64.3.8 --member c=10.66.3.86", "three hosts"],
       ["quorate init --endpoints 127.0.0.1:2379", "a running etcd, without its hosts: for serve and schedules"],
       ["quorate init --environment environment.sh --etcd-csr etcd-csr.json", "from the tutorial's own files"],
+      ["quorate init --layout tutorial --ca-cert ca.pem --ca-key ca-key.pem", "with the tutorial's paths and CA"],
       ["source environment.sh && quorate init", "from the variables of the calling shell, when they are exported"],
     ]);
   },
@@ -84,7 +93,8 @@ async function requestOf(session: Session, { member, etcd, tls, ...options }: In
   const named = member !== undefined || options.hosts === "local" || options.environment !== undefined;
   const inEnvironment = tutorialVariables.some((name) => (env[name] ?? "") !== "");
   const ask = !named && !inEnvironment && interactive && !session.json;
-  return ask ? { ...request, ...(await askFlags(session, request)) } : request;
+  const known = options.layout === undefined ? request : { ...request, hosts: "ssh" as const };
+  return ask ? { ...request, ...(await askFlags(session, known)) } : request;
 }
 
 function print(session: Session, spec: Spec): void {

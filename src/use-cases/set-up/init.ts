@@ -2,14 +2,18 @@
 import { draftFrom, type InitFlags } from "../../cluster-file/init.js";
 import type { Draft, DraftTls } from "../../cluster-file/draft.js";
 import type { ReadOptions } from "../../cluster-file/file-context.js";
+import { layouts, type LayoutName } from "../../cluster-file/layouts.js";
 import { readSpec, type Reading } from "../../cluster-file/load.js";
 import { formatDays } from "../../cluster-file/quantities.js";
 import { readNamedText } from "../../cluster-file/text/named-file.js";
 import { writeSpec } from "../../cluster-file/write.js";
-import { QuorateErrors } from "../../base/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { caOf, type CaFiles } from "./init-ca.js";
 
 /** Paths are relative to the folder `cwd`. */
-export interface InitRequest extends InitFlags {
+export interface InitRequest extends InitFlags, CaFiles {
+  /** Paths and unit name on the hosts. Needs `caCert` and `caKey`. */
+  readonly layout?: LayoutName | undefined;
   /** An environment.sh with NODE_IPS, ETCD_NODES and the like. */
   readonly environment?: string;
   readonly caCsr?: string;
@@ -23,7 +27,7 @@ export interface InitRequest extends InitFlags {
 
 /**
  * Write no file, and return only a text that can be loaded.
- * @throws QuorateError E_USAGE when no members are named, E_NO_FILE; QuorateErrors with every problem of the files
+ * @throws QuorateError E_USAGE when no members are named, E_NO_FILE, or a problem of the CA; QuorateErrors with every problem of the files
  */
 export async function init(request: InitRequest, options: ReadOptions): Promise<Reading & { readonly text: string }> {
   const { cwd = process.cwd(), env = process.env } = options;
@@ -35,14 +39,40 @@ export async function init(request: InitRequest, options: ReadOptions): Promise<
       environmentFile: { file: environment, text: readNamedText(cwd, environment, "E_ENVIRONMENT") },
     }),
   });
-  const tls = first.tls === "off" ? undefined : await cfsslOf(cwd, request, first);
+  demandCompatible(request, first);
+  const ca = await caOf(request, cwd, options.file);
+  const ofCfssl = first.tls === "off" ? undefined : await cfsslOf(cwd, request, first);
+  const tls = ca === undefined ? ofCfssl : { ...ofCfssl, ca };
+  const layout = request.layout && layouts[request.layout];
   const text = writeSpec({
     ...first,
+    ...(layout !== undefined && { ...layout, paths: { ...layout.paths, ...first.paths } }),
     ...(tls !== undefined && { tls }),
     ...(allowSingle === true && { "allow-single": "true" }),
     ...(allowEven === true && { "allow-even": "true" }),
   });
   return { text, ...readSpec(text, options) };
+}
+
+function demandCompatible({ layout, caCert, caKey, tls }: InitRequest, draft: Draft): void {
+  const usage = (where: string, message: string, next: string): QuorateError =>
+    new QuorateError("E_USAGE", message, { where, next });
+  const caFlag = caCert !== undefined ? "--ca-cert" : caKey !== undefined ? "--ca-key" : undefined;
+  if (layout !== undefined && !Object.hasOwn(layouts, layout))
+    throw usage("--layout", `there is no layout ${layout}`, `name one of: ${Object.keys(layouts).join(", ")}`);
+  if (layout !== undefined && draft.hosts === "local")
+    throw usage("--layout", "--layout is for Linux hosts, not for --hosts local", "leave one of them out");
+  const needsTls = layout === undefined ? caFlag : "--layout";
+  if (needsTls !== undefined && draft.tls === "off")
+    throw tls === "off"
+      ? usage(needsTls, `${needsTls} needs TLS, and --no-tls turns it off`, "leave one of them out")
+      : usage(needsTls, `${needsTls} needs TLS, and the variables have http:// URLs`, "write https:// in them");
+  if (layout !== undefined && caFlag === undefined)
+    throw usage(
+      "--layout",
+      `--layout ${layout} needs the CA that etcd shares with Kubernetes`,
+      "add --ca-cert FILE --ca-key FILE; cfssl calls them ca.pem and ca-key.pem",
+    );
 }
 
 /** The members' own addresses are removed from the extra names in cfssl's files. */
