@@ -18,6 +18,7 @@ const faultyInDebian12 = ["cp", "dd", "env", "head", "ls", "mv"];
 
 const files = [
   "host/data-elsewhere",
+  "host/end-back-off",
   "host/end-pods",
   "host/exchange-data",
   "host/file-scripts",

@@ -10,6 +10,9 @@ const folder = "host/supervisors/static-pod";
 /** The control plane keeps no state, and its API server would wait half a minute for its watches. */
 const controlPlaneGraceSeconds = 1;
 
+/** As end-back-off.sh waits, and the restart of kubelet after it. */
+const backOffSeconds = 30;
+
 const tenths = (seconds: number): number => Math.ceil(seconds * 10);
 
 export const controls: Controls = {
@@ -21,7 +24,7 @@ export const controls: Controls = {
     intent: `start the pod of ${unitPath}`,
     file: `${folder}/start.sh`,
     args: [unitPath, stoppedManifest(unitPath), posix.join(state, "bootstrap.env")].map(quotePath),
-    timeoutMs: timeoutAfter(1),
+    timeoutMs: timeoutAfter(backOffSeconds),
   }),
   stop: ({ graceSeconds }, { unitPath }) => ({
     intent: `stop the pod of ${unitPath}`,

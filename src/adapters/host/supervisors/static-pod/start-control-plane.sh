@@ -1,5 +1,6 @@
 #!/bin/sh
-# Starts those static pods that are stopped, keep failing, or have lost their etcd. Does not wait for them.
+# Starts those static pods that are stopped, keep failing, or have lost their etcd. Waits until kubelet has tried
+# them, but not until they are ready.
 #
 # Arguments: ETCD_MANIFEST MANIFEST_FOLDER STOPPED_FOLDER PROGRAM:FILE...
 #   The first program is the API server.
@@ -7,6 +8,7 @@
 # Exit codes: 0 also when there is no such pod; 1 kubelet keeps a failed pod; otherwise that of what failed
 
 set -eu
+. ./end-back-off.sh
 . ./manifests.sh
 . ./readyz.sh
 
@@ -37,3 +39,4 @@ for pod in "$@"; do
   prepare_start "${pod%%:*}" "$manifest_folder/${pod#*:}" "$stopped_folder/${pod#*:}"
   [ -z "$is_parked" ] || unpark_manifest "$manifest_folder/${pod#*:}" "$stopped_folder/${pod#*:}"
 done
+end_back_off "$manifest_folder" "$@"

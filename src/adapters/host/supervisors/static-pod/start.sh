@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts a member's static pod. Does not wait for it.
+# Starts a member's static pod. Waits until kubelet has tried it, but not until it serves.
 #
 # kubeadm's --initial-cluster is no member list: with it, a member without data may found a cluster of its own. So the
 # bootstrap settings replace two flags of the manifest. They stay there, since etcd ignores them once it has data.
@@ -9,6 +9,7 @@
 # Exit codes: 0 kubelet has the manifest; 1 there is none, or its flags cannot be set; otherwise that of what failed
 
 set -eu
+. ./end-back-off.sh
 . ./manifests.sh
 
 manifest=$1
@@ -35,3 +36,4 @@ if [ -f "$bootstrap_file" ]; then
   rm -- "$bootstrap_file"
 fi
 unpark_manifest "$manifest" "$stopped_manifest"
+end_back_off "${manifest%/*}" "etcd:${manifest##*/}"
