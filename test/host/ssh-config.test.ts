@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { effectiveConfig, sessionOptions } from "../../src/adapters/host/ssh/ssh-config.js";
+import { cipherOptions, effectiveConfig, sessionOptions } from "../../src/adapters/host/ssh/ssh-config.js";
 import { sshLimits } from "../../src/adapters/host/ssh/ssh-config.js";
 import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
 
@@ -48,5 +48,23 @@ describe("an ssh configuration that disconnects the shell's input", () => {
       /^(?:remotecommand reboot|sessiontype none|stdinnull yes|forkafterauthentication yes)$/m,
     );
     await rm(folder, { recursive: true });
+  });
+});
+
+describe("the order of ciphers", () => {
+  const chacha = "chacha20-poly1305@openssh.com";
+  const gcm = "aes256-gcm@openssh.com";
+  const optionsFor = (...ciphers: string[]) => cipherOptions(() => (ciphers.length === 0 ? [] : [ciphers.join(",")]));
+
+  it("has AES-GCM before ChaCha20, and all others as they were", () => {
+    expect(optionsFor(chacha, "aes128-ctr", gcm)).toEqual(["-o", `Ciphers=${gcm},${chacha},aes128-ctr`]);
+  });
+
+  it("stays when the configuration prefers another cipher, lacks AES-GCM, or is unknown", () => {
+    expect([optionsFor("aes256-ctr", chacha, gcm), optionsFor(chacha, "aes256-ctr"), optionsFor()]).toEqual([
+      [],
+      [],
+      [],
+    ]);
   });
 });

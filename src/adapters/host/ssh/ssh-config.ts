@@ -30,6 +30,17 @@ export const sessionOptions = (config: SshConfig): string[] =>
     return chosen === undefined || chosen === usual ? [] : ["-o", `${keyword}=${usual}`];
   });
 
+/**
+ * OpenSSH prefers ChaCha20, which takes several times as long as AES-GCM on a processor with AES instructions. Only the
+ * order of the configured ciphers changes, so none is added and none is dropped.
+ */
+export function cipherOptions(config: SshConfig): string[] {
+  const fast = "aes256-gcm@openssh.com";
+  const ciphers = config("ciphers")[0]?.split(",") ?? [];
+  if (ciphers[0] !== "chacha20-poly1305@openssh.com" || !ciphers.includes(fast)) return [];
+  return ["-o", `Ciphers=${[fast, ...ciphers.filter((cipher) => cipher !== fast)].join(",")}`];
+}
+
 /** Limits that override the operator's configuration. Host key checking is left to that configuration. */
 export const sshLimits = (connectSeconds: number): string[] =>
   [

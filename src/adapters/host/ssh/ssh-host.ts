@@ -5,7 +5,7 @@ import type { Host } from "../host.js";
 import { ShellHost, type ShellHostOptions } from "../shell-host.js";
 import { remoteCommand } from "../shell-loop.js";
 import { Shell } from "../shell.js";
-import { effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
+import { cipherOptions, effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
 import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
 import { isThisMachine, shellWithoutSsh } from "./without-ssh.js";
 
@@ -35,6 +35,7 @@ export function openSshShell(name: string, target: SshTarget, options: SshOption
     "none",
     ...sshLimits(seconds),
     ...sessionOptions(config),
+    ...cipherOptions(config),
     ...sshDestination(target, environment),
     remoteCommand(nonce, target.become, enter),
   ];
