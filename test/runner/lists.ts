@@ -21,11 +21,12 @@ export const gateFiles: readonly string[] = [
   e2e("recovery/quorum"),
   // The package
   e2e("package/install"),
-  // One journey in each place
+  // One journey in each place, and the tutorial
   lab("journey-systemd"),
   lab("journey-kubeadm"),
   lab("journey-docker"),
   lab("journey-pods"),
+  lab("tutorial"),
   // The scripts that run on hosts
   "test/repo/shellcheck.test.ts",
 ];
