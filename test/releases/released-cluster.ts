@@ -7,16 +7,21 @@ import { BrokenCluster } from "../recovery/broken-cluster.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { freePorts } from "../support/free-ports.js";
 import { startServe } from "../web/served.js";
+import { quickMain } from "./bundle-release.js";
 import { checkout, type Release } from "./releases.js";
 
 export class ReleasedCluster extends BrokenCluster {
-  readonly releasedMain: string;
+  readonly #release: Release;
 
   constructor(release: Release) {
     super("3.5.30");
-    this.releasedMain = join(release.folder, "dist/cli/main.js");
+    this.#release = release;
     // Today's build then finds the binaries as the release has cached them.
     this.env.QUORATE_CACHE = this.at("cache");
+  }
+
+  get releasedMain(): string {
+    return quickMain(this.#release.folder);
   }
 
   at(path: string): string {
@@ -49,7 +54,9 @@ export class ReleasedCluster extends BrokenCluster {
   /** Runs the release, and kills it after its first step of this kind. */
   async releasedUntil(kind: string, ...args: readonly string[]): Promise<void> {
     const killer = join(import.meta.dirname, "kill-after-step.mjs");
-    const ended = await this.#node(["--import", killer, this.releasedMain, ...args], { KILL_AFTER: kind });
+    // A bundle has its own copy of the steps, which the killer does not reach.
+    const main = join(this.#release.folder, "dist/cli/main.js");
+    const ended = await this.#node(["--import", killer, main, ...args], { KILL_AFTER: kind });
     if (ended.code !== 255) throw new Error(`the release was not killed: ${said(ended)}`);
   }
 

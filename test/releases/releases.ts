@@ -4,12 +4,14 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildRelease, releaseFolder } from "./build-release.js";
+import { bundleRelease } from "./bundle-release.js";
 
 /** Oldest first. Every release adds a line. */
 export const releasedCommits = [
   "b5d89d3fe1db37295f927ca2fc5f2d27c7ec7dce",
   "dc419e5c415fcfbe74c084406d521b30e286bf35",
   "3ee41af68de7040e93038bf7baae7cf503a1354e",
+  "1b0bec2e1c851b00b7f25e9f42e4968373b29a79",
 ] as const;
 
 export const checkout = fileURLToPath(new URL("../../", import.meta.url));
@@ -26,11 +28,17 @@ export const releases: readonly Release[] = releasedCommits.map((commit) => ({
 }));
 
 /** Builds the releases that are not in the cache. @throws Error when the history lacks one */
-export async function buildReleases(): Promise<void> {
-  for (const commit of releasedCommits) {
+export async function buildReleases(commits: readonly string[] = releasedCommits): Promise<void> {
+  for (const commit of commits) {
     const folder = releaseFolder(commit);
     if (!existsSync(folder)) await buildRelease(commit, folder);
   }
+}
+
+/** Its tests are in CI, so its command line is bundled too. */
+export async function buildLastRelease(): Promise<void> {
+  await buildReleases(releasedCommits.slice(-1));
+  await bundleRelease(releases.at(-1)!.folder);
 }
 
 /** A module of a build. @param paths below `dist`: each place that the module has had in a release */

@@ -119,12 +119,15 @@ class Comparison {
     for (const signature of released.getCallSignatures()) this.#compareCalls(path, signature, today, direction);
   }
 
-  /** Of overloads, the one whose parameters have the most names in common is compared. */
+  /** Of overloads, the one whose parameters have the most names in common is compared, or else the most types. */
   #compareCalls(path: string, released: ts.Signature, today: ts.Type, direction: Direction): void {
     const { checker } = this;
     const shared = ({ parameters }: ts.Signature) =>
       released.parameters.filter(({ name }, index) => parameters[index]?.name === name).length;
-    const [now] = today.getCallSignatures().toSorted((a, b) => shared(b) - shared(a));
+    const printed = (one: ts.Symbol | undefined) => one && checker.typeToString(checker.getTypeOfSymbol(one));
+    const alike = ({ parameters }: ts.Signature) =>
+      released.parameters.filter((one, index) => printed(one) === printed(parameters[index])).length;
+    const [now] = today.getCallSignatures().toSorted((a, b) => shared(b) - shared(a) || alike(b) - alike(a));
     if (now === undefined) return void this.found.push(`${path} cannot be called`);
     this.add(`${path}()`, released.getReturnType(), now.getReturnType(), direction);
     for (const [index, parameter] of released.parameters.entries()) {

@@ -45,6 +45,7 @@ export const aloneFiles: readonly string[] = [
   lab("kubeadm-quorum"),
   lab("kubeadm-restore"),
   lab("kubeadm-sight"),
+  lab("last-release-pods"),
   e2e("kubernetes/kubernetes"),
   e2e("kubernetes/large-namespace"),
   e2e("doctor/collect"),

@@ -29,6 +29,7 @@ const byCall: Readonly<Record<string, Provide>> = {
   needOldEtcd: installOldEtcd,
   startS3Server: () => buildS3Server(),
   buildReleases: orReason(async () => (await import("../releases/releases.js")).buildReleases()),
+  buildLastRelease: orReason(async () => (await import("../releases/releases.js")).buildLastRelease()),
   needNpmCache: orReason(async () => (await import("../package/installs.js")).needNpmCache()),
   needNodes: orReason(async () => (await import("../package/nodes.js")).needNodes()),
 };

@@ -1,13 +1,11 @@
 /** Each release creates a real cluster with its records and journals, and today's build takes over. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { said } from "../cli/quorate.js";
-import { valuePaths } from "./json-keys.js";
-import { ReleasedCluster } from "./released-cluster.js";
-import { buildReleases, releases } from "./releases.js";
-
-beforeAll(() => buildReleases());
+import { afterAll, expect, it } from "vitest";
+import { said } from "../../cli/quorate.js";
+import { valuePaths } from "../json-keys.js";
+import { ReleasedCluster } from "../released-cluster.js";
+import type { Release } from "../releases.js";
 
 const more = `tls: { revocation: true }
 auth:
@@ -24,7 +22,7 @@ const valuesIn = (output: string): unknown[] =>
         .split("\n")
         .map((line) => JSON.parse(line));
 
-describe.each(releases)("the cluster of $name", (release) => {
+export function clusterOf(release: Release): void {
   const cluster = new ReleasedCluster(release);
   afterAll(() => cluster.leave());
 
@@ -105,7 +103,7 @@ describe.each(releases)("the cluster of $name", (release) => {
   it("answers a program that uses the deprecated names", async () => {
     // Supplied binaries do not count as cached versions.
     for (const arch of ["amd64", "arm64"]) mkdirSync(cluster.at(`cache/releases/3.5.1-${arch}`));
-    const ended = await cluster.runProgram(readFileSync(join(import.meta.dirname, "first-program.mjs"), "utf8"));
+    const ended = await cluster.runProgram(readFileSync(join(import.meta.dirname, "..", "first-program.mjs"), "utf8"));
     expect(ended.code, said(ended)).toBe(0);
     const { members } = await cluster.json<{ members: { memberId: string }[] }>("status");
     expect(JSON.parse(ended.stdout)).toMatchObject({
@@ -133,4 +131,4 @@ describe.each(releases)("the cluster of $name", (release) => {
     expect(await cluster.content()).toEqual(content);
     await cluster.must("plan");
   });
-});
+}

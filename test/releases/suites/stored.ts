@@ -1,19 +1,17 @@
 /** Backups, archives, exports, the state of `serve`, and unfinished work of each release, opened by today's build. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { generateIdentity, identityToRecipient } from "age-encryption";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { LocalOperator, said } from "../cli/quorate.js";
-import { recover } from "../recovery/broken-cluster.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
-import { ask, tokenIn } from "../web/served.js";
-import { ReleasedCluster } from "./released-cluster.js";
-import { buildReleases, releases } from "./releases.js";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { LocalOperator, said } from "../../cli/quorate.js";
+import { recover } from "../../recovery/broken-cluster.js";
+import { freePorts } from "../../support/free-ports.js";
+import { until } from "../../support/until.js";
+import { ask, tokenIn } from "../../web/served.js";
+import { ReleasedCluster } from "../released-cluster.js";
+import type { Release } from "../releases.js";
 
-beforeAll(() => buildReleases());
-
-// The first release stores none of these.
-describe.each(releases.slice(1))("of $name", (release) => {
+/** The first release stores none of these. */
+export function storedBy(release: Release): void {
   const cluster = new ReleasedCluster(release);
   let backedUp: unknown;
   let archived: unknown;
@@ -109,4 +107,4 @@ describe.each(releases.slice(1))("of $name", (release) => {
     expect(await cluster.content()).toEqual(content);
     await cluster.must("plan");
   });
-});
+}

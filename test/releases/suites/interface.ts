@@ -1,17 +1,15 @@
 /** Verbs, flags, variables, exit codes, error codes, JSON keys, routes and metrics of each release are still there. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeAll, describe, expect, it } from "vitest";
-import { exit } from "../../src/cli/session.js";
-import { explain } from "../../src/index.js";
-import { appOf } from "../../src/serve/web/app.js";
-import { subcommandsOf } from "../cli/calls.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { outputSchema } from "../cli/output.js";
-import { schemaPaths } from "./json-keys.js";
-import { buildReleases, checkout, importBuilt, releases } from "./releases.js";
-
-beforeAll(() => buildReleases());
+import { expect, it } from "vitest";
+import { exit } from "../../../src/cli/session.js";
+import { explain } from "../../../src/index.js";
+import { appOf } from "../../../src/serve/web/app.js";
+import { subcommandsOf } from "../../cli/calls.js";
+import { quorate } from "../../cli/memory-terminal.js";
+import { outputSchema } from "../../cli/output.js";
+import { schemaPaths } from "../json-keys.js";
+import { checkout, importBuilt, type Release } from "../releases.js";
 
 const read = (folder: string, path: string) => readFileSync(join(folder, path), "utf8");
 const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found]) => found!);
@@ -32,7 +30,7 @@ function optionsIn(help: string): string[] {
   });
 }
 
-describe.each(releases)("of $name", ({ folder }) => {
+export function interfaceOf({ folder }: Release): void {
   it("every verb takes the same flags", async () => {
     const sections = read(folder, "docs/reference/cli.md").split(/^## /m).slice(1);
     const released: string[] = [];
@@ -70,10 +68,10 @@ describe.each(releases)("of $name", ({ folder }) => {
     const fieldsOf = (root: string) => schemaPaths(JSON.parse(read(root, "schema/cluster.schema.json")));
     expectKept(fieldsOf(folder), fieldsOf(checkout));
   });
-});
+}
 
-// The first release has neither a schema of its output nor `serve`. clusters.e2e.test.ts compares what it prints.
-describe.each(releases.slice(1))("of $name", ({ folder }) => {
+/** The first release has neither a schema of its output nor `serve`. clusters.ts compares what it prints. */
+export function outputOf({ folder }: Release): void {
   it("the output has the same JSON keys", () => {
     const released = schemaPaths(JSON.parse(read(folder, "schema/output.schema.json")));
     expectKept(released, schemaPaths(outputSchema()));
@@ -95,4 +93,4 @@ describe.each(releases.slice(1))("of $name", ({ folder }) => {
       ]);
     expectKept(metricsOf(folder), metricsOf(checkout));
   });
-});
+}

@@ -3,17 +3,15 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
 import { generateIdentity, identityToRecipient } from "age-encryption";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openPasswords } from "../../src/adapters/pki/user-passwords.js";
-import { openLedger } from "../../src/adapters/records/folder-ledger.js";
-import * as library from "../../src/index.js";
-import { healthLines, said } from "../cli/quorate.js";
-import { MemoryNode, pki, specOf } from "../control-plane/node.js";
-import { clientOptions } from "../workload/child.js";
-import { ReleasedCluster } from "./released-cluster.js";
-import { buildReleases, importBuilt, releases } from "./releases.js";
-
-beforeAll(() => buildReleases());
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { openPasswords } from "../../../src/adapters/pki/user-passwords.js";
+import { openLedger } from "../../../src/adapters/records/folder-ledger.js";
+import * as library from "../../../src/index.js";
+import { healthLines, said } from "../../cli/quorate.js";
+import { MemoryNode, pki, specOf } from "../../control-plane/node.js";
+import { clientOptions } from "../../workload/child.js";
+import { ReleasedCluster } from "../released-cluster.js";
+import { importBuilt, type Release } from "../releases.js";
 
 const users = `auth:
   enabled: false
@@ -25,7 +23,7 @@ interface Listed {
   readonly backups: readonly { readonly name: string; readonly stale?: unknown }[];
 }
 
-describe.each(releases.slice(2))("of $name", (release) => {
+export function laterFormatsOf(release: Release): void {
   const cluster = new ReleasedCluster(release);
   const read = (path: string): string => readFileSync(cluster.at(path), "utf8");
   const formatOf = (path: string): unknown => JSON.parse(read(path)).format;
@@ -127,4 +125,4 @@ describe.each(releases.slice(2))("of $name", (release) => {
     expect(backups.filter(({ stale }) => stale).map((backup) => backup.name)).toEqual([name]);
     expect((await cluster.must("backup", "cat", "/app/kept", "--from", name)).stdout.trim()).toBe("1");
   });
-});
+}

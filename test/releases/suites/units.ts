@@ -1,14 +1,12 @@
 /** Members that a release has started, under systemd or as processes, keep running: each release renders its own unit. */
-import { beforeAll, describe, expect, it } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Reachable } from "../../src/adapters/host/host.js";
-import { observe } from "../../src/engine/observe/observe.js";
-import { desiredOf, settledSpec } from "../../src/engine/plan/desired.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { buildReleases, importBuilt, releases } from "./releases.js";
-
-beforeAll(() => buildReleases());
+import { expect, it } from "vitest";
+import { parseSpec } from "../../../src/cluster-file/load.js";
+import type { Reachable } from "../../../src/adapters/host/host.js";
+import { observe } from "../../../src/engine/observe/observe.js";
+import { desiredOf, settledSpec } from "../../../src/engine/plan/desired.js";
+import { attempt } from "../../fake/attempt.js";
+import { FakeWorld } from "../../fake/fake-world.js";
+import { importBuilt, type Release } from "../releases.js";
 
 const hosts = "name: c\nmembers: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n";
 const files = {
@@ -23,7 +21,7 @@ const fileWith = (text: string, version: string, settings = "{}") =>
   `${text}etcd: { version: ${version}, settings: ${settings} }\n`;
 const specOf = (text: string) => parseSpec(text, { file: "/srv/cluster.yaml" });
 
-describe.each(releases)("a member that $name has started", ({ folder, name }) => {
+export function unitsOf({ folder, name }: Release): void {
   async function releasedUnits(text: string, version: string, arch = "amd64") {
     const library = await importBuilt<{ parseSpec: typeof parseSpec }>(folder, "index.js");
     const planner = await importBuilt<{ desiredOf: typeof desiredOf }>(
@@ -110,4 +108,4 @@ describe.each(releases)("a member that $name has started", ({ folder, name }) =>
     expect(kindsIn(changed)).toContain("restart-member");
     expect(changed.report?.outcome).toBe("done");
   });
-});
+}

@@ -1,0 +1,9 @@
+/** What the last release's repair on this machine has stored. */
+import { beforeAll } from "vitest";
+import { ofLastRelease } from "../releases/each-release.js";
+import { buildLastRelease } from "../releases/releases.js";
+import { thisMachineOf } from "../releases/suites/this-machine.js";
+
+beforeAll(() => buildLastRelease());
+
+ofLastRelease(thisMachineOf);

@@ -1,0 +1,14 @@
+/** Commands, output, library and units of the earlier releases. */
+import { beforeAll } from "vitest";
+import { ofEarlierReleases } from "./each-release.js";
+import { buildReleases } from "./releases.js";
+import { interfaceOf, outputOf } from "./suites/interface.js";
+import { libraryOf } from "./suites/library.js";
+import { unitsOf } from "./suites/units.js";
+
+beforeAll(() => buildReleases());
+
+ofEarlierReleases(interfaceOf);
+ofEarlierReleases(outputOf, "dc419e5");
+ofEarlierReleases(libraryOf);
+ofEarlierReleases(unitsOf);
