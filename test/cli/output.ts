@@ -212,6 +212,7 @@ const deviation = z.strictObject({
   ...{ member: text.optional(), expected: text, found: text, next: text.optional() },
   ...ifRemedies,
   ...{ unknown: z.literal(true).optional(), transient: z.literal(true).optional() },
+  unreadable: z.literal(true).optional(),
 });
 const difference = z.strictObject({
   ...{ flag: text, now: text.optional(), later: text.optional(), members: texts },

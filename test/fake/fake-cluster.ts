@@ -165,6 +165,12 @@ function fakeMember(clientUrl: string, { etcd, authority, now, alive }: Caller):
       if (revision <= BigInt(replica.compacted))
         throw new EtcdError("status", "etcdserver: mvcc: required revision has been compacted", 11);
       replica.compacted = Number(revision);
+      if (replica.rewrites.includes(Number(revision))) replica.hasLostValues = true;
+    },
+    rewritesKeysAt: async (revision) => etcd.of(await voter()).rewrites.includes(Number(revision)),
+    async readKeys() {
+      if (etcd.of(await voter()).hasLostValues) throw new EtcdError("unreachable", `${clientUrl}: connection lost`);
+      return true;
     },
     async isCompacted(revision) {
       return BigInt(etcd.of(await voter()).compacted) >= revision;

@@ -37,6 +37,10 @@ export interface FakeReplica {
   alarms: readonly Alarm[];
   revision: number;
   compacted: number;
+  /** Revisions that delete a key and write it again. */
+  rewrites: readonly number[];
+  /** It was compacted at one of them. */
+  hasLostValues: boolean;
 }
 
 /** Long enough that a member can lag far behind. */
@@ -59,6 +63,8 @@ export function newReplica({ clusterId, voters }: FakeIdentity): FakeReplica {
     alarms: [],
     revision: 1,
     compacted: 0,
+    rewrites: [],
+    hasLostValues: false,
   };
 }
 

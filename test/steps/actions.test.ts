@@ -141,6 +141,8 @@ const cases = (): readonly Case[] => [
   ],
   ["on three members", "compact"],
   ["to a revision below the number of members", "compact", {}, { revision: "2" }],
+  ["at a revision that deletes a key and writes it again", "compact", { "member.rewritesKeysAt": true }],
+  ["at a revision that cannot be read", "compact", { "member.rewritesKeysAt": refused() }],
   ["that another client has already done", "compact", { "member.compact": refused(), "member.isCompacted": true }],
   ["that fails", "compact", { "member.compact": refused() }],
   [

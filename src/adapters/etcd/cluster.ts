@@ -5,7 +5,7 @@
  */
 import type { Grant } from "../../cluster-file/grant.js";
 import type { ListedMember } from "../../cluster-file/spec.js";
-import type { KeyClient } from "./keys/api.js";
+import type { KeyClient, KeyReading } from "./keys/api.js";
 
 export interface Cluster {
   /** The client API of the member that serves this URL. Connects on first use. */
@@ -75,10 +75,17 @@ export interface Member {
   defragmentOnly?(memberId: string, deadline: number): Promise<void>;
   /** Hash of all keys up to a revision (0n: the newest). */
   hashKv(revision: bigint, deadline: number): Promise<KvHash>;
-  /** Compact history up to this revision, on all members; returns when this member has removed it from its disk. */
+  /**
+   * Compact history up to this revision, on all members; returns when this member has removed it from its disk. For a
+   * revision that is compacted already it rejects, also only then. Ask `isRewriteAt` first.
+   */
   compact(revision: bigint, deadline: number): Promise<void>;
   /** Whether this member has compacted everything before this revision. */
   isCompacted(revision: bigint, deadline: number): Promise<boolean>;
+  /** Whether this revision deletes a key and writes it again. A compaction at it destroys that key's value. */
+  rewritesKeysAt?(revision: bigint, deadline: number): Promise<boolean>;
+  /** Reads this member's own keys and values, up to 128 MiB. @returns whether that were all */
+  readKeys?(reading: KeyReading): Promise<boolean>;
   disarm(alarm: Alarm, deadline: number): Promise<void>;
   readonly auth: MemberAuth;
   /** Keys, leases and watches, over the same connection. Their code is loaded at the first call. */
@@ -268,6 +275,10 @@ export async function completeStatus(member: Member, status: MemberStatus, deadl
     dbSizeInUse: status.dbSizeInUse === 0n ? (metrics?.dbSizeInUse ?? 0n) : status.dbSizeInUse,
   };
 }
+
+/** A program's own `Member` may lack the call. @throws EtcdError then too, since the answer is unknown */
+export const isRewriteAt = (member: Member, revision: bigint, deadline: number): Promise<boolean> =>
+  member.rewritesKeysAt?.(revision, deadline) ?? Promise.reject(new EtcdError("status", "the client cannot watch"));
 
 /** HashKV up to a revision, also when that is both the newest and the compacted one, as after a restore. */
 export const hashAt = (member: Member, revision: bigint, deadline: number): Promise<KvHash> =>

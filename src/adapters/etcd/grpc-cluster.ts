@@ -58,6 +58,7 @@ export function openCluster(options: ClusterOptions): Cluster {
 function memberOf(caller: Caller, options: ClusterOptions): Member {
   const { url } = caller.connection.address;
   const loaded = (): Promise<ClusterOptions> => withLoadedIdentity(url, options);
+  const keys: Member["keys"] = async () => (await import("./keys/client.js")).keyClient(caller);
   return {
     ...memberState(caller),
     ...memberChanges(caller),
@@ -71,7 +72,10 @@ function memberOf(caller: Caller, options: ClusterOptions): Member {
       (await import("./http-answer.js")).httpAnswer(url, api, await loaded(), deadline),
     commandLine: async (deadline) => (await import("./command-line.js")).readCommandLine(url, await loaded(), deadline),
     auth: memberAuth(caller),
-    keys: async () => (await import("./keys/client.js")).keyClient(caller),
+    keys,
+    rewritesKeysAt: async (revision, deadline) =>
+      (await import("./keys/rewrites.js")).rewritesKeysAt(await keys(), revision, deadline),
+    readKeys: async (reading) => (await import("./keys/read-keys.js")).readKeys((await keys()).kv, reading),
     v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(url, await loaded(), deadline),
   };
 }

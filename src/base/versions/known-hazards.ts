@@ -236,5 +236,13 @@ export const knownHazards: readonly Hazard[] = [
     next: "upgrade to the newest 3.5 first, or name defragment-crash-3.5 under `etcd.accept`",
     source: "etcd-io/etcd#14733",
   },
+  {
+    id: "compact-at-rewrite",
+    triggers: [],
+    severity: "refuse",
+    text: "if one transaction deletes a key and writes it again, a compaction at that revision can destroy the key's value",
+    next: "to compact more, write any key or, under the alarm NOSPACE, delete one; then compact at that new revision",
+    source: "etcd-io/etcd#22376",
+  },
   ...faults,
 ];

@@ -9,6 +9,7 @@ import { unexpectedMembersIn } from "../conformance/unexpected-members.js";
 import { servingUrl, type Observation } from "../observe/observation.js";
 import { observe, observeEndpoint, peersIn } from "../observe/observe.js";
 import { hasHosts, type RunWorld } from "../../world/upkeep-world.js";
+import { unreadable } from "./read-back.js";
 import type { Watcher } from "./watcher.js";
 
 /** Milliseconds for elections, for connections and for members to catch up. */
@@ -34,8 +35,13 @@ export async function observeFinally(look: FinalObservation): Promise<Deviation[
   const begun = clock.elapsed();
   const until = begun + Math.max(settlingTime, look.watcher.connectTimeout);
   for (;;) {
-    const deviations = deviationsFrom(look.expected, await gather(look));
-    if (deviations.length === 0) return deviations;
+    const evidence = await gather(look);
+    const deviations = deviationsFrom(look.expected, evidence);
+    if (deviations.length === 0) {
+      // Only once: a member that crashes at this read would pass the next one, without its keys.
+      const failed = await unreadable(look.world.cluster, look.expected, evidence.observation);
+      return failed === undefined ? deviations : deviationsFrom(look.expected, { ...evidence, unreadable: failed });
+    }
     const mayPass = look.watcher.awaitsProof() || deviations.every(({ transient }) => transient === true);
     if (!mayPass || clock.elapsed() >= until) return deviations;
     await clock.sleep(pauseAfter(clock.elapsed() - begun));

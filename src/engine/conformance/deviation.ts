@@ -10,6 +10,8 @@ export interface Deviation extends Partial<Omit<Instructions, "next">> {
   readonly unknown?: true;
   /** The deviation may end by itself, for example after an election or when a member has caught up. */
   readonly transient?: true;
+  /** The member's keys could not be read after a repair. It may serve again later, without them. */
+  readonly unreadable?: true;
   /** What the operator can do about it, where that is known. `deviationsFrom` makes it of `remedies`. */
   readonly next?: string | undefined;
 }

@@ -51,6 +51,8 @@ export interface Evidence {
   readonly unexpectedMembers: readonly UnexpectedMember[];
   /** Members, by name, that still have history that was to be compacted, or did not answer that question. */
   readonly uncompacted?: Readonly<Record<string, "answers" | "unknown">> | undefined;
+  /** Why the keys of these members, by name, could not be read after a repair. */
+  readonly unreadable?: Readonly<Record<string, string>> | undefined;
   /** Members, by name, whose data differs from the majority's, where hashes were compared. */
   readonly differing?: readonly string[] | undefined;
   /** Keys that were to be written and differ from their source. */

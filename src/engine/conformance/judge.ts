@@ -25,6 +25,7 @@ import {
   keyDeviations,
   renewalDeviations,
   alarmDeviations,
+  unreadableDeviations,
   unseenFileDeviations,
 } from "./upkeep.js";
 import { restoreDeviations, undoDeviations } from "./restored.js";
@@ -118,6 +119,8 @@ const judgesOf = ({ spec, goal }: Expectation): readonly Check[] =>
 export function deviationsFrom(expected: Expectation<Connection>, evidence: Evidence): Deviation[] {
   const inWords = (one: Deviation): Deviation =>
     one.remedies === undefined ? one : { ...one, ...adviceFor(expected.spec, ...one.remedies) };
+  const unreadable = unreadableDeviations(evidence);
+  if (unreadable.length > 0) return unreadable.map(inWords);
   if (isOfFile(expected)) {
     const withHosts = expected.marked === undefined ? judgesOf(expected) : [markerDeviations];
     return withHosts.flatMap((check) => check(expected, evidence)).map(inWords);

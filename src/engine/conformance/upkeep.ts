@@ -28,6 +28,13 @@ export const compactionDeviations = (
       : deviates(name, `no history before revision ${compactTo ?? ""}`, "older revisions"),
   );
 
+export const unreadableDeviations = ({ unreadable = {} }: Evidence): Deviation[] =>
+  Object.entries(unreadable).map(([name, why]) => ({
+    ...notSeen(name, "keys that can be read", why),
+    unreadable: true,
+    remedies: [byHand`run ${quorate("doctor")}, and check that your keys are there`],
+  }));
+
 export function keyDeviations({ unwritten = [] }: Pick<Evidence, "unwritten">): Deviation[] {
   if (unwritten === "unknown") return [transient(notSeen(undefined, "the written keys", "no member listed them"))];
   if (unwritten.length === 0) return [];

@@ -37,6 +37,8 @@ function signsOfMembers({ verdict, members }: ClusterEvidence, faults: readonly 
       (outages.length === 0 ? signOfNoLeader(member) : undefined);
     if (sign !== undefined) ofMembers.set(member.name, sign);
   }
+  for (const { name, lost } of members)
+    if (lost !== undefined && !isBlamed(name) && !ofMembers.has(name)) ofMembers.set(name, lost);
   for (const { name, state, why = "it does not serve" } of verdict?.members ?? []) {
     // A member that answers and does not serve may only suffer from another's fault.
     const isOpen = state === "silent" ? !isBlamed(name) : state === "failing" && outages.length === 0;

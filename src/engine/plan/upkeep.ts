@@ -7,6 +7,8 @@ export interface Upkeep {
   readonly force: boolean;
   /** Revision (decimal) up to which to compact; "" when nothing is to be compacted. */
   readonly compactTo: string;
+  /** Why `compactTo` is not the revision that was asked for; absent when it is. */
+  readonly rewrites?: Rewrites | undefined;
   /** All members that serve have already compacted up to this revision. */
   readonly compacted: boolean;
   /** Members whose database files have almost no free space: a tenth or less. */
@@ -23,6 +25,16 @@ export interface Upkeep {
   readonly keys?: KeySummary | undefined;
   /** What will still be missing from a namespace once the keys are written. */
   readonly shortfalls?: readonly { readonly message: string; readonly next: string }[];
+}
+
+/** A rewrite is a revision that deletes a key and writes it again. No compaction may be at one. */
+export interface Rewrites {
+  /** The revision (decimal) that was asked for. */
+  readonly wanted: string;
+  /** The rewrites in a row that end with it. */
+  readonly count: number;
+  /** Why the revision before those could not be read. */
+  readonly why?: string | undefined;
 }
 
 export const noUpkeep: Upkeep = {

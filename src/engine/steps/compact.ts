@@ -1,5 +1,6 @@
-import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
+import { EtcdError, ifEtcdFails, isRewriteAt, type Member } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { hazardNamed } from "../../base/versions/hazards.js";
 import { canAgree } from "../observe/quorum.js";
 import { callDeadline } from "./ask-cluster.js";
 import type { StepBase, RequestContext, RequestKind } from "./step.js";
@@ -34,23 +35,27 @@ export const compact: RequestKind<Compact> = {
     const known = BigInt(now.compactedTo ?? "0");
     return known >= BigInt(step.revision) ? now : { ...now, compactedTo: step.revision };
   },
-  /**
-   * A member answers a compaction when its own database has finished it and all earlier ones. It returns an error for a
-   * revision that is compacted already. So each member is asked for one revision more than the member before, and the
-   * last member for the requested revision.
-   */
+  /** The first member compacts for all. Each of the others refuses, once its own database has finished. */
   async run({ revision, members }, context) {
-    const last = BigInt(revision);
-    for (const [index, name] of members.entries()) {
-      const to = last - BigInt(members.length - 1 - index);
-      if (to > 0n) await compactAt(context, context.urlOf(name), to, name);
-    }
+    for (const [index, name] of members.entries())
+      await compactAt(context, context.urlOf(name), BigInt(revision), name, index === 0);
   },
 };
 
-async function compactAt({ world }: RequestContext, url: string, to: bigint, where: string): Promise<void> {
+async function compactAt(
+  { world }: RequestContext,
+  url: string,
+  to: bigint,
+  where: string,
+  isFirst: boolean,
+): Promise<void> {
   const member: Member = world.cluster.member(url);
   try {
+    // The survey has chosen a safe revision, but a restore may have replaced the history since.
+    if (isFirst && !(await member.isCompacted(to, callDeadline)) && (await isRewriteAt(member, to, deadline))) {
+      const { text, source, next } = hazardNamed("compact-at-rewrite");
+      throw new QuorateError("E_COMPACT", `revision ${to} is a rewrite; ${text} (${source})`, { where, next });
+    }
     await member.compact(to, deadline);
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;

@@ -1,4 +1,5 @@
 /** `doctor --fix`: examine, repair, and examine again. */
+import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import { isServing } from "../../engine/diagnosis/judges/ending/runs.js";
 import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.js";
 import { demandNotAborted } from "../change/change.js";
@@ -42,7 +43,8 @@ export async function fix(context: Context, options: FixOptions = {}): Promise<F
     },
   };
   for (;;) {
-    const examination = await doctor(context, { sampleMs: options.sampleMs, signal: options.signal });
+    const examined = await doctor(context, { sampleMs: options.sampleMs, signal: options.signal });
+    const examination = withUnreadKeys(examined, repairs.at(-1)?.result);
     demandNotAborted(options);
     const repair = repairFor(examination.diagnosis, examination.evidence);
     options.onEvent?.({ type: "examined", examination, repair, repairs: repairs.length });
@@ -54,6 +56,19 @@ export async function fix(context: Context, options: FixOptions = {}): Promise<F
     for (const one of made) tried.add(keyOf(one.repair, examination));
     if (!isChanged || made.some(({ result }) => result.outcome === "interrupted")) return ended;
   }
+}
+
+/** A member that crashed when its keys were read after a repair may serve again by now, without them. */
+export function withUnreadKeys(examination: Examination, last: ChangeResult | undefined): Examination {
+  const unread = (last?.report?.deviations ?? []).filter(({ unreadable }) => unreadable === true);
+  if (unread.length === 0) return examination;
+  const members = examination.evidence.members.map((member) =>
+    unread.some((one) => one.member === member.name)
+      ? { ...member, lost: member.lost ?? "its keys could not be read after the repair" }
+      : member,
+  );
+  const evidence = { ...examination.evidence, members };
+  return { ...examination, evidence, diagnosis: diagnose(evidence) };
 }
 
 /** Nothing follows a failure. */

@@ -7,6 +7,7 @@ import { isTight } from "../../engine/observe/database.js";
 import { endpointsIn, servingUrl } from "../../engine/observe/observation.js";
 import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
 import { noUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
+import { safeRevision } from "./safe-revision.js";
 import type { Survey } from "./survey.js";
 import type { World } from "../../world/world.js";
 
@@ -46,7 +47,7 @@ async function historyOf(
   { observation, spec }: Survey<Connection>,
   world: Api,
   { keep, revision }: DatabaseSurveyOptions,
-): Promise<Pick<Upkeep, "compactTo" | "compacted" | "tight"> | undefined> {
+): Promise<Pick<Upkeep, "compactTo" | "compacted" | "tight" | "rewrites"> | undefined> {
   if (keep === undefined && revision === undefined) return undefined;
   const serving = spec.members.flatMap((member) => {
     const { name } = member;
@@ -60,14 +61,20 @@ async function historyOf(
       expected: `at most ${newest}`,
       found: String(revision),
     });
-  const to = revision ?? newest - (keep ?? 0n);
-  if (to <= 1n) return { compactTo: "", compacted: false, tight: [] };
+  const wanted = revision ?? newest - (keep ?? 0n);
+  // A learner serves no watch.
+  const [asked] = serving
+    .filter(({ status }) => !status.isLearner)
+    .sort((a, b) => Number(b.status.revision - a.status.revision));
+  if (wanted <= 1n || asked === undefined) return { compactTo: "", compacted: false, tight: [] };
+  const { revision: to, rewrites } = await safeRevision(world.cluster.member(asked.url), wanted);
+  if (to === undefined) return { compactTo: "", compacted: false, tight: [], rewrites };
   const statuses = await Promise.all(
     serving.map(({ url }) => world.cluster.member(url).isCompacted(to, deadline).catch(ifEtcdFails(false))),
   );
   const compacted = statuses.length > 0 && statuses.every(Boolean);
   const tight = compacted ? serving.filter(({ status }) => isTight(status)).map(({ name }) => name) : [];
-  return { compactTo: String(to), compacted, tight };
+  return { compactTo: String(to), compacted, tight, rewrites };
 }
 
 async function suspicionOf(

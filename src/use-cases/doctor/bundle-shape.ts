@@ -176,6 +176,7 @@ const member = object({
   issuers: z.array(certificate).optional(),
   peerTlsError: text.optional(),
   api: api.optional(),
+  lost: text.optional(),
   metrics: object({ first: reading, second: reading.optional() }).optional(),
   served: optional({ client: certificate, peer: certificate, authorities: z.array(certificate) }).optional(),
   log: log.optional(),

@@ -10,6 +10,7 @@ import type {
 import { commandLineFlags } from "../../engine/observe/flags.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { settingsOf } from "./hosts/settings.js";
+import { withLoss } from "./lost-members.js";
 import { presentedCertificates } from "./read-certificates.js";
 import { readHashes } from "./read-hashes.js";
 import { readUsage } from "./read-usage.js";
@@ -47,8 +48,11 @@ export async function examineMembers(
     options.usage === false ? undefined : readUsage(sampled, world, deadlineMs),
     Promise.all(members.map((member) => withPorts(member, peerToDial(connection, evidence, member), world))),
   ]);
+  const asked = await Promise.all(
+    probed.map((member) => withLoss(member, member.lost ?? usage?.lost?.[member.name], world, deadlineMs)),
+  );
   return {
-    members: probed.map((member) => withStatus(member, { hash: hashes?.byMember.get(member.name) })),
+    members: asked.map((member) => withStatus(member, { hash: hashes?.byMember.get(member.name) })),
     usage: usage?.usage,
     sources: [...sources, ...probed.flatMap(certificateReports), ...(hashes?.sources ?? []), ...(usage?.sources ?? [])],
   };
@@ -59,8 +63,8 @@ export function withDetails(evidence: ClusterEvidence, details: Details): Cluste
   const members = evidence.members.map((member): MemberEvidence => {
     const detailed = details.members.find(({ name }) => name === member.name);
     if (detailed === undefined) return member;
-    const { metrics, served } = detailed;
-    const known = { ...member, metrics, served, settings: member.settings ?? detailed.settings };
+    const { metrics, served, lost } = detailed;
+    const known = { ...member, metrics, served, lost, settings: member.settings ?? detailed.settings };
     if (member.api?.state !== "serving" || detailed.api?.state !== "serving") return known;
     const { read, connectedTo } = member.api;
     return {
@@ -82,14 +86,15 @@ async function withSample(member: MemberEvidence, sampler: Sampler): Promise<Mem
   const url = urlOf(member);
   // A member that was found silent at a URL that it only advertises would cause the same wait again.
   const isTried = member.api?.state !== "silent" || member.api.kind !== "unreachable";
-  const { id, metrics, timings } = url === undefined || !isTried ? {} : await sampler(url);
+  const { id, metrics, timings, hasRestarted } = url === undefined || !isTried ? {} : await sampler(url);
   if (id !== undefined && id !== (member.id ?? id)) return member;
   if (metrics === undefined) return withStatus(member, { timings });
   const quotaBytes = latestValue(metrics, "etcd_server_quota_backend_bytes") ?? 0;
   const connectedTo = Object.entries((metrics.second ?? metrics.first).values).flatMap(([series, value]) =>
     value >= 1 ? (/^etcd_network_active_peers\{.*Remote="(\w+)"/.exec(series)?.[1] ?? []) : [],
   );
-  return withStatus({ ...member, metrics }, { timings, connectedTo, ...(quotaBytes > 0 && { quotaBytes }) });
+  const lost = hasRestarted === true ? "its process was restarted during the examination" : undefined;
+  return withStatus({ ...member, metrics, lost }, { timings, connectedTo, ...(quotaBytes > 0 && { quotaBytes }) });
 }
 
 /** Behind a forwarded port, the peer URL of a member may lead to something else. */

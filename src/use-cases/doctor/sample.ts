@@ -13,6 +13,8 @@ export interface Sample {
   readonly id?: string | undefined;
   readonly metrics?: MetricsEvidence | undefined;
   readonly timings?: StatusEvidence["timings"];
+  /** Another process of the same member gave the second reading. */
+  readonly hasRestarted?: boolean | undefined;
 }
 
 export interface SampleOptions {
@@ -58,21 +60,26 @@ async function sampleOf(member: Member, clock: Clock, { sampleMs = 3_500, signal
   const second = (await readMetrics(member, id, clock))?.reading;
   const started = "process_start_time_seconds";
   const isSameProcess = Math.abs((valueIn(first.reading, started) ?? 0) - (valueIn(second, started) ?? 0)) < 2;
-  return { id, metrics: { first: first.reading, second: isSameProcess ? second : undefined }, timings };
+  // Without an ID in the metrics, the second reading may be that of another member behind a balancer.
+  const hasRestarted = !isSameProcess && second !== undefined && first.isIdentified;
+  return { id, metrics: { first: first.reading, second: isSameProcess ? second : undefined }, timings, hasRestarted };
 }
 
 export async function readMetrics(
   member: Member,
   id: string | undefined,
   clock: Clock,
-): Promise<{ readonly id: string | undefined; readonly reading: MetricsReading } | undefined> {
+): Promise<
+  { readonly id: string | undefined; readonly isIdentified: boolean; readonly reading: MetricsReading } | undefined
+> {
   const end = clock.elapsed() + metricsMs;
   for (let attempt = 0; attempt < attempts && clock.elapsed() < end; attempt += 1) {
     const read = await member.metrics?.(Math.ceil(end - clock.elapsed()));
     // Another program may serve metrics at this port.
     if (read?.values.has("etcd_server_has_leader") !== true) return undefined;
     const reporter = reporterOf(read) ?? id;
-    if (reporter === (id ?? reporter)) return { id: reporter, reading: readingOf(read, clock.now()) };
+    const isIdentified = reporterOf(read) !== undefined;
+    if (reporter === (id ?? reporter)) return { id: reporter, isIdentified, reading: readingOf(read, clock.now()) };
   }
   return undefined;
 }

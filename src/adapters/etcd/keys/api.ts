@@ -34,6 +34,16 @@ export interface Kv {
   ): Promise<rpc.CompactionResponse>;
 }
 
+export interface KeyReading {
+  /** Milliseconds, for all pages together. */
+  readonly deadline: number;
+  /** After so many milliseconds, no further page is asked for. */
+  readonly forMs: number;
+  /** With more keys than these, only the first page is read: etcd counts all remaining keys for each page. */
+  readonly mostKeys?: number | undefined;
+  readonly onKey?: ((read: KeyValue) => void) | undefined;
+}
+
 export interface Txn {
   /** The transaction succeeds when all comparisons are true, or when there are none. */
   readonly compare?: readonly rpc.Compare[];

@@ -88,6 +88,8 @@ export interface MemberEvidence {
   readonly settings?: Readonly<Record<string, string>> | undefined;
   readonly hasAllSettings?: boolean | undefined;
   readonly api?: ApiEvidence | undefined;
+  /** How it was lost after it had given its status, as a clause. The verdict and `api` do not show that. */
+  readonly lost?: string | undefined;
   readonly metrics?: MetricsEvidence | undefined;
   readonly served?: ServedEvidence | undefined;
   readonly log?: LogEvidence | undefined;

@@ -1,4 +1,5 @@
 import type { Connection } from "../../../cluster-file/connection.js";
+import { rewriteHazards } from "../hazards/rewrites.js";
 import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.js";
 import { compactWhenFull } from "../rules/compact.js";
 import { defragmentAll } from "../rules/defragment.js";
@@ -9,7 +10,7 @@ import type { GoalKind } from "./goal.js";
 export const writable: GoalKind<"writable", Connection> = {
   goal: "writable",
   rules: [compactWhenFull, defragmentAll, disarmSpace],
-  hazards: [accessHazards, soundHazards, pauseHazards],
+  hazards: [accessHazards, soundHazards, pauseHazards, rewriteHazards],
   nothingToDo: (cluster, but) =>
     `Nothing to do: ${cluster} has no NOSPACE alarm, and no database file has reached its quota${but}.`,
   changesNoHost: true,

@@ -1,0 +1,30 @@
+/** Reads the keys after a repair. A member that has lost values passes every other check, and crashes at this one. */
+import type { Connection } from "../../cluster-file/connection.js";
+import { asEtcdError, EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
+import type { Evidence, Expectation } from "../conformance/expectation.js";
+import { servingUrl, type Observation } from "../observe/observation.js";
+import type { Goal } from "../plan/plan.js";
+
+const repairs: readonly Goal[] = ["compacted", "defragmented", "writable", "rebuilt", "recovered", "restored"];
+
+/** Milliseconds. A large database is read only in part. */
+const reading = { deadline: 30_000, forMs: 3_000 };
+
+export async function unreadable(
+  cluster: Cluster,
+  { spec, goal }: Expectation<Connection>,
+  { etcd }: Observation,
+): Promise<Evidence["unreadable"]> {
+  if (!repairs.includes(goal)) return undefined;
+  const failures = await Promise.all(
+    spec.members.map(async (member): Promise<[string, string][]> => {
+      const endpoint = etcd[member.name];
+      if (endpoint?.state !== "serving" || endpoint.status.isLearner) return [];
+      const read = await cluster.member(servingUrl({ etcd }, member)).readKeys?.(reading).catch(asEtcdError);
+      // Restored data has the users of its backup, and a start needs no login that may read keys.
+      return read instanceof EtcdError && refusalIn(read.message) === undefined ? [[member.name, read.message]] : [];
+    }),
+  );
+  return Object.fromEntries(failures.flat());
+}
