@@ -107,7 +107,11 @@ test("a field of any type ends no reading", async () => {
     const { sources } = await read(`${line(0, "ready")}${changed.join("\n")}`);
     expect(sources[0]?.why ?? "").toMatch(ownReasons);
   };
-  await fc.assert(fc.asyncProperty(fc.nat(60), value, holds), settings);
+  const examples = Array.from({ length: 30 }, (_, place): [number, object] => [place, { toString: 1 }]);
+  await fc.assert(fc.asyncProperty(fc.nat(60), value, holds), {
+    numRuns: settings.numRuns + examples.length,
+    examples,
+  });
 });
 
 test("a gzip that unpacks to zeros without end is given up within its first megabyte", async () => {

@@ -83,8 +83,8 @@ function readLargeRead(line: LogLine): LineFacts | undefined {
 }
 
 function readLargeAnswer({ fields }: LogLine): LineFacts | undefined {
-  const { remote } = fields;
-  if (typeof remote !== "string" || !(Number(fields["response size"]) >= largeRead.bytes)) return undefined;
+  const { remote, "response size": bytes } = fields;
+  if (typeof remote !== "string" || typeof bytes !== "number" || bytes < largeRead.bytes) return undefined;
   return { fields: { remote } };
 }
 
