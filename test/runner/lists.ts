@@ -19,6 +19,16 @@ export const gateFiles: readonly string[] = [
   e2e("backup/command"),
   e2e("changes/restore"),
   e2e("recovery/quorum"),
+  e2e("maintenance/rewritten-keys"),
+  // The last release
+  e2e("releases/last-interface"),
+  e2e("releases/last-cluster"),
+  e2e("releases/last-stored"),
+  e2e("releases/last-records"),
+  e2e("releases/last-formats"),
+  e2e("releases/last-healing"),
+  lab("last-release-here"),
+  lab("last-release-docker"),
   // The package
   e2e("package/install"),
   // One journey in each place, and the tutorial
