@@ -4,9 +4,9 @@ import { project, ready } from "./ready.mjs";
 import { testEtcdLacks } from "./test-etcd.mjs";
 
 /** @param main the harness, relative to the checkout */
-export async function runCases(main) {
+export function runCases(main) {
   ready();
-  const lacks = await testEtcdLacks();
+  const lacks = testEtcdLacks();
   if (lacks !== undefined) {
     console.error(lacks);
     process.exitCode = 1;

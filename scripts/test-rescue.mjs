@@ -4,4 +4,4 @@
  */
 import { runCases } from "./seeded-cases.mjs";
 
-await runCases("test/rescue/main.ts");
+runCases("test/rescue/main.ts");

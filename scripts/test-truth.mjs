@@ -14,4 +14,4 @@ if (process.argv.some((word) => word.startsWith("--place"))) {
     process.exit(3);
   }
 }
-await runCases("test/truth/main.ts");
+runCases("test/truth/main.ts");

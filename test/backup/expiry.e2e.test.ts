@@ -1,6 +1,4 @@
 /** Leases run in the throw-away etcd of a proof, and may end before its first request. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { compareWithManifest } from "../../src/data/backup/proof.js";
 import { fetchSnapshot, takeBackup } from "../../src/index.js";

@@ -1,7 +1,5 @@
 /** A backup of each line of etcd is proven in every state of its database, and an archive continues it. */
 import { randomBytes } from "node:crypto";
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { readContext, takeBackup } from "../../src/index.js";
 import { everyVersion } from "../support/etcd-binaries.js";

@@ -65,5 +65,5 @@ it("asks no cluster for files alone, although a file and a variable name one", a
   writeFileSync(join(cwd, "cluster.yaml"), "not: a cluster file");
   const said = await quorate(["doctor", "--logs", "none.log"], { cwd, env: { ETCDCTL_ENDPOINTS: "not an endpoint" } });
   expect([said.code, said.err]).toEqual([1, ""]);
-  expect(said.out).toContain("there is no such file");
+  expect(said.out.replaceAll(/\s+/g, " ")).toContain("there is no such file");
 });

@@ -1,7 +1,6 @@
 /**
  * `adopt` refuses members in containers, static pods or a root directory of their own. Other commands can inspect them.
  */
-import { existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { trust } from "./adopt-each.js";

@@ -1,5 +1,4 @@
 /** `doctor --ssh` finds etcd in a container, in a static pod and in a unit of another name, also when it is down. */
-import { existsSync } from "node:fs";
 import { copyFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

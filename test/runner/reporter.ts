@@ -6,7 +6,7 @@ import { report } from "./report.js";
 
 /** The first lines of each message, joined. For a failed property, they contain its counterexample. */
 function reasonOf(errors: readonly SerializedError[] = []): string {
-  const firstLines = errors.map(({ message = "" }) => message.trim().split(/\s*\n\s*/, 3));
+  const firstLines = errors.map(({ message }: Partial<SerializedError>) => (message ?? "").trim().split(/\s*\n\s*/, 3));
   return firstLines.map((lines) => lines.join(" ").slice(0, 240)).join("; ");
 }
 
