@@ -2,6 +2,7 @@
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { said } from "../cli/quorate.js";
+import { explores } from "../support/matrix.js";
 import { ChangingSite } from "./site.js";
 
 /** More runs than this mean that a change makes no progress. */
@@ -14,7 +15,7 @@ const transientError = /E_CHANGED|E_NO_SPARE|E_NOT_CAUGHT_UP/;
 const timeoutMs = 600_000;
 
 /** Each change starts from the state that the previous one left. */
-describe("quorate, killed repeatedly on a cluster of three members", () => {
+describe("quorate, killed on a cluster of three members", () => {
   let site: ChangingSite;
   const written: string[] = [];
 
@@ -31,12 +32,17 @@ describe("quorate, killed repeatedly on a cluster of three members", () => {
     written.push(key);
   }
 
-  /** Kills runs at different boundaries, because several steps may pass a boundary before their first action. */
-  async function killRepeatedly(what: string, options: readonly string[]): Promise<void> {
+  /**
+   * Kills one run. An exploration kills every run, at different boundaries, because several steps may pass a boundary
+   * before their first action.
+   */
+  async function killAndFinish(what: string, options: readonly string[]): Promise<void> {
     let [kills, postponed] = [0, 0];
     for (let run = 0; ; run += 1) {
       expect(run, `${what}: runs without progress`).toBeLessThan(mostRuns);
-      const ended = await site.killedAt(1 + (run % 9), "up", "--yes", ...options);
+      const up = ["up", "--yes", ...options];
+      const boundary = explores ? 1 + (run % 9) : 3;
+      const ended = await (explores || kills === 0 ? site.killedAt(boundary, ...up) : site.quorate(...up));
       await write();
       if (ended.code === 255) kills += 1;
       else if (ended.code === 0) break;
@@ -47,7 +53,7 @@ describe("quorate, killed repeatedly on a cluster of three members", () => {
       }
     }
     console.log(`${what}: killed ${kills} times, postponed ${postponed} times, ${written.length} writes`);
-    expect(kills).toBeGreaterThan(1);
+    expect(kills).toBeGreaterThan(explores ? 1 : 0);
     const plan = await site.quorate("plan");
     expect(plan.code, said(plan)).toBe(0);
     expect(await site.listed()).toEqual(site.wanted.members);
@@ -76,7 +82,7 @@ describe("quorate, killed repeatedly on a cluster of three members", () => {
     "completes the change: %s",
     async (what, change, options = []) => {
       await change();
-      await killRepeatedly(what, options);
+      await killAndFinish(what, options);
     },
     timeoutMs,
   );
