@@ -45,7 +45,7 @@ export const hosts: Case = {
     );
     const what = "`quorate up` on three new hosts ÷ the tutorial's steps as a script of ssh and scp, host after host";
     return [
-      { name: "hosts-up", kind: "ratio", limit: 0.45, ...bare, what },
+      { name: "hosts-up", kind: "ratio", limit: 0.35, ...bare, what },
       ...(await withLab((lab) => unchangedHosts(lab, runs))),
     ];
   },
