@@ -30,7 +30,8 @@ test.each(everyVersion)("quorate knows every flag that etcd %s lists in its help
   );
   const listed = [...help.matchAll(/^ +--([a-z0-9-]+) /gm)].map(([, name]) => name ?? "");
   expect(listed.length).toBeGreaterThan(70);
-  expect(listed.filter((name) => !flagsOf(version).includes(name) && name !== "version" && name !== "help")).toEqual(
-    [],
-  );
+  const unknown = listed.filter((name) => !flagsOf(version).includes(name) && name !== "version" && name !== "help");
+  // The help of 3.7 still lists flags that the program refuses.
+  for (const flag of unknown)
+    expect(await outputOf(join(etcdFolder(version), "etcd"), flag)).toContain(`not defined: -${flag}\n`);
 });
