@@ -43,7 +43,7 @@ test("a file that cannot run is a failure, except in a lab that this machine can
     ["b.e2e", { need: "program jq", why: "it needs jq" }],
   ]);
   expect(linesOf({ passed: 7, failures: [], lacks, left: [] })).toEqual([
-    "1 files did not run: the lab needs root",
+    "files that did not run: 1; the lab needs root",
     "FAILED b.e2e did not run: it needs jq",
     "7 passed, 1 failed",
   ]);

@@ -23,7 +23,7 @@ export function linesOf(summary: Summary): string[] {
   const lines = summary.left.map(({ name }) => `LEFT ${name}`);
   if (summary.left.length > 0) lines.push(`${summary.left.length} left; the same command goes on with them`);
   const withoutLab = [...summary.lacks.values()].filter(({ need }) => need === "lab");
-  if (withoutLab.length > 0) lines.push(`${withoutLab.length} files did not run: ${withoutLab[0]?.why}`);
+  if (withoutLab.length > 0) lines.push(`files that did not run: ${withoutLab.length}; ${withoutLab[0]?.why}`);
   lines.push(...failures.slice(0, mostNamed).map((failure) => `FAILED ${failure}`));
   if (failures.length > mostNamed) lines.push(`FAILED and ${failures.length - mostNamed} more`);
   lines.push(`${summary.passed} passed, ${failures.length} failed`);
