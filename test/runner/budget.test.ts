@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { readDurations } from "./durations.js";
 import { filesOf } from "./files.js";
-import { checkScripts, jobsOf, type Job } from "./jobs.js";
+import { jobsOf, scriptsOf, type Job } from "./jobs.js";
 import { fits } from "./queue.js";
 
 const durations = readDurations();
-const quick = jobsOf(filesOf("quick"), checkScripts, durations);
-const gate = jobsOf(filesOf("gate"), [], durations);
+const quick = jobsOf(filesOf("quick"), scriptsOf.quick, durations);
+const gate = jobsOf(filesOf("gate"), scriptsOf.gate, durations);
 
 /** To install the dependencies, to build, and to check the caches. */
 const preparationMinutes = 1;

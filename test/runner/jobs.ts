@@ -1,6 +1,6 @@
 /** A job is one process that the queue admits: a test file, the quick unit tests together, or a check. */
 import type { Duration, Durations } from "./durations.js";
-import { tierOf, type Tier } from "./files.js";
+import { tierOf, type SetName, type Tier } from "./files.js";
 import { aloneFiles } from "./lists.js";
 
 export type Job = TestJob | CheckJob;
@@ -25,7 +25,14 @@ export interface CheckJob extends Queued {
   readonly script: string;
 }
 
-export const checkScripts: readonly string[] = ["check", "lint"];
+/** The checks of each set. */
+export const scriptsOf: Readonly<Record<SetName, readonly string[]>> = {
+  quick: ["check", "lint:code"],
+  gate: ["lint:imports"],
+  all: ["check", "lint:code", "lint:imports"],
+  explore: [],
+};
+
 export const checkName = (script: string): string => `npm run ${script}`;
 export const unitJobName = "quick unit tests";
 

@@ -1,7 +1,30 @@
 /** The test files that are not treated like the others of their tier. */
 
 const e2e = (name: string): string => `test/${name}.e2e.test.ts`;
+const unit = (name: string): string => `test/${name}.test.ts`;
 const lab = (name: string): string => `test/lab/${name}.lab.test.ts`;
+
+/** Unit tests for which `npm test` has no time, or no program. */
+const unitFilesOfGate = [
+  "apply/executor",
+  "archive/merge",
+  "doctor/recorded",
+  "doctor/repair",
+  "heal/healing",
+  "heal/timelines",
+  "host/local-host",
+  "host/shell-script",
+  "monitor/monitor",
+  "pki/supplied",
+  "repo/shellcheck",
+  "scenarios/bad-luck",
+  "scenarios/kubeadm/whose-data",
+  "scenarios/restarted",
+  "scenarios/shared-files",
+  "trust/expired",
+  "trust/revoked",
+  "vault/ssh",
+].map(unit);
 
 /** With `npm test`, this is CI. test/runner/budget.test.ts adds up their durations. */
 export const gateFiles: readonly string[] = [
@@ -37,8 +60,7 @@ export const gateFiles: readonly string[] = [
   lab("journey-docker"),
   lab("journey-pods"),
   lab("tutorial"),
-  // The scripts that run on hosts
-  "test/repo/shellcheck.test.ts",
+  ...unitFilesOfGate,
 ];
 
 /** Files with a control plane, and files whose faults are delays. Nothing else runs beside one of these. */
@@ -88,7 +110,6 @@ export const slowUnitFiles: readonly string[] = [
   "properties/worlds",
   "records/state-file",
   "repo/imports",
-  "repo/shellcheck",
   "scenarios/during-a-roll",
   "scenarios/changes",
   "scenarios/faults",
@@ -103,4 +124,6 @@ export const slowUnitFiles: readonly string[] = [
   "scenarios/served-elsewhere",
   "trust/phases",
   "vault/s3",
-].map((name) => `test/${name}.test.ts`);
+]
+  .map(unit)
+  .concat(unitFilesOfGate);

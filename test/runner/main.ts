@@ -6,7 +6,7 @@ import { project } from "../lab/folders.js";
 import { readDurations, renewed, writeDurations } from "./durations.js";
 import { exploredFiles, shuffled } from "./explored-files.js";
 import { everyFile, filesOf } from "./files.js";
-import { checkName, checkScripts, jobsOf } from "./jobs.js";
+import { checkName, jobsOf, scriptsOf } from "./jobs.js";
 import { passedNames, readLedger } from "./ledger.js";
 import { killRunning } from "./measured.js";
 import { optionsOf, usage, UsageError, type Options } from "./options.js";
@@ -24,7 +24,7 @@ const exploreMinutes = 60;
 
 function choose({ set, words }: Options): Chosen {
   const files = set === "explore" ? exploredFiles() : filesOf(set);
-  if (words.length === 0) return { files, scripts: set === "quick" || set === "all" ? checkScripts : [] };
+  if (words.length === 0) return { files, scripts: scriptsOf[set] };
   const unknown = words.find((word) => !files.some((file) => file.includes(word)));
   if (unknown !== undefined) throw new UsageError(`no file of this set has "${unknown}" in its path`);
   return { files: files.filter((file) => words.some((word) => file.includes(word))), scripts: [] };
@@ -63,7 +63,7 @@ async function explore({ files }: Chosen, options: Options, tree: string | undef
 
 function renewDurations(): void {
   const known = readDurations();
-  const names = jobsOf(everyFile(), checkScripts, known).map(({ name }) => name);
+  const names = jobsOf(everyFile(), scriptsOf.all, known).map(({ name }) => name);
   const durations = renewed(known, names, readLedger());
   writeDurations(durations);
   console.log(`test/runner/durations.json has ${Object.keys(durations).length} of ${names.length} jobs.`);

@@ -48,7 +48,7 @@ function argvOf(job: Job): string[] {
 
 export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   mkdirSync(logs, { recursive: true });
-  const log = join(logs, `${job.name.replace(/^test\/|\.test\.ts$/g, "").replaceAll(/[/ ]/g, "-")}.log`);
+  const log = join(logs, `${job.name.replace(/^test\/|\.test\.ts$/g, "").replaceAll(/[/ :]/g, "-")}.log`);
   // A short name, since the path of a socket has at most 107 bytes. Some tests act as another user.
   const scratch = mkdtempSync(join(tmpdir(), "q"));
   chmodSync(scratch, 0o1777);
