@@ -1,6 +1,6 @@
 /** The short way through three members in containers or pods: form, break, `doctor --fix`, back up, restore. */
 import { expect, test } from "vitest";
-import type { Scene } from "./anywhere.js";
+import { said, type Scene } from "./anywhere.js";
 
 /** The tests build on each other. */
 export function journeyOf(scene: Scene): void {
@@ -13,7 +13,7 @@ export function journeyOf(scene: Scene): void {
     await scene.place.damageDatabase("etcd-2");
     const ended = await scene.fix();
     await scene.expectWhole(ended);
-    expect(ended.code).toBe(0);
+    expect(ended.code, said(ended)).toBe(0);
     expect(await scene.setAsideOn("etcd-2")).not.toBe("");
   });
 

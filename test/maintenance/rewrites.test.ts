@@ -96,6 +96,18 @@ describe("a compaction", () => {
     expect(problemsOf(await compactAll(await cluster({}), {}, answers))).toEqual([expect.stringMatching(/^refuse: /)]);
   });
 
+  it("needs only the calls of a released client", async () => {
+    async function* watch(_key: string, { startRevision }: { startRevision: bigint }) {
+      const events = startRevision === 100n ? [deletion("a"), put("a")] : [put("a")];
+      yield { events: events.map(({ type, kv }) => ({ type, kv: { ...kv, modRevision: startRevision } })) };
+    }
+    const scene = await cluster({ rewrites: [100] });
+    const released = { rewritesKeysAt: undefined, readKeys: undefined, keys: async () => ({ watch }) };
+    const ended = await compactAll(scene, {}, released as unknown as Partial<Member>);
+    expect(ended.report?.outcome).toBe("done");
+    expect(scene.replica).toMatchObject({ compacted: 99, hasLostValues: false });
+  });
+
   it("fails when its revision has become a rewrite since the plan", async () => {
     const scene = await cluster({});
     const ended = await compactAll(scene, { meanwhile: () => void (scene.replica.rewrites = [100]) });

@@ -82,7 +82,7 @@ export interface Member {
   compact(revision: bigint, deadline: number): Promise<void>;
   /** Whether this member has compacted everything before this revision. */
   isCompacted(revision: bigint, deadline: number): Promise<boolean>;
-  /** Whether this revision deletes a key and writes it again. A compaction at it destroys that key's value. */
+  /** The answer to `isRewriteAt`, from a client that cannot watch. */
   rewritesKeysAt?(revision: bigint, deadline: number): Promise<boolean>;
   /** Reads this member's own keys and values, up to 128 MiB. @returns whether that were all */
   readKeys?(reading: KeyReading): Promise<boolean>;
@@ -276,9 +276,12 @@ export async function completeStatus(member: Member, status: MemberStatus, deadl
   };
 }
 
-/** A program's own `Member` may lack the call. @throws EtcdError then too, since the answer is unknown */
-export const isRewriteAt = (member: Member, revision: bigint, deadline: number): Promise<boolean> =>
-  member.rewritesKeysAt?.(revision, deadline) ?? Promise.reject(new EtcdError("status", "the client cannot watch"));
+/** Whether this revision deletes a key and writes it again. A compaction at it destroys that key's value. */
+export async function isRewriteAt(member: Member, revision: bigint, deadline: number): Promise<boolean> {
+  if (member.rewritesKeysAt !== undefined) return member.rewritesKeysAt(revision, deadline);
+  const { rewritesKeysAt } = await import("./keys/rewrites.js");
+  return rewritesKeysAt(await member.keys(), revision, deadline);
+}
 
 /** HashKV up to a revision, also when that is both the newest and the compacted one, as after a restore. */
 export const hashAt = (member: Member, revision: bigint, deadline: number): Promise<KvHash> =>

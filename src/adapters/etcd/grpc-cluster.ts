@@ -73,8 +73,6 @@ function memberOf(caller: Caller, options: ClusterOptions): Member {
     commandLine: async (deadline) => (await import("./command-line.js")).readCommandLine(url, await loaded(), deadline),
     auth: memberAuth(caller),
     keys,
-    rewritesKeysAt: async (revision, deadline) =>
-      (await import("./keys/rewrites.js")).rewritesKeysAt(await keys(), revision, deadline),
     readKeys: async (reading) => (await import("./keys/read-keys.js")).readKeys((await keys()).kv, reading),
     v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(url, await loaded(), deadline),
   };
