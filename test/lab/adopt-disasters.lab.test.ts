@@ -5,6 +5,7 @@ import { debian } from "../adopt/layouts.js";
 import { Scene } from "../disasters/scene.js";
 import { backUp } from "../disasters/restoring.js";
 import { recover } from "../recovery/lab-scene.js";
+import { oneOf } from "../support/matrix.js";
 import { trust } from "./adopt-each.js";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
 import { buildByLayout } from "./by-layout.js";
@@ -44,8 +45,8 @@ printf '[Service]\\nEnvironment=ETCD_HEARTBEAT_INTERVAL=150\\n' > /etc/systemd/s
   }),
 };
 
-const cells = Object.entries(builders).flatMap((builder) =>
-  ["restore", "recover"].map((verb) => [verb, ...builder] as const),
+const cells = Object.entries(builders).flatMap((builder, index) =>
+  oneOf(index % 2 === 0 ? "restore" : "recover", ["restore", "recover"]).map((verb) => [verb, ...builder] as const),
 );
 
 test.each(cells)("%s after adopting a cluster with %s", async (verb, _, build) => {

@@ -1,19 +1,24 @@
-/** Tests for each common layout of members: adopt the cluster, change a setting, upgrade, and undo the upgrade. */
+/**
+ * Tests for each common layout of members: adopt the cluster, change a setting, upgrade, and undo the upgrade. The first
+ * change gives every layout quorate's unit and programs, so the fixed sets go on from there with only one of them.
+ */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { explores } from "../support/matrix.js";
 import { archivesOf } from "./archives.js";
 import { tutorialCertificates } from "./by-hand.js";
 import { buildByRow, type Row } from "./by-row.js";
-import { underLoad } from "./change.js";
+import { nothingToDo, underLoad } from "./change.js";
 import { createLab, tutorialHosts, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
 
 export const trust = ["--cacert", "ca.pem", "--cert", "etcd.pem", "--key", "etcd-key.pem"];
 
-/** Tests each row in a separate lab. */
-export function adoptEach(rows: Readonly<Record<string, Row>>): void {
-  describe.each(Object.entries(rows))("%s", (_name, row) => {
+/** Tests each row in a separate lab. @param upgraded the row that is upgraded under load in the fixed sets too */
+export function adoptEach(rows: Readonly<Record<string, Row>>, upgraded?: string): void {
+  if (upgraded !== undefined && rows[upgraded] === undefined) throw new Error(`there is no row "${upgraded}"`);
+  describe.each(Object.entries(rows))("%s", (title, row) => {
     let lab: Lab;
     let operator: Operator;
     beforeAll(async () => {
@@ -38,7 +43,24 @@ export function adoptEach(rows: Readonly<Record<string, Row>>): void {
       expect([0, 3], said(advise)).toContain(advise.code);
     });
 
-    test("changes a setting, upgrades, and undoes the upgrade while clients are connected", async () => {
+    if (explores || title === upgraded)
+      test("changes a setting, upgrades, and undoes the upgrade while clients are connected", changesUnderLoad);
+    else test("changes a setting, and keeps its keys", changesIdle);
+
+    async function changesIdle() {
+      const etcdctl = await operator.exportedEtcdctl();
+      const put = await etcdctl(["put", "/kept", "before the change"]);
+      expect(put.code, said(put)).toBe(0);
+      const changed = (await readFile(operator.file, "utf8")).replace("snapshot-count: 5000", "snapshot-count: 6000");
+      await writeFile(operator.file, `${changed}release: { sources: [given], from: ${operator.etcd} }\n`);
+      const up = await operator.quorate(["up", "--yes"]);
+      expect(up.code, said(up)).toBe(0);
+      for (const host of lab.hosts) expect(await host.must("pgrep -ax etcd")).toContain("--snapshot-count=6000");
+      expect((await etcdctl(["get", "/kept", "--print-value-only"])).stdout).toBe("before the change\n");
+      await nothingToDo(operator);
+    }
+
+    async function changesUnderLoad() {
       const archives = await archivesOf(["3.5.30", "3.5.35"]);
       const adopted = `${await readFile(operator.file, "utf8")}release: { sources: [given], from: ${archives} }\n`;
       const changed = adopted.replace("snapshot-count: 5000", "snapshot-count: 6000");
@@ -57,6 +79,6 @@ export function adoptEach(rows: Readonly<Record<string, Row>>): void {
       await writeFile(operator.file, changed.replace("3.5.30", "3.5.35"));
       await under("upgrade", "up");
       await under("upgrade undone", "undo");
-    });
+    }
   });
 }

@@ -2,4 +2,4 @@
 import { adoptEach } from "./adopt-each.js";
 import { places } from "./rows.js";
 
-adoptEach(places);
+adoptEach(places, "everything below `/opt/etcd` (`bin`, `cfg`, `data`, `ssl`)");
