@@ -39,7 +39,6 @@ export default defineConfig({
           ...shared,
           name: "lab",
           include: ["test/lab/**/*.lab.test.ts"],
-          globalSetup: "test/lab/before-all.ts",
           fileParallelism: false,
         },
       },

@@ -7,6 +7,7 @@ import { installClients } from "../../scripts/test-clients.mjs";
 import { lifeEtcdLacks, testEtcdLacks } from "../../scripts/test-etcd.mjs";
 import { installOldEtcd } from "../../scripts/test-old-etcd.mjs";
 import { buildS3Server } from "../../scripts/test-s3.mjs";
+import prepareLabs from "../lab/before-all.js";
 import { project } from "../lab/folders.js";
 import { packageOf } from "../support/programs.js";
 import { tierOf } from "./files.js";
@@ -34,7 +35,12 @@ const byCall: Readonly<Record<string, Provide>> = {
   needNodes: orReason(async () => (await import("../package/nodes.js")).needNodes()),
 };
 
-const byTier: Readonly<Record<string, Provide>> = { "one etcd": lifeEtcdLacks, etcd: testEtcdLacks, lab: labLacks };
+const byTier: Readonly<Record<string, Provide>> = {
+  "one etcd": lifeEtcdLacks,
+  etcd: testEtcdLacks,
+  lab: labLacks,
+  "root file system": orReason(prepareLabs),
+};
 
 function provideProgram(name: string): string | undefined {
   if (!isHere(name) && isDebian() && isRoot() && fetchLists()) install([packageOf(name)]);
@@ -44,7 +50,8 @@ function provideProgram(name: string): string | undefined {
 /** @returns the names of its needs; a program of the distribution is `program NAME` */
 export function needsOf(file: string): string[] {
   const text = readFileSync(join(project, file), "utf8");
-  const ofTier = { unit: [], slow: [], life: ["one etcd"], e2e: ["etcd"], lab: ["lab", "etcd"] }[tierOf(file)];
+  const lab = ["lab", "root file system", "etcd"];
+  const ofTier = { unit: [], slow: [], life: ["one etcd"], e2e: ["etcd"], lab }[tierOf(file)];
   const calls = Object.keys(byCall).filter((name) => text.includes(`${name}()`));
   const programs = [...text.matchAll(/\bneedProgram\("([\w-]+)"\)/g)].map(([, name]) => `program ${name}`);
   return [...new Set([...ofTier, ...calls, ...programs])];
