@@ -19,8 +19,6 @@ export interface PodOptions extends PlaceOptions {
   readonly ordered?: boolean;
   /** etcd runs as user 1001, and the namespace enforces the restricted Pod Security Standard. */
   readonly nonRoot?: boolean;
-  /** Without a request, a pod gets almost no CPU while the control plane is busy. */
-  readonly cpuRequest?: string;
 }
 
 export interface PodsLab {
@@ -215,7 +213,7 @@ export class PodPlace extends Place<PodOptions> {
   }
 
   #container(): object {
-    const { tls, password, ordered, nonRoot, cpuRequest } = this.options;
+    const { tls, password, ordered, nonRoot } = this.options;
     const settings = { ...this.settingsOf("$(POD_NAME)"), "listen-metrics-urls": "http://0.0.0.0:2381" };
     const env: object[] = [{ name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } }];
     for (const [flag, value] of Object.entries(settings))
@@ -236,7 +234,8 @@ export class PodPlace extends Place<PodOptions> {
       volumeMounts,
       readinessProbe: { ...probe, periodSeconds: 2, timeoutSeconds: 5 },
       resources: {
-        requests: cpuRequest === undefined ? undefined : { cpu: cpuRequest },
+        // Without a request, a pod gets almost no CPU while the control plane is busy, and doctor reports that.
+        requests: { cpu: "300m" },
         limits: this.#memoryMiB === undefined ? undefined : { memory: `${this.#memoryMiB}Mi` },
       },
       securityContext: nonRoot === true ? unprivileged : undefined,

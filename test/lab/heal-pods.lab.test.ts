@@ -19,7 +19,7 @@ let serving: Serving;
 
 beforeAll(async () => {
   pods = await createPodsLab();
-  place = await pods.statefulSet("shop", { cpuRequest: "300m" });
+  place = await pods.statefulSet("shop");
   const release = `release: { sources: [given], from: ${etcdFolder(place.version)} }`;
   writeFileSync(join(place.folder, "cluster.yaml"), `kube: shop/etcd\nheal: { mode: on, grace: 20s }\n${release}\n`);
   const argv = [process.execPath, join(project, "dist/cli/main.js"), "serve"];

@@ -29,7 +29,7 @@ test("`doctor --fix` repairs a damaged database", async () => {
   const host = scene.lab.host("etcd-host2");
   await host.must(`systemctl stop etcd; ${shred("/var/lib/etcd")}`);
   expect((await host.exec("systemctl start etcd")).code).not.toBe(0);
-  await scene.must("doctor", "--sample", "0.5", "--fix", "--yes");
+  await scene.must("doctor", "--fix", "--yes");
   await expectKeys(["/saved"]);
 });
 

@@ -11,7 +11,7 @@ export function journeyOf(scene: Scene): void {
 
   test("`doctor --fix` repairs a damaged database, and keeps the old data", async () => {
     await scene.place.damageDatabase("etcd-2");
-    const ended = await scene.fix();
+    const ended = await scene.run("doctor", "--fix", "--yes");
     await scene.expectWhole(ended);
     expect(ended.code, said(ended)).toBe(0);
     expect(await scene.setAsideOn("etcd-2")).not.toBe("");

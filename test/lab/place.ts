@@ -238,6 +238,9 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> {
       "initial-cluster": this.members.map((name) => `${name}=${this.urlOf(name, 2380)}`).join(","),
       "initial-cluster-token": this.name,
       "initial-cluster-state": "new",
+      // The members share two cores with their engine or control plane, where heartbeats of 100 ms are late.
+      "heartbeat-interval": "400",
+      "election-timeout": "2000",
     };
     if (quotaBytes !== undefined) settings["quota-backend-bytes"] = String(quotaBytes);
     for (const side of tls === true ? ["", "peer-"] : []) {
