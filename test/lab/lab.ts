@@ -101,6 +101,8 @@ async function equipOperator(
     "  GlobalKnownHostsFile /dev/null",
     "  StrictHostKeyChecking yes",
     "  ConnectTimeout 10",
+    // The default exchange costs 0.2 s of CPU for each connection. The bench keeps it, as operators do.
+    ...(process.env["VITEST"] === undefined ? [] : ["  KexAlgorithms curve25519-sha256"]),
   ];
   await writeFile(config, `${settings.join("\n")}\n`);
   return config;
