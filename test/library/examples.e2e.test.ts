@@ -20,7 +20,9 @@ const examples = pages.flatMap((page) =>
 );
 
 const operator = new DatabaseCluster("3.5.30");
-const { folder, env } = operator;
+const { folder } = operator;
+/** Without a cluster file, a test restore takes etcd from PATH, or else downloads it. */
+const env = { ...operator.env, PATH: `${etcdFolder("3.5.30")}:${process.env["PATH"]}` };
 
 async function runNode(...args: readonly string[]): Promise<string> {
   const ended = await promisify(execFile)(process.execPath, args, { cwd: folder, env }).catch(
