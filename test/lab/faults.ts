@@ -1,4 +1,5 @@
 /** Faults of a host's network and disks, injected inside its namespaces. A reboot removes them. */
+import { setTimeout as pause } from "node:timers/promises";
 import { must } from "./execute.js";
 import type { LabHost } from "./host.js";
 import { inside, namespaceOf } from "./network.js";
@@ -9,6 +10,14 @@ export interface Cut {
   /** Only packets to or from these TCP ports of either side; default all traffic. */
   readonly ports?: readonly number[];
 }
+
+const table = [
+  "add table ip lab",
+  "add chain ip lab in { type filter hook input priority 0; }",
+  "add chain ip lab out { type filter hook output priority 0; }",
+];
+/** A little more than etcd's timeout for dialling a peer. */
+const dialMs = 2_500;
 
 /** Drop the packets between this host and others. Several cuts add up until `heal`. */
 export async function partition(host: LabHost, from: readonly { address: string }[], cut: Cut = {}): Promise<void> {
@@ -21,17 +30,19 @@ export async function partition(host: LabHost, from: readonly { address: string 
     .flatMap((way) =>
       ports.map((match) => `add rule ip lab ${way} ip ${way === "in" ? "saddr" : "daddr"} ${peers} ${match}drop`),
     );
-  const table = [
-    "add table ip lab",
-    "add chain ip lab in { type filter hook input priority 0; }",
-    "add chain ip lab out { type filter hook output priority 0; }",
-  ];
   await nft(host, [...table, ...rules]);
 }
 
-/** Undo every cut of this host. */
+/**
+ * Undo every cut of this host. Dials of the peer port are refused until those of the cut have ended: one that times out
+ * after the peers have reconnected makes etcd report its peer as inactive until a restart (see E_NOT_CONNECTED).
+ */
 export async function heal(host: LabHost): Promise<void> {
-  await nft(host, ["add table ip lab", "delete table ip lab"]);
+  const refusal = "tcp dport 2380 tcp flags & (syn | ack) == syn reject with tcp reset";
+  const rules = ["in", "out"].map((way) => `add rule ip lab ${way} ${refusal}`);
+  await nft(host, [...table, "flush table ip lab", ...rules]);
+  await pause(dialMs);
+  await nft(host, ["delete table ip lab"]);
 }
 
 async function nft(host: LabHost, lines: readonly string[]): Promise<void> {
