@@ -124,7 +124,7 @@ describe("a state file", () => {
     await exportTo("out.age");
     await writeFile(join(there, "cluster.yaml"), clusterFile.replace("name: etcd", "name: other"));
     const imported = await importFrom(join(here, "out.age"));
-    expect(imported.err).toContain("a different cluster");
+    expect(imported.err).toMatch(/a\s+different\s+cluster/);
     expect(await readdir(there)).toEqual(["cluster.yaml"]);
   });
 

@@ -1,7 +1,7 @@
 /** Members that end, and what an operator does about them by hand. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, openSync, readFileSync, renameSync } from "node:fs";
+import { closeSync, copyFileSync, openSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { Finding } from "../../../../src/engine/diagnosis/finding.js";
@@ -65,8 +65,12 @@ export function startUnder(member: RealMember, { version, env = {}, user }: Othe
   const { name, dataDir, logFile, peerUrl, clientUrl } = member;
   const urls = [`--listen-peer-urls=${peerUrl}`, `--listen-client-urls=${clientUrl}`];
   const args = [`--name=${name}`, `--data-dir=${dataDir}`, ...urls, `--advertise-client-urls=${clientUrl}`];
+  const cached = join(etcdFolder(version), "etcd");
+  // Another user may not enter the home directory, which has the cache.
+  const program = user === undefined ? cached : `${dataDir}.etcd`;
+  if (program !== cached) copyFileSync(cached, program);
   const log = openSync(logFile, "a");
-  const child = spawn(join(etcdFolder(version), "etcd"), args, {
+  const child = spawn(program, args, {
     env,
     stdio: ["ignore", log, log],
     timeout: 120_000,
