@@ -1,8 +1,9 @@
 /** Failures that are real, and what the monitor does about them. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, describe, expect, test } from "vitest";
+import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { readReplacements } from "../../src/adapters/records/healing.js";
+import { Healer } from "../../src/serve/monitor/heal/healer.js";
 import { readMemory } from "../../src/serve/monitor/memory.js";
 import { metricsText } from "../../src/serve/monitor/metrics/text.js";
 import { digestOf } from "../../src/base/files/digest.js";
@@ -138,10 +139,14 @@ describe("lost data", () => {
     await site.serve();
     machine("b").loseData();
     await site.decided("not-acting again");
+    // A turn within the run adds "waiting locked", and the speed of the disk would decide whether there is one.
+    const turns = vi.spyOn(Healer.prototype, "turn").mockResolvedValue();
+    onTestFinished(() => turns.mockRestore());
     const { digest } = await site.during(site.monitor.prepare("one", "fix"));
     await site.during(site.monitor.perform("one", "fix", digest, "me"));
     await ended();
     expect(site.decisions.slice(-2)).toEqual(["acting run", "done run"]);
+    turns.mockRestore();
     machine("a").loseData();
     await site.decided("not-acting limit");
   });
