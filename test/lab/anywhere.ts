@@ -57,11 +57,10 @@ export class Scene {
     return this.place.killedAt(boundary, [verb, ...this.place.operatorWords, ...args]);
   }
 
-  /** A busy machine makes requests slow, which doctor rightly reports too. */
   async faults() {
-    const { diagnosis } = JSON.parse((await this.run("doctor", "--sample", "0.5", "--json")).stdout);
-    const findings: { id: string; impact: string }[] = diagnosis.findings;
-    return findings.filter(({ impact }) => impact !== "slow").map(({ id }) => id);
+    const { diagnosis } = JSON.parse((await this.run("doctor", "--json")).stdout);
+    const findings: { id: string }[] = diagnosis.findings;
+    return findings.map(({ id }) => id);
   }
 
   fix(...args: string[]) {
