@@ -260,6 +260,15 @@ export const knownHazards: readonly Hazard[] = [
     source: "etcd-io/etcd#14733",
   },
   {
+    id: "defragment-on-full-disk",
+    triggers: [],
+    running: [{ below: "3.4.35" }, { from: "3.5.0", below: "3.5.17" }],
+    severity: "refuse",
+    text: "a member crashes when its disk becomes full during defragmentation",
+    next: "free some space first",
+    source: "etcd-io/etcd#18810",
+  },
+  {
     id: "compact-at-rewrite",
     triggers: [],
     severity: "refuse",

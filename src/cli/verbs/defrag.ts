@@ -13,7 +13,10 @@ interface DefragOptions extends UpkeepOptions {
 
 export const verb: Verb = {
   declare(command) {
-    command.option("--force", "every member, even if little is free, or its version has known defragmentation bugs");
+    command.option(
+      "--force",
+      "every member, even if little is free, its disk lacks room, or its version has known defragmentation bugs",
+    );
     declareUpkeep(command, { pauses: true });
     declareConnection(command);
     examples(command, [

@@ -19,7 +19,7 @@ export const verb: Verb = {
   declare(command) {
     command
       .option("--keep <revisions>", "keep this many of the newest revisions (default: 0)", revision)
-      .option("--force", "even if the members' version has known defragmentation bugs");
+      .option("--force", "even if the members' version has known defragmentation bugs, or a disk lacks room");
     declareUpkeep(command, { pauses: true });
     declareConnection(command);
     examples(command, [

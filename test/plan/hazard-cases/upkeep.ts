@@ -1,6 +1,6 @@
 import { noUpkeep, type Upkeep } from "../../../src/engine/plan/upkeep.js";
 import type { Goal } from "../../../src/engine/plan/plan.js";
-import type { Situation } from "../observed.js";
+import { fullDisk, type Situation } from "../observed.js";
 import { otherwise } from "../world-of.js";
 
 const asked = (goal: Goal, upkeep: Partial<Upkeep> = {}, more: Situation = {}): Situation => ({
@@ -12,6 +12,15 @@ const rebuild = (more: Situation = {}, upkeep: Partial<Upkeep> = {}): Situation 
 const force = { force: true };
 const wrong = { corrupt: true } as const;
 const fragmented = { fragmented: "yes" } as const;
+
+/** The member a has 100 MiB in use, on a disk with 1 MiB free. */
+const withoutRoom = (version: string, facts: Situation["facts"] = {}): Situation => ({
+  facts,
+  of: { all: fragmented },
+  hosts: { a: { disks: { "/var/lib/etcd": fullDisk } } },
+  observation: { etcd: { a: { state: "serving", status: { version, dbSizeInUse: 100n << 20n } } as never } },
+});
+const full = { alarms: ["NOSPACE a"] };
 
 /** Problems that prevent maintenance of the database. */
 export const upkeepHazards: Readonly<Record<string, Situation>> = {
@@ -50,6 +59,14 @@ export const upkeepHazards: Readonly<Record<string, Situation>> = {
   "defragmentation of two members, and downtime is accepted": {
     ...asked("defragmented", force, { members: "level; level (leads)", request: { downtime: true } }),
   },
+  "defragmentation on a full disk": asked("defragmented", {}, withoutRoom("3.5.17")),
+  "defragmentation on a full disk, forced": asked("defragmented", force, withoutRoom("3.5.16")),
+  "recovering space on a full disk": asked("writable", {}, withoutRoom("3.5.17", full)),
+  "recovering space on a full disk, with a version that crashes then": asked(
+    "writable",
+    {},
+    withoutRoom("3.5.16", full),
+  ),
   "defragmentation of a version that a crash can corrupt": {
     ...asked("defragmented", {}, { of: { all: fragmented, a: { ...fragmented, version: "3.5.5" } } }),
   },

@@ -1,4 +1,5 @@
 import type { Connection } from "../../../cluster-file/connection.js";
+import { defragmentRoomHazards } from "../hazards/defragment-room.js";
 import { rewriteHazards } from "../hazards/rewrites.js";
 import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.js";
 import { compactWhenFull } from "../rules/compact.js";
@@ -10,7 +11,7 @@ import type { GoalKind } from "./goal.js";
 export const writable: GoalKind<"writable", Connection> = {
   goal: "writable",
   rules: [compactWhenFull, defragmentAll, disarmSpace],
-  hazards: [accessHazards, soundHazards, pauseHazards, rewriteHazards],
+  hazards: [accessHazards, soundHazards, pauseHazards, defragmentRoomHazards, rewriteHazards],
   nothingToDo: (cluster, but) =>
     `Nothing to do: ${cluster} has no NOSPACE alarm, and no database file has reached its quota${but}.`,
   changesNoHost: true,
