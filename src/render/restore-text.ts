@@ -1,4 +1,5 @@
 /** What a restore is about to do, and what it has done. */
+import type { Reverting } from "../engine/copies/reverting.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { RestoreRecord } from "../engine/observe/restore-record.js";
 import type { PreparedRestore } from "../engine/plan/restoration.js";
@@ -20,6 +21,19 @@ export function expectedMs({ members }: Spec, prepared: PreparedRestore): number
   return 15_000 + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
 }
 
+function lossText(reverting: Reverting): string {
+  switch (reverting.loss) {
+    case "unknown":
+      return "every later write, and all else that this data lacks";
+    case "nothing":
+      return "no key so far: the cluster has none";
+    case "later":
+      return `every later write; the cluster is at revision ${reverting.revision}`;
+    case "uncompared":
+      return `all that this data lacks; the cluster is at revision ${reverting.revision}, and its history may be another`;
+  }
+}
+
 export function restoreLines(spec: Spec, prepared: PreparedRestore, width: number): string[] {
   const { record, snapshot, measuredMs, oldRevision } = prepared;
   const { revision, bumpedTo } = record;
@@ -30,7 +44,7 @@ export function restoreLines(spec: Spec, prepared: PreparedRestore, width: numbe
   const rows = {
     data: `revision ${revision}, ${count(record.keys, "key")}${snapshot ? `, ${size(snapshot.length)}` : ""}`,
     ...(prepared.v2Outcome !== undefined && { "v2 keys": prepared.v2Outcome }),
-    lost: `every later write${oldRevision === undefined ? "" : `; the cluster is at revision ${oldRevision}`}`,
+    lost: lossText(prepared.reverting ?? { loss: "unknown" }),
     ...(prepared.hasLater === true && { note: "the vault has later data; `--revision latest` restores that" }),
     revision:
       bumpedTo === revision || BigInt(bumpedTo) < (oldRevision ?? 0n)

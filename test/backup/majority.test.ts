@@ -1,7 +1,8 @@
 /** Which members may be the source of a backup, by what they answer. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { majorityAmong } from "../../src/data/backup/majority.js";
-import { askMembers, lastResorts } from "../../src/data/backup/source.js";
+import { askMembers } from "../../src/data/backup/source.js";
+import { lastResorts } from "../../src/use-cases/backup/choose-copy.js";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
 import { compareSources, hasMajorityReached } from "../../src/use-cases/backup/compare-sources.js";
 

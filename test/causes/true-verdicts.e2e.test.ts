@@ -133,6 +133,8 @@ it("separate processes with the same flags are not one member", async () => {
   expect((await run(one, "hash-check", both)).code).not.toBe(0);
   const backup = await run(one, `backup --json --vault ${join(one.folder, "backups")}`, both);
   expect([backup.code, backup.out]).toEqual([1, expect.stringContaining("E_DATA_FORKED")]);
+  const stale = await run(one, `backup --json --allow-stale --vault ${join(one.folder, "backups")}`, both);
+  expect(stale.out).toMatch(/"keys": ?3\b/);
 });
 
 it("a sound cluster is healthy behind a gRPC proxy, and behind a balancer while one member is lost", async () => {

@@ -1,7 +1,8 @@
 /** A member of kubeadm that lists only itself may have founded an empty cluster, so it is no source of a backup. */
 import { expect, test } from "vitest";
 import { demandNotLone, OnlyLoneMember, possibleSources } from "../../src/data/backup/source-identity.js";
-import { lastResorts, type Answers, type Source } from "../../src/data/backup/source.js";
+import type { Answers, Source } from "../../src/data/backup/source.js";
+import { lastResorts } from "../../src/use-cases/backup/choose-copy.js";
 import { specWith } from "../backup/stores.js";
 import { specOf } from "./node.js";
 

@@ -157,3 +157,32 @@ it("ranks a member by its WAL, where its database lags", async () => {
   const copies = [await stopped("a", shared, storeAt(5, 6)), await stopped("b", [...shared, put("x")], storeAt(2, 3))];
   expect(judgeCopies(copies).ranking.map(({ name }) => name)).toEqual(["b", "a"]);
 });
+
+describe("a snapshot of the cluster f at revision 4", () => {
+  const served = (revision: number, clusterId: string): Copy => ({
+    name: "a",
+    id: "a",
+    clusterId,
+    store: storeAt(9, revision, "abc", "api"),
+  });
+
+  it.each([
+    ["the later writes of its own cluster", [served(6, "f")], { loss: "later", revision: 6n }],
+    ["any key of another cluster", [served(6, "e")], { loss: "uncompared", revision: 6n }],
+    ["any key of a cluster with its ID and fewer revisions", [served(3, "f")], { loss: "uncompared", revision: 3n }],
+    ["no key of a cluster that has none", [served(1, "e")], { loss: "nothing" }],
+    ["an unknown amount when no member answers", [], { loss: "unknown" }],
+  ])("loses %s", (_, copies, expected) => {
+    expect(judgeCopies(copies).reverting({ clusterId: "f", revision: 4n })).toEqual(expected);
+  });
+});
+
+it("a twin may have keys of its own at any revision but the first", () => {
+  const twins = [8, 6, 1].map((revision): Copy => ({
+    name: `at ${revision}`,
+    id: "a",
+    isTwin: true,
+    store: storeAt(9, revision, "abc", "api"),
+  }));
+  expect(judgeCopies(twins).mayHaveMoreKeys(twins[0]!)).toEqual([twins[1]]);
+});

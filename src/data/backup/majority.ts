@@ -1,15 +1,6 @@
 /** Finds the members that belong to the cluster's present majority. Their data is not compared here. */
 import { asEtcdError } from "../../adapters/etcd/cluster.js";
-import {
-  deadline,
-  isSlow,
-  lastResorts,
-  NoSoundSource,
-  reaches,
-  type Answers,
-  type PassedOver,
-  type Source,
-} from "./source.js";
+import { deadline, isSlow, NoSoundSource, reaches, type Answers, type PassedOver, type Source } from "./source.js";
 
 /** The part of the cluster that has the quorum. */
 export interface Majority {
@@ -39,7 +30,8 @@ export async function majorityAmong(answers: Answers, { isPartial = false } = {}
     throw new NoSoundSource("E_SNAPSHOT", "there is a leader, but no member has answered a read in time", passedOver);
   if (first === undefined) {
     const why = "no member answers a linearizable read";
-    throw new NoSoundSource("E_NO_QUORUM", why, passedOver, lastResorts(answers).length > 0 ? undefined : []);
+    const hasVoter = [...answers.serving, ...answers.isolated].some(({ status }) => !status.isLearner);
+    throw new NoSoundSource("E_NO_QUORUM", why, passedOver, hasVoter ? undefined : []);
   }
   const listed = first.listed.filter(({ isLearner }) => !isLearner).length;
   const isMinority = listed === 0 || 2 * together.length <= listed;

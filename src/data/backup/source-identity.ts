@@ -15,7 +15,11 @@ export interface Removed {
 export const possibleSources = (connection: Connection, answers: Answers, removed?: Removed): Answers =>
   withoutLoneMembers(connection, withoutRemoved(oncePerMember(connection, answers), removed));
 
-function passingOver(answers: Answers, isUnfit: (one: Source) => boolean, why: Omit<PassedOver, "member">): Answers {
+export function passingOver(
+  answers: Answers,
+  isUnfit: (one: Source) => boolean,
+  why: Omit<PassedOver, "member">,
+): Answers {
   const unfit = [...answers.serving, ...answers.isolated].filter(isUnfit);
   return {
     serving: answers.serving.filter((one) => !isUnfit(one)),

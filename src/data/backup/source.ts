@@ -96,18 +96,3 @@ export async function reaches({ member }: Candidate, revision: bigint, within: n
   await member.proveQuorum(within);
   return (await member.status(within)).revision >= revision;
 }
-
-/** The sources of a stale copy: voters that answer at all, the one that has applied the most first. */
-export function lastResorts({ serving, isolated }: Answers): Source[] {
-  const voters = [...serving, ...isolated].filter(({ status }) => !status.isLearner);
-  const companions = ({ status }: Source): number =>
-    voters.filter((other) => other.status.clusterId === status.clusterId).length;
-  const isAlarmed = ({ status }: Source): number =>
-    Number(status.errors.some((error) => error.includes(`memberID:${BigInt(`0x${status.memberId}`)} alarm:CORRUPT`)));
-  return voters.sort(
-    (a, b) =>
-      companions(b) - companions(a) ||
-      isAlarmed(a) - isAlarmed(b) ||
-      Number(b.status.raftAppliedIndex - a.status.raftAppliedIndex),
-  );
-}

@@ -25,9 +25,11 @@ export interface Copy {
   readonly leads?: boolean | undefined;
   /** The copies with another hash at the last revision that both have. */
   readonly differsFrom?: readonly string[] | undefined;
+  /** Another process with the same IDs has a quorum of its own. */
+  readonly isTwin?: boolean | undefined;
   /** Its database has applied its own removal, which only the cluster that it followed can have sent. */
   readonly hasLeft?: boolean | undefined;
-  /** A recovery has left it behind, and has gone on from at least this revision. */
+  /** A recovery or a forced start has parted it from the kept data, which has gone on from at least this revision. */
   readonly leftAt?: bigint | undefined;
 }
 
@@ -121,6 +123,9 @@ export const hasEveryWrite = (one: Copy): boolean =>
 /** etcd has made its files in an empty directory, and has stored nothing in them. */
 export const isBlank = ({ log, store, namedIndex = 0n }: Copy): boolean =>
   store?.consistentIndex === 0n && store.revision <= 1n && log?.lastIndex === 0n && !log.damage && namedIndex === 0n;
+
+/** It runs, and no key was ever written to it. It may still have users or leases. */
+export const hasNoKeys = ({ store }: Copy): boolean => store?.source === "api" && store.revision <= 1n;
 
 /** It lists no member but itself. */
 export const isAlone = ({ id, store }: Copy): boolean => store?.members.length === 1 && store.members[0]?.id === id;

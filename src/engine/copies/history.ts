@@ -55,6 +55,7 @@ export function overlapWith(one: Copy, kept: Kept): Overlap {
 export function isMemberOf(one: Copy, { copies }: Kept): boolean {
   const { id, clusterId } = one;
   if (isAlone(one) || isOfOtherHistory(one) || one.damage?.kind === "founded-anew") return false;
+  if (one.isTwin === true) return false;
   if (clusterId !== undefined && copies.some((other) => (other.clusterId ?? clusterId) !== clusterId)) return false;
   if (id === undefined) return one.isListed === true;
   const listed = new Set(copies.flatMap((other) => membersOf(other).map((member) => member.id)));

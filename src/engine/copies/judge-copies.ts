@@ -1,10 +1,11 @@
 /** The one decision about copies of a cluster's data: their ranking, their fork, and what each choice loses. Pure. */
 import { highest } from "../observe/observation.js";
 import { continuationFrom, type Continuation } from "./continuation.js";
-import type { Copy } from "./copy.js";
-import { forkAmong, type Fork } from "./forks.js";
+import { hasNoKeys, type Copy } from "./copy.js";
+import { forkAmong, keptIn, type Fork } from "./forks.js";
 import type { Kept } from "./history.js";
 import { ranked } from "./rank.js";
+import { revertingTo, type Reverting, type Snapshot } from "./reverting.js";
 import { setAsideOf, type SetAside } from "./set-aside.js";
 
 export interface CopiesVerdict<Some extends Copy> {
@@ -18,6 +19,10 @@ export interface CopiesVerdict<Some extends Copy> {
    * @param voters names of all voters @param keepsAll commit the whole log
    */
   continuing(chosen: Some, voters: readonly string[], keepsAll: boolean): ContinuingLoss;
+  /** What is lost when a snapshot takes the place of all copies. */
+  reverting(snapshot: Snapshot): Reverting;
+  /** The others that may have keys which this copy lacks. */
+  mayHaveMoreKeys(chosen: Some): Some[];
 }
 
 export interface ContinuingLoss {
@@ -36,6 +41,11 @@ export function judgeCopies<Some extends Copy>(copies: readonly Some[]): CopiesV
       const others = copies.filter((one) => one !== chosen && hasData(one));
       return { loss, setAside: others.map((one) => setAsideOf(one, kept)) };
     },
+    reverting: (snapshot) => revertingTo(snapshot, ranked(copies)),
+    mayHaveMoreKeys: (chosen) =>
+      copies
+        .filter((one) => one !== chosen && hasData(one) && !hasNoKeys(one))
+        .filter((one) => losesWrites([setAsideOf(one, keptIn(chosen))])),
   };
 }
 

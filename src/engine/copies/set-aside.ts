@@ -1,7 +1,7 @@
 /** Which writes are only in a copy that a repair moves aside. Unknown is never nothing. */
 import { isWrite, requestIn, type LoggedRequest } from "../../adapters/etcd/wal/requests.js";
 import { highest } from "../observe/observation.js";
-import { beginsWithRestore, isBlank, isReadToEnd, type Copy, type StoredWrite } from "./copy.js";
+import { beginsWithRestore, isAlone, isBlank, isReadToEnd, type Copy, type StoredWrite } from "./copy.js";
 import { dependentWitnesses, isMemberOf, overlapWith, walOf, type Kept } from "./history.js";
 import { appliedOf, commitOf, endOf } from "./rank.js";
 
@@ -90,7 +90,8 @@ function sinceRecovery(one: Copy, leftAt: bigint): OwnWrites {
   return {
     revisions: revision > leftAt ? [leftAt, revision] : undefined,
     logged: logged.filter((request) => !shared.includes(request)),
-    isComplete: isComplete && isReadToEnd(one),
+    // A member that serves alone has applied all that it has acknowledged.
+    isComplete: isComplete && (isReadToEnd(one) || (one.store?.source === "api" && isAlone(one))),
   };
 }
 

@@ -12,7 +12,7 @@ import { rosterOf, type Peer } from "./judges/peers/roster.js";
 import { isEmpty, isRebuiltFromWal, revisionOf, wasForced } from "./judges/copies.js";
 import { dataDirOf } from "./site-of.js";
 
-interface Loss {
+export interface Loss {
   /** A clause, such as "nothing: m3 has no data". */
   readonly text: string;
   /** The member that is known to have writes which the remedy does not keep. */
@@ -60,7 +60,7 @@ function lossOf(remedy: Remedy, evidence: ClusterEvidence): Loss | undefined {
     case "replace-member":
     case "set-data-aside":
     case "add-member":
-      return ofMember(memberNamed(evidence, remedy.member), evidence);
+      return lossOfMember(memberNamed(evidence, remedy.member), evidence);
     case "recover":
       return ofRecovery(remedy.survivor, evidence);
     case "restore":
@@ -85,11 +85,12 @@ const haveDiverged = ({ members }: ClusterEvidence): boolean =>
 /** It is known to have writes that the others lack, or its history is separate from theirs. */
 export function mayHaveOwnWrites(name: string, evidence: ClusterEvidence): boolean {
   const member = memberNamed(evidence, name);
-  return !isEmpty(member) && (ofMember(member, evidence).richer !== undefined || haveDiverged(evidence));
+  return !isEmpty(member) && (lossOfMember(member, evidence).richer !== undefined || haveDiverged(evidence));
 }
 
-function ofMember(member: MemberEvidence, evidence: ClusterEvidence): Loss {
-  const { name, clusterId } = member;
+/** When its data is replaced by that of the members that have a leader. @param name as the cluster lists it */
+export function lossOfMember(member: MemberEvidence, evidence: ClusterEvidence, name = member.name): Loss {
+  const { clusterId } = member;
   if (isEmpty(member) && member.data === undefined && revisionOf(member) === undefined)
     return { text: `nothing: ${name} has no log, and a database that it may still have is only set aside` };
   if (isEmpty(member)) return { text: `nothing: ${name} has no keys` };
@@ -98,7 +99,11 @@ function ofMember(member: MemberEvidence, evidence: ClusterEvidence): Loss {
   const theirs = Math.max(0, ...others.map((other) => revisionOf(other)?.revision ?? 0));
   if (others.length === 0)
     return { text: `not known: the data of ${name} was not compared with that of the others, so it is only set aside` };
-  if (clusterId !== undefined && others.some((other) => other.clusterId !== clusterId)) {
+  const given = copyOf(member, evidence);
+  // The remedy keeps their data, even where it differs among them.
+  const kept = others.map((other) => ({ ...copyOf(other, evidence), damage: undefined }));
+  const verdict = judgeCopies<Copy>([given, ...kept]).replacing(given);
+  if (verdict?.loss !== "nothing" && clusterId !== undefined && others.some((other) => other.clusterId !== clusterId)) {
     const at = own === undefined ? "" : `, which is at revision ${own.revision}`;
     return { text: `the writes to the other cluster on ${name}${at}`, ...(own !== undefined && { richer: member }) };
   }
@@ -107,10 +112,6 @@ function ofMember(member: MemberEvidence, evidence: ClusterEvidence): Loss {
       text: `not known: the revision of ${name} could not be read. Unless the others were restored, they have every acknowledged write`,
     };
   const revisions = `${name} is at revision ${own.revision}, and the others are at ${theirs}`;
-  const given = copyOf(member, evidence);
-  // The remedy keeps their data, even where it differs among them.
-  const kept = others.map((other) => ({ ...copyOf(other, evidence), damage: undefined }));
-  const verdict = judgeCopies<Copy>([given, ...kept]).replacing(given);
   if (verdict?.revisions !== undefined)
     return { text: `the writes that only ${name} has: ${revisions}`, richer: member };
   if (haveDiverged(evidence)) return { text: `not known: ${revisions}, but their histories are separate` };

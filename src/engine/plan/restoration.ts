@@ -1,4 +1,5 @@
 /** What a restore is to do: decided once, before it is planned. */
+import type { Reverting } from "../copies/reverting.js";
 import { fenced } from "../../cluster-file/fence.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { invariant } from "../../base/errors/errors.js";
@@ -71,6 +72,8 @@ export interface PreparedRestore
   readonly hasLater?: boolean | undefined;
   /** The revision of the old cluster; absent when no member serves. */
   readonly oldRevision?: bigint | undefined;
+  /** What the members that serve lose; absent when a restore continues. */
+  readonly reverting?: Reverting | undefined;
 }
 
 /** The cluster that is there when a restore has ended, or was undone. */

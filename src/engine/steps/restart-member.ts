@@ -58,7 +58,8 @@ export const restartMember: StepKind<RestartMember> = {
   restart: (step) => (step.file === undefined ? undefined : { ...step, file: step.file }),
   writes: ({ file }) => (file === undefined ? [] : [file]),
   removes: ({ file }) => file?.dropIns ?? [],
-  title: ({ why, file, withControlPlane }) => `restart it${withControlPlane === true ? " and the control plane" : ""}: ${why}${(file?.dropIns ?? []).length > 0 ? " (drop-ins set aside)" : ""}`,
+  title: ({ why, file, withControlPlane }) =>
+    `restart it${withControlPlane === true ? " and the control plane" : ""}: ${why}${(file?.dropIns ?? []).length > 0 ? " (drop-ins set aside)" : ""}`,
   guard(step, now) {
     if (step.downtime) return undefined;
     const unhealthy = Object.entries(now.members).find(

@@ -9,14 +9,7 @@ import { canHash, currentHash, fingerprintAt } from "../../data/backup/fingerpri
 import { majorityAmong, type Majority } from "../../data/backup/majority.js";
 import type { Manifest } from "../../data/backup/manifest.js";
 import { demandSameCluster } from "../../data/backup/owner.js";
-import {
-  askMembers,
-  lastResorts,
-  NoSoundSource,
-  type Answers,
-  type PassedOver,
-  type Source,
-} from "../../data/backup/source.js";
+import { askMembers, NoSoundSource, type Answers, type PassedOver, type Source } from "../../data/backup/source.js";
 import {
   demandNotLone,
   nameInManifest,
@@ -34,7 +27,7 @@ import type { ConnectionWorld } from "../../world/world.js";
 import { readRecovery, removedBy } from "../../engine/observe/recovery-record.js";
 import { lineageOfBackup, type Records } from "./backup-lineage.js";
 import { compareSources, hasMajorityReached, type Agreement } from "./compare-sources.js";
-import { demandOneHistory } from "./one-history.js";
+import { historiesAmong, lastResorts } from "./choose-copy.js";
 
 export interface BackupJob {
   readonly connection: Connection;
@@ -80,10 +73,10 @@ export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<
   const removed = recovery && { clusterId: recovery.clusterId, memberIds: removedBy(recovery) };
   for (let attempt = 1; ; attempt += 1) {
     const asked = await askMembers(candidates);
-    const answers = possibleSources(job.connection, asked, removed);
+    const histories = await historiesAmong(job.connection, asked, job.world.cluster);
+    const answers = possibleSources(job.connection, histories.answers, removed);
     try {
-      return await demandOneHistory(job.connection, asked, job.world.cluster)
-        .then(() => soundMajority(job, answers))
+      return await soundMajority(job, answers, histories.refusal)
         .then((majority) => copyFromMajority(job, majority, answers, findings))
         .catch((error: unknown) => {
           const isAllowed = allowStale || (job.allowLone === true && error instanceof OnlyLoneMember);
@@ -101,7 +94,8 @@ export async function storeBackup(job: BackupJob, allowStale: boolean): Promise<
   }
 }
 
-async function soundMajority(job: BackupJob, answers: Answers): Promise<Majority> {
+async function soundMajority(job: BackupJob, answers: Answers, forked: NoSoundSource | undefined): Promise<Majority> {
+  if (forked !== undefined) throw forked;
   demandNotLone(job.connection, answers);
   return majorityAmong(answers, { isPartial: !hasFile(job) });
 }

@@ -1,5 +1,7 @@
 /** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
 import { randomBytes } from "node:crypto";
+import { judgeCopies } from "../../engine/copies/judge-copies.js";
+import { servedCopy } from "../../engine/copies/served-copy.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
 import { servingIn } from "../../engine/observe/observation.js";
 import { latestRestore, type RestoreRecord } from "../../engine/observe/restore-record.js";
@@ -91,6 +93,7 @@ export async function prepareRestore(
   // A host may have the record of another cluster with the same name.
   const lineage = earlier === undefined ? [] : [earlier.clusterId, earlier.replaces];
   const own = [...recorded, ...(lineage.some((id) => recorded.includes(id)) ? lineage : [])];
+  const copies = servingIn(observation.etcd).map(({ name, status }) => servedCopy(name, status));
   return {
     record,
     snapshot: snapshot && { ...snapshot, raftSnapshot: v2.raftSnapshot },
@@ -100,6 +103,7 @@ export async function prepareRestore(
     fence: choices.fence === true,
     hasLater: fetched.hasLater,
     oldRevision: live[0]?.revision,
+    reverting: judgeCopies(copies).reverting({ clusterId: fetched.clusterId, revision: content.revision }),
   };
 }
 

@@ -2,8 +2,8 @@ import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../..
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Found, Judge } from "../../finding.js";
-import { notNeeded, saveKeys } from "../../loss.js";
-import { isEmpty, revisionOf } from "../copies.js";
+import { lossOfMember, notNeeded, saveKeys } from "../../loss.js";
+import { isEmpty } from "../copies.js";
 import { ongoingEvents, spanOf } from "../log-events.js";
 import { replaceData } from "./replace-data.js";
 import { hasRepairs } from "../../evidence/access.js";
@@ -96,11 +96,8 @@ function mending(evidence: ClusterEvidence, odd: readonly MemberEvidence[]): Pic
     evidence.access.kind === "cluster-file"
       ? [byHand`stop it if it runs, and run ${quorate("up", "--move-aside", name)}`]
       : replaceData(evidence, listed);
-  if (isEmpty(member)) return { remedies: replace, loses: `nothing: the cluster on ${name} has no keys` };
-  const revision = revisionOf(member)?.revision;
+  const loses = lossOfMember(member, evidence, name).text;
+  if (isEmpty(member)) return { remedies: replace, loses };
   const waiting = hasRepairs(evidence.access) ? replace : replace.map((one) => onlyIf(notNeeded(name), one));
-  return {
-    remedies: [saveKeys({ ...member, name }), ...waiting],
-    loses: `what clients have written only to ${name}${revision === undefined ? "" : `, which is at revision ${revision}`}`,
-  };
+  return { remedies: [saveKeys({ ...member, name }), ...waiting], loses };
 }

@@ -1,6 +1,10 @@
 import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
+import type { Copy } from "../../../copies/copy.js";
+import { judgeCopies, losesWrites } from "../../../copies/judge-copies.js";
+import type { SetAside } from "../../../copies/set-aside.js";
 import { quorumOf } from "../../../observe/quorum.js";
+import { copyOf } from "../../copies-in.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
 import { saveKeys } from "../../loss.js";
@@ -100,21 +104,19 @@ function mending(
     { kind: "set-data-aside", member: victim },
     { kind: "add-member", member: victim },
   ]);
-  const atSplit = revisionAtForcedStart(member);
-  const now = revisionOf(member)?.revision;
-  const reaches = victims.map(revisionOf);
-  const theirs = Math.max(0, ...reaches.map((reach) => reach?.revision ?? 0));
+  const { best, ofForced, ofOthers } = judgeSplit(evidence, member, victims);
   const voters = Math.max(victims.length + 1, ...victims.map(({ data }) => data?.files?.voters.length ?? 0));
   const canServe = victims.length >= quorumOf(voters);
-  if (atSplit !== undefined && now === atSplit && theirs >= now && canServe)
+  if (!losesWrites(ofForced) && canServe)
     return { remedies: [...flag, ...keepThem], loses: `nothing: ${name} has taken no write since it was forced` };
-  if (atSplit !== undefined && reaches.every((reach) => reach?.isExact === true) && theirs <= atSplit)
+  if (!losesWrites(ofOthers))
     return { remedies: [...flag, ...keepIt], loses: `nothing: ${name} has all that ${namesText(names)} have` };
+  const [after, last] = ofOthers.find((one) => one.name === best)?.revisions ?? [];
   const onlyTheirs =
-    atSplit !== undefined && theirs > atSplit
-      ? `up to ${theirs - atSplit} writes that only ${namesText(names)} have`
-      : `any write that only ${namesText(names)} have, which is not known`;
-  const richest = victims.find((victim) => revisionOf(victim)?.revision === theirs) ?? victims[0] ?? member;
+    after === undefined || last === undefined
+      ? `any write that only ${namesText(names)} have, which is not known`
+      : `${ofOthers.some(({ loss }) => loss === "unknown") ? "at least" : "up to"} ${last - after} writes that only ${namesText(names)} have`;
+  const richest = victims.find((victim) => victim.name === best) ?? victims[0] ?? member;
   const keepingThem = canServe ? keepThem : [{ kind: "recover", survivor: richest.name } as const];
   return {
     remedies: [
@@ -126,6 +128,35 @@ function mending(
       ...keepIt.map((remedy) => onlyIf(`the data of ${name} is to be kept`, remedy)),
     ],
     loses: `either the writes that ${name} has taken since it was forced, or ${onlyTheirs}`,
+  };
+}
+
+interface Split {
+  /** The most advanced of the others. */
+  readonly best: string | undefined;
+  /** What each side loses when the other one is kept. */
+  readonly ofForced: readonly SetAside[];
+  readonly ofOthers: readonly SetAside[];
+}
+
+function judgeSplit(evidence: ClusterEvidence, member: MemberEvidence, victims: readonly MemberEvidence[]): Split {
+  const forced = copyOf(member, evidence);
+  const others = victims.map((victim) => copyOf(victim, evidence));
+  const [best] = judgeCopies(others).ranking;
+  const atSplit = revisionAtForcedStart(member);
+  const lostBeside = (kept: Copy, given: readonly Copy[]): readonly SetAside[] => {
+    const leftAt = atSplit === undefined ? undefined : BigInt(Math.min(atSplit, Number(kept.store?.revision ?? 1n)));
+    const parted = given.map((one): Copy => ({
+      ...one,
+      leftAt,
+      damage: one.damage ?? { kind: "removed", detail: "" },
+    }));
+    return judgeCopies([kept, ...parted]).continuing(kept, [], true).setAside;
+  };
+  return {
+    best: best?.name,
+    ofForced: lostBeside(best ?? { name: "", id: undefined }, [forced]),
+    ofOthers: lostBeside(forced, others),
   };
 }
 

@@ -1,0 +1,17 @@
+import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js";
+import type { Copy } from "./copy.js";
+
+/** What the status of a running member tells of its data. */
+export const servedCopy = (name: string, status: MemberStatus, members: readonly ListedMember[] = []): Copy => ({
+  name,
+  id: status.memberId,
+  clusterId: status.clusterId,
+  store: {
+    source: "api",
+    consistentIndex: status.raftAppliedIndex,
+    commit: status.raftIndex,
+    revision: status.revision,
+    hash: undefined,
+    members,
+  },
+});
