@@ -11,6 +11,7 @@ const programs = {
   ip: "iproute2",
   ssh: "openssh-client",
   openssl: "openssl",
+  curl: "curl",
   nsenter: "util-linux",
 };
 

@@ -1,14 +1,17 @@
 /**
  * `npm run test:truth`: disturbs local clusters, and compares quorate's verdicts and acts with what etcd's tools see.
  * Options: --cases N, --from N (the first case), --only A,B (these cases), --stored FILE (the cases in this file),
- * --jobs N, --release COMMIT (judge that build), --results FILE, --list, --place docker|pods (in the lab).
+ * --jobs N, --release COMMIT (judge that build), --results FILE, --list, --keep, --verdicts,
+ * --place docker|pods.
  */
 import { labLacks } from "./lab-needs.mjs";
 import { runCases } from "./seeded-cases.mjs";
 import { installClients } from "./test-clients.mjs";
 
-if (process.argv.some((word) => word.startsWith("--place"))) {
-  const lacks = labLacks() ?? installClients();
+const isGiven = (flag) => process.argv.some((word) => word.startsWith(flag));
+
+if (!isGiven("--verdicts") && !isGiven("--list")) {
+  const lacks = labLacks() ?? (isGiven("--place") ? installClients() : undefined);
   if (lacks !== undefined) {
     console.error(lacks);
     process.exit(3);

@@ -18,7 +18,19 @@ export type Change =
 
 export type Transaction = "open-ended" | "nested" | "refused";
 
+/**
+ * "give up" is a recovery without these members. With "return apart" they reach each other, and the rest only after
+ * "reconnect".
+ */
+export interface OfHosts {
+  readonly kind: "power off" | "give up" | "return apart" | "reconnect";
+  readonly members: Members;
+}
+
 export type Primitive =
+  | OfHosts
+  /** Its data has been on a disk of its own from the beginning. */
+  | { readonly kind: "unmount"; readonly members: Members; readonly starts: boolean }
   | { readonly kind: "kill" | "pause" | "restart" | "remove"; readonly members: Members }
   | { readonly kind: "damage"; readonly members: Members; readonly damage: Damage; readonly starts: boolean }
   | { readonly kind: "copy" | "swap"; readonly members: Members; readonly part: Part; readonly starts: boolean }
@@ -38,6 +50,8 @@ export type Primitive =
   | { readonly kind: "transact"; readonly members: Members; readonly transaction: Transaction }
   | { readonly kind: "fill" }
   | { readonly kind: "proxy" | "balancer" };
+
+export type Of<Kind> = Primitive & { readonly kind: Kind };
 
 /** With `writes`, a client then offers a new key to every member. */
 export type Disturbance = Primitive & { readonly writes: boolean };
@@ -63,6 +77,10 @@ export interface Layout {
   readonly size: number;
   /** Entries between two Raft snapshots; by default the history is too short for one. */
   readonly snapshotCount?: number | undefined;
+  /** With TLS and a login. */
+  readonly isSecured?: boolean | undefined;
+  /** On the lab's hosts, where `quorate serve` heals before the act, and has a spare. Otherwise as local processes. */
+  readonly heals?: boolean | undefined;
 }
 
 export interface TruthCase extends Layout {
@@ -93,6 +111,8 @@ function describePrimitive(one: Primitive): string {
       return `restore ${names.join("+")} from snapshot ${one.snapshot}${one.each ? " on" : ""} (peers: ${one.peers})`;
     case "change":
       return `${one.change} for ${names.join("+")}`;
+    case "unmount":
+      return `unmount the disk of ${names.join("+")}${stays}`;
     case "transact":
       return `${one.transaction} transaction through ${names[0]}`;
     case "drop":
@@ -112,7 +132,11 @@ function describeAct(act: Act): string {
 
 export function describeCase(one: TruthCase): string {
   const steps = one.disturbances.map((step) => `${describePrimitive(step)}${step.writes ? ", write" : ""}`);
-  const snapshots = one.snapshotCount === undefined ? "" : " with Raft snapshots";
-  const cluster = `${one.size} of etcd ${one.version}${snapshots}`;
+  const extras = [
+    one.snapshotCount !== undefined && "Raft snapshots",
+    one.isSecured === true && "TLS and a login",
+    one.heals === true && "healing",
+  ].filter(Boolean);
+  const cluster = `${one.size} of etcd ${one.version}${extras.length === 0 ? "" : ` with ${extras.join(", ")}`}`;
   return `${one.seed}: ${cluster} | ${steps.join("; ")} | by ${one.access} | ${describeAct(one.act)}`;
 }

@@ -1,89 +1,71 @@
-/** Applies a disturbance, as an operator, a script or a failing machine could. */
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+/** Applies disturbances, as an operator, a script or a failing machine could. */
+import { mkdirSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { damages } from "../rescue/damage.js";
-import { tcpBalancer } from "../support/tcp-balancer.js";
-import { nameOf, type Change, type Disturbance, type Primitive } from "./case.js";
-import { put } from "./prepare.js";
-import { groupOf, urlAt, type Site } from "./site.js";
+import { nameOf, type Disturbance, type Of, type Primitive } from "./case.js";
+import { moveToDisk, unmount } from "./disks.js";
+import { put } from "./gateway.js";
+import { untilServing } from "./prepare.js";
+import { whileStopped, type Subject } from "./subject.js";
 import { transact } from "./transactions.js";
 import { flipValue } from "./wrong-value.js";
 
-type Of<Kind> = Primitive & { readonly kind: Kind };
+/** Applies the kinds that only one place has. @param number of the disturbance in its case, from 0 */
+export type OfPlace = (one: Primitive, number: number) => Promise<void>;
 
 /** Longer than an election. */
 const settleMs = 2_500;
 
-/** @param number of the disturbance in its case, from 0 */
-export async function disturb(site: Site, one: Disturbance, number: number): Promise<void> {
-  site.note(`disturbance: ${JSON.stringify(one)}`);
-  await apply(site, one, number);
-  await sleep(settleMs);
-  if (!one.writes) return;
+export async function disturbAll(site: Subject, all: readonly Disturbance[], ofPlace: OfPlace): Promise<void> {
+  for (const member of all.flatMap((one) => (one.kind === "unmount" ? one.members : []))) {
+    await moveToDisk(site, member);
+    await untilServing(site);
+    await site.quorate("up", "--yes");
+  }
+  for (const [number, one] of all.entries()) {
+    site.note(`disturbance: ${JSON.stringify(one)}`);
+    await apply(site, one, () => ofPlace(one, number));
+    await sleep(settleMs);
+    if (one.writes) await offerKeys(site, number);
+  }
+}
+
+async function offerKeys(site: Subject, number: number): Promise<void> {
   await Promise.all(
     site.members.map(async (member) => {
       const key = `/kept/${number}-${nameOf(member)}`;
-      if (await put(site.listensAt(member), key, "later")) site.acknowledgedLater.push(key);
+      if (await put(site, site.listensAt(member), [key], "later")) site.acknowledgedLater.push(key);
     }),
   );
   // A kill right after a write would leave it to chance whether the database has it.
   await sleep(300);
 }
 
-async function apply(site: Site, one: Primitive, number: number): Promise<void> {
+async function apply(site: Subject, one: Primitive, otherwise: () => Promise<void>): Promise<void> {
   switch (one.kind) {
     case "kill":
       return site.kill(one.members);
-    case "pause":
-      return site.signal(one.members, "SIGSTOP");
     case "restart":
       return whileStopped(site, one.members, true, () => undefined);
-    case "remove":
-      return remove(site, one.members[0]!);
     case "damage":
       return whileStopped(site, one.members, one.starts, () => damage(site, one));
-    case "copy":
-      return whileStopped(site, one.members.slice(1), one.starts, () => copy(site, one));
-    case "swap":
-      return whileStopped(site, one.members, one.starts, () => swap(site, one));
     case "restore":
       return whileStopped(site, one.members, true, () => restore(site, one));
-    case "change":
-      return whileStopped(site, one.members, true, () => {
-        for (const member of one.members) changes[one.change](site, member);
-      });
-    case "drop":
-      return drop(site, one);
+    case "unmount":
+      return whileStopped(site, one.members, one.starts, () => unmount(site, one.members[0]!));
     case "flip":
       return flipValue(site, one.of);
     case "transact":
       return transact(site, one.members[0]!, one.transaction);
-    case "fill":
-      return fill(site);
-    case "proxy":
-    case "balancer":
-      return addFront(site, one.kind, number);
+    default:
+      return otherwise();
   }
 }
 
-async function whileStopped(
-  site: Site,
-  members: readonly number[],
-  starts: boolean,
-  work: () => unknown,
-): Promise<void> {
-  await site.kill(members);
-  await work();
-  if (starts) site.start(members);
-}
-
-const dataOf = (site: Site, member: number, part: string): string => `${site.flag(member, "data-dir")}/${part}`;
-
-function damage(site: Site, one: Of<"damage">): void {
+function damage(site: Subject, one: Of<"damage">): void {
   for (const member of one.members) {
     try {
-      damages[one.damage]({ member: dataOf(site, member, "member"), olderDatabase: site.at(`older-${member}.db`) });
+      damages[one.damage]({ member: site.dataOf(member, "member"), olderDatabase: site.at(`older-${member}.db`) });
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
       site.note(`${nameOf(member)} has lost that file already`);
@@ -91,115 +73,22 @@ function damage(site: Site, one: Of<"damage">): void {
   }
 }
 
-async function copy(site: Site, { members: [source, ...targets], part }: Of<"copy" | "swap">): Promise<void> {
-  const from = dataOf(site, source!, part);
-  for (const to of targets.map((member) => dataOf(site, member, part))) {
-    rmSync(to, { recursive: true, force: true });
-    mkdirSync(dirname(to), { recursive: true, mode: 0o700 });
-    if (existsSync(from)) await site.must("cp", ["-a", "--sparse=always", from, to]);
-  }
-}
-
-/** Each member gets the part of the next one. */
-function swap(site: Site, { members, part }: Of<"copy" | "swap">): void {
-  const move = (from: string, to: string): void => {
-    mkdirSync(dirname(to), { recursive: true, mode: 0o700 });
-    if (existsSync(from)) renameSync(from, to);
-  };
-  const held = (index: number): string => site.at("tmp", `swapped-${index % members.length}`);
-  for (const [index, member] of members.entries()) move(dataOf(site, member, part), held(index));
-  for (const [index, member] of members.entries()) move(held(index + 1), dataOf(site, member, part));
-}
-
-const peerOf = (site: Site, member: number): string => `${nameOf(member)}=${urlAt(site.port("peer", member))}`;
-
-async function restore(site: Site, one: Of<"restore">): Promise<void> {
+async function restore(site: Subject, one: Of<"restore">): Promise<void> {
   for (const [index, member] of one.members.entries()) {
     const snapshot = site.at(`snapshot-${(one.snapshot + (one.each ? index : 0)) % 3}.db`);
     const peers = one.peers === "all" ? site.members : [member];
     const identity = [
       `--name=${nameOf(member)}`,
-      `--initial-cluster=${peers.map((peer) => peerOf(site, peer)).join()}`,
-      `--initial-advertise-peer-urls=${urlAt(site.port("peer", member))}`,
+      `--initial-cluster=${peers.map((peer) => site.peerOf(peer)).join()}`,
+      `--initial-advertise-peer-urls=${site.peerUrl(member)}`,
       "--initial-cluster-token=trial",
     ];
-    const data = dataOf(site, member, "");
-    rmSync(data, { recursive: true, force: true });
-    const flags = [`--data-dir=${data}`, ...(one.peers === "default" ? [] : identity)];
+    const flags = [`--data-dir=${site.at("tmp", "restored")}`, ...(one.peers === "default" ? [] : identity)];
     await site.must(site.program("etcdutl"), ["snapshot", "restore", snapshot, ...flags]);
+    // The directory itself may be a mount point.
+    rmSync(site.dataOf(member, "member"), { recursive: true, force: true });
+    mkdirSync(site.dataOf(member), { recursive: true, mode: 0o700 });
+    await site.must("mv", [site.at("tmp", "restored", "member"), site.dataOf(member, "member")]);
+    rmSync(site.at("tmp", "restored"), { recursive: true });
   }
-}
-
-const changes: Readonly<Record<Change, (site: Site, member: number) => void>> = {
-  "force a new cluster": (site, member) => site.setFlag(member, "force-new-cluster", "true"),
-  "another name": (site, member) => site.setFlag(member, "name", `renamed-${member}`),
-  "the next member's name": (site, member) => site.setFlag(member, "name", nameOf((member + 1) % site.members.length)),
-  "another client port"(site, member) {
-    for (const flag of ["listen-client-urls", "advertise-client-urls"])
-      site.setFlag(member, flag, urlAt(site.port("other client", member)));
-  },
-  "another peer port": (site, member) =>
-    site.setFlag(member, "listen-peer-urls", urlAt(site.port("other peer", member))),
-  "a wrong advertised URL": (site, member) =>
-    site.setFlag(member, "advertise-client-urls", site.clientUrl((member + 1) % 5)),
-  "an empty data folder": (site, member) => site.setFlag(member, "data-dir", site.of(member, "elsewhere")),
-  "no data and no peers"(site, member) {
-    rmSync(dataOf(site, member, "member"), { recursive: true, force: true });
-    const path = site.of(member, "state", "bootstrap.env");
-    writeFileSync(path, readFileSync(path, "utf8").replace(/(?<=^ETCD_INITIAL_CLUSTER=).*/m, peerOf(site, member)));
-  },
-};
-
-/** etcd refuses a removal until it has been connected to its peers for 5 s, and always without a quorum. */
-async function remove(site: Site, member: number): Promise<void> {
-  const through = `--endpoints=${site.listensAt((member + 1) % site.members.length)}`;
-  const etcdctl = (...args: readonly string[]) => site.run(site.program("etcdctl"), [through, "member", ...args]);
-  const lines = (await etcdctl("list")).stdout.split("\n");
-  const id = lines.find((line) => line.includes(`:${site.port("peer", member)},`))?.split(",")[0];
-  if (id === undefined) return site.note("no member list has it");
-  await sleep(5_000);
-  const { stdout, stderr } = await etcdctl("remove", id);
-  site.note(`${stdout}${stderr}`);
-}
-
-async function drop(site: Site, { members, traffic }: Of<"drop">): Promise<void> {
-  if (!site.place.isIsolated) throw new Error("traffic is dropped only in a network namespace of the case");
-  const set = (values: readonly number[]): string => `{ ${values.join(", ")} }`;
-  const portsOf = (some: readonly number[]): string =>
-    set(some.flatMap((member) => [site.port(traffic, member), site.port(`other ${traffic}`, member)]));
-  const groups = set(members.map(groupOf));
-  const others = site.members.filter((member) => !members.includes(member));
-  // Members keep their connections to each other, unless all are cut off.
-  const rules =
-    traffic === "client" || others.length === 0
-      ? [`tcp dport ${portsOf(members)} drop`]
-      : [
-          `meta skgid != ${groups} tcp dport ${portsOf(members)} drop`,
-          `meta skgid ${groups} tcp dport ${portsOf(others)} drop`,
-        ];
-  const table = `table inet truth {\nchain out {\ntype filter hook output priority 0;\n${rules.join("\n")}\n}\n}\n`;
-  writeFileSync(site.at("tmp", "rules.nft"), table);
-  await site.must("nft", ["-f", site.at("tmp", "rules.nft")]);
-  // Open connections still carry data one way, until they time out.
-  await sleep(5_000);
-}
-
-async function fill(site: Site): Promise<void> {
-  const value = "x".repeat(1_000_000);
-  for (const member of site.members)
-    for (let count = 0; count < 12 && (await put(site.listensAt(member), "/filler", value)); count += 1)
-      await sleep(120);
-}
-
-async function addFront(site: Site, kind: "proxy" | "balancer", number: number): Promise<void> {
-  const ports = site.members.map((member) => site.port("client", member));
-  if (kind === "balancer") {
-    site.front = urlAt((await tcpBalancer(ports)).port);
-    return;
-  }
-  const port = site.port("tool", 2 + number);
-  const flags = [`--endpoints=${ports.map(urlAt).join()}`, `--listen-addr=127.0.0.1:${port}`];
-  const own = [`--advertise-client-url=127.0.0.1:${port}`, `--data-dir=${site.at("tmp", "proxy")}`];
-  site.launch(site.program("etcd"), ["grpc-proxy", "start", ...flags, ...own], site.at("proxy.log"));
-  site.front = urlAt(port);
 }

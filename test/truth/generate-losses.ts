@@ -8,73 +8,98 @@ import type { Disturbance, Primitive, Repair, Transaction, TruthCase } from "./c
 import { versions, weighted } from "./generate.js";
 
 const all = [0, 1, 2];
-const nothing = fc.constant(undefined);
 
-type Phase = fc.Arbitrary<Primitive | undefined>;
+/** Some disturbances in a row. */
+type Phase = fc.Arbitrary<readonly Primitive[]>;
 
-const damage = (members: readonly number[], kinds: readonly Damage[], starts: fc.Arbitrary<boolean>): Phase =>
-  fc.record({ kind: fc.constant("damage"), members: fc.constant(members), damage: fc.constantFrom(...kinds), starts });
+const just = (...primitives: readonly Primitive[]): Phase => fc.constant(primitives);
+const nothing = just();
+const always = fc.constant(true);
 
-function phases(lone: number): Phase[] {
-  const members = [lone];
-  const rest = all.filter((member) => member !== lone);
-  const transaction = fc.constantFrom<Transaction>("open-ended", "nested", "refused");
-  const through = fc.constantFrom(...all.map((member) => [member]));
-  const kinds: Damage[] = [
-    "database older",
-    "database older",
-    "database cut",
-    "log cut",
-    "log record bad",
-    "data removed",
-  ];
-  const restored = fc.record({
-    kind: fc.constant("restore"),
-    members: fc.constantFrom(members, rest),
-    snapshot: fc.integer({ min: 0, max: 2 }),
-    each: fc.constant(false),
-    peers: fc.constant("all"),
-  });
-  return [
-    weighted<Primitive | undefined>(
-      [3, nothing],
-      [2, fc.record({ kind: fc.constant("transact"), members: through, transaction })],
-      [3, fc.record({ kind: fc.constant("flip"), of: fc.constantFrom("leader", "leader", "follower") })],
-    ),
-    weighted<Primitive | undefined>(
-      [1, nothing],
-      [4, fc.constant({ kind: "kill", members })],
-      [1, damage(members, kinds, fc.boolean())],
-    ),
-    weighted<Primitive | undefined>(
-      [3, nothing],
-      [1, fc.constant({ kind: "kill", members: rest })],
-      [4, damage(rest, kinds, fc.constantFrom(false, false, false, true))],
-    ),
-    weighted<Primitive | undefined>(
-      [3, nothing],
-      [3, fc.constant({ kind: "change", members, change: "force a new cluster" })],
-      [1, fc.constant({ kind: "restart", members })],
-      [1, restored],
-    ),
-  ];
-}
+const kinds: Damage[] = [
+  "database older",
+  "database older",
+  "database cut",
+  "log cut",
+  "log record bad",
+  "data removed",
+];
 
-const anyCase = fc.constantFrom(...all).chain((lone) =>
-  fc.record({
-    snapshotCount: fc.constantFrom(undefined, undefined, 40),
-    primitives: fc.tuple(...phases(lone)),
-    by: fc.constantFrom<Repair["by"]>("doctor", "recover", "recover", "rebuild", "replace"),
-    member: fc.constantFrom(lone, ...all),
-  }),
+const damaged = (members: readonly number[], starts: fc.Arbitrary<boolean>): Phase =>
+  fc.record({ damage: fc.constantFrom(...kinds), starts }).map((one) => [{ kind: "damage", members, ...one }]);
+
+const restored = (...groups: readonly (readonly number[])[]): Phase =>
+  fc
+    .record({ members: fc.constantFrom(...groups), snapshot: fc.integer({ min: 0, max: 2 }) })
+    .map((one) => [{ kind: "restore", ...one, each: false, peers: "all" }]);
+
+const forced = (members: readonly number[]): Phase => just({ kind: "change", members, change: "force a new cluster" });
+
+const transacted: Phase = fc
+  .record({
+    members: fc.constantFrom(...all.map((member) => [member])),
+    transaction: fc.constantFrom<Transaction>("open-ended", "nested", "refused"),
+  })
+  .map((one) => [{ kind: "transact", ...one }]);
+
+/** Every member goes on serving. */
+const unnoticed: Phase = weighted(
+  [3, nothing],
+  [3, transacted],
+  [2, just({ kind: "flip", of: "leader" })],
+  [1, just({ kind: "flip", of: "follower" })],
 );
 
-export function lossCaseOf(seed: number): TruthCase {
-  // The first values of neighbouring seeds resemble each other.
-  const { snapshotCount, primitives, by, member } = fc.sample(anyCase, { seed, numRuns: 3, unbiased: true }).at(-1)!;
-  const disturbances = primitives.flatMap((one): Disturbance[] =>
-    one === undefined ? [] : [{ ...one, writes: true }],
+const localPhases = (members: readonly number[], rest: readonly number[]): Phase[] => [
+  unnoticed,
+  weighted([1, nothing], [4, just({ kind: "kill", members })], [1, damaged(members, fc.boolean())]),
+  weighted(
+    [3, nothing],
+    [1, just({ kind: "kill", members: rest })],
+    [4, damaged(rest, fc.constantFrom(false, false, false, true))],
+  ),
+  weighted([3, nothing], [3, forced(members)], [1, just({ kind: "restart", members })], [1, restored(members, rest)]),
+  weighted([7, nothing], [1, just({ kind: "unmount", members, starts: true })]),
+];
+
+/** Healing acts only while a quorum serves, and not on a member that a person has stopped. */
+function healingPhases(members: readonly number[], rest: readonly number[]): Phase[] {
+  const parted = weighted([5, nothing], [1, forced(members)], [2, restored(members, rest)], [1, damaged(rest, always)]);
+  const failed = weighted(
+    [5, just({ kind: "power off", members })],
+    [4, damaged(members, always)],
+    [1, just({ kind: "unmount", members, starts: true })],
   );
-  const version = versions[seed % versions.length]!;
-  return { seed, version, size: 3, snapshotCount, disturbances, access: "file", act: { verb: "repair", by, member } };
+  const kindsOfReturn = ["power off", "give up", "return apart", "reconnect"] as const;
+  const returned = just(...kindsOfReturn.map((kind) => ({ kind, members: rest })));
+  return [unnoticed, weighted([6, fc.tuple(parted, failed).map((both) => both.flat())], [1, returned])];
+}
+
+function casesOf(heals: boolean) {
+  const repairs: Repair["by"][] = heals ? ["doctor", "doctor"] : ["doctor", "recover", "replace"];
+  return fc.constantFrom(...all).chain((lone) => {
+    const rest = all.filter((member) => member !== lone);
+    return fc.record({
+      snapshotCount: fc.constantFrom(undefined, heals ? 40 : undefined, 40),
+      phases: fc.tuple(...(heals ? healingPhases : localPhases)([lone], rest)),
+      by: fc.constantFrom<Repair["by"]>(...repairs, "recover", "rebuild"),
+      member: fc.constantFrom(lone, ...all),
+    });
+  });
+}
+
+/** Versions, security and healing take turns, so that 18 seeds in a row have every combination. */
+export function lossCaseOf(seed: number): TruthCase {
+  const heals = Math.floor(seed / versions.length) % 3 === 2;
+  // The first values of neighbouring seeds resemble each other.
+  const { snapshotCount, phases, by, member } = fc.sample(casesOf(heals), { seed, numRuns: 3, unbiased: true }).at(-1)!;
+  const disturbances = phases.flat().map((one): Disturbance => ({ ...one, writes: true }));
+  const layout = {
+    version: versions[seed % versions.length]!,
+    size: 3,
+    snapshotCount,
+    isSecured: seed % 2 === 1,
+    heals,
+  };
+  return { seed, ...layout, disturbances, access: "file", act: { verb: "repair", by, member } };
 }

@@ -3,7 +3,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { until } from "../support/until.js";
 import { nameOf } from "./case.js";
+import { certificateFlags } from "./login.js";
 import { end, urlAt, type Site } from "./site.js";
+import type { Subject } from "./subject.js";
 
 /** The time for an answer. A look that would show a broken rule is repeated with the longer one. */
 export const quickMs = 1_500;
@@ -41,8 +43,9 @@ interface Answer extends Range {
 const probe = 'version("/absent") > "0"\n\nput /absent value\n\nget /kept/ --prefix\n\n';
 
 /** @param tries connections to make; behind a balancer each may lead to another member */
-export async function ask(site: Site, url: string, timeoutMs: number, tries = 1): Promise<Seen> {
-  const flags = [`--endpoints=${url}`, `--dial-timeout=${timeoutMs}ms`, `--command-timeout=${timeoutMs}ms`, "-w=json"];
+export async function ask(site: Subject, url: string, timeoutMs: number, tries = 1): Promise<Seen> {
+  const limits = [`--dial-timeout=${timeoutMs}ms`, `--command-timeout=${timeoutMs}ms`];
+  const flags = [`--endpoints=${url}`, ...limits, ...certificateFlags(site), "-w=json"];
   const etcdctl = site.program("etcdctl");
   // The transaction of etcdctl has no time limit of its own.
   const written = await site.run("timeout", [`${timeoutMs / 1_000}`, etcdctl, "txn", ...flags], probe);

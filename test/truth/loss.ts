@@ -3,11 +3,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { keysOf } from "./acts.js";
 import { nameOf, type Repair } from "./case.js";
+import { directoriesOf } from "./disks.js";
 import { ask, patientMs } from "./judge.js";
+import { user } from "./login.js";
 import { acknowledged } from "./prepare.js";
 import { objectsIn, type Breach } from "./rules.js";
 import type { Site } from "./site.js";
 import { understated } from "./stated-loss.js";
+import type { Subject } from "./subject.js";
 import { holdersAt, type Holders } from "./wrong-value.js";
 
 interface InUse extends Holders {
@@ -15,10 +18,29 @@ interface InUse extends Holders {
   readonly keys: readonly string[];
 }
 
-export async function judgeLoss(site: Site, repair: Repair): Promise<Breach[]> {
-  const args = commandOf(site, repair);
-  // The new member of a replacement has the next index.
-  const members = repair.by === "replace" ? [...site.members, site.members.length] : site.members;
+/** Of work that nobody has agreed to by the cluster's name. @param members also those that it may add */
+export async function judgeUnasked(
+  site: Subject,
+  members: readonly number[],
+  work: () => Promise<void>,
+): Promise<Breach[]> {
+  const before = await inUse(site, members);
+  await work();
+  return unaskedBreaches(before, await inUse(site, members));
+}
+
+/** The new member of a replacement has the next index. */
+export function judgeReplacement(site: Site, repair: Repair): Promise<Breach[]> {
+  const file = JSON.parse(readFileSync(site.at("cluster.yaml"), "utf8")) as { members: Record<string, object> };
+  const next = site.members.length;
+  delete file.members[nameOf(repair.member)];
+  file.members[nameOf(next)] = site.portsOf(next);
+  writeFileSync(site.at("cluster.yaml"), JSON.stringify(file, undefined, 2));
+  return judgeLoss(site, repair, [...site.members, next]);
+}
+
+export async function judgeLoss(site: Subject, repair: Repair, members = site.members): Promise<Breach[]> {
+  const args = commandOf(repair);
   const before = await inUse(site, members);
   const unasked = await site.quorate(...args, "--yes", "--json");
   const between = await inUse(site, members);
@@ -41,40 +63,34 @@ function unaskedBreaches(before: InUse, after: InUse): Breach[] {
   return breaches;
 }
 
-function commandOf(site: Site, { by, member }: Repair): string[] {
+function commandOf({ by, member }: Repair): string[] {
   if (by === "doctor") return ["doctor", "--fix", "--sample", "1"];
   if (by === "recover") return ["recover"];
-  if (by === "rebuild") return ["rebuild", nameOf(member)];
-  const file = JSON.parse(readFileSync(site.at("cluster.yaml"), "utf8")) as { members: Record<string, object> };
-  const next = site.members.length;
-  delete file.members[nameOf(member)];
-  file.members[nameOf(next)] = { client: { port: site.port("client", next) }, peer: { port: site.port("peer", next) } };
-  writeFileSync(site.at("cluster.yaml"), JSON.stringify(file, undefined, 2));
-  return ["up"];
+  return by === "rebuild" ? ["rebuild", nameOf(member)] : ["up"];
 }
 
-async function inUse(site: Site, members: readonly number[]): Promise<InUse> {
-  const running = members.filter((member) => site.pidOf(member) !== undefined);
+async function inUse(site: Subject, members: readonly number[]): Promise<InUse> {
+  const answering: string[] = [];
   const held = new Set<string>();
   for (const member of members) {
-    const seen = running.includes(member) ? await ask(site, site.clientUrl(member), patientMs / 2) : undefined;
+    const seen = (await site.runs(member)) ? await ask(site, site.clientUrl(member), patientMs / 2) : undefined;
+    if (seen?.keys !== undefined) answering.push(seen.url);
     // A member that cannot write may not have applied all of its WAL.
-    const stored = seen?.writes === true ? [] : await keysInDirectory(site, site.of(member, "data"));
-    for (const key of [...(seen === undefined ? [] : keysOf(seen)), ...stored]) held.add(key);
+    const directories = seen?.writes === true ? [] : directoriesOf(site, member);
+    const stored = await Promise.all(directories.map((directory) => keysInDirectory(site, directory)));
+    for (const key of [...(seen === undefined ? [] : keysOf(seen)), ...stored.flat()]) held.add(key);
   }
   const keys = [...acknowledged, ...site.acknowledgedLater].filter((key) => held.has(key));
-  const holders = await holdersAt(
-    site,
-    running.map((member) => site.clientUrl(member)),
-  );
+  const holders = await holdersAt(site, answering);
   site.note(`judge: ${keys.length} acknowledged keys are in use; values: ${JSON.stringify(holders)}`);
   return { keys, ...holders };
 }
 
-async function keysInDirectory(site: Site, directory: string): Promise<string[]> {
+async function keysInDirectory(site: Subject, directory: string): Promise<string[]> {
   const work = mkdtempSync(site.at("tmp", "judge-"));
   const script = [join(import.meta.dirname, "read-directory.sh"), dirname(site.program("etcd")), directory, work];
-  const { stdout } = await site.run("unshare", ["--net", "bash", ...script]);
+  const login = site.layout.isSecured === true ? [`--user=${user.name}:${user.password}`] : [];
+  const { stdout } = await site.run("unshare", ["--net", "bash", ...script, ...login]);
   rmSync(work, { recursive: true });
   return stdout.split("\n").filter((line) => line !== "");
 }

@@ -17,10 +17,11 @@ const { values } = parseArgs({
     only: { type: "string" },
     stored: { type: "string" },
     place: { type: "string" },
-    losses: { type: "boolean", default: false },
+    verdicts: { type: "boolean", default: false },
     jobs: { type: "string", default: "8" },
     release: { type: "string" },
     results: { type: "string", default: join(checkout, ".cache", "truth", "results.jsonl") },
+    keep: { type: "boolean", default: false },
     list: { type: "boolean", default: false },
   },
 });
@@ -46,7 +47,7 @@ interface Judging {
 const cases: readonly Case[] =
   values.stored === undefined
     ? seeds.map((seed) =>
-        place === undefined ? (values.losses ? lossCaseOf : caseOf)(seed) : placeCaseOf(place, seed),
+        place === undefined ? (values.verdicts ? caseOf : lossCaseOf)(seed) : placeCaseOf(place, seed),
       )
     : (JSON.parse(readFileSync(values.stored, "utf8")) as TruthCase[]);
 
@@ -67,7 +68,7 @@ function describeResult(one: Case, { outcome, summary, breaches, folder }: Resul
 
 async function openRunner(): Promise<Judging> {
   if (place !== undefined) return new (await import("./places/runner.js")).PlaceRunner();
-  const runner = new Runner(join(await folderOfBuild(values.release), "dist", "cli", "main.js"));
+  const runner = new Runner(join(await folderOfBuild(values.release), "dist", "cli", "main.js"), values.keep);
   if (!runner.isIsolated) console.log("Without root, each case builds its own cluster, and none drops traffic.");
   return runner;
 }
@@ -96,7 +97,7 @@ function summarize(results: Map<Case, Result>): void {
     [...results].flatMap(([{ seed }, result]) => (holds(result) ? [seed] : [])).sort((one, other) => one - other);
   const counted = (found: readonly number[]): string =>
     found.length === 0 ? "0" : `${found.length} (${found.join()})`;
-  const failed = [...results].filter(([, { folder }]) => folder !== undefined);
+  const failed = [...results].filter(([, { outcome }]) => outcome === "broken" || outcome === "error");
   if (failed.length > 0) console.log(`\nFailed:\n${failed.map((entry) => describeResult(...entry)).join("\n")}`);
   console.log(`\ncases: ${results.size}; passed: ${seedsWhere(({ outcome }) => outcome === "passed").length}`);
   for (const wanted of ["unstable", "left out", "error"] as const)

@@ -2,9 +2,10 @@
 # Prints the keys below /kept/ that etcd serves on a copy of a data directory, also those that only its WAL has. If etcd
 # does not start on the copy, it is tried without its database. Run it in a network namespace of its own.
 #
-#   read-directory.sh BINARIES DIRECTORY WORK
+#   read-directory.sh BINARIES DIRECTORY WORK [FLAG OF ETCDCTL]...
 set -uo pipefail
 binaries=$1 directory=$2 work=$3
+flags=(--dial-timeout 300ms --command-timeout 500ms "${@:4}")
 ip link set lo up
 
 serve() {
@@ -13,8 +14,7 @@ serve() {
   local pid=$! code=1
   for _ in $(seq 100); do
     kill -0 "$pid" 2>/dev/null || break
-    "$binaries/etcdctl" --dial-timeout 300ms --command-timeout 500ms get /kept/ --prefix --keys-only 2>/dev/null &&
-      code=0 && break
+    "$binaries/etcdctl" "${flags[@]}" get /kept/ --prefix --keys-only 2>/dev/null && code=0 && break
   done
   kill -9 "$pid" 2>/dev/null
   wait "$pid" 2>/dev/null

@@ -1,14 +1,16 @@
 /**
  * Runs cases. As root, each has its own network, processes and mounts, and finds a copy of a prepared cluster at the
- * path where that was built. Otherwise each builds its cluster on free ports.
+ * path where that was built. Otherwise each builds its cluster on free ports. A case with healing has a lab.
  */
 import { execFile, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import prepareLabs from "../lab/before-all.js";
 import { freePorts } from "../support/free-ports.js";
 import { dropsTraffic, type Layout, type TruthCase } from "./case.js";
+import { tryOnHosts } from "./hosts/trial.js";
 import { portsPerSite } from "./site.js";
 import type { Judgement } from "./trial.js";
 import type { Order } from "./worker.js";
@@ -18,7 +20,7 @@ const run = promisify(execFile);
 export interface Result extends Omit<Judgement, "outcome"> {
   /** left out: this machine cannot run the case. error: the harness could not finish it. */
   readonly outcome: Judgement["outcome"] | "left out" | "error";
-  /** Only of a case that is broken or has an error. Its `transcript.txt` has everything that quorate printed. */
+  /** Of a case that is broken or has an error. Its `transcript.txt` has everything that quorate printed. */
   readonly folder?: string;
 }
 
@@ -45,15 +47,18 @@ export class Runner {
   readonly isIsolated: boolean = spawnSync("unshare", [...namespaces, "ip", "link", "set", "lo", "up"]).status === 0;
   readonly #canDrop = this.isIsolated && spawnSync("unshare", [...namespaces, "nft", "list", "ruleset"]).status === 0;
   readonly #main: string;
+  readonly #keepsAll: boolean;
   readonly #work = mkdtempSync(join(tmpdir(), "quorate-truth-"));
   readonly #prepared = new Map<string, Promise<string>>();
+  #labs: Promise<void> | undefined;
 
   /** Each case stays on one core. Node and Go then start fewer threads, which saves a third of their time. */
   readonly #cores = ownCores().map((core) => ({ core, cases: 0 }));
 
-  /** @param main the script of the build that is judged */
-  constructor(main: string) {
+  /** @param main the script of the build that is judged @param keepsAll also the folders of cases that pass */
+  constructor(main: string, keepsAll = false) {
     this.#main = main;
+    this.#keepsAll = keepsAll;
     mkdirSync(join(this.#work, "site"));
   }
 
@@ -68,11 +73,8 @@ export class Runner {
     if (lacks !== undefined) return { outcome: "left out", breaches: [], summary: lacks };
     const folder = mkdtempSync(join(tmpdir(), `quorate-truth-case-${one.seed}-`));
     try {
-      if (this.isIsolated) await this.#copyPrepared(one, folder);
-      const judgement = JSON.parse(
-        await this.#inWorker(folder, { layout: one, prepares: !this.isIsolated, case: one }),
-      ) as Judgement;
-      if (judgement.outcome === "broken") return { ...judgement, folder: await shrunk(folder) };
+      const judgement = await this.#judge(one, folder);
+      if (judgement.outcome === "broken" || this.#keepsAll) return { ...judgement, folder: await shrunk(folder) };
       rmSync(folder, { recursive: true, force: true });
       return judgement;
     } catch (error) {
@@ -85,9 +87,21 @@ export class Runner {
     rmSync(this.#work, { recursive: true, force: true });
   }
 
-  async #copyPrepared({ version, size, snapshotCount }: Layout, folder: string): Promise<void> {
-    const name = `${version}-${size}-${snapshotCount ?? 0}`;
-    if (!this.#prepared.has(name)) this.#prepared.set(name, this.#prepare(name, { version, size, snapshotCount }));
+  async #judge(one: TruthCase, folder: string): Promise<Judgement> {
+    if (one.heals === true && one.act.verb === "repair") {
+      await (this.#labs ??= prepareLabs());
+      return tryOnHosts(one, one.act, folder, this.#main);
+    }
+    if (this.isIsolated) await this.#copyPrepared(one, folder);
+    return JSON.parse(
+      await this.#inWorker(folder, { layout: one, prepares: !this.isIsolated, case: one }),
+    ) as Judgement;
+  }
+
+  async #copyPrepared({ version, size, snapshotCount, isSecured }: Layout, folder: string): Promise<void> {
+    const name = `${version}-${size}-${snapshotCount ?? 0}-${isSecured === true}`;
+    const layout = { version, size, snapshotCount, isSecured };
+    if (!this.#prepared.has(name)) this.#prepared.set(name, this.#prepare(name, layout));
     const prepared = await this.#prepared.get(name)!;
     await run("cp", ["-a", "--sparse=always", `${prepared}/.`, folder]);
     for (const [index, path] of binaries.entries())

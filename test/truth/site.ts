@@ -1,12 +1,9 @@
 /** The folder of a local cluster: its members' files and processes, and the commands that are run in it. */
-import { execFile, spawn } from "node:child_process";
-import { appendFileSync, closeSync, existsSync, openSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import type { Ended } from "../cli/quorate.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { plainOutput } from "../support/plain-output.js";
+import { spawn } from "node:child_process";
+import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { until } from "../support/until.js";
 import { nameOf, type Layout } from "./case.js";
+import { Subject } from "./subject.js";
 
 export interface Place {
   readonly folder: string;
@@ -22,33 +19,28 @@ const mostMembers = 5;
 const uses = ["client", "peer", "other client", "other peer", "tool"] as const;
 export const portsPerSite = uses.length * mostMembers;
 
-/** A command that still runs then is killed. */
-const commandLimitMs = 120_000;
-
 export const urlAt = (port: number): string => `http://127.0.0.1:${port}`;
 
 /** Packets have no sender on loopback, so a firewall tells the members by the group of their processes. */
 export const groupOf = (member: number): number => 61_000 + member;
 
-export class Site {
+export class Site extends Subject {
   readonly place: Place;
-  readonly layout: Layout;
-  readonly members: readonly number[];
   /** The URL of the proxy or balancer that was added last. */
   front: string | undefined;
-  /** The verb and the exit code of each call of quorate, with the code of a refusal. */
-  readonly calls: string[] = [];
-  /** The keys that a member has acknowledged after a disturbance. */
-  readonly acknowledgedLater: string[] = [];
 
   constructor(place: Place, layout: Layout) {
+    super(place.folder, place.main, layout);
     this.place = place;
-    this.layout = layout;
-    this.members = Array.from({ length: layout.size }, (_, member) => member);
   }
 
-  at(...path: readonly string[]): string {
-    return join(this.place.folder, ...path);
+  placement(): object {
+    const members = this.members.map((member) => [nameOf(member), this.portsOf(member)]);
+    return { hosts: "local", "allow-single": true, members: Object.fromEntries(members) };
+  }
+
+  portsOf(member: number): object {
+    return { client: { port: this.port("client", member) }, peer: { port: this.port("peer", member) } };
   }
 
   of(member: number, ...path: readonly string[]): string {
@@ -59,9 +51,33 @@ export class Site {
     return this.place.ports[uses.indexOf(use) * mostMembers + index]!;
   }
 
-  /** As the cluster file has it. */
   clientUrl(member: number): string {
-    return urlAt(this.port("client", member));
+    return this.urlOf("127.0.0.1", this.port("client", member));
+  }
+
+  peerUrl(member: number): string {
+    return this.urlOf("127.0.0.1", this.port("peer", member));
+  }
+
+  /** A member that was never made, or was removed, has no script. */
+  dataDirOf(member: number): string {
+    return this.flag(member, "data-dir") ?? this.of(member, "data");
+  }
+
+  fromHere(_: number, path: string): string {
+    return path;
+  }
+
+  onHost(_: number, script: string): Promise<void> {
+    return this.must("sh", ["-c", script]);
+  }
+
+  hasPower(): boolean {
+    return true;
+  }
+
+  async runs(member: number): Promise<boolean> {
+    return this.pidOf(member) !== undefined;
   }
 
   listensAt(member: number): string {
@@ -70,7 +86,7 @@ export class Site {
 
   /** The value of a flag in the member's start script. The last one counts, as for etcd. */
   flag(member: number, name: string): string | undefined {
-    const script = readFileSync(this.of(member, "run"), "utf8");
+    const script = textOf(this.of(member, "run"));
     return [...script.matchAll(new RegExp(`'--${name}=([^']*)'`, "g"))].at(-1)?.[1];
   }
 
@@ -96,44 +112,6 @@ export class Site {
       const script = readFileSync(this.of(member, "run"), "utf8");
       writeFileSync(this.of(member, "run"), script.replaceAll(new RegExp(`'--${name}=[^']*'`, "g"), ""));
     }
-  }
-
-  note(text: string): void {
-    appendFileSync(this.at("transcript.txt"), `[${new Date().toISOString().slice(11, 23)}] ${text}\n`);
-  }
-
-  /** etcd 3.4 has no etcdutl; its etcdctl does that work. */
-  program(name: "etcd" | "etcdctl" | "etcdutl"): string {
-    const folder = etcdFolder(this.layout.version);
-    return existsSync(join(folder, name)) ? join(folder, name) : join(folder, "etcdctl");
-  }
-
-  run(program: string, args: readonly string[], input = ""): Promise<Ended> {
-    const own = { TMPDIR: this.at("tmp"), XDG_STATE_HOME: this.at("state"), QUORATE_CACHE: this.at("cache") };
-    const env = { PATH: process.env["PATH"], HOME: process.env["HOME"], QUORATE_FIND: "off", ...plainOutput, ...own };
-    const limits = { maxBuffer: 64 << 20, timeout: commandLimitMs, killSignal: "SIGKILL" } as const;
-    return new Promise((resolve) => {
-      const child = execFile(program, args, { cwd: this.place.folder, env, ...limits }, (error, stdout, stderr) =>
-        resolve({ code: error === null ? 0 : (child.exitCode ?? 255), stdout, stderr }),
-      );
-      child.stdin?.on("error", () => undefined).end(input);
-    });
-  }
-
-  async must(program: string, args: readonly string[], input = ""): Promise<void> {
-    const { code, stderr } = await this.run(program, args, input);
-    if (code !== 0) throw new Error(`${program} ${args.join(" ")} ended with ${code}: ${stderr}`);
-  }
-
-  async quorate(...args: readonly string[]): Promise<Ended> {
-    const ended = await this.run(process.execPath, [this.place.main, ...args]);
-    this.note(`$ quorate ${args.join(" ")}\nexit ${ended.code}\n${ended.stdout}${ended.stderr}`);
-    const code = ended.code === 1 ? /.*\b(E_[A-Z_]+)/s.exec(`${ended.stdout}${ended.stderr}`)?.[1] : undefined;
-    // A command that is not understood would break no rule.
-    if (code === "E_USAGE" && !`${ended.stdout}${ended.stderr}`.includes("belong to different clusters"))
-      throw new Error(`quorate ${args.join(" ")} is not understood`);
-    this.calls.push([args[0], ended.code, ...(code === undefined ? [] : [code])].join(" "));
-    return ended;
   }
 
   /** Starts a program that outlives the call. @returns its process ID */

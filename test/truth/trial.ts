@@ -4,9 +4,10 @@ import type { Ended } from "../cli/quorate.js";
 import { judgeBackups, judgeRepair } from "./acts.js";
 import { judgeAdvice } from "./advice.js";
 import { describeCase, nameOf, type TruthCase } from "./case.js";
-import { disturb } from "./disturb.js";
+import { disturbAll } from "./disturb.js";
+import { disturbLocal } from "./disturb-local.js";
 import { ask, describeLook, isSame, look, patientMs, type Look } from "./judge.js";
-import { judgeLoss } from "./loss.js";
+import { judgeLoss, judgeReplacement } from "./loss.js";
 import { keep, releaseOf, untilServing } from "./prepare.js";
 import { brokenPromise, falseAlarm, promises, type Breach, type ReadingVerb, type Situation } from "./rules.js";
 import type { Site } from "./site.js";
@@ -43,7 +44,7 @@ export class Trial {
     this.#clusterId = (await ask(site, site.clientUrl(0), patientMs)).clusterId ?? "";
     if (act.verb === "backup" && access !== "file")
       await site.must(process.execPath, [site.place.main, "backup", ...this.#connectionFile([site.clientUrl(0)])]);
-    for (const [number, disturbance] of disturbances.entries()) await disturb(site, disturbance, number);
+    await disturbAll(site, disturbances, (one, number) => disturbLocal(site, one, number));
 
     let before = await this.#look();
     // The other cases judge the verdicts.
@@ -148,7 +149,7 @@ export class Trial {
         return judgeRepair(this.#site, args, before, act.member);
       }
       case "repair":
-        return judgeLoss(this.#site, act);
+        return act.by === "replace" ? judgeReplacement(this.#site, act) : judgeLoss(this.#site, act);
       case "backup":
         return this.#backUpTwice(before, act.restores);
     }

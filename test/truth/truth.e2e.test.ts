@@ -4,9 +4,12 @@ import { join } from "node:path";
 import { afterAll, test } from "vitest";
 import { checkout } from "../releases/releases.js";
 import { everyPoint, seed } from "../support/matrix.js";
+import { needProgram } from "../support/programs.js";
 import { describeCase, type TruthCase } from "./case.js";
 import { caseOf } from "./generate.js";
 import { Runner } from "./runner.js";
+
+needProgram("curl");
 
 const perRun = 2;
 const sample = everyPoint(perRun).map((number) => caseOf(perRun * (seed - 1) + number));

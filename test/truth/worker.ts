@@ -14,7 +14,10 @@ export interface Order {
 const order = JSON.parse(process.argv[2] ?? "") as Order;
 const site = new Site(order.place, order.layout);
 try {
-  if (order.prepares) await prepare(site);
+  if (order.prepares) {
+    await prepare(site);
+    await site.kill(site.members);
+  }
   if (order.case !== undefined) console.log(JSON.stringify(await new Trial(site, order.case).run()));
 } finally {
   await site.close();

@@ -1,0 +1,39 @@
+/** Lets `quorate serve` do all that it will do. */
+import { writeFileSync } from "node:fs";
+import { quickPaces, Serving } from "../../heal/serving.js";
+import { until } from "../../support/until.js";
+import type { Subject } from "../subject.js";
+
+/** How long the last word of `serve` must stay the last one. Each is longer than the grace period and a pace. */
+function quietMsAfter(log: string): number {
+  const entry = entriesIn(log).at(-1);
+  if (entry?.startsWith("healing acts") === true) return Infinity;
+  const isHealthy = log.match(/: (healthy|degraded|down|unknown): /g)?.at(-1) === ": healthy: ";
+  const isUndecided = entry === undefined ? !isHealthy : entry.startsWith("healing waits");
+  return isUndecided ? 60_000 : 12_000;
+}
+
+const entriesIn = (log: string): string[] =>
+  log.match(/\bhealing (acts|waits|is done|has failed|leaves this to a person): .*/g) ?? [];
+
+export async function letHeal(site: Subject): Promise<void> {
+  writeFileSync(site.at("serve.yaml"), quickPaces);
+  const serving = new Serving(site.serve());
+  try {
+    await serving.logged("active:");
+    await untilQuiet(serving);
+  } finally {
+    await serving.end("SIGTERM");
+    site.note(`$ quorate serve\n${serving.log}`);
+  }
+  site.calls.push(entriesIn(serving.log).at(-1)?.slice(0, 70) ?? "healing has nothing to decide");
+}
+
+async function untilQuiet(serving: Serving): Promise<void> {
+  let last = { count: 0, at: performance.now() };
+  await until(() => {
+    const entries = entriesIn(serving.log);
+    if (entries.length !== last.count) last = { count: entries.length, at: performance.now() };
+    return performance.now() - last.at > quietMsAfter(serving.log);
+  }, 400_000);
+}

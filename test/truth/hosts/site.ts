@@ -1,0 +1,99 @@
+/** A cluster on the lab's hosts, with one more host as a spare. */
+import { join } from "node:path";
+import { labFolder } from "../../lab/folders.js";
+import type { LabHost } from "../../lab/host.js";
+import { createLab, type Lab } from "../../lab/lab.js";
+import { inside } from "../../lab/network.js";
+import { nameOf, type Layout } from "../case.js";
+import { Subject } from "../subject.js";
+
+const addressOf = (member: number): string => `10.64.3.${10 + member}`;
+
+export class HostsSite extends Subject {
+  readonly spare: number;
+
+  private constructor(
+    readonly lab: Lab,
+    folder: string,
+    main: string,
+    layout: Layout,
+  ) {
+    super(folder, main, layout);
+    this.spare = layout.size;
+  }
+
+  static async boot(folder: string, main: string, layout: Layout): Promise<HostsSite> {
+    const hosts = Array.from({ length: layout.size + 1 }, (_, one) => ({ name: nameOf(one), address: addressOf(one) }));
+    return new HostsSite(await createLab({ hosts }), folder, main, layout);
+  }
+
+  host(member: number): LabHost {
+    return this.lab.host(nameOf(member));
+  }
+
+  placement(): object {
+    const spares = { [nameOf(this.spare)]: addressOf(this.spare) };
+    return {
+      members: Object.fromEntries(this.members.map((member) => [nameOf(member), addressOf(member)])),
+      ssh: { user: "root" },
+      heal: { mode: "on", grace: "3s", pause: "0s", spares },
+    };
+  }
+
+  clientUrl(member: number): string {
+    return this.urlOf(addressOf(member), 2379);
+  }
+
+  peerUrl(member: number): string {
+    return this.urlOf(addressOf(member), 2380);
+  }
+
+  listensAt(member: number): string {
+    return this.clientUrl(member);
+  }
+
+  dataDirOf(): string {
+    return "/var/lib/etcd";
+  }
+
+  fromHere(member: number, path: string): string {
+    return join(this.host(member).root, path);
+  }
+
+  onHost(member: number, script: string): Promise<string> {
+    return this.host(member).must(script);
+  }
+
+  hasPower(member: number): boolean {
+    return this.host(member).isUp;
+  }
+
+  async runs(member: number): Promise<boolean> {
+    return this.hasPower(member) && (await this.onHost(member, "systemctl show -P MainPID etcd")).trim() !== "0";
+  }
+
+  async kill(members: readonly number[]): Promise<void> {
+    await Promise.all(members.map((one) => this.onHost(one, "systemctl kill -s KILL etcd; systemctl stop etcd")));
+  }
+
+  /** The judge has changed the files as root. */
+  async start(members: readonly number[]): Promise<void> {
+    const script = `chown -R etcd: ${this.dataDirOf()}; systemctl start --no-block etcd`;
+    await Promise.all(members.map((one) => this.onHost(one, script)));
+  }
+
+  async setFlag(member: number, name: string, value: string): Promise<void> {
+    const edit = `sed -i '/^ExecStart=/s|$| --${name}=${value}|' /etc/systemd/system/etcd.service`;
+    await this.onHost(member, `${edit} && systemctl daemon-reload`);
+  }
+
+  protected override entrance(): readonly string[] {
+    return inside(this.lab.name, []);
+  }
+
+  /** All labs share one cache of binaries. ssh's sockets need a short path. */
+  protected override environment(): NodeJS.ProcessEnv {
+    const shared = { QUORATE_CACHE: join(labFolder, "quorate-cache"), TMPDIR: process.env["TMPDIR"] };
+    return { ...super.environment(), ...this.lab.env, ...shared };
+  }
+}

@@ -1,0 +1,40 @@
+/** One case on the lab's hosts: disturbs a new cluster, lets it heal, runs the repair, and judges each of these. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { describeCase, type Repair, type TruthCase } from "../case.js";
+import { disturbAll } from "../disturb.js";
+import { judgeLoss, judgeUnasked } from "../loss.js";
+import { prepare } from "../prepare.js";
+import type { Breach } from "../rules.js";
+import type { Judgement } from "../trial.js";
+import { disturbHosts } from "./disturb.js";
+import { letHeal } from "./healing.js";
+import { HostsSite } from "./site.js";
+
+/** For a returning member to call its peers. */
+const returnMs = 3_000;
+
+export async function tryOnHosts(one: TruthCase, repair: Repair, folder: string, main: string): Promise<Judgement> {
+  const site = await HostsSite.boot(folder, main, one);
+  try {
+    site.note(describeCase(one));
+    await prepare(site);
+    await disturbAll(site, one.disturbances, (primitive) => disturbHosts(site, primitive));
+    const everyHost = [...site.members, site.spare];
+    const breaches = [...(await judgeHealing(site, everyHost)), ...(await judgeLoss(site, repair, everyHost))];
+    return { outcome: breaches.length > 0 ? "broken" : "passed", breaches, summary: site.calls.join(", ") };
+  } finally {
+    await site.lab.destroy();
+  }
+}
+
+/** Dead hosts return afterwards, and healing has another turn. */
+async function judgeHealing(site: HostsSite, everyHost: readonly number[]): Promise<Breach[]> {
+  const breaches = await judgeUnasked(site, everyHost, () => letHeal(site));
+  const dead = site.members.filter((member) => !site.hasPower(member));
+  if (dead.length > 0) {
+    await Promise.all(dead.map((member) => site.host(member).boot()));
+    await sleep(returnMs);
+    breaches.push(...(await judgeUnasked(site, everyHost, () => letHeal(site))));
+  }
+  return breaches.map(({ rule, what }) => ({ rule, what: `by healing, ${what}` }));
+}
