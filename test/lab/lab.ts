@@ -26,6 +26,8 @@ export interface LabOptions {
   readonly resolves?: boolean;
   /** Every host has docker, podman and containerd. */
   readonly containers?: boolean;
+  /** A key exchange that costs little. Default: under vitest. */
+  readonly quickSsh?: boolean;
   /** A folder for each host with what an earlier lab has changed on its disk. It is only read. */
   readonly disks?: (host: string) => string;
 }
@@ -61,7 +63,7 @@ export async function createLab(options: LabOptions = {}): Promise<Lab> {
     await createNetwork(name, wanted);
     const hosts = wanted.map((host) => new LabHost(name, host.name, host.address, join(folder, host.name)));
     const layersOf = (host: string): string => (options.disks ? `${options.disks(host)}:${rootfs}` : rootfs);
-    const operator = await equipOperator(join(folder, "operator"), hosts, layersOf);
+    const operator = await equipOperator(join(folder, "operator"), hosts, layersOf, options.quickSsh);
     await Promise.all(hosts.map((host) => host.boot()));
     const names = join(folder, "operator", "hosts");
     await writeFile(names, `127.0.0.1 localhost\n${hosts.map((host) => `${host.address} ${host.name}\n`).join("")}`);
@@ -79,6 +81,7 @@ async function equipOperator(
   folder: string,
   hosts: readonly LabHost[],
   layersOf: (host: string) => string,
+  quickSsh = process.env["VITEST"] !== undefined,
 ): Promise<string> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const [identity, knownHosts, config] = ["identity", "known_hosts", "ssh_config"].map((file) =>
@@ -102,7 +105,7 @@ async function equipOperator(
     "  StrictHostKeyChecking yes",
     "  ConnectTimeout 10",
     // The default exchange costs 0.2 s of CPU for each connection. The bench keeps it, as operators do.
-    ...(process.env["VITEST"] === undefined ? [] : ["  KexAlgorithms curve25519-sha256"]),
+    ...(quickSsh ? ["  KexAlgorithms curve25519-sha256"] : []),
   ];
   await writeFile(config, `${settings.join("\n")}\n`);
   return config;

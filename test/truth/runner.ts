@@ -88,9 +88,10 @@ export class Runner {
   }
 
   async #judge(one: TruthCase, folder: string): Promise<Judgement> {
-    if (one.heals === true && one.act.verb === "repair") {
+    const { act } = one;
+    if (one.heals === true && act.verb === "repair") {
       await (this.#labs ??= prepareLabs());
-      return tryOnHosts(one, one.act, folder, this.#main);
+      return this.#onCore((core) => tryOnHosts(one, act, { folder, main: this.#main, core }));
     }
     if (this.isIsolated) await this.#copyPrepared(one, folder);
     return JSON.parse(
@@ -137,14 +138,20 @@ export class Runner {
       process.execPath,
       ...worker,
     ];
+    const ended = await this.#onCore((core) => {
+      const onCore = ["--cpu-list", String(core)];
+      return isIsolated
+        ? run("taskset", [...onCore, "unshare", ...isolated], { timeout: caseLimitMs, killSignal: "SIGKILL" })
+        : run("taskset", [...onCore, process.execPath, ...worker]);
+    });
+    return ended.stdout;
+  }
+
+  async #onCore<T>(work: (core: number) => Promise<T>): Promise<T> {
     const idlest = this.#cores.toSorted((one, other) => one.cases - other.cases)[0]!;
-    const onCore = ["--cpu-list", String(idlest.core)];
     idlest.cases += 1;
     try {
-      const ended = isIsolated
-        ? await run("taskset", [...onCore, "unshare", ...isolated], { timeout: caseLimitMs, killSignal: "SIGKILL" })
-        : await run("taskset", [...onCore, process.execPath, ...worker]);
-      return ended.stdout;
+      return await work(idlest.core);
     } finally {
       idlest.cases -= 1;
     }

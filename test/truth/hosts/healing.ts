@@ -1,8 +1,10 @@
 /** Lets `quorate serve` do all that it will do. */
 import { writeFileSync } from "node:fs";
-import { quickPaces, Serving } from "../../heal/serving.js";
+import { Serving } from "../../heal/serving.js";
 import { until } from "../../support/until.js";
 import type { Subject } from "../subject.js";
+
+const paces = "pace: { api: 2s, hosts: 20s, standby: 3s }\nnotify: { after: 1s }\n";
 
 /** How long the last word of `serve` must stay the last one. Each is longer than the grace period and a pace. */
 function quietMsAfter(log: string): number {
@@ -10,14 +12,14 @@ function quietMsAfter(log: string): number {
   if (entry?.startsWith("healing acts") === true) return Infinity;
   const isHealthy = log.match(/: (healthy|degraded|down|unknown): /g)?.at(-1) === ": healthy: ";
   const isUndecided = entry === undefined ? !isHealthy : entry.startsWith("healing waits");
-  return isUndecided ? 60_000 : 12_000;
+  return isUndecided ? 120_000 : 8_000;
 }
 
 const entriesIn = (log: string): string[] =>
   log.match(/\bhealing (acts|waits|is done|has failed|leaves this to a person): .*/g) ?? [];
 
 export async function letHeal(site: Subject): Promise<void> {
-  writeFileSync(site.at("serve.yaml"), quickPaces);
+  writeFileSync(site.at("serve.yaml"), paces);
   const serving = new Serving(site.serve());
   try {
     await serving.logged("active:");

@@ -9,22 +9,29 @@ import { Subject } from "../subject.js";
 
 const addressOf = (member: number): string => `10.64.3.${10 + member}`;
 
+export interface Setting {
+  readonly folder: string;
+  /** The script of the build that is judged. */
+  readonly main: string;
+  /** The one on which the operator's commands run. */
+  readonly core: number;
+}
+
 export class HostsSite extends Subject {
   readonly spare: number;
 
   private constructor(
     readonly lab: Lab,
-    folder: string,
-    main: string,
+    private readonly setting: Setting,
     layout: Layout,
   ) {
-    super(folder, main, layout);
+    super(setting.folder, setting.main, layout);
     this.spare = layout.size;
   }
 
-  static async boot(folder: string, main: string, layout: Layout): Promise<HostsSite> {
+  static async boot(setting: Setting, layout: Layout): Promise<HostsSite> {
     const hosts = Array.from({ length: layout.size + 1 }, (_, one) => ({ name: nameOf(one), address: addressOf(one) }));
-    return new HostsSite(await createLab({ hosts }), folder, main, layout);
+    return new HostsSite(await createLab({ hosts, quickSsh: true }), setting, layout);
   }
 
   host(member: number): LabHost {
@@ -88,7 +95,7 @@ export class HostsSite extends Subject {
   }
 
   protected override entrance(): readonly string[] {
-    return inside(this.lab.name, []);
+    return inside(this.lab.name, ["taskset", "--cpu-list", String(this.setting.core)]);
   }
 
   /** All labs share one cache of binaries. ssh's sockets need a short path. */

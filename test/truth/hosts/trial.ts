@@ -8,13 +8,13 @@ import type { Breach } from "../rules.js";
 import type { Judgement } from "../trial.js";
 import { disturbHosts } from "./disturb.js";
 import { letHeal } from "./healing.js";
-import { HostsSite } from "./site.js";
+import { HostsSite, type Setting } from "./site.js";
 
 /** For a returning member to call its peers. */
 const returnMs = 3_000;
 
-export async function tryOnHosts(one: TruthCase, repair: Repair, folder: string, main: string): Promise<Judgement> {
-  const site = await HostsSite.boot(folder, main, one);
+export async function tryOnHosts(one: TruthCase, repair: Repair, setting: Setting): Promise<Judgement> {
+  const site = await HostsSite.boot(setting, one);
   try {
     site.note(describeCase(one));
     await prepare(site);
