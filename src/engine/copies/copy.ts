@@ -21,6 +21,8 @@ export interface Copy {
   readonly knownIds?: readonly string[] | undefined;
   /** The cluster lists a member at its address. That counts only where its files have no ID. */
   readonly isListed?: boolean | undefined;
+  /** By the records, it was a member until the cluster removed it. */
+  readonly isFormer?: boolean | undefined;
   /** It leads a cluster now. */
   readonly leads?: boolean | undefined;
   /** The copies with another hash at the last revision that both have. */

@@ -59,7 +59,7 @@ export function isMemberOf(one: Copy, { copies }: Kept): boolean {
   if (clusterId !== undefined && copies.some((other) => (other.clusterId ?? clusterId) !== clusterId)) return false;
   if (id === undefined) return one.isListed === true;
   const listed = new Set(copies.flatMap((other) => membersOf(other).map((member) => member.id)));
-  if (one.hasLeft === true || listed.has(id)) return true;
+  if (one.hasLeft === true || one.isFormer === true || listed.has(id)) return true;
   // A forced start removes all members but one.
   if ((one.knownIds ?? []).filter((known) => listed.has(known)).length > 1) return true;
   return [one, ...copies].some((copy) => walOf(copy)?.changes.some((change) => isAgreedRemoval(change, id)) === true);

@@ -30,6 +30,7 @@ export async function readSurvivor(
     ...(await readMember(situation, world, member, copy)),
     clusterId: identityOnDisk(observation, name).clusterId ?? answer?.status.clusterId,
     isListed: facts.members[name]?.listed === "started",
+    isFormer: facts.members[name]?.membership === "former",
     leads: facts.members[name]?.leader,
   };
   // Without a log, only the database says whose data this is.

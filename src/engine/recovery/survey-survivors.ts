@@ -26,10 +26,14 @@ export interface Surveyed {
 }
 
 /**
- * @param replaced a member whose data is to be replaced, even if it runs
+ * @param replaced members whose data is to be replaced, even if they run
  * @throws QuorateError E_HOST_*, E_SNAPSHOT
  */
-export const surveySurvivors = (situation: Situation, world: World, replaced?: string): Promise<Surveyed> =>
+export const surveySurvivors = (
+  situation: Situation,
+  world: World,
+  replaced: readonly string[] = [],
+): Promise<Surveyed> =>
   inWorkFolder(async (folder) => {
     const { members } = situation.facts;
     const there = everyone(situation.spec).filter(
@@ -53,10 +57,10 @@ async function withHistory(
   situation: Situation,
   world: World,
   read: readonly OpenSurvivor[],
-  replaced: string | undefined,
+  replaced: readonly string[],
 ): Promise<readonly OpenSurvivor[]> {
   const isDoubted = ({ name }: Survivor): boolean =>
-    name === replaced || situation.facts.members[name]?.listed === "absent";
+    replaced.includes(name) || situation.facts.members[name]?.listed === "absent";
   // First, so that a leader's WAL reaches at least as far.
   const all = await withLiveLogs(situation, world, read, isDoubted);
   const apart = all.filter((one) => walOf(one) !== undefined || (isDoubted(one) && one.id !== undefined));

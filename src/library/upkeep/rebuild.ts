@@ -3,7 +3,7 @@ import { compareHashes, type HashComparison } from "../../engine/observe/hashes.
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import { surveyDatabase } from "../../use-cases/change/survey-database.js";
 import type { PlanOptions } from "../../use-cases/change/survey.js";
-import { lossOfRebuild } from "../../use-cases/recover/loss-of-rebuild.js";
+import { lossOfPlan } from "../../use-cases/recover/loss-of-plan.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import { carryOut, withPlanningAgain } from "../change/change.js";
 import type { ChangeOptions } from "../change/options.js";
@@ -40,7 +40,7 @@ async function rebuildOnce(context: Context, site: HostSite, options: RebuildOpt
   const planned = await settledPlan(spec, world, planning, (surveyed) =>
     surveyDatabase(surveyed, world, { rebuild: member, force }),
   );
-  const setAside = await lossOfRebuild(planned, world, member);
+  const setAside = await lossOfPlan(planned, world);
   const needsName = losesWrites(setAside);
   if (needsName) options.onEvent?.({ type: "loss-found", setAside });
   const question = needsName

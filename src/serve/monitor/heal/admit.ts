@@ -1,6 +1,8 @@
 /** Which plans healing may apply: a job plans from the cluster file, which may have unapplied edits. Pure. */
 import { catalogue } from "../../../base/errors/catalogue.js";
-import { memberNamed } from "../../../cluster-file/spec.js";
+import { memberNamed, type Spec } from "../../../cluster-file/spec.js";
+import { losesWrites } from "../../../engine/copies/judge-copies.js";
+import type { SetAside } from "../../../engine/copies/set-aside.js";
 import { reachableHost } from "../../../engine/observe/observation.js";
 import type { Plan } from "../../../engine/plan/plan.js";
 import { kindOf, type Step } from "../../../engine/steps/kinds.js";
@@ -53,6 +55,15 @@ function tooMuchSetAside({ member }: HealAction, steps: readonly Step[], { obser
   if (copies < mostSetAside || steps.every(({ kind }) => kind !== "move-aside")) return undefined;
   const next = "remove those that are not needed, and find out why its data is damaged so often";
   return leave("set-aside", `the host of ${member} has ${copies} directories that were set aside`, next);
+}
+
+/** A replaced host may return with writes that its member has acknowledged alone. */
+export function objectionToRetiring(setAside: readonly SetAside[], { former }: Spec): Hold | undefined {
+  const member = former.find(({ name }) => losesWrites(setAside.filter((one) => one.name === name)));
+  if (member === undefined) return undefined;
+  const save = `quorate export keys --snapshot ${member.paths.data} --skip-hash-check`;
+  const next = `on its host, stop etcd and save its keys with \`${save}\`; then take it out of the file, and run \`quorate up\``;
+  return leave("may-lose-data", `the former member ${member.name} may have writes that the cluster lacks`, next);
 }
 
 /** The survey is newer than what the policy has seen of the host. */

@@ -5,6 +5,7 @@ import type { Connection } from "../../../cluster-file/connection.js";
 import { endpointChange } from "../../../cluster-file/replacements.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import type { Report } from "../../../engine/apply/apply.js";
+import type { SetAside } from "../../../engine/copies/set-aside.js";
 import type { Plan } from "../../../engine/plan/plan.js";
 import type { Question } from "../../../library/consent.js";
 import type { Context } from "../../../library/context.js";
@@ -17,7 +18,7 @@ import { repairContext } from "../runs/repair-context.js";
 import { alone, endOf, runTask } from "../runs/task.js";
 import { backupsTurn } from "../turns.js";
 import type { Watched } from "../watched.js";
-import { faultOfSpare, objectionOfHost, objectionToPlan } from "./admit.js";
+import { faultOfSpare, objectionOfHost, objectionToPlan, objectionToRetiring } from "./admit.js";
 import { leave, seeDoctor, titleOf, wait, type Act, type Hold } from "./decision.js";
 import { unfinishedIn } from "./for-unfinished.js";
 import { newReplacements, runAction } from "./jobs.js";
@@ -60,6 +61,7 @@ class Attempt {
   #before: readonly StoredAction[] | undefined;
   /** What the plan is made from. */
   #connection: Connection | undefined;
+  #setAside: readonly SetAside[] = [];
   #run: string | undefined;
   #report: Report | undefined;
 
@@ -75,6 +77,7 @@ class Attempt {
       this.#connection = connection;
       const onEvent = (event: JobEvent): void => {
         if (event.type === "planned") this.#admit(event.plan, event.survey);
+        if (event.type === "loss-found") this.#setAside = event.setAside;
         if (event.type === "result") this.#report = event.result.report ?? this.#report;
         if (event.type !== "run") return;
         if (event.event.type === "run-started") this.#started(event.event.run);
@@ -115,7 +118,10 @@ class Attempt {
     if (spare !== undefined && fault !== undefined) this.#reject(spare, fault);
     // Healing's own run stops the unit too.
     const hasBegun = continues || this.#stored !== undefined;
-    const objection = (hasBegun ? undefined : objectionOfHost(action, survey)) ?? objectionToPlan(action, plan, survey);
+    const objection =
+      (hasBegun ? undefined : objectionOfHost(action, survey)) ??
+      objectionToPlan(action, plan, survey) ??
+      objectionToRetiring(this.#setAside, survey.spec);
     if (objection !== undefined) throw new Dropped(objection);
   }
 

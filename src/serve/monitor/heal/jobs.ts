@@ -2,12 +2,15 @@
 import { invariant } from "../../../base/errors/errors.js";
 import { withReplacements, type Replacement } from "../../../cluster-file/replacements.js";
 import type { Spec } from "../../../cluster-file/spec.js";
-import { applyQuestion, makeChange } from "../../../library/change/change.js";
+import { losesWrites } from "../../../engine/copies/judge-copies.js";
+import { applyQuestion, carryOut } from "../../../library/change/change.js";
 import type { ChangeOptions } from "../../../library/change/options.js";
 import type { ChangeResult } from "../../../library/change/result.js";
 import type { Context } from "../../../library/context.js";
 import { rebuild } from "../../../library/upkeep/rebuild.js";
 import { runRepair } from "../../../library/upkeep/run-repair.js";
+import { settledPlan } from "../../../use-cases/change/settled-plan.js";
+import { lossOfPlan } from "../../../use-cases/recover/loss-of-plan.js";
 import type { HealAction } from "./decision.js";
 
 export async function runAction(context: Context, action: HealAction, options: ChangeOptions): Promise<ChangeResult> {
@@ -22,9 +25,13 @@ export async function runAction(context: Context, action: HealAction, options: C
   const withoutFile = { ...context, readText: async () => undefined };
   // Members in containers are not remembered, so a learner that is taken out of their spec has to be named.
   const planning = action.kind === "remove-learner" && changed.workload !== undefined ? { remove: [action.id] } : {};
-  return context.inWorld({ spec: changed }, (spec, world) =>
-    makeChange(withoutFile, { spec, world, planning, question: applyQuestion(spec) }, options),
-  );
+  return context.inWorld({ spec: changed }, async (spec, world) => {
+    const planned = await settledPlan(spec, world, planning);
+    const setAside = await lossOfPlan(planned, world);
+    const needsName = losesWrites(setAside);
+    if (needsName) options.onEvent?.({ type: "loss-found", setAside });
+    return carryOut(withoutFile, { spec, world, planning, question: applyQuestion(spec), needsName }, options, planned);
+  });
 }
 
 function specAfter(action: HealAction, spec: Spec): Spec {
