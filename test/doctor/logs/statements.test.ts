@@ -180,3 +180,26 @@ test("a log that ends within the first moments of a start shows no fault, and on
   expect((await answerTo(begun(0))).unexplained).toEqual([]);
   expect((await answerTo(begun(30))).unexplained).toEqual([expect.stringContaining("before the member is ready")]);
 });
+
+test("a WAL that a full disk has damaged needs room before it is replaced", async () => {
+  const full = line(1, "fatal", "failed to commit tx", {
+    error: "write /data/member/snap/db: no space left on device",
+  });
+  const firstStep = async (text: string) =>
+    (await answerTo(text)).findings.find(({ id }) => id === "damaged-log")?.next;
+  expect(await firstStep(`${full}\n${fatal("walpb: crc mismatch")}`)).toMatch(/^have .* free on its disk/);
+  expect(await firstStep(fatal("walpb: crc mismatch"))).not.toContain("free on its disk");
+});
+
+test("a cluster that calls a member of another one may only have to remove it", async () => {
+  const { findings } = await answerTo(
+    "rafthttp: request cluster ID mismatch (got 1a2b3c4d5e6f7a8b want 8b7a6f5e4d3c2b1a)",
+  );
+  expect(findings[0]?.next).toContain("remove this member from the other cluster");
+});
+
+test("a collector's records behind a viewer's times are a log of etcd", async () => {
+  const record = JSON.stringify({ log: "ready to serve client requests", severity: "INFO", source: "embed" });
+  const { members } = await read(lines(3, (at) => `2026-03-14 09:00:0${at}\t${record}`));
+  expect(members[0]?.log?.events.map(({ kind }) => kind)).toContain("ready");
+});

@@ -87,6 +87,7 @@ function mending(evidence: ClusterEvidence, odd: readonly MemberEvidence[]): Pic
       remedies: [
         byHand`compare the keys of both clusters: ${withBlank(command("quorate", "export", "keys", "--endpoints", "URL"))} prints those of one`,
         byHand`choose one, and add the other's members to it, with their data moved aside`,
+        onlyIf("both are wanted", byHand`remove this member from the other cluster, which still lists its peer URL`),
       ],
       loses: "the writes to the cluster that is not chosen",
     };

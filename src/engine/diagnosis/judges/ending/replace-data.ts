@@ -3,6 +3,7 @@ import { byHand, onlyIf, otherwise } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { rosterOf } from "../peers/roster.js";
+import { roomFirst } from "../space/disk-full.js";
 import { foundersOf, isBeyondQuorum, othersOf, survivorIn } from "./others.js";
 import { salvage } from "./salvage.js";
 import { hasRepairs } from "../../evidence/access.js";
@@ -17,6 +18,10 @@ export interface Replacing {
 }
 
 export function replaceData(evidence: ClusterEvidence, member: MemberEvidence, replacing: Replacing = {}): Remedy[] {
+  return [...roomFirst(member), ...waysToData(evidence, member, replacing)];
+}
+
+function waysToData(evidence: ClusterEvidence, member: MemberEvidence, replacing: Replacing): Remedy[] {
   const { id, isAlarmed, isEmpty } = replacing;
   const others = othersOf(evidence, member);
   const replace: Remedy = { kind: "replace-member", member: member.name, id, isAlarmed };

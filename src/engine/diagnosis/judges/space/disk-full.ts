@@ -31,9 +31,8 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found |
   const state = stateOf(evidence, member, disk);
   if (state === undefined) return undefined;
   const hasEnded = state === "ended";
-  const place = disk === undefined ? "on its disk" : `in ${disk.mount}`;
   const path = disk?.mount ?? dataDirOf(member);
-  const free = byHand`have ${size(dataRoom)} free ${place} (${showRoom("-h", path)}), and inodes too, but delete none of etcd's files`;
+  const free = freeRoom(member, disk);
   const room = hasEnded ? roomOf(evidence, member) : undefined;
   const start: Remedy = { kind: "start", members: [name] };
   const toStart =
@@ -60,6 +59,22 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found |
   };
 }
 
+function freeRoom(member: MemberEvidence, disk: DiskEvidence | undefined): Remedy {
+  const place = disk === undefined ? "on its disk" : `in ${disk.mount}`;
+  const path = disk?.mount ?? dataDirOf(member);
+  return byHand`have ${size(dataRoom)} free ${place} (${showRoom("-h", path)}), and inodes too, but delete none of etcd's files`;
+}
+
+/** A full disk also damages files, and new data needs room. A host that is seen shows whether it has that. */
+export const roomFirst = (member: MemberEvidence): Remedy[] =>
+  member.host?.state !== "reached" && isLastWord(member) ? [freeRoom(member, undefined)] : [];
+
+/** A member that has ended writes no further line, so its last error does not age. */
+function isLastWord(member: MemberEvidence): boolean {
+  const last = lastEvent(member, "no-space");
+  return last !== undefined && !isFollowedBy(member, last, "ready", "election", "compaction");
+}
+
 function stateOf(
   evidence: ClusterEvidence,
   member: MemberEvidence,
@@ -67,11 +82,9 @@ function stateOf(
 ): "ended" | "risk" | "past" | undefined {
   const last = lastEvent(member, "no-space");
   if (member.api?.state !== "serving") {
-    // A member that has ended writes no further line, so its last error does not age.
-    const isLastWord = last !== undefined && !isFollowedBy(member, last, "ready", "election", "compaction");
     // The log may be on the same disk, and then lacks the error.
     const isStuck = runs(member) === false && disk !== undefined && disk.freeBytes < nothingBytes;
-    if (isLastWord || isStuck) return "ended";
+    if (isLastWord(member) || isStuck) return "ended";
   }
   if (disk !== undefined || (last !== undefined && isOngoing(evidence, member, last))) return "risk";
   return last === undefined ? undefined : "past";

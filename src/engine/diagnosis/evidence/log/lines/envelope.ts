@@ -18,7 +18,7 @@ export interface Envelope {
   readonly stamp?: Stamp | undefined;
   /** Syslog's time, which has neither a year nor a zone. */
   readonly yearless?: string | undefined;
-  /** The level that the journal has recorded. */
+  /** The level that the journal or a collector has recorded. */
   readonly level?: string | undefined;
   /** "stdout" or "stderr", where a runtime splits long lines. */
   readonly stream?: string | undefined;
@@ -47,6 +47,8 @@ const journalPrefix = new RegExp(String.raw`^(${isoTime}|${otherTime}) ${sender}
 /** By syslog's priority. */
 const levels = ["fatal", "fatal", "fatal", "error", "warn", "info", "info", "debug"];
 
+const levelsByName = new Map(Object.entries({ INFO: "info", WARN: "warn", ERR: "error" }));
+
 export function unwrap(line: string): Envelope {
   if (line.startsWith('{"level"')) return { body: line, origin: "" };
   if (line.startsWith("{")) return fromRecord(line) ?? { body: line, origin: "" };
@@ -63,6 +65,10 @@ function fromRecord(line: string): Envelope | undefined {
   if (log !== undefined) {
     const body = log.replace(/\r?\n$/, "");
     const stamp = stampOf(text("time") ?? "");
+    // A collector has taken the level and the package out of a line of 3.4.
+    const level = /^(?:embed|etcdmain|etcdserver|rafthttp|mvcc|wal)\b/.test(text("source") ?? "") && text("severity");
+    if (typeof level === "string")
+      return { body, origin: "", stamp, program: "etcd", level: levelsByName.get(level) ?? "" };
     if (!line.startsWith('{"log":') || stamp === undefined) return { body, origin: "", stamp };
     return { body, origin: "", wrapper: "docker", stamp, stream: text("stream"), isPartial: body === log };
   }
@@ -120,6 +126,9 @@ function fromContainer(line: string): Envelope {
   const named = ofPod === null ? ofCompose : { wrapper: "kubectl", pod: name, container };
   const origin = container === "etcd" ? name : `${name}/${container}`;
   const rest = line.slice(prefix.length);
+  // A viewer puts its time before the collector's record.
+  const collected = prefix !== "" && name === "" ? fromRecord(rest) : undefined;
+  if (collected !== undefined) return collected;
   const timed = timePrefix.exec(rest);
   if (timed === null) return { body: rest, origin, ...named };
   const [all, time = "", stream, tag] = timed;
