@@ -112,7 +112,9 @@ function afterDocuments(text: string, from: number, delimiters: readonly string[
 function wordEnd(text: string, from: number): number {
   const open: string[] = [];
   for (let at = from; at < text.length; at += 1) {
-    const [char = "", before = "", inside] = [text[at], text[at - 1], open.at(-1)];
+    const char = text[at] ?? "";
+    const before = text[at - 1] ?? "";
+    const inside = open.at(-1);
     if (char === inside) open.pop();
     else if (inside === "'") continue;
     else if (char === "\\") at += 1;

@@ -20,7 +20,8 @@ function mountChanges(member: MemberSpec, host: Reachable): MountChange[] {
   const marked = readMarker(host.marker);
   const present = mountsOf(member, host);
   return (["mount", "walMount"] as const).flatMap((key) => {
-    const [before, now] = [marked?.[key], present[key]];
+    const before = marked?.[key];
+    const now = present[key];
     return before === undefined || now === undefined || before === now ? [] : [{ before, now }];
   });
 }
