@@ -9,7 +9,7 @@ export const rules = {
   3: "backups and a restore lose the last backup that had the acknowledged keys",
   4: "recover or rebuild ends a sound member",
   5: "doctor's steps keep fewer keys than the best copy has",
-  6: "with --yes alone, a repair sets aside an acknowledged write that the cluster then lacks",
+  6: "with --yes alone or by healing, a repair sets aside an acknowledged write that the cluster then lacks",
   7: "a value that one member had wrong ends up on a majority",
   8: "the stated loss is smaller than the real one",
 } as const;
