@@ -42,7 +42,11 @@ export function judgeReplacement(site: Site, repair: Repair): Promise<Breach[]> 
 export async function judgeLoss(site: Subject, repair: Repair, members = site.members): Promise<Breach[]> {
   const args = commandOf(repair);
   const before = await inUse(site, members);
-  const unasked = await site.quorate(...args, "--yes", "--json");
+  let unasked = await site.quorate(...args, "--yes", "--json");
+  if (repair.by === "recover" && unasked.stdout.includes("E_DATA_FORKED")) {
+    args.push("--from", nameOf(repair.member));
+    unasked = await site.quorate(...args, "--yes", "--json");
+  }
   const between = await inUse(site, members);
   // Whoever takes a member out of the file gives up its data.
   const breaches = unaskedBreaches(before, between).filter(({ rule }) => rule !== 6 || repair.by !== "replace");
