@@ -34,7 +34,8 @@ async function judgeHealing(site: HostsSite, everyHost: readonly number[]): Prom
   if (dead.length > 0) {
     await Promise.all(dead.map((member) => site.host(member).boot()));
     await sleep(returnMs);
-    breaches.push(...(await judgeUnasked(site, everyHost, () => letHeal(site))));
+    const wasReplaced = await site.runs(site.spare);
+    breaches.push(...(await judgeUnasked(site, everyHost, () => letHeal(site, wasReplaced))));
   }
   return breaches.map(({ rule, what }) => ({ rule, what: `by healing, ${what}` }));
 }
