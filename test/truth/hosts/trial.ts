@@ -20,7 +20,10 @@ export async function tryOnHosts(one: TruthCase, repair: Repair, setting: Settin
     await prepare(site);
     await disturbAll(site, one.disturbances, (primitive) => disturbHosts(site, primitive));
     const everyHost = [...site.members, site.spare];
-    const breaches = [...(await judgeHealing(site, everyHost)), ...(await judgeLoss(site, repair, everyHost))];
+    const breaches = await judgeHealing(site, everyHost);
+    // The member that the case names may have been replaced.
+    const member = (await site.runs(site.spare)) ? site.spare : repair.member;
+    breaches.push(...(await judgeLoss(site, { ...repair, member }, everyHost)));
     return { outcome: breaches.length > 0 ? "broken" : "passed", breaches, summary: site.calls.join(", ") };
   } finally {
     await site.lab.destroy();
