@@ -70,6 +70,7 @@ export const aloneFiles: readonly string[] = [
   lab("journey-kubeadm"),
   lab("journey-pods"),
   lab("kubeadm"),
+  lab("kubeadm-deletion"),
   lab("kubeadm-external"),
   lab("kubeadm-lineage"),
   lab("kubeadm-lost"),
