@@ -84,7 +84,7 @@ async function suspicionOf(
   force: boolean,
 ): Promise<Pick<Upkeep, "condemned" | "cleared" | "doubt">> {
   if (!spec.members.some(({ name }) => name === rebuild))
-    throw new QuorateError("E_USAGE", `the file has no member ${rebuild}`, {
+    throw new QuorateError("E_USAGE", `the cluster has no member ${rebuild}`, {
       expected: spec.members.map(({ name }) => name).join(", "),
       found: rebuild,
     });
