@@ -113,9 +113,9 @@ function mending(
     return { remedies: [...flag, ...keepIt], loses: `nothing: ${name} has all that ${namesText(names)} have` };
   const [after, last] = ofOthers.find((one) => one.name === best)?.revisions ?? [];
   const onlyTheirs =
-    after === undefined || last === undefined
+    after === undefined || last === undefined || ofOthers.some(({ loss }) => loss === "unknown")
       ? `any write that only ${namesText(names)} have, which is not known`
-      : `${ofOthers.some(({ loss }) => loss === "unknown") ? "at least" : "up to"} ${last - after} writes that only ${namesText(names)} have`;
+      : `up to ${last - after} writes that only ${namesText(names)} have`;
   const richest = victims.find((victim) => victim.name === best) ?? victims[0] ?? member;
   const keepingThem = canServe ? keepThem : [{ kind: "recover", survivor: richest.name } as const];
   return {
@@ -145,7 +145,9 @@ function judgeSplit(evidence: ClusterEvidence, member: MemberEvidence, victims: 
   const [best] = judgeCopies(others).ranking;
   const atSplit = revisionAtForcedStart(member);
   const lostBeside = (kept: Copy, given: readonly Copy[]): readonly SetAside[] => {
-    const leftAt = atSplit === undefined ? undefined : BigInt(Math.min(atSplit, Number(kept.store?.revision ?? 1n)));
+    // The others may never have got all that the forced member had then.
+    const reached = kept === forced ? Infinity : Number(kept.store?.revision ?? 1n);
+    const leftAt = atSplit === undefined ? undefined : BigInt(Math.min(atSplit, reached));
     const parted = given.map((one): Copy => ({
       ...one,
       leftAt,
