@@ -87,8 +87,11 @@ export class LabHost {
     return init;
   }
 
-  /** Switch the host on and wait until its systemd has started everything and sshd answers. */
-  async boot(): Promise<void> {
+  /**
+   * Switch the host on and wait until its systemd has started everything and sshd answers.
+   * @param awaitsUnits false: only sshd is awaited, since an etcd without a quorum never finishes its start
+   */
+  async boot({ awaitsUnits = true } = {}): Promise<void> {
     if (this.isUp) return;
     // Groups of the last boot would delay kubelet by a minute.
     await removeControlGroup(this.machine);
@@ -110,7 +113,7 @@ export class LabHost {
     child.unref();
     await writeFile(join(this.folder, "pid"), String(child.pid));
     this.nspawn = child.pid;
-    await this.untilRunning();
+    await this.untilRunning(awaitsUnits);
   }
 
   /** Run a shell script on the host as root, not over the network: works while the host is cut off. */
@@ -152,8 +155,8 @@ export class LabHost {
     this.nspawn = undefined;
   }
 
-  private async untilRunning(): Promise<void> {
-    const ready = "systemctl is-system-running --wait >/dev/null; exec 3<>/dev/tcp/127.0.0.1/22";
+  private async untilRunning(awaitsUnits: boolean): Promise<void> {
+    const ready = `${awaitsUnits ? "systemctl is-system-running --wait >/dev/null; " : ""}exec 3<>/dev/tcp/127.0.0.1/22`;
     try {
       await until(`${this.name} to boot`, 60_000, async () => {
         if (!this.isUp) throw new Error("systemd-nspawn ended");

@@ -23,7 +23,7 @@ export async function disturbHosts(site: HostsSite, one: Primitive): Promise<voi
     }
     case "return apart":
       await Promise.all(others.map((host) => partition(host, hosts)));
-      await Promise.all(hosts.map((host) => host.boot()));
+      await Promise.all(hosts.map((host) => host.boot({ awaitsUnits: false })));
       // It gives them the time to elect a leader.
       await ask(site, site.clientUrl(members[0]!), patientMs);
       return;

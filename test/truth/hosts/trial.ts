@@ -35,7 +35,7 @@ async function judgeHealing(site: HostsSite, everyHost: readonly number[]): Prom
   const breaches = await judgeUnasked(site, everyHost, () => letHeal(site));
   const dead = site.members.filter((member) => !site.hasPower(member));
   if (dead.length > 0) {
-    await Promise.all(dead.map((member) => site.host(member).boot()));
+    await Promise.all(dead.map((member) => site.host(member).boot({ awaitsUnits: false })));
     await sleep(returnMs);
     const wasReplaced = await site.runs(site.spare);
     breaches.push(...(await judgeUnasked(site, everyHost, () => letHeal(site, wasReplaced))));
