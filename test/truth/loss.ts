@@ -44,6 +44,7 @@ export async function judgeLoss(site: Subject, repair: Repair, members = site.me
   const before = await inUse(site, members);
   let unasked = await site.quorate(...args, "--yes", "--json");
   if (repair.by === "recover" && unasked.stdout.includes("E_DATA_FORKED")) {
+    await site.quorate("stop", "--yes");
     args.push("--from", nameOf(repair.member));
     unasked = await site.quorate(...args, "--yes", "--json");
   }
