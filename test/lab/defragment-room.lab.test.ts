@@ -23,7 +23,7 @@ test("the plan names the lack of room, and etcdctl shows the crash", async () =>
   await host.must("head -c 700M /dev/zero >/small/filler; truncate -s -1M /small/filler");
   const before = await pid();
 
-  const planned = await operator.quorate(["defrag", "--force", "--accept-downtime", "--dry-run"]);
+  const planned = await operator.quorate(["defrag", "--force", "--accept-downtime"]);
   expect(said(planned).replaceAll(/\s+/g, " ")).toContain("has 1 MiB free, and a defragmentation needs up to 4 MiB");
   expect(await pid()).toBe(before);
 

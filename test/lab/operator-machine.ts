@@ -10,7 +10,8 @@ import type { LabHost } from "./host.js";
 export async function installQuorate(host: LabHost): Promise<string> {
   const folder = join(host.root, "opt/quorate");
   await mkdir(folder);
-  const programs = [process.execPath, join(project, "dist"), join(project, "package.json"), etcdFolder("3.5.30")];
+  const ofPackage = ["dist", "schema", "package.json"].map((name) => join(project, name));
+  const programs = [process.execPath, ...ofPackage, etcdFolder("3.5.30")];
   await must(["cp", "-rL", ...programs, folder]);
   await host.must("chmod -R a+rX /opt/quorate");
   return "/opt/quorate/node /opt/quorate/dist/cli/main.js";
