@@ -115,6 +115,11 @@ const cases: Partial<Record<Goal, readonly Case[]>> = {
     ],
     ["it does not serve", { rebuild: "c" }, { members: "level; level (leads); hung" }],
     ["it has failed", { rebuild: "c" }, { members: "level; level (leads); failed" }],
+    [
+      "it has never started in this cluster, and has the data of one with the same IDs",
+      { rebuild: "c" },
+      { members: "level; level (leads); stopped", of: { c: { listed: "unstarted" } } },
+    ],
     ["it has the right data", { rebuild: "c" }],
     ["it has joined again as a learner", { rebuild: "c" }, { members: "level; level (leads); learner" }],
     ["it was removed, and still has its data", { rebuild: "c" }, { members: "level; level (leads); removed" }],

@@ -180,7 +180,7 @@ export const rebuildHazards: HazardCheck = (context) => {
     return [
       refuse("E_HOST_UNREACHABLE", rebuild, `the host of ${rebuild} cannot be reached, so it cannot be rebuilt there`),
     ];
-  if (isReturning(now)) return othersAgree(context, rebuild);
+  if (isReturning(now) && !isBad(now)) return othersAgree(context, rebuild);
   if (!isBad(now)) return cleared.includes(rebuild) ? [] : [refuse("E_HASH_SPLIT", rebuild, unsettled(rebuild))];
   if (now.data === "absent" && now.process !== "up" && !isGivenUp(context.request, rebuild))
     return [isDiskMounted(context, memberNamed(context.spec, rebuild), now)];

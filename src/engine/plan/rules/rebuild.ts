@@ -50,9 +50,15 @@ export const ofRebuilt =
     );
   };
 
-/** A voter whose data is known to differ, or that does not serve. */
-export const isBad = ({ listed, learner, corrupt, serving }: MemberFacts): boolean =>
-  listed === "started" && !learner && (corrupt === true || serving !== "yes");
+/**
+ * A voter whose data is known to differ, or that does not serve. One that has data and has never started in this cluster
+ * got it in another one with the same IDs.
+ */
+export function isBad({ listed, learner, corrupt, serving, data, process }: MemberFacts): boolean {
+  if (learner) return false;
+  if (listed === "unstarted") return data === "ours" && process === "stopped";
+  return listed === "started" && (corrupt === true || serving !== "yes");
+}
 
 const rebuilt = ({ spec, upkeep }: PlanRequest, now: Facts): MemberSpec | undefined =>
   spec.members.find((member) => member.name === upkeep?.rebuild && factsAbout(now, member).reachable === "yes");
