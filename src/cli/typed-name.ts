@@ -25,7 +25,7 @@ export function demandName(session: Session, spec: Spec, { yes, name }: NameOpti
       { next: `give --name ${adviceWord(spec.name)}, or another cluster file with --file` },
     );
   if (yes === true ? name === undefined : !session.terminal.interactive || session.json)
-    throw new QuorateError("E_NOT_CONFIRMED", "the cluster's name was not given; nothing was changed", {
+    throw new QuorateError("E_NOT_CONFIRMED", "the cluster's name was not given; this change was not made", {
       next: `give --yes --name ${adviceWord(spec.name)}`,
     });
 }
