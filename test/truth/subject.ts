@@ -118,7 +118,7 @@ export abstract class Subject {
   }
 
   serve(): ChildProcess {
-    const [first = "", ...rest] = [...this.entrance(), process.execPath, this.main, "serve"];
+    const [first, ...rest] = [...this.entrance(), process.execPath, this.main, "serve"];
     return spawn(first, rest, { cwd: this.folder, env: this.environment() });
   }
 }
