@@ -57,7 +57,6 @@ async function expectAsBeforeDeletion(namespace: string): Promise<void> {
 test("on the node, without a file, its objects come back from the WAL", async () => {
   await fillAndDelete("shop");
   const printed = await here.must("restore --namespace shop --before-deletion --yes");
-  console.log(printed);
   expect(printed).toMatch(/from .*WAL/);
   await expectAsBeforeDeletion("shop");
 }, 900_000);
@@ -69,7 +68,6 @@ test("over SSH, they come back too", async () => {
   expect(adopted.code, said(adopted)).toBe(0);
   await fillAndDelete("store");
   const restored = await operator.quorate(["restore", "--namespace", "store", "--before-deletion", "--yes"]);
-  console.log(said(restored));
   expect(restored.code, said(restored)).toBe(0);
   await expectAsBeforeDeletion("store");
 }, 900_000);
