@@ -99,19 +99,20 @@ export function lossOfMember(member: MemberEvidence, evidence: ClusterEvidence, 
   const theirs = Math.max(0, ...others.map((other) => revisionOf(other)?.revision ?? 0));
   if (others.length === 0)
     return { text: `not known: the data of ${name} was not compared with that of the others, so it is only set aside` };
-  const given = copyOf(member, evidence);
-  // The remedy keeps their data, even where it differs among them.
-  const kept = others.map((other) => ({ ...copyOf(other, evidence), damage: undefined }));
-  const verdict = judgeCopies<Copy>([given, ...kept]).replacing(given);
-  if (verdict?.loss !== "nothing" && clusterId !== undefined && others.some((other) => other.clusterId !== clusterId)) {
-    const at = own === undefined ? "" : `, which is at revision ${own.revision}`;
-    return { text: `the writes to the other cluster on ${name}${at}`, ...(own !== undefined && { richer: member }) };
-  }
+  const isOfOtherCluster = clusterId !== undefined && others.some((other) => other.clusterId !== clusterId);
+  const elsewhere = `the writes to the other cluster on ${name}`;
+  if (own === undefined && isOfOtherCluster) return { text: elsewhere };
   if (own === undefined)
     return {
       text: `not known: the revision of ${name} could not be read. Unless the others were restored, they have every acknowledged write`,
     };
   const revisions = `${name} is at revision ${own.revision}, and the others are at ${theirs}`;
+  const given = copyOf(member, evidence);
+  // The remedy keeps their data, even where it differs among them.
+  const kept = others.map((other) => ({ ...copyOf(other, evidence), damage: undefined }));
+  const verdict = judgeCopies<Copy>([given, ...kept]).replacing(given);
+  if (isOfOtherCluster && verdict?.loss !== "nothing")
+    return { text: `${elsewhere}, which is at revision ${own.revision}`, richer: member };
   if (verdict?.revisions !== undefined)
     return { text: `the writes that only ${name} has: ${revisions}`, richer: member };
   if (haveDiverged(evidence)) return { text: `not known: ${revisions}, but their histories are separate` };

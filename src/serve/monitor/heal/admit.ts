@@ -1,4 +1,5 @@
 /** Which plans healing may apply: a job plans from the cluster file, which may have unapplied edits. Pure. */
+import { adviceWord } from "../../../base/errors/advice.js";
 import { catalogue } from "../../../base/errors/catalogue.js";
 import { memberNamed, type Spec } from "../../../cluster-file/spec.js";
 import { losesWrites } from "../../../engine/copies/judge-copies.js";
@@ -61,7 +62,7 @@ function tooMuchSetAside({ member }: HealAction, steps: readonly Step[], { obser
 export function objectionToRetiring(setAside: readonly SetAside[], { former }: Spec): Hold | undefined {
   const member = former.find(({ name }) => losesWrites(setAside.filter((one) => one.name === name)));
   if (member === undefined) return undefined;
-  const save = `quorate export keys --snapshot ${member.paths.data} --skip-hash-check`;
+  const save = `quorate export keys --snapshot ${adviceWord(member.paths.data)} --skip-hash-check`;
   const next = `on its host, stop etcd and save its keys with \`${save}\`; then take it out of the file, and run \`quorate up\``;
   return leave("may-lose-data", `the former member ${member.name} may have writes that the cluster lacks`, next);
 }
