@@ -1,8 +1,8 @@
-import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js";
+import type { MemberStatus } from "../../adapters/etcd/cluster.js";
 import type { Copy } from "./copy.js";
 
 /** What the status of a running member tells of its data. */
-export const servedCopy = (name: string, status: MemberStatus, members: readonly ListedMember[] = []): Copy => ({
+export const servedCopy = (name: string, status: MemberStatus): Copy => ({
   name,
   id: status.memberId,
   clusterId: status.clusterId,
@@ -12,6 +12,6 @@ export const servedCopy = (name: string, status: MemberStatus, members: readonly
     commit: status.raftIndex,
     revision: status.revision,
     hash: undefined,
-    members,
+    members: [],
   },
 });
