@@ -8,6 +8,10 @@ import type { MemberSpec, Spec } from "./spec.js";
 /** Linux routes all of 127.0.0.0/8 to the machine itself. Not 127.0.0.1, which clients on a member's host use. */
 export const fenceAddress = "127.113.0.1";
 
+/** @param listenUrls the value of a member's `--listen-client-urls` */
+export const isFenced = (listenUrls: string | undefined): boolean =>
+  listenUrls?.includes(`//${fenceAddress}:`) === true;
+
 /** The spec with every member fenced. Advertised URLs stay, so the member list is the same with and without it. */
 export const fenced = (spec: Spec): Spec => ({ ...spec, members: spec.members.map(fencedMember) });
 

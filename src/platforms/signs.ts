@@ -2,6 +2,7 @@
 import type { Command } from "../base/errors/remedy.js";
 import type { Site, SiteMember } from "./site.js";
 import { known, type Word } from "./words.js";
+import { initialMembers } from "../cluster-file/flags/initial-cluster.js";
 
 export const isWrappedBy = ({ origin }: SiteMember, ...wrappers: readonly string[]): boolean =>
   origin?.wrappers?.some((wrapper) => wrappers.includes(wrapper)) === true;
@@ -32,11 +33,12 @@ export function memberToAsk({ members }: Site, { avoids, via }: Command): SiteMe
 /** Without a member list, the members that only an `initial-cluster` names. */
 function onlyInSettings(members: readonly SiteMember[]): SiteMember[] {
   if (members.some(({ isListed }) => isListed !== undefined)) return [];
-  const pairs = members.flatMap(({ settings }) => settings?.["initial-cluster"]?.split(",") ?? []);
-  return pairs.flatMap((pair) => {
-    const [name = "", url = ""] = pair.split("=");
-    const isKnown = members.some((one) => (one.etcdName ?? one.name) === name || one.peerUrls?.includes(url));
-    return isKnown ? [] : { name, etcdName: name, peerUrls: [url] };
+  const initial = members.flatMap(({ settings }) => initialMembers(settings?.["initial-cluster"]));
+  return initial.flatMap(({ name, peerUrls }) => {
+    const isKnown = members.some(
+      (one) => (one.etcdName ?? one.name) === name || one.peerUrls?.some((url) => peerUrls.includes(url)),
+    );
+    return isKnown ? [] : { name, etcdName: name, peerUrls };
   });
 }
 

@@ -60,7 +60,10 @@ describe("connectedMembers", () => {
 });
 
 describe("the timeout of a connection attempt", () => {
-  const unit = (text: string) => ({ b: { reach: "reachable", texts: { unit: text } } }) as never;
+  const unit = (text: string) =>
+    ({
+      b: { reach: "reachable", texts: { "/etc/systemd/system/etcd.service": `[Service]\nExecStart=${text}` } },
+    }) as never;
   it.each([
     ["is 8 s by default", {}, "", 8_000],
     ["increases with the election timeout", { "election-timeout": "50000" }, "etcd --election-timeout=2000", 57_000],

@@ -11,7 +11,7 @@ import { stubs, type Lookup } from "./stub-watcher.js";
 
 const url = "https://10.64.3.8:2380";
 const unit = (config: string, listens = url): string =>
-  `Environment=QUORATE_CONFIG=${config}\nExecStart=etcd --listen-peer-urls=${listens} x`;
+  `[Service]\nEnvironment=QUORATE_CONFIG=${config}\nExecStart=etcd --listen-peer-urls=${listens} x`;
 const step: RestartMember = {
   ...{
     kind: "restart-member",
@@ -26,7 +26,7 @@ const step: RestartMember = {
 };
 const before = step.before as NonNullable<RestartMember["before"]>;
 const kept = (text: string | undefined): Lookup["hosts"] => ({ b: { reach: "reachable", texts: { "/kept": text } } });
-const foreign = "ExecStart=etcd --listen-peer-urls=https://0.0.0.0:2380";
+const foreign = "[Service]\nExecStart=etcd --listen-peer-urls=https://0.0.0.0:2380";
 const failure = new QuorateError("E_NOT_CONNECTED", "it failed");
 
 async function reported(

@@ -4,9 +4,9 @@ import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
 import type { RestoreRecord } from "../../src/engine/observe/restore-record.js";
-import { flagIn } from "../../src/engine/observe/unit-flags.js";
 import { writeIdentity } from "./fake-identity.js";
 import type { FakeMachine } from "./fake-machine.js";
+import { commandLineFlags } from "../../src/engine/observe/flags.js";
 
 export const sampleRestore = (spec: Spec, token = "restore-1"): RestoreRecord => ({
   ...{ token, number: 1, clusterId: plannedClusterId({ ...spec, token }), replaces: plannedClusterId(spec) },
@@ -15,7 +15,7 @@ export const sampleRestore = (spec: Spec, token = "restore-1"): RestoreRecord =>
 });
 
 export function unpackSnapshot({ files }: FakeMachine, action: Extract<HostAction, { do: "unpack-snapshot" }>): void {
-  const flag = (name: string): string => flagIn(action.flags.join(" "), name) ?? "";
+  const flag = (name: string): string => commandLineFlags(action.flags)[name]?.value ?? "";
   const idOf = (url: string): string => memberIdOf([url], flag("initial-cluster-token"));
   const voters = flag("initial-cluster")
     .split(",")

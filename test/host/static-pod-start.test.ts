@@ -14,8 +14,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import { staticPodFlags } from "../../src/engine/observe/static-pod.js";
 import { etcdManifest } from "../fake/kubeadm/manifests.js";
+import { startIn } from "../../src/engine/observe/member-start.js";
 
 const members = "a=https://10.64.3.7:2380,b=https://[fd00::8]:2380,c=https://node-c.example:2380";
 const alone = "--initial-cluster=b=https://[fd00::8]:2380";
@@ -62,6 +62,10 @@ it.each([
   ["no state", [alone]],
   ["the state new", [alone, "--initial-cluster-state=new"]],
   ["the state before the list", ["--initial-cluster-state=existing", alone]],
+  [
+    "values in the next items",
+    ["--initial-cluster", "b=https://b:2380", '"--initial-cluster-state" # why\n    # so', "new"],
+  ],
   ["quoted flags", [`"${alone}"`, "'--initial-cluster-state=new'"]],
 ])("sets the list and the state for a start without data, and nothing else: %s", (_, flags) => {
   stop(manifestWith(...flags, "--initial-cluster-token=ours"));
@@ -71,7 +75,7 @@ it.each([
   expect(written).toBe(
     manifestWith(`--initial-cluster=${members}`, "--initial-cluster-state=existing", "--initial-cluster-token=ours"),
   );
-  expect(staticPodFlags(written)?.["initial-cluster"]?.value).toBe(members);
+  expect(startIn(written).flags["initial-cluster"]?.value).toBe(members);
 });
 
 it("leaves only the manifest, with its mode", () => {

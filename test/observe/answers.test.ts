@@ -117,14 +117,18 @@ const cases: readonly (readonly [string, Answers, Spec?])[] = [
   [
     "only b serves, at the second address in its unit",
     {
-      ...hostB({ texts: { [b.paths.unit]: `ExecStart=etcd --advertise-client-urls=${b.client.url},${moved}` } }),
+      ...hostB({
+        texts: { [b.paths.unit]: `[Service]\nExecStart=etcd --advertise-client-urls=${b.client.url},${moved}` },
+      }),
       "member.status": (url: string) => (url === moved ? status("b") : away),
     },
   ],
   [
     "only b serves, at the second address in its unit, and the first one is unknown",
     {
-      ...hostB({ texts: { [b.paths.unit]: `ExecStart=etcd --advertise-client-urls=https://dead:2379,${moved}` } }),
+      ...hostB({
+        texts: { [b.paths.unit]: `[Service]\nExecStart=etcd --advertise-client-urls=https://dead:2379,${moved}` },
+      }),
       "member.status": (url: string) => (url === moved ? status("b") : away),
     },
   ],
@@ -132,14 +136,14 @@ const cases: readonly (readonly [string, Answers, Spec?])[] = [
     "a serves at the address in the unit of b",
     {
       ...list(entry("a"), entry("c")),
-      ...hostB({ texts: { [b.paths.unit]: `ExecStart=etcd --advertise-client-urls=${moved}` } }),
+      ...hostB({ texts: { [b.paths.unit]: `[Service]\nExecStart=etcd --advertise-client-urls=${moved}` } }),
       "member.status": (url: string) => (url === moved ? status("a") : url === b.client.url ? away : usualStatus(url)),
     },
   ],
   [
     "all members refuse the user of quorate, and the unit of b has another address",
     {
-      ...hostB({ texts: { [b.paths.unit]: `ExecStart=etcd --advertise-client-urls=${moved}` } }),
+      ...hostB({ texts: { [b.paths.unit]: `[Service]\nExecStart=etcd --advertise-client-urls=${moved}` } }),
       "member.status": (url: string) => (url === moved ? status("b") : refused(7)),
     },
   ],

@@ -374,8 +374,12 @@ it("facts include a former member until its host is known to be clean", async ()
   expect(known(clean)).toBeUndefined();
   expect(known({ ...clean, data: { kind: "member", clusterId: ours, memberId: "1" } })).toBe("former");
   expect(known({ ...clean, data: { kind: "member", clusterId: "beef", memberId: "1" } })).toBeUndefined();
-  expect(known({ ...clean, texts: { [former.paths.unit]: `--data-dir=${former.paths.data}` } })).toBe("former");
-  expect(known({ ...clean, texts: { [former.paths.unit]: "--data-dir=/data/etcd" } })).toBeUndefined();
+  expect(
+    known({ ...clean, texts: { [former.paths.unit]: `[Service]\nExecStart=etcd --data-dir=${former.paths.data}` } }),
+  ).toBe("former");
+  expect(
+    known({ ...clean, texts: { [former.paths.unit]: "[Service]\nExecStart=etcd --data-dir=/data/etcd" } }),
+  ).toBeUndefined();
   const { stats } = observation.hosts["c"] as Reachable;
   expect(known({ ...clean, stats: { [trustRoot(spec, former)]: stats[former.paths.binaries] as PathStat } })).toBe(
     "former",

@@ -7,6 +7,7 @@ import type { Observation } from "../../src/engine/observe/observation.js";
 import { recoveryPath, type RecoveryRecord } from "../../src/engine/observe/recovery-record.js";
 import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
+import { etcdManifest } from "../fake/kubeadm/manifests.js";
 
 const spec = kubeadmSpec();
 const a = spec.members[0]!;
@@ -52,7 +53,7 @@ describe("a member that lists only itself has founded a cluster", () => {
   });
 
   it("with the token of its manifest", () => {
-    const texts = { [a.paths.unit]: "    - --initial-cluster-token=ours\n" };
+    const texts = { [a.paths.unit]: etcdManifest(["--initial-cluster-token=ours"]) };
     expect(isAlarmed({ a: { ...young, id: memberIdOf([a.peer.url], "ours"), texts }, b: joined })).toBe(true);
   });
 

@@ -5,9 +5,9 @@ import { placeFacts } from "../../src/engine/observe/host-facts.js";
 import { belongsToOtherCluster, isOccupied, isVacated } from "../../src/engine/observe/leftovers.js";
 import type { Observation } from "../../src/engine/observe/observation.js";
 import { releasePath } from "../../src/engine/observe/question.js";
-import { versionIn } from "../../src/engine/observe/unit-flags.js";
 import { markerText } from "../../src/engine/observe/member-marker.js";
 import { sampleSpec } from "../fake/sample-spec.js";
+import { startIn } from "../../src/engine/observe/member-start.js";
 
 const [member] = sampleSpec().members;
 if (member === undefined) throw new Error("the sample has members");
@@ -110,7 +110,8 @@ describe("the previous place of a member", () => {
 });
 
 it("reads the version of etcd in a unit", () => {
-  expect(versionIn('ExecStart="/opt/etcd/etcd-v13.15.130/etcd" --name=a')).toBe("13.15.130");
+  const versionIn = (command: string) => startIn(`[Service]\nExecStart=${command}`).version;
+  expect(versionIn('"/opt/etcd/etcd-v13.15.130/etcd" --name=a')).toBe("13.15.130");
   for (const text of ["/usr/bin/etcd", "/opt/etcd/etcd-v3.5.30/etcdctl", "/opt/etcd/etcd-v3.5/etcd"])
     expect(versionIn(text)).toBeUndefined();
 });

@@ -9,7 +9,7 @@ import { isOldMember, latestRecovery, progressOf, readRecovery } from "../../src
 import type { RecoveryRecord } from "../../src/engine/observe/recovery-record.js";
 import { afterRestore, restoreFacts } from "../../src/engine/observe/restore-facts.js";
 import { latestRestore, restoreOn } from "../../src/engine/observe/restore-record.js";
-import { configIn } from "../../src/engine/observe/unit-flags.js";
+import { configIn } from "../../src/engine/observe/unit-command.js";
 import { sampleRestore } from "../fake/fake-restore.js";
 import { sampleSpec } from "../fake/sample-spec.js";
 import { otherwise } from "../plan/world-of.js";

@@ -163,7 +163,7 @@ describe("the question for a host", () => {
   it("has the unit, whose other client URLs are returned by otherClientUrls", () => {
     const host = (text: string | undefined, reach = "reachable"): never =>
       ({ reach, texts: { [a.paths.unit]: text } }) as never;
-    const unit = `ExecStart=etcd --advertise-client-urls=${a.client.url},https://old:2379`;
+    const unit = `[Service]\nExecStart=etcd --advertise-client-urls=${a.client.url},https://old:2379`;
     expect(otherClientUrls(a, host(unit))).toEqual(["https://old:2379"]);
     expect([
       otherClientUrls(a, host(undefined)),

@@ -135,6 +135,8 @@ export interface Reachable {
   readonly databaseBytes?: number;
   /** How the service's process was started, and how its unit would start the next; each only if it is not quorate's. */
   readonly foreignStart?: { readonly running: EtcdStart | undefined; readonly next: EtcdStart | undefined };
+  /** How its owner starts the member, where the place has read that itself; paths are those that the host's scripts see. */
+  readonly definition?: { readonly settings: Readonly<Record<string, string>>; readonly version: string | undefined };
   /** Manifests of static pods that name etcd, by path; left out when there are none. */
   readonly staticPods?: Readonly<Record<string, string>>;
   /** Only for a member that is a static pod. */

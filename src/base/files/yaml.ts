@@ -1,10 +1,19 @@
 /** Reads YAML that another program owns, such as a manifest on a host. */
-import { parseDocument, type SchemaOptions } from "yaml";
+import { parseDocument, type Document, type SchemaOptions } from "yaml";
 
 /** @returns undefined when the text is not one valid document, or has too many aliases */
 export function yamlIn(text: string, options: SchemaOptions = {}): unknown {
   const document = parseDocument(text, { ...options, uniqueKeys: false });
-  if (document.errors.length > 0) return undefined;
+  return document.errors.length > 0 ? undefined : valueIn(document);
+}
+
+/** As `yamlIn`, but of several documents the first, as kubelet reads a manifest. */
+export function firstYamlIn(text: string): unknown {
+  const document = parseDocument(text, { uniqueKeys: false, merge: true });
+  return document.errors.some(({ code }) => code !== "MULTIPLE_DOCS") ? undefined : valueIn(document);
+}
+
+function valueIn(document: Document): unknown {
   try {
     return document.toJS({ maxAliasCount: 20 });
   } catch (error) {

@@ -2,6 +2,7 @@
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { memberIdOf } from "../../adapters/etcd/identity.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
 
 /** A name becomes that of a folder. */
 const namePattern = /^\w[\w.-]{0,199}$/;
@@ -9,26 +10,26 @@ const urlPattern = /^(?:http|unix)s?:\/\/(?:[\w.-]+|\[[\da-fA-F:.]+\]):(\d{1,5})
 
 /** @param text NAME=URL,NAME=URL; a name may be repeated for a further URL @throws QuorateError E_USAGE */
 export function newMembers(text: string, token: string): ListedMember[] {
-  const urlsByName = new Map<string, string[]>();
+  const members = initialMembers(text);
+  if (members.length === 0) throw invalid(text.trim(), withoutName);
   const taken = new Set<string>();
-  for (const part of text.split(",").map((one) => one.trim())) {
-    const [, name = "", url = ""] = /^([^=]*)=(.*)$/s.exec(part) ?? [];
-    const port = Number(urlPattern.exec(url)?.[1]);
-    if (!namePattern.test(name)) throw invalid(part, "does not begin with a name of letters, digits, . _ or -, and =");
-    if (!(port >= 1 && port <= 65_535))
-      throw invalid(part, "has no URL of a scheme, a host and a port, without a path");
-    if (taken.has(url)) throw invalid(part, "repeats a URL");
-    taken.add(url);
-    urlsByName.set(name, [...(urlsByName.get(name) ?? []), url].sort());
-  }
-  return Array.from(urlsByName, ([name, peerUrls]) => ({
-    id: memberIdOf(peerUrls, token),
-    name,
-    peerUrls,
-    clientUrls: [],
-    isLearner: false,
-  }));
+  for (const { name, peerUrls } of members)
+    for (const url of peerUrls) {
+      const part = url === "" ? name : `${name}=${url}`;
+      const port = Number(urlPattern.exec(url)?.[1]);
+      if (!namePattern.test(name)) throw invalid(part, withoutName);
+      if (!(port >= 1 && port <= 65_535))
+        throw invalid(part, "has no URL of a scheme, a host and a port, without a path");
+      if (taken.has(url)) throw invalid(part, "repeats a URL");
+      taken.add(url);
+    }
+  return members.map(({ name, peerUrls: written }) => {
+    const peerUrls = written.toSorted();
+    return { id: memberIdOf(peerUrls, token), name, peerUrls, clientUrls: [], isLearner: false };
+  });
 }
+
+const withoutName = "does not begin with a name of letters, digits, . _ or -, and =";
 
 const invalid = (part: string, predicate: string): QuorateError =>
   new QuorateError("E_USAGE", `--initial-cluster: ${JSON.stringify(part.slice(0, 100))} ${predicate}`, {

@@ -1,10 +1,11 @@
 /** Checks whether connections with restarted members work in both directions; etcd reports them as active too early. */
-import type { Spec } from "../../cluster-file/spec.js";
+import { everyone, type Spec } from "../../cluster-file/spec.js";
 import type { PeerLink } from "../../adapters/etcd/cluster.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
 import { peersDialledBothWays } from "../observe/peer-streams.js";
-import { flagIn } from "../observe/unit-flags.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
+import { startIn, settingOf } from "../observe/member-start.js";
+import { keptUnitPath } from "../observe/question.js";
 
 /** Milliseconds that etcd has for a dial besides the election timeout: one second, five for an answer, one to spare. */
 const dialMargin = 7_000;
@@ -19,8 +20,12 @@ const localDialTimeout = 1_000;
  */
 export function dialTimeoutOf(spec: Spec, hosts: Observation["hosts"]): number {
   if (isLocalCluster(spec)) return localDialTimeout;
-  const texts = Object.values(hosts).flatMap((host) => (host.reach === "reachable" ? Object.values(host.texts) : []));
-  const used = [spec.etcd.settings["election-timeout"], ...texts.map((text) => flagIn(text, "election-timeout"))];
+  const inUnits = everyone(spec).flatMap((member) => {
+    const host = reachableHost({ hosts }, member.name);
+    const kept = startIn(host?.texts[keptUnitPath(member)] ?? "");
+    return [settingOf(member, host, "election-timeout"), kept.flags["election-timeout"]?.value];
+  });
+  const used = [spec.etcd.settings["election-timeout"], ...inUnits.filter((timeout) => timeout !== undefined)];
   return dialMargin + Math.max(...used.map((timeout) => Number(timeout ?? "1000") || 1_000));
 }
 

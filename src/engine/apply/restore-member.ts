@@ -3,7 +3,7 @@ import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { Facts } from "../observe/facts.js";
 import { isHealthy, isVoter } from "../observe/quorum.js";
 import { lineOf } from "../../base/versions/versions.js";
-import { configIn } from "../observe/unit-flags.js";
+import { configIn } from "../observe/unit-command.js";
 import type { Plan, Stage } from "../plan/plan.js";
 import { installing } from "../steps/install-unit.js";
 import { bringBack } from "../steps/drop-ins.js";
@@ -11,6 +11,7 @@ import { kindOf, type Step } from "../steps/kinds.js";
 import { isUnitOf, stopAndStart, type RestartWithUnit } from "../steps/restart-member.js";
 import type { HostStageContext } from "./perform-stage.js";
 import type { Begun } from "./step-events.js";
+import { startIn } from "../observe/member-start.js";
 
 /** Failures of the member itself; others, such as a lost connection to its host, leave no way to restore it. */
 const curable: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_MEMBER_FAILED", "E_NO_EFFECT"];
@@ -97,7 +98,7 @@ async function unitBefore(
   return { text };
 }
 
-const listensAt = (text: string): string | undefined => /--listen-peer-urls=([^\s"']+)/.exec(text)?.[1];
+const listensAt = (text: string): string | undefined => startIn(text).flags["listen-peer-urls"]?.value;
 
 const anotherRuns = (line: string, facts: Facts, member: string): boolean =>
   Object.entries(facts.members).some(

@@ -3,11 +3,11 @@ import { settingValue } from "../../cluster-file/flags/kinds.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { EtcdStart, Reachable } from "../../adapters/host/host.js";
 import { lineOf } from "../../base/versions/versions.js";
-import { configurationFlags } from "./configuration-file.js";
 import { isDefault } from "./defaults.js";
 import type { MemberFacts } from "./facts.js";
-import { configurationFileOf, flagsInForce, type Flags } from "./flags.js";
+import type { Flags } from "./flags.js";
 import { settingsIn } from "./settings-in-force.js";
+import { flagsOfStart } from "./member-start.js";
 
 type Values = Readonly<Record<string, string>>;
 export type ConfigFacts = Pick<MemberFacts, "config" | "adopted" | "drift">;
@@ -19,12 +19,8 @@ export const drifted = "drifted";
 const bootstrapFlag = /^(initial-(cluster|advertise)|discovery|config-file$)/;
 
 /** @returns undefined when the command is not etcd itself, or its configuration file could not be read */
-export function flagsOfStart(start: EtcdStart | undefined): Flags | undefined {
-  if (start?.arguments[0]?.endsWith("etcd") !== true) return undefined;
-  const { arguments: words, environment, configuration } = start;
-  if (configurationFileOf(words, environment) === undefined) return flagsInForce(words, environment, () => undefined);
-  return configuration === undefined ? undefined : configurationFlags(configuration);
-}
+export const flagsOfEtcd = (start: EtcdStart | undefined): Flags | undefined =>
+  start?.arguments[0]?.endsWith("etcd") === true ? flagsOfStart(start) : undefined;
 
 /**
  * The facts of a member with this cluster's marker, corrected by what its process and its unit really set. A member that
@@ -34,7 +30,7 @@ export function flagsOfStart(start: EtcdStart | undefined): Flags | undefined {
  */
 export function driftFacts(spec: Spec, host: Reachable, accepted: ConfigFacts, version: string): ConfigFacts {
   const { running, next } = host.foreignStart ?? {};
-  const flags = flagsOfStart(running ?? next);
+  const flags = flagsOfEtcd(running ?? next);
   const differing = flags === undefined ? [] : settingChanges(spec, flags, version);
   const drift = [...differing, ...pendingChanges(host, version)];
   // While a unit starts, its process may still be systemd.
@@ -60,8 +56,8 @@ function settingChanges(spec: Spec, flags: Flags, version: string): string[] {
 
 /** What the next start by the old unit would change, because its files were edited after the process had started. */
 export function pendingChanges({ foreignStart }: Reachable, version: string): string[] {
-  const running = flagsOfStart(foreignStart?.running);
-  const next = flagsOfStart(foreignStart?.next);
+  const running = flagsOfEtcd(foreignStart?.running);
+  const next = flagsOfEtcd(foreignStart?.next);
   if (running === undefined || next === undefined) return [];
   return differences(valuesOf(running), valuesOf(next), version)
     .filter(({ name }) => !bootstrapFlag.test(name))

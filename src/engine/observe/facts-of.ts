@@ -27,6 +27,7 @@ import { connectedMembers } from "./connections.js";
 import { sharedFacts } from "./shared-files.js";
 import { trustRoot } from "./question.js";
 import { trustFact } from "./trust-fact.js";
+import { startIn } from "./member-start.js";
 
 /** The cluster ID that etcd will derive from this spec at its first start. */
 export function plannedClusterId(spec: Spec): string {
@@ -89,7 +90,7 @@ function stillMatters({ spec, observation, listing, clusterId }: FactsContext, m
   if (host.data.kind === "member") return host.data.clusterId === clusterId;
   const { unit, data } = member.paths;
   // Without a member marker, the unit counts only if it names the data folder: it may belong to another program.
-  const hasUnit = host.texts[unit]?.split(/[\s"'=]/).includes(data) === true;
+  const hasUnit = startIn(host.texts[unit] ?? "").flags["data-dir"]?.value === data;
   const left = [hasUnit ? host.texts[unit] : undefined, host.stats[trustRoot(spec, member)], host.marker];
   return left.some((one) => one !== undefined) && (readMarker(host.marker)?.clusterId ?? clusterId) === clusterId;
 }
@@ -188,7 +189,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
   const { spec, observation, clusterId, isFormed, listing } = context;
   const certificates = observation.trust[member.name];
   const others = otherUsers(spec, observation, member);
-  const unitText = host.texts[member.paths.unit];
+  const unitText = host.texts[member.paths.unit] ?? (host.definition && JSON.stringify(host.definition));
   const up = host.service.state === "running" || host.service.state === "starting";
   return {
     arch: host.arch,

@@ -13,6 +13,16 @@ export interface Flag {
 
 export type Flags = Readonly<Record<string, Flag>>;
 
+/** What a unit, a script or a manifest gives etcd. */
+export interface Command {
+  /** The first word is the executable. */
+  readonly arguments: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+/** Stands in a word or a variable for what a reader cannot know. No real one has it. */
+export const unknown = "\0";
+
 /** Boolean flags, which need no value, besides those that `settingKind` knows. */
 const switches = new Set(
   words(`client-cert-auth peer-client-cert-auth auto-tls peer-auto-tls force-new-cluster unsafe-no-fsync enable-pprof
@@ -37,6 +47,10 @@ export function commandLineFlags(words: readonly string[]): Record<string, Flag>
   }
   return flags;
 }
+
+/** Without the flags whose values are not known. */
+export const knownFlags = (flags: Flags): Flags =>
+  Object.fromEntries(Object.entries(flags).filter(([, { value }]) => !value.includes(unknown)));
 
 const byVariable: ReadonlyMap<string, string> = new Map(
   everyFlag.map((name) => [`ETCD_${name.toUpperCase().replaceAll("-", "_")}`, name]),

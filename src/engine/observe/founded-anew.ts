@@ -25,7 +25,7 @@ import {
   type ServingEndpoint,
 } from "./observation.js";
 import { readRecovery, recoveryPath, removedBy } from "./recovery-record.js";
-import { flagIn } from "./unit-flags.js";
+import { settingOf } from "./member-start.js";
 
 type Hosts = Pick<Observation, "hosts">;
 
@@ -33,10 +33,11 @@ type Hosts = Pick<Observation, "hosts">;
 export const foundedAnew = "founded-anew";
 
 /** Whether the data has the IDs that etcd derives from a list of this member alone. One that has joined has others. */
-function hasFirstId({ data, node, texts }: Reachable, { peer, paths }: MemberSpec): boolean {
-  const token = flagIn(texts[paths.unit] ?? "", "initial-cluster-token") ?? "etcd-cluster";
+function hasFirstId(host: Reachable, member: MemberSpec): boolean {
+  const { data, node } = host;
   if (data.kind !== "member" || node === undefined || node.isRestored === true) return false;
-  return data.memberId === memberIdOf([peer.url], token) && data.clusterId === clusterIdOf([data.memberId]);
+  const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
+  return data.memberId === memberIdOf([member.peer.url], token) && data.clusterId === clusterIdOf([data.memberId]);
 }
 
 /**

@@ -4,6 +4,7 @@ import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js
 import { readMarker } from "./member-marker.js";
 import { reachableHost, type Observation } from "./observation.js";
 import { dataFolders } from "./question.js";
+import { isDefined } from "./member-start.js";
 
 /**
  * Other users of a member's binaries folder: unit files and processes on the same machine that belong to no member of
@@ -56,7 +57,7 @@ export function isOccupied(
   if (data.kind === "member") return formed || !hasOwnUnit;
   // A start that failed early leaves a folder without a write-ahead log.
   if (data.kind === "foreign" && data.found.some((name) => name !== "member")) return true;
-  return !hasOwnUnit && (data.kind === "foreign" || texts[unit] !== undefined || service.state !== "stopped");
+  return !hasOwnUnit && (data.kind === "foreign" || isDefined(member, host) || service.state !== "stopped");
 }
 
 /** Whether a host has data or a marker of another cluster: a former host may be reused with the same name and paths. */

@@ -2,11 +2,10 @@
 import { isAnyAddress } from "../../cluster-file/any-address.js";
 import { tidy, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import type { DataUser, Reachable } from "../../adapters/host/host.js";
-import { flagsInForce } from "./flags.js";
 import { readMarker } from "./member-marker.js";
 import { dataFolders } from "./question.js";
-import { staticPodOf } from "./static-pod.js";
 import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
+import { isDefined, startIn } from "./member-start.js";
 
 /** The strongest evidence on the host. */
 export type Ownership =
@@ -23,7 +22,7 @@ export type Ownership =
   | { readonly by: "nobody" };
 
 export function ownershipOf(spec: Spec, member: MemberSpec, host: Reachable): Ownership {
-  const { service, texts } = host;
+  const { service } = host;
   // The main process of a unit may be a script that has started etcd.
   const user = host.dataUsers?.find(({ controlGroup }) => !supervisorOf(spec).contains(member, controlGroup));
   const manifest = otherPodsOn(member, host).find((pod) => usesData(pod, member, host))?.manifest;
@@ -34,7 +33,7 @@ export function ownershipOf(spec: Spec, member: MemberSpec, host: Reachable): Ow
   // The folders of a local member are below the operator's records.
   if (member.host.kind === "local" || hasOwnUnit(member, host) || hasOwnMarker(host)) return { by: "quorate" };
   // The unit of a package that never ran has nothing to lose: it stays, and quorate's unit overrides it.
-  const hasUnit = texts[member.paths.unit] !== undefined || (service.installed && hasFiles(host));
+  const hasUnit = isDefined(member, host) || (service.installed && hasFiles(host));
   const runs = service.state === "running" || service.state === "starting";
   if (hasUnit || service.state !== "stopped") return { by: "unit", runs };
   return { by: hasFiles(host) ? "unknown" : "nobody" };
@@ -65,11 +64,9 @@ interface Pod {
 function otherPodsOn({ paths }: MemberSpec, { staticPods = {} }: Reachable): Pod[] {
   const others = Object.entries(staticPods).filter(([manifest]) => manifest !== paths.unit);
   return others.map(([manifest, text]) => {
-    const pod = staticPodOf(text);
-    if (pod === undefined) return { manifest, text, folders: undefined, listenUrls: [] };
-    const flags = flagsInForce(pod.arguments, pod.environment, () => undefined);
+    const { flags } = startIn(text);
     const values = (...names: string[]): string[] => names.flatMap((name) => flags[name]?.value ?? []);
-    const folders = values("data-dir", "wal-dir").map((path) => tidy(pod.hostPath(path)));
+    const folders = values("data-dir", "wal-dir").map(tidy);
     return {
       manifest,
       text,

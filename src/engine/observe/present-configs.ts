@@ -1,7 +1,7 @@
 import type { Spec } from "../../cluster-file/spec.js";
 import { readMarker } from "./member-marker.js";
 import { reachableHost, type Observation } from "./observation.js";
-import { configIn } from "./unit-flags.js";
+import { configIn } from "./unit-command.js";
 
 /** The configuration digest of each member that has one: that of its process, or else of its unit or its adoption. */
 export function presentConfigs({ members }: Spec, observation: Pick<Observation, "hosts">): Record<string, string> {

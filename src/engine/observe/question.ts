@@ -7,7 +7,7 @@ import { platformOfCluster } from "../../platforms/of-cluster.js";
 import { newNodeFile } from "./new-node.js";
 import { restoreRecordPath, stagedPath } from "./restore-record.js";
 import { recoveryPath } from "./recovery-record.js";
-import { flagIn } from "./unit-flags.js";
+import { startIn, startOf } from "./member-start.js";
 
 /** The cluster's own folder for certificates: the parent folder may be shared, such as /etc/kubernetes/ssl. */
 export const trustRoot = (spec: Spec, member: MemberSpec): string => join(member.paths.certificates, spec.name);
@@ -75,9 +75,10 @@ export const keptUnitPath = (member: MemberSpec): string => join(member.paths.st
 
 /** Client URLs in the operator's records and in the units on the member's host, except that of the cluster file. */
 export function otherClientUrls(member: MemberSpec, host: HostObservation | undefined): readonly string[] {
-  const texts = host?.reach === "reachable" ? host.texts : {};
-  const units = [texts[keptUnitPath(member)], texts[member.paths.unit]];
-  const urls = units.flatMap((text) => flagIn(text ?? "", "advertise-client-urls")?.split(",") ?? []);
+  const reached = host?.reach === "reachable" ? host : undefined;
+  const kept = reached?.texts[keptUnitPath(member)];
+  const starts = [kept === undefined ? undefined : startIn(kept), startOf(member, reached)];
+  const urls = starts.flatMap((start) => start?.flags["advertise-client-urls"]?.value.split(",") ?? []);
   return [...new Set([...urls, ...(member.earlierUrls ?? [])])].filter((url) => url !== member.client.url);
 }
 

@@ -1,37 +1,54 @@
 /** The manifest of a static pod → etcd's command line, and the host's paths for those in the container. */
 import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
-import { yamlIn } from "../../base/files/yaml.js";
+import { firstYamlIn } from "../../base/files/yaml.js";
+import { versionOfImage } from "../../base/versions/image.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
-import { flagsInForce, type Flags } from "./flags.js";
+import { byText } from "./by-text.js";
+import { unknown, type Command, type Flags } from "./flags.js";
 
-export interface StaticPod {
-  /** The first word is the executable. */
-  readonly arguments: readonly string[];
-  readonly environment: Readonly<Record<string, string>>;
+export interface StaticPod extends Command {
   /** Path in the container → path on the host. */
   readonly hostPath: (path: string) => string;
   /** Those of the host's directories. */
   readonly mounts: readonly Mount[];
 }
 
+const documentIn = byText(firstYamlIn);
+
+const containersIn = (text: string): readonly unknown[] => list(at(at(documentIn(text), "spec"), "containers"));
+
+const wordsOf = (container: unknown): string[] =>
+  [...list(at(container, "command")), ...list(at(container, "args"))].map(String);
+
+const runsEtcd = (container: unknown): boolean => /(^|\/)etcd$/.test(wordsOf(container)[0] ?? "");
+
 /** @returns undefined when no container of the pod runs etcd */
 export function staticPodOf(text: string): StaticPod | undefined {
-  const spec = at(yamlIn(text), "spec");
-  for (const container of list(at(spec, "containers"))) {
-    const words = [...list(at(container, "command")), ...list(at(container, "args"))].map(String);
-    if (!/(^|\/)etcd$/.test(words[0] ?? "")) continue;
-    const mounts = mountsOf(container, spec);
-    return {
-      arguments: words,
-      environment: Object.fromEntries(
-        list(at(container, "env")).map((each) => [String(at(each, "name")), String(at(each, "value") ?? "")]),
-      ),
-      hostPath: hostPathBy(mounts),
-      mounts,
-    };
+  const container = containersIn(text).find(runsEtcd);
+  if (container === undefined) return undefined;
+  const mounts = mountsOf(container, at(documentIn(text), "spec"));
+  return { ...commandOfContainer(container), hostPath: hostPathBy(mounts), mounts };
+}
+
+/** The version of etcd in the tag of its image, also where a script starts it. */
+export function imageVersionIn(text: string): string | undefined {
+  const containers = containersIn(text);
+  return versionOfImage(String(at(containers.find(runsEtcd) ?? containers[0], "image")));
+}
+
+/** As kubelet starts it: `$(NAME)` is a variable that was set before, and `$$` a dollar sign. */
+export function commandOfContainer(container: unknown, words: readonly string[] = wordsOf(container)): Command {
+  const variables = new Map<string, string>();
+  const expand = (text: string): string =>
+    text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) =>
+      name === undefined ? "$" : (variables.get(name) ?? whole),
+    );
+  for (const each of list(at(container, "env"))) {
+    const value = at(each, "value") ?? (at(each, "valueFrom") === undefined ? "" : unknown);
+    variables.set(String(at(each, "name")), expand(String(value)));
   }
-  return undefined;
+  return { arguments: words.map(expand), environment: Object.fromEntries(variables) };
 }
 
 const pathFlag = /(^data-dir|^wal-dir|-file|^config-file)$/;
@@ -45,27 +62,9 @@ export const withHostPaths = (flags: Flags, { hostPath }: Pick<StaticPod, "hostP
     ]),
   );
 
-/** The flags on the command line and in the variables of a manifest, with the host's paths. */
-export function staticPodFlags(text: string): Flags | undefined {
-  const pod = staticPodOf(text);
-  return (
-    pod &&
-    withHostPaths(
-      flagsInForce(pod.arguments, pod.environment, () => undefined),
-      pod,
-    )
-  );
-}
-
-/** @returns the data directory or that of the log, if a manifest has it on no volume of the host */
-export function dataInContainer(text: string): string | undefined {
-  const pod = staticPodOf(text);
-  if (pod === undefined) return undefined;
-  const flags = flagsInForce(pod.arguments, pod.environment, () => undefined);
-  return [flags["data-dir"]?.value, flags["wal-dir"]?.value].find(
-    (path) => path !== undefined && !pod.mounts.some((mount) => isIn(mount, path)),
-  );
-}
+/** Whether a path of the container is on a volume of the host. */
+export const isMounted = ({ mounts }: Pick<StaticPod, "mounts">, path: string): boolean =>
+  mounts.some((mount) => isIn(mount, path));
 
 /** Any change of the manifest ends the container. */
 export const dataInContainerStep = ({ unit }: Pick<MemberSpec["paths"], "unit">): Remedy =>
@@ -77,7 +76,7 @@ export function manifestCopies(
   text: string | undefined,
   others: Readonly<Record<string, string>> = {},
 ): string[] {
-  const nameIn = (one: string): unknown => at(at(yamlIn(one), "metadata"), "name");
+  const nameIn = (one: string): unknown => at(at(documentIn(one), "metadata"), "name");
   const own = nameIn(text ?? "") ?? "etcd";
   return Object.keys(others).filter((path) => path !== manifest && nameIn(others[path] ?? "") === own);
 }

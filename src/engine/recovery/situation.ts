@@ -7,7 +7,8 @@ import { everyone, type Spec } from "../../cluster-file/spec.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { Facts } from "../observe/facts.js";
 import { reachableHost, type Observation } from "../observe/observation.js";
-import { configIn, versionIn } from "../observe/unit-flags.js";
+import { configIn } from "../observe/unit-command.js";
+import { startOf } from "../observe/member-start.js";
 
 export interface RecoveryOptions {
   /** Unreachable members that the operator knows to be switched off or destroyed. */
@@ -50,8 +51,10 @@ const unitOf = ({ spec, observation }: Situation, name: string): string =>
   reachableHost(observation, name)?.texts[everyone(spec).find((one) => one.name === name)?.paths.unit ?? ""] ?? "";
 
 /** The version that a member runs, or that its unit starts. */
-export const versionOf = (situation: Situation, name: string): string | undefined =>
-  situation.facts.members[name]?.version || versionIn(unitOf(situation, name));
+export function versionOf({ spec, facts, observation }: Situation, name: string): string | undefined {
+  const member = everyone(spec).find((one) => one.name === name);
+  return facts.members[name]?.version || (member && startOf(member, reachableHost(observation, name))?.version);
+}
 
 /** Digest of the configuration that its unit starts. */
 export const configOf = (situation: Situation, name: string): string | undefined =>

@@ -2,7 +2,7 @@ import type { HostAction, HostObservation } from "../../adapters/host/host.js";
 import { silent, withFindings, withMember, type Facts } from "../observe/facts.js";
 import { canSpare, isHealthy, isVoter } from "../observe/quorum.js";
 import { digestOf } from "../../base/files/digest.js";
-import { configIn } from "../observe/unit-flags.js";
+import { configIn } from "../observe/unit-command.js";
 import { installing, withUnit, type UnitFile } from "./install-unit.js";
 import { putText } from "./put-text.js";
 import { withReadyApiServer } from "./start-control-plane.js";

@@ -7,7 +7,7 @@ import { dataFolders, questionFor, trustPaths } from "../observe/question.js";
 import { recoveryPath } from "../observe/recovery-record.js";
 import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.js";
 import { keptPath, type RestoreRecord } from "../observe/restore-record.js";
-import { configIn } from "../observe/unit-flags.js";
+import { configIn } from "../observe/unit-command.js";
 import { putText } from "./put-text.js";
 import type { StepContext } from "./step.js";
 

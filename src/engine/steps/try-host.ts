@@ -4,12 +4,12 @@ import type { HostAction, OwnedPath, Reachable } from "../../adapters/host/host.
 import { failureIn } from "../diagnosis/etcd-failure.js";
 import { withFindings } from "../observe/facts.js";
 import { howToName, namesIn, observePeerRoutes, type Peer, type PeerRoute } from "../observe/peer-routes.js";
-import { flagIn } from "../observe/unit-flags.js";
 import { installTrust, type InstallTrust } from "./install-trust.js";
 import { putText, type TextFile } from "./put-text.js";
 import { renewTrust, type RenewTrust } from "./renew-trust.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 import { trustCas, type TrustCas } from "./trust-cas.js";
+import { settingOf } from "../observe/member-start.js";
 
 export type TrustStep = InstallTrust | RenewTrust | TrustCas;
 
@@ -120,9 +120,9 @@ function obstacleOn(
   };
 }
 
-const listensAsBefore = ({ listeners, texts }: Reachable, { peer, paths }: MemberSpec): boolean =>
-  listeners.some(({ port }) => port === peer.port) &&
-  flagIn(texts[paths.unit] ?? "", "listen-peer-urls") === peer.listen.join(",");
+const listensAsBefore = (host: Reachable, member: MemberSpec): boolean =>
+  host.listeners.some(({ port }) => port === member.peer.port) &&
+  settingOf(member, host, "listen-peer-urls") === member.peer.listen.join(",");
 
 async function certificateNames({ member, certificate }: TryHost, { world }: StepContext): Promise<string[]> {
   if (certificate === undefined) return [];

@@ -9,7 +9,7 @@ import type { Formed } from "../../adapters/records/ledger.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { Expectation } from "../../engine/conformance/expectation.js";
 import { plannedClusterId } from "../../engine/observe/facts-of.js";
-import { configIn } from "../../engine/observe/unit-flags.js";
+import { configIn } from "../../engine/observe/unit-command.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { expectationOf, survey, planOf, type Survey } from "../change/survey.js";
 import type { World } from "../../world/world.js";

@@ -3,6 +3,7 @@ import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { nameOf, valueOf, type AskedMember, type InspectedMember, type MemberList } from "./discovered-member.js";
 import { dialable, urlsIn, urlText, usualUrls } from "./urls.js";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
 
 /** The IDs that a member reports, or else those in its write-ahead log. */
 export const identityOf = ({
@@ -69,12 +70,9 @@ function firstListOf(members: readonly AskedMember[]): Omit<MemberList, "cluster
 }
 
 function initialCluster({ flags }: AskedMember): ListedMember[] {
-  const urls = new Map<string, string[]>();
-  for (const pair of (valueOf(flags, "initial-cluster") ?? "").split(",")) {
-    const [, name, url] = /^\s*([^=]+)=(.+)$/.exec(pair) ?? [];
-    if (name !== undefined && url !== undefined) urls.set(name, [...(urls.get(name) ?? []), url.trim()]);
-  }
-  return [...urls].map(([name, peerUrls]) => ({ id: "", name, peerUrls, clientUrls: [], isLearner: false }));
+  return initialMembers(valueOf(flags, "initial-cluster"))
+    .filter(({ name, peerUrls }) => name !== "" && !peerUrls.includes(""))
+    .map(({ name, peerUrls }) => ({ id: "", name, peerUrls, clientUrls: [], isLearner: false }));
 }
 
 /** By ID. A member that has lost its data, or has old data, is recognized by its peer URL, or else by its name. */

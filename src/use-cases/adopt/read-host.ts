@@ -16,10 +16,10 @@ import { readingOf } from "./reading.js";
 import { specifierFiles } from "./stopped-unit.js";
 import type { Target } from "./target.js";
 import { manifestCopies } from "../../engine/observe/static-pod.js";
-import { versionIn } from "../../engine/observe/unit-flags.js";
 import { stoppedManifest } from "../../adapters/host/supervisors/supervisors.js";
 import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
 import { isStaticPod, k3sData, kubeadmCertificates, manifestOn, stillWorks } from "./pods.js";
+import { startIn } from "../../engine/observe/member-start.js";
 
 /** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */
 const mostRounds = 6;
@@ -74,7 +74,7 @@ async function withNode(host: Host, member: DiscoveredMember): Promise<Discovere
   );
   if (node === undefined || stats[login] === undefined || dataFolderOf(flags) === undefined) return member;
   const copies = [...manifestCopies(path, texts[path], staticPods), ...node.manifestCopies];
-  return { ...member, node, imageVersion: versionIn(texts[path] ?? ""), manifestCopies: copies };
+  return { ...member, node, imageVersion: startIn(texts[path] ?? "").version, manifestCopies: copies };
 }
 
 /** A manifest that quorate has stopped counts as if it were in kubelet's folder. */

@@ -2,10 +2,11 @@
 import { posix } from "node:path";
 import { environmentFilesOf, serviceSection, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
 import { configurationFault, configurationFlags } from "../../engine/observe/configuration-file.js";
-import { type Flags, configurationFileOf, flagsInForce } from "../../engine/observe/flags.js";
+import { type Flags, configurationFileOf, flagsInForce, knownFlags } from "../../engine/observe/flags.js";
 import { hostPathBy, staticPodOf, withHostPaths, type StaticPod } from "../../engine/observe/static-pod.js";
 import type { Chosen, Reading, Supervisor } from "./discovered-member.js";
-import { hostSpecifiers, withoutShell } from "./stopped-unit.js";
+import { hostSpecifiers } from "./stopped-unit.js";
+import { withoutShell } from "../../engine/observe/unit-command.js";
 
 /** Contents of the host's text files, by path. */
 type Texts = Readonly<Record<string, string>>;
@@ -103,5 +104,5 @@ function containerReading(pod: StaticPod | undefined, sources: readonly string[]
 function inForce(words: readonly string[], variables: Texts, texts: Texts, pod?: StaticPod): Flags {
   const onHost = (path: string): string => pod?.hostPath(path) ?? path;
   const flags = flagsInForce(words, variables, (path) => configurationFlags(texts[onHost(path)] ?? ""));
-  return pod === undefined ? flags : withHostPaths(flags, pod);
+  return pod === undefined ? flags : withHostPaths(knownFlags(flags), pod);
 }

@@ -1,11 +1,10 @@
 /** Records what only the members' present certificates show of a supplied CA, before a change replaces them. */
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { flagsOfStart } from "../../engine/observe/drift.js";
 import { reachableHost, type Observation } from "../../engine/observe/observation.js";
 import { questionFor } from "../../engine/observe/question.js";
-import { flagIn } from "../../engine/observe/unit-flags.js";
 import { servedCertificate } from "../../adapters/pki/served.js";
 import type { World } from "../../world/world.js";
+import { settingOf } from "../../engine/observe/member-start.js";
 
 /** Milliseconds for a peer listener to show its certificate. */
 const dialTimeoutMs = 2_000;
@@ -44,11 +43,7 @@ async function readPeerCertificate(
     const { chain } = await servedCertificate(address, port, identity, dialTimeoutMs, socket);
     if (chain.length > 0) return chain.join("");
   }
-  const unit = host?.texts[member.paths.unit] ?? "";
-  const path =
-    flagsOfStart(host?.foreignStart?.next)?.["peer-cert-file"]?.value ??
-    flagIn(unit, "peer-cert-file") ??
-    /\bETCD_PEER_CERT_FILE=["']?([^\s"']+)/.exec(unit)?.[1];
+  const path = settingOf(member, host, "peer-cert-file");
   if (path === undefined || !/^\/[\w./@+-]+$/.test(path)) return undefined;
   const answer = await world.host(member.name).observe({ ...questionFor(spec, member, []), certificates: [path] });
   const pem = answer.reach === "reachable" ? answer.certificates?.[path] : undefined;

@@ -5,9 +5,8 @@ import { oldestFirst } from "../../base/versions/versions.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { reachableHost, servingIn, type Observation } from "../../engine/observe/observation.js";
 import { settingsIn } from "../../engine/observe/settings-in-force.js";
-import { staticPodFlags } from "../../engine/observe/static-pod.js";
-import { versionIn } from "../../engine/observe/unit-flags.js";
 import type { World } from "../../world/world.js";
+import { startIn, startOf } from "../../engine/observe/member-start.js";
 
 export interface Pods {
   /** The oldest, since new data must suit every node. */
@@ -19,16 +18,16 @@ export interface Pods {
 
 /** @param remembered the version in the operator's records @throws QuorateError E_STATIC_POD, or the error of a host */
 export function podsIn(spec: Spec, observation: Observation, remembered: string | undefined, saved?: string): Pods {
-  const present = spec.members.flatMap(({ name, paths }) => reachableHost(observation, name)?.texts[paths.unit] ?? []);
-  const manifests = saved === undefined ? present : [saved];
+  const present = spec.members.flatMap((member) => startOf(member, reachableHost(observation, member.name)) ?? []);
+  const starts = saved === undefined ? present : [startIn(saved)];
   const [running] = oldestFirst(servingIn(observation.etcd).map(({ status }) => status.version));
-  const [ofImage] = oldestFirst(manifests.flatMap((text) => versionIn(text) ?? []));
+  const [ofImage] = oldestFirst(starts.flatMap((start) => start.version ?? []));
   const version = running ?? ofImage ?? remembered;
   if (version === undefined) throw withoutVersion(spec, observation);
   const isLogged = spec.workload?.members.some(({ loggedVersion }) => loggedVersion === version) === true;
   const ofStopped = isLogged ? "a member's log" : "the image's tag";
   const source = running !== undefined ? "what the cluster runs" : ofImage !== undefined ? ofStopped : "as before";
-  return { version, source, settings: settingsIn(staticPodFlags(manifests[0] ?? "") ?? {}, version) };
+  return { version, source, settings: settingsIn(starts[0]?.flags ?? {}, version) };
 }
 
 /** In a restore in which no node has a manifest: that of the backup. @throws QuorateError E_CONTROL_PLANE_FILES */

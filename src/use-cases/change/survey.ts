@@ -17,7 +17,6 @@ import type { HashComparison } from "../../engine/observe/hashes.js";
 import { reachableHost, type Observation, servingIn } from "../../engine/observe/observation.js";
 import { observe } from "../../engine/observe/observe.js";
 import { presentConfigs } from "../../engine/observe/present-configs.js";
-import { versionIn } from "../../engine/observe/unit-flags.js";
 import type { Expectation } from "../../engine/conformance/expectation.js";
 import { deviationsFrom } from "../../engine/conformance/judge.js";
 import { problemsOf } from "../../engine/conformance/problems.js";
@@ -42,6 +41,7 @@ import { findUpgradePath, type UpgradePath } from "./upgrade.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { withUsualRemedies } from "./usual-remedies.js";
+import { startOf } from "../../engine/observe/member-start.js";
 
 export interface Survey<C extends Connection = Spec> {
   /**
@@ -179,8 +179,8 @@ function versionInUnits(spec: Spec, observation: Observation, formed: Formed | u
   const facts = factsOf(spec, observation, [], formed);
   if (facts.formed === "no") return undefined;
   const started = spec.members.filter(({ name }) => facts.members[name]?.data === "ours");
-  const texts = started.map(({ name, paths }) => reachableHost(observation, name)?.texts[paths.unit] ?? "");
-  return oldestFirst(texts.flatMap((text) => versionIn(text) ?? [])).at(-1);
+  const starts = started.map((member) => startOf(member, reachableHost(observation, member.name)));
+  return oldestFirst(starts.flatMap((start) => start?.version ?? [])).at(-1);
 }
 
 /** A host may still hold files of a former member that has no facts, so such a member becomes a place. */

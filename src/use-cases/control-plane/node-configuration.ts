@@ -5,13 +5,14 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import type { ControlPlanePart } from "../../data/backup/control-plane-part.js";
 import { stringifyJson, textAt, type Json } from "../../data/kubernetes/json.js";
 import { newNodeFile, newNodeFolder } from "../../engine/observe/new-node.js";
-import { documentIn, flagOf, podIn, programs, serverAt, type SavedPod } from "./saved-pods.js";
+import { documentIn, etcdFlagOf, flagOf, podIn, programs, serverAt, type SavedPod } from "./saved-pods.js";
 
 const savedPod = ({ manifests }: ControlPlanePart, program: string): SavedPod => podIn(manifests[program] ?? "");
 
 /** The addresses of the node that was saved. */
 export function savedAddresses(part: ControlPlanePart): string[] {
-  const peer = /^https?:\/\/\[?(.*?)\]?:\d+/.exec(flagOf(savedPod(part, "etcd"), "initial-advertise-peer-urls"))?.[1];
+  const peerUrls = etcdFlagOf(savedPod(part, "etcd"), "initial-advertise-peer-urls");
+  const peer = /^https?:\/\/\[?(.*?)\]?:\d+/.exec(peerUrls)?.[1];
   return [peer ?? "", flagOf(savedPod(part, "kube-apiserver"), "advertise-address")].filter((one) => one !== "");
 }
 

@@ -7,11 +7,11 @@ import { lineOf } from "../../base/versions/versions.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { contentOf, type ControlPlanePart } from "../../data/backup/control-plane-part.js";
 import { textAt } from "../../data/kubernetes/json.js";
-import { versionIn } from "../../engine/observe/unit-flags.js";
 import { refuse, type Problem } from "../../engine/plan/plan.js";
 import { podFor, savedAddresses } from "./node-configuration.js";
 import type { SavedControlPlane } from "./saved-control-plane.js";
-import { documentIn, flagOf } from "./saved-pods.js";
+import { documentIn, etcdFlagOf } from "./saved-pods.js";
+import { startIn } from "../../engine/observe/member-start.js";
 
 export const warning = (member: string | undefined, message: string, next: string): Problem => ({
   ...refuse("E_NEW_NODE", member, message, next),
@@ -41,9 +41,9 @@ export function placeProblems(part: ControlPlanePart, member: MemberSpec): Probl
     return problem(`kubeadm needs an IPv${family} address for ${name}`, `write one in place of ${peer.address}`);
   const etcd = podFor(part, member, "etcd");
   const pairs = [
-    ["peer URL", peer.url, flagOf(etcd, "initial-advertise-peer-urls").split(",")],
-    ["client URL", client.url, flagOf(etcd, "advertise-client-urls").split(",")],
-    ["data directory", paths.data, [etcd.onHost(flagOf(etcd, "data-dir")) ?? ""]],
+    ["peer URL", peer.url, etcdFlagOf(etcd, "initial-advertise-peer-urls").split(",")],
+    ["client URL", client.url, etcdFlagOf(etcd, "advertise-client-urls").split(",")],
+    ["data directory", paths.data, [etcd.onHost(etcdFlagOf(etcd, "data-dir")) ?? ""]],
     ["directory for certificates", paths.certificates, [posix.join(part.pki, "etcd")]],
   ] as const;
   return pairs.flatMap(([what, written, made]) =>
@@ -55,7 +55,7 @@ export function placeProblems(part: ControlPlanePart, member: MemberSpec): Probl
 
 /** @param version of the etcd on the nodes that are left */
 export function versionProblems({ part, backup }: SavedControlPlane, version: string): Problem[] {
-  const saved = versionIn(part.manifests["etcd"] ?? "") ?? version;
+  const saved = startIn(part.manifests["etcd"] ?? "").version ?? version;
   if (lineOf(saved) === lineOf(version)) return [];
   const message = `new nodes would run etcd ${saved}, as in backup ${backup}, and the others have ${version}`;
   const next = "keep only the nodes with a manifest in the cluster file, restore, and run `kubeadm join` on the others";

@@ -2,7 +2,9 @@
 import { posix } from "node:path";
 import { yamlIn } from "../../base/files/yaml.js";
 import { listAt, objectAt, textAt, valueAt, type Json, type JsonObject } from "../../data/kubernetes/json.js";
-import { hostPathBy } from "../../engine/observe/static-pod.js";
+import { commandOfContainer, hostPathBy } from "../../engine/observe/static-pod.js";
+import { knownFlags } from "../../engine/observe/flags.js";
+import { flagsOfStart } from "../../engine/observe/member-start.js";
 
 export const programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
 
@@ -66,6 +68,11 @@ export const flagsOf = ({ words }: SavedPod): { name: string; value: string }[] 
 /** "" when the pod does not have it. */
 export const flagOf = (pod: SavedPod, name: string): string =>
   flagsOf(pod).findLast((flag) => flag.name === name)?.value ?? "";
+
+/** The same for etcd, which has other rules than Kubernetes' programs. */
+export function etcdFlagOf({ container, words }: SavedPod, name: string): string {
+  return knownFlags(flagsOfStart(commandOfContainer(container, words)) ?? {})[name]?.value ?? "";
+}
 
 /** The URL of an API server with these flags at this address. */
 export const serverAt = (address: string, apiServer: SavedPod): string =>

@@ -15,7 +15,6 @@ import type { Collected } from "../../engine/diagnosis/evidence/merge.js";
 import { questionAbout } from "../../engine/observe/question.js";
 import { recoveryPath } from "../../engine/observe/recovery-record.js";
 import { restoreRecordPath } from "../../engine/observe/restore-record.js";
-import { versionIn } from "../../engine/observe/unit-flags.js";
 import { everyPlatform } from "../../platforms/every-platform.js";
 import { originAt } from "../../platforms/of-cluster.js";
 import type { Containers } from "../../world/world.js";
@@ -23,6 +22,7 @@ import { collectedOnHosts } from "./host-members.js";
 import { unreachedHost, type ExaminedHost } from "./hosts/examine-host.js";
 import { readHostData } from "./hosts/host-data.js";
 import { logWindow } from "./hosts/log-window.js";
+import { startOf } from "../../engine/observe/member-start.js";
 
 const mostLines = 4_000;
 
@@ -157,7 +157,7 @@ async function readVolume(member: WorkloadMember, containers: Containers): Promi
     const texts = [restoreRecordPath(place), recoveryPath(place)];
     const observed = await host.observe({ ...questionAbout(place, containerService), texts });
     if (observed.reach === "unreachable") return unread("failed", failureOf(observed.error));
-    const version = versionIn(observed.texts[place.paths.unit] ?? "");
+    const version = startOf(place, observed)?.version;
     const disk = observed.disks[storage.data];
     return {
       ...(await readHostData(host, { name, pid: undefined, observed, place, version })),

@@ -1,5 +1,6 @@
 /** Which of the containers that were found are the members of one cluster. Pure. */
 import type { ContainerStart } from "./read-start.js";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
 
 export interface ContainerCluster {
   /** That of its StatefulSet, its project or its first container. */
@@ -41,7 +42,7 @@ function areRelated(a: ContainerStart, b: ContainerStart): boolean {
 }
 
 function lists({ settings }: ContainerStart, other: ContainerStart): boolean {
-  const urls = settings["initial-cluster"]?.split(",").map((entry) => entry.slice(entry.indexOf("=") + 1)) ?? [];
+  const urls = initialMembers(settings["initial-cluster"]).flatMap(({ peerUrls }) => peerUrls);
   const ofOther = other.settings["initial-advertise-peer-urls"]?.split(",") ?? [];
   return urls.length > 1 && ofOther.some((url) => urls.includes(url));
 }

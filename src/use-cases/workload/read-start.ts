@@ -3,10 +3,16 @@ import { posix } from "node:path";
 import type { FoundContainer } from "../../adapters/host/host.js";
 import { digestLines } from "../../engine/diagnosis/evidence/log/digest/digest-lines.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
-import { commandLineFlags, environmentFlags, type Flags } from "../../engine/observe/flags.js";
-import { namesVersion } from "../../engine/observe/unit-flags.js";
+import {
+  commandLineFlags,
+  environmentFlags,
+  type Flags,
+  flagsInForce,
+  knownFlags,
+} from "../../engine/observe/flags.js";
 import { settingsOf, type Settings } from "../doctor/hosts/settings.js";
-import { startInScript } from "./script-flags.js";
+import { startInScript } from "../../engine/observe/start-script.js";
+import { versionOfImage } from "../../base/versions/image.js";
 
 export interface ContainerStart {
   readonly found: FoundContainer;
@@ -36,7 +42,7 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
   const hasAllSettings = isDirect && (file === undefined || ofFile !== undefined);
   const known = { ...(isBitnami && { "data-dir": "/bitnami/etcd/data" }), ...settingsOf(ofFile ?? written) };
   const lacksSettings = !hasAllSettings && essentials.some((flag) => !(flag in known));
-  const lacksVersion = !namesVersion(found.image);
+  const lacksVersion = versionOfImage(found.image) === undefined;
   const log =
     lacksSettings || lacksVersion ? digestLines(await found.readLogStart(), { isLive: true, now: 0 }) : undefined;
   const settings = { ...known, ...(lacksSettings && log?.settings) };
@@ -47,6 +53,6 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
 /** A wrapper such as tini has etcd's arguments as words of their own, and a shell has them in one. */
 function flagsBehindScript({ command, hostname }: FoundContainer, environment: ContainerStart["environment"]): Flags {
   const script = command.includes("-c") || command.includes("-ec") ? command.join("\n") : command.join(" ");
-  const { flags, variables } = startInScript(script, { HOSTNAME: hostname, ...environment });
-  return { ...environmentFlags(variables), ...flags };
+  const start = startInScript(script, { HOSTNAME: hostname, ...environment });
+  return knownFlags(flagsInForce(start.arguments, start.environment, () => undefined));
 }

@@ -9,7 +9,7 @@ const down = "stopped; stopped; stopped";
 const noList = { listed: "unknown", listedPeerUrl: "" } as const;
 const lost = { ...noList, data: "absent", marker: "no" } as const;
 const unit = (flags: string): Pick<Situation, "hosts"> => ({
-  hosts: { c: { texts: { "/etc/systemd/system/etcd.service": `etcd ${flags}` } } },
+  hosts: { c: { texts: { "/etc/systemd/system/etcd.service": `[Service]\nExecStart=etcd ${flags}` } } },
 });
 const moved = unit("--data-dir=/srv/etcd");
 const withWal = { members: sampleSpec({ wal: true }).members };
@@ -67,7 +67,11 @@ const plain = { spec: { service: { ...sampleSpec().service, kind: "process" } } 
 const { facts: asTheFileSays } = otherwise({});
 /** The unit of a, which starts it with this configuration. */
 const unitOfA = (config: string, flags = "--data-dir=/var/lib/etcd"): Situation["hosts"] => ({
-  a: { texts: { "/etc/systemd/system/etcd.service": `etcd ${flags}\nQUORATE_CONFIG=${config}` } },
+  a: {
+    texts: {
+      "/etc/systemd/system/etcd.service": `[Service]\nExecStart=etcd ${flags}\nEnvironment=QUORATE_CONFIG=${config}`,
+    },
+  },
 });
 const restart = { request: { goal: "restarted", only: ["a"] } } as const;
 const configOfA = asTheFileSays.members["a"]?.config ?? "";

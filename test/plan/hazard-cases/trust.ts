@@ -15,7 +15,7 @@ const started = (scheme: string, ofA = scheme): Pick<Situation, "hosts" | "of"> 
   of: { all: silent },
   hosts: Object.fromEntries(
     ["a", "b", "c"].map((name) => {
-      const unit = `etcd --listen-peer-urls=${name === "a" ? ofA : scheme}://10.64.3.7:2380`;
+      const unit = `[Service]\nExecStart=etcd --listen-peer-urls=${name === "a" ? ofA : scheme}://10.64.3.7:2380`;
       return [name, { texts: { "/etc/systemd/system/etcd.service": unit } }];
     }),
   ),
@@ -23,7 +23,7 @@ const started = (scheme: string, ofA = scheme): Pick<Situation, "hosts" | "of"> 
 /** The flags of a member that is to be restarted with other settings. */
 const open = (flags: string): Pick<Situation, "hosts" | "of"> => ({
   of: { all: { config: "before" } },
-  hosts: { b: { texts: { "/etc/systemd/system/etcd.service": `ExecStart=etcd ${flags}\n` } } },
+  hosts: { b: { texts: { "/etc/systemd/system/etcd.service": `[Service]\nExecStart=etcd ${flags}\n` } } },
 });
 const loopback = "http://127.0.0.1:2379";
 const users = { self: "quorate", enabled: "no", roles: {}, users: { app: { roles: [], password: "stale" } } } as const;

@@ -9,6 +9,7 @@ import { CallOrder } from "./call-order.js";
 import type { ContainerState } from "./container.js";
 import { HelperShell } from "./volume-shell.js";
 import type { OpenedContainer } from "./runtime.js";
+import { versionOfImage } from "../../../base/versions/image.js";
 
 export interface ContainerHostOptions extends ShellHostOptions {
   readonly helperImage: string;
@@ -119,7 +120,7 @@ export class ContainerHost implements Host {
       ...files,
       service: { ...files.service, state, invocation, restarts, pid, config: isUp ? podConfig : undefined, logTail },
       ...(streams && { streamLog: streams.filter((line) => line.includes("TCP streaming connection")).slice(-200) }),
-      texts: { ...files.texts, [question.service.unitPath]: manifestOf(this.#member) },
+      definition: definitionOf(this.#member),
     };
   }
 
@@ -129,18 +130,14 @@ export class ContainerHost implements Host {
   }
 }
 
-/** How the member is started, in the form of a static pod, which is the one that plans read. */
-function manifestOf({ image, loggedVersion, settings, storage }: WorkloadMember): string {
-  const volumes = (storage?.volumes ?? []).map((path, index) => ({ name: `volume-${index}`, path }));
-  return [
-    "spec:",
-    `  volumes: ${JSON.stringify(volumes.map(({ name, path }) => ({ name, hostPath: { path } })))}`,
-    "  containers:",
-    `  - image: ${loggedVersion === undefined ? image : `etcd:${loggedVersion}`}`,
-    `    volumeMounts: ${JSON.stringify(volumes.map(({ name, path }) => ({ name, mountPath: path })))}`,
-    "    command:",
-    "    - etcd",
-    ...Object.entries(settings).map(([name, value]) => `    - ${JSON.stringify(`--${name}=${value}`)}`),
-    "",
-  ].join("\n");
+/** A helper has the member's volumes at the same paths, but not its working directory. */
+function definitionOf({
+  image,
+  loggedVersion,
+  settings,
+  storage,
+}: WorkloadMember): NonNullable<Reachable["definition"]> {
+  const data = storage && { "data-dir": storage.data };
+  const wal = storage?.walDir === undefined ? undefined : { "wal-dir": storage.walDir };
+  return { settings: { ...settings, ...data, ...wal }, version: versionOfImage(image) ?? loggedVersion };
 }

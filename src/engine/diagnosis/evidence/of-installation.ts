@@ -6,12 +6,13 @@ import { syntaxErrorIn } from "../../../base/files/yaml.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { runsNoProcess } from "../../observe/observation.js";
 import { dataFolders, trustPaths } from "../../observe/question.js";
-import { dataInContainer, manifestCopies } from "../../observe/static-pod.js";
+import { manifestCopies } from "../../observe/static-pod.js";
 import { certificatesInPem, described } from "./certificates.js";
 import type { MemberEvidence } from "./cluster-evidence.js";
 import type { ReachedHost } from "./host-evidence.js";
 import type { NodeEvidence, ServiceEvidence } from "./installation-evidence.js";
 import { digestLines } from "./log/digest/digest-lines.js";
+import { startOf } from "../../observe/member-start.js";
 
 export const serviceOf = (spec: Spec, member: MemberSpec): ServiceEvidence => ({
   user: spec.service.user,
@@ -77,7 +78,8 @@ function hostOf(spec: Spec, host: Reachable): ReachedHost {
   };
 }
 
-function nodeOf({ paths: { unit } }: MemberSpec, host: Reachable): NodeEvidence | undefined {
+function nodeOf(member: MemberSpec, host: Reachable): NodeEvidence | undefined {
+  const { unit } = member.paths;
   const { node, texts, staticPods, service } = host;
   if (node === undefined) return undefined;
   const text = texts[unit];
@@ -88,7 +90,7 @@ function nodeOf({ paths: { unit } }: MemberSpec, host: Reachable): NodeEvidence 
     hasKubelet: node.hasKubelet,
     controlPlane: node.controlPlane.map(({ program, manifest }) => ({ program, manifest })),
     copies: [...manifestCopies(unit, text, staticPods), ...node.manifestCopies],
-    dataInContainer: dataInContainer(text ?? ""),
+    dataInContainer: startOf(member, host)?.dataInContainer,
     apiServerFault: node.apiServer.ready === "no" ? node.apiServer.why : undefined,
   };
 }

@@ -1,12 +1,11 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
-import { configIn } from "../../observe/unit-flags.js";
+import { configIn } from "../../observe/unit-command.js";
 import { restartMember, type RestartMember } from "../../steps/restart-member.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import { drifted, pendingChanges } from "../../observe/drift.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { reachableHost } from "../../observe/observation.js";
-import { flagIn } from "../../observe/unit-flags.js";
 import { accessHazards } from "../hazards/upkeep.js";
 import type { HazardCheck } from "../hazards.js";
 import { misplacedHazards } from "../hazards/misplaced.js";
@@ -17,6 +16,7 @@ import { transferFirst, leaderLast } from "../rules/reliable-members.js";
 import { isBehind, restartOf } from "../rules/roll.js";
 import { inPhase } from "../trust-phase.js";
 import type { GoalKind } from "./goal.js";
+import { foldersOf } from "../../observe/member-start.js";
 
 /** The members that are to be restarted, and have not been in this run. */
 const openIn = ({ spec, only }: PlanRequest, { found }: Facts): readonly MemberSpec[] =>
@@ -49,11 +49,12 @@ export const asItIs: HazardCheck = (context) =>
     const { request, facts, observation } = context;
     const { name, paths } = member;
     const { process, config, unit, adopted } = factsAbout(facts, member);
-    const text = reachableHost(observation, name)?.texts[paths.unit] ?? "";
-    const hasFoldersOfFile = flagIn(text, "data-dir") === paths.data && flagIn(text, "wal-dir") === paths.walDir;
+    const host = reachableHost(observation, name);
+    const text = host?.texts[paths.unit] ?? "";
+    const [data, wal] = foldersOf(member, host);
+    const hasFoldersOfFile = data === paths.data && wal === paths.walDir;
     const moved = hasFoldersOfFile ? elsewhere(context, member, factsAbout(facts, member)) : [];
     if (moved.length > 0) return moved;
-    const host = reachableHost(observation, name);
     const isEdited = config === drifted || (host !== undefined && pendingChanges(host, context.version).length > 0);
     const isSameUnit = adopted === undefined ? configIn(text) === config : adopted.unit === unit;
     const isSame = config !== "" && isSameUnit && !isEdited;

@@ -1,6 +1,6 @@
 /** Ports of an adopted member that a cluster file cannot describe, and that quorate's unit therefore closes. */
 import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { flagsOfStart } from "../../observe/drift.js";
+import { flagsOfEtcd } from "../../observe/drift.js";
 import type { Flags } from "../../observe/flags.js";
 import { reachableHost } from "../../observe/observation.js";
 import { kindOf } from "../../steps/kinds.js";
@@ -11,7 +11,7 @@ import type { Plan, Problem } from "../plan.js";
 export const closedPortHazards = ({ spec, observation }: HazardContext, plan: Plan): Problem[] =>
   spec.members.flatMap((member): Problem[] => {
     const { running, next } = reachableHost(observation, member.name)?.foreignStart ?? {};
-    const closed = closedUrls(member, flagsOfStart(running ?? next) ?? {});
+    const closed = closedUrls(member, flagsOfEtcd(running ?? next) ?? {});
     if (closed.length === 0 || !writesUnit(plan, member)) return [];
     return [
       {

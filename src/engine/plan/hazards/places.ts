@@ -6,12 +6,12 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout, type MemberFacts } from "../../observe/facts.js";
 import { reachableHost } from "../../observe/observation.js";
 import { dataFolders, trustPaths, trustRoot } from "../../observe/question.js";
-import { flagIn } from "../../observe/unit-flags.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
 import { isBehind } from "../rules/roll.js";
 import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { foldersOf } from "../../observe/member-start.js";
 
 export const placeHazards: HazardCheck = (context) =>
   context.spec.members.flatMap((member) => elsewhere(context, member, factsAbout(context.facts, member)));
@@ -93,8 +93,7 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
   if (host?.node !== undefined) return [];
   // What lies where the file says may be a copy of the data that the process uses.
   const open = host?.data.kind === "denied" ? undefined : host?.service.elsewhere;
-  const unit = host?.texts[paths.unit] ?? "";
-  const flags = open ? [open.data ?? paths.data, open.wal] : [flagIn(unit, "data-dir"), flagIn(unit, "wal-dir")];
+  const flags = open ? [open.data ?? paths.data, open.wal] : foldersOf(member, host);
   // A unit that quorate did not write may contain a variable instead of a path, or leave the folders to another file.
   const [data, wal] = flags[0]?.startsWith("/") === true ? flags : unnamedFolders(member, now, host?.data);
   if ((now.data === "ours" && open === undefined) || data === undefined) return [];

@@ -1,7 +1,6 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
-import { flagIn } from "../../observe/unit-flags.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
 import { factsAbout, type MemberFacts } from "../../observe/facts.js";
 import { loadedCas } from "../../observe/trusted-cas.js";
@@ -10,6 +9,7 @@ import { isBehind } from "../rules/roll.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
 import { compareVersions } from "../../../base/versions/versions.js";
+import { settingOf } from "../../observe/member-start.js";
 
 /** Earlier versions cannot serve http and https on one port: they pass plaintext requests to the TLS server. */
 const servesBoth = "3.5.0";
@@ -53,8 +53,8 @@ export const tlsHazards: HazardCheck = (context) => {
 const peerSchemes = ({ spec, facts, observation }: HazardContext): string[] =>
   spec.members.flatMap((member) => {
     const { listedPeerUrl = "", data } = facts.members[member.name] ?? {};
-    const unit = data === "ours" ? reachableHost(observation, member.name)?.texts[member.paths.unit] : undefined;
-    const url = listedPeerUrl === "" ? flagIn(unit ?? "", "listen-peer-urls") : listedPeerUrl;
+    const host = data === "ours" ? reachableHost(observation, member.name) : undefined;
+    const url = listedPeerUrl === "" ? settingOf(member, host, "listen-peer-urls") : listedPeerUrl;
     return url?.split(":")[0] ?? [];
   });
 
@@ -105,14 +105,16 @@ export const suppliedClientHazards: HazardCheck = ({ spec, request, observation,
 /** Clients that a member serves and will refuse after its restart, as far as its unit shows it. */
 export const clientHazards: HazardCheck = ({ spec, request, observation, facts }) =>
   spec.members.flatMap((member): Problem[] => {
-    const unit = reachableHost(observation, member.name)?.texts[member.paths.unit] ?? "";
-    if (spec.tls === undefined || flagIn(unit, "cert-file") === undefined || !isBehind(request, facts, member))
-      return [];
-    const asks = flagIn(unit, "trusted-ca-file") !== undefined || /--client-cert-auth(?!=false)/.test(unit);
-    const urls = factsAbout(facts, member).adopted === undefined ? "" : flagIn(unit, "listen-client-urls");
+    const setting = (flag: string): string => settingOf(member, reachableHost(observation, member.name), flag) ?? "";
+    if (spec.tls === undefined || setting("cert-file") === "" || !isBehind(request, facts, member)) return [];
+    const asks = setting("trusted-ca-file") !== "" || setting("client-cert-auth") === "true";
+    const urls = factsAbout(facts, member).adopted === undefined ? "" : setting("listen-client-urls");
     const refused = [
       ...(asks || spec.tls.anyClient === true ? [] : ["clients without a certificate"]),
-      ...(urls?.split(",").filter((url) => url.startsWith("http://")) ?? []).map((url) => `clients that use ${url}`),
+      ...urls
+        .split(",")
+        .filter((url) => url.startsWith("http://"))
+        .map((url) => `clients that use ${url}`),
     ];
     const message = `after its restart, ${member.name} refuses ${refused.join(" and ")}`;
     return refused.length === 0 ? [] : [{ code: "E_CLIENTS_REFUSED", member: member.name, message, severity: "warn" }];

@@ -2,10 +2,11 @@ import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost } from "../../observe/observation.js";
 import { latestRestore } from "../../observe/restore-record.js";
-import { isFencedUnit } from "../../observe/unit-flags.js";
 import type { HazardCheck } from "../hazards.js";
 import { refuse } from "../plan.js";
 import { recoveryHazards } from "./recovery.js";
+import { settingOf } from "../../observe/member-start.js";
+import { isFenced } from "../../../cluster-file/fence.js";
 
 /** Any other change would open fenced members to clients before their data was checked. */
 export const unfinishedHazards: HazardCheck = (context) => {
@@ -22,7 +23,7 @@ export const unfinishedHazards: HazardCheck = (context) => {
   // A host that was down at the end of a recovery still has a fenced unit, which is then replaced like any other.
   if (context.facts.recovery !== undefined) return recoveryHazards(context);
   const names = spec.members
-    .filter(({ name, paths }) => isFencedUnit(reachableHost(observation, name)?.texts[paths.unit] ?? ""))
+    .filter((member) => isFenced(settingOf(member, reachableHost(observation, member.name), "listen-client-urls")))
     .map(({ name }) => name);
   if (names.length === 0) return [];
   return [refuse("E_UNFINISHED", undefined, `a restore or a recovery is unfinished on ${names.join(", ")}`)];

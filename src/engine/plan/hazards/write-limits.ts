@@ -3,11 +3,11 @@ import { byHand, joined, quorate } from "../../../base/errors/advice.js";
 import { settingValue } from "../../../cluster-file/flags/kinds.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
-import { flagsOfStart } from "../../observe/drift.js";
+import { flagsOfEtcd } from "../../observe/drift.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
-import { flagIn } from "../../observe/unit-flags.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
+import { startOf } from "../../observe/member-start.js";
 
 /** Bytes: the file of a database without keys, etcd's default quota, and the room that the next writes need. */
 const emptyDatabase = 20_480;
@@ -69,10 +69,9 @@ function floorProblems(context: HazardContext): Problem[] {
 function presentValues({ spec, observation }: HazardContext, name: string): (number | undefined)[] {
   return spec.members.flatMap((member: MemberSpec) => {
     const host = reachableHost(observation, member.name);
-    const unit = host?.texts[member.paths.unit];
-    const flags = flagsOfStart(host?.foreignStart?.running ?? host?.foreignStart?.next);
-    if (flags === undefined && unit === undefined) return [];
-    const written = flags === undefined ? flagIn(unit ?? "", name) : flags[name]?.value;
+    const flags = flagsOfEtcd(host?.foreignStart?.running) ?? startOf(member, host)?.flags;
+    if (flags === undefined) return [];
+    const written = flags[name]?.value;
     return [written === undefined ? undefined : Number(settingValue(name, written))];
   });
 }

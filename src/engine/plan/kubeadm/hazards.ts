@@ -9,7 +9,7 @@ import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
 import { isFounder, mayBeFoundedAnew, replacedData } from "../../observe/founded-anew.js";
 import { reachableHost } from "../../observe/observation.js";
-import { dataInContainer, dataInContainerStep, manifestCopies, staticPodFlags } from "../../observe/static-pod.js";
+import { dataInContainerStep, manifestCopies } from "../../observe/static-pod.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { dataHazards } from "../hazards/data.js";
 import { removedHazards } from "../hazards/membership.js";
@@ -18,6 +18,7 @@ import { otherDataHazards } from "../hazards/restore-old.js";
 import { refuse, type Problem } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
 import { staleMember } from "./unmet-goals.js";
+import { startOf } from "../../observe/member-start.js";
 
 interface Node {
   readonly member: MemberSpec;
@@ -56,13 +57,15 @@ export function secondManifest(member: string, copy: string, spec?: Spec): Probl
   return refuse("E_STATIC_POD", member, message, spec === undefined ? generally(remedy) : adviceFor(spec, remedy));
 }
 
-function dataPathProblems(spec: Spec, { member: { name, paths }, host }: Node): Problem[] {
-  const inside = dataInContainer(host.texts[paths.unit] ?? "");
+function dataPathProblems(spec: Spec, { member, host }: Node): Problem[] {
+  const { name, paths } = member;
+  const start = startOf(member, host);
+  const inside = start?.dataInContainer;
   if (inside !== undefined) {
     const message = `the manifest of ${name} has its data in ${inside}, inside the container and on no volume of the node`;
     return [refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, dataInContainerStep(paths)))];
   }
-  const written = staticPodFlags(host.texts[paths.unit] ?? "")?.["data-dir"]?.value;
+  const written = start?.flags["data-dir"]?.value;
   if (written === undefined) return [];
   const { real = paths.data } = host.disks[paths.data] ?? {};
   if (tidy(written) === paths.data || (host.stats[paths.data] !== undefined && tidy(written) === real)) return [];

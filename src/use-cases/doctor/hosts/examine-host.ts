@@ -42,6 +42,8 @@ export interface HostSubject {
   readonly logSource: LogSource;
   /** As far as they are known before its process is asked; undefined when they are not. */
   readonly flags: Flags | undefined;
+  /** Its definition may set more than `flags`. */
+  readonly lacksFlags?: boolean;
   /** The paths of its unit or manifest, and of drop-ins. */
   readonly definitions?: readonly string[] | undefined;
   /** The folders about which the observation asked; undefined when they are unknown. */

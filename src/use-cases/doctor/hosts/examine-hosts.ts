@@ -2,16 +2,13 @@
 import type { Reachable } from "../../../adapters/host/host.js";
 import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import type { Flags } from "../../../engine/observe/flags.js";
 import { questionFor } from "../../../engine/observe/question.js";
-import { staticPodFlags } from "../../../engine/observe/static-pod.js";
-import { configIn, versionIn } from "../../../engine/observe/unit-flags.js";
 import type { World } from "../../../world/world.js";
 import { withHostDeadline } from "./deadline.js";
 import { examineHost, unreachedHost, type ExaminedHost, type HostOptions, type HostSubject } from "./examine-host.js";
 import { otherPeers } from "./peers.js";
-import { flagsOfStart, flagsOfUnit } from "./settings.js";
 import { whyOf } from "./why.js";
+import { startOf } from "../../../engine/observe/member-start.js";
 
 /**
  * All hosts in parallel, with three round trips each, and more for the files of a member that is down. Changes nothing.
@@ -31,6 +28,7 @@ export function examineHosts(spec: Spec, world: World, options: HostOptions = {}
 
 function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSubject {
   const { pid, state, restarts } = observed.service;
+  const start = startOf(member, observed);
   const logSource = supervisorOf(spec).logSource(member);
   return {
     name: member.name,
@@ -43,18 +41,11 @@ function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSub
       restarts,
     },
     logSource,
-    flags: writtenFlags(member, observed),
+    flags: Object.keys(start?.flags ?? {}).length === 0 ? undefined : start?.flags,
+    lacksFlags: start?.hasAllFlags === false,
     definitions: [member.paths.unit],
     place: member,
-    version: versionIn(observed.texts[member.paths.unit] ?? ""),
+    version: start?.version,
     peers: otherPeers(spec, member),
   };
-}
-
-/** The flags of its next start. */
-function writtenFlags({ paths }: MemberSpec, { texts, foreignStart, node }: Reachable): Flags | undefined {
-  if (foreignStart?.next !== undefined) return flagsOfStart(foreignStart.next);
-  const unit = texts[paths.unit] ?? "";
-  if (node !== undefined) return staticPodFlags(unit);
-  return configIn(unit) === undefined ? undefined : flagsOfUnit(unit);
 }

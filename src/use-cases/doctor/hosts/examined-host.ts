@@ -11,20 +11,22 @@ import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engi
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import type { Answers, ExaminedHost, HostSubject } from "./examine-host.js";
 import { logWindow, type LogWindow } from "./log-window.js";
-import { flagsOfStart, settingsOf } from "./settings.js";
+import { settingsOf } from "./settings.js";
 import { changesOf } from "./start-files.js";
+import { flagsOfStart } from "../../../engine/observe/member-start.js";
 
 export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs: number, now: number): ExaminedHost {
   const { name, pid, observed } = subject;
   const { logs, first, failure } = answers;
   const start = first?.process?.start;
-  const flags = (start && flagsOfStart(start)) ?? subject.flags;
+  const running = start && flagsOfStart(start);
+  const flags = running ?? subject.flags;
   const log = logs && logWindow(logs, windowMs, pid === undefined ? undefined : now + (observed.clockSkew ?? 0));
   return {
     name,
     host: reachedHostOf(subject, answers),
     settings: flags && settingsOf(flags),
-    hasAllSettings: flags !== undefined,
+    hasAllSettings: running !== undefined || (flags !== undefined && subject.lacksFlags !== true),
     logLines: log?.lines.length === 0 ? undefined : log?.lines,
     sources: [
       { kind: "host", of: name, state: "read", why: failure },

@@ -4,6 +4,7 @@ import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import { nameOf, valueOf, type DiscoveredMember } from "../../adopt/discovered-member.js";
 import { urlsIn } from "../../adopt/urls.js";
+import { initialMembers } from "../../../cluster-file/flags/initial-cluster.js";
 
 /** Also those on the same machine. */
 export const otherPeers = ({ members }: Spec, member: MemberSpec): Peer[] =>
@@ -26,8 +27,8 @@ export function peersAmong(members: readonly DiscoveredMember[]): Peer[] {
     peersAt(nameOf(member), valueOf(member.flags, "initial-advertise-peer-urls")),
   );
   const initial = members
-    .flatMap(({ flags }) => (valueOf(flags, "initial-cluster") ?? "").split(","))
-    .flatMap((pair) => peersAt(pair.slice(0, pair.indexOf("=")).trim(), pair.slice(pair.indexOf("=") + 1)));
+    .flatMap(({ flags }) => initialMembers(valueOf(flags, "initial-cluster")))
+    .flatMap(({ name, peerUrls }) => peersAt(name, peerUrls.join(",")));
   const all = [...own, ...initial];
   return all.filter(({ name }, index) => all.findIndex((peer) => peer.name === name) === index).slice(0, mostPeers);
 }

@@ -4,7 +4,6 @@ import { parseSize } from "../../../cluster-file/quantities.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { peersOf } from "../../../engine/observe/peer-routes.js";
 import { questionFor } from "../../../engine/observe/question.js";
-import { staticPodFlags } from "../../../engine/observe/static-pod.js";
 import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
 import type { World } from "../../../world/world.js";
 import { hostWithDeadline, withHostDeadline } from "../hosts/deadline.js";
@@ -14,6 +13,7 @@ import { measureDisk, measureRoundTrips, writeBytes } from "./measure-host.js";
 import type { DiskMeasurement, MeasureFailure, Measurement, RoundTripMeasurement, Proposal } from "./measurement.js";
 import { proposeQuota, proposeTimeouts, type Room } from "./propose.js";
 import { withSetting } from "./with-setting.js";
+import { startOf } from "../../../engine/observe/member-start.js";
 
 type Result = DiskMeasurement | RoundTripMeasurement | MeasureFailure;
 
@@ -77,8 +77,8 @@ export async function measureCluster(spec: Spec, world: World, text: string): Pr
 
 /** Those of the first node that has a manifest; `quorate advise` reports where the members differ. */
 function manifestSettings(reached: readonly { member: MemberSpec; observed: Reachable }[]): Settings {
-  const all = reached.map(({ member, observed }) => staticPodFlags(observed.texts[member.paths.unit] ?? ""));
-  return settingsOf(all.find((flags) => flags !== undefined) ?? {});
+  const all = reached.map(({ member, observed }) => startOf(member, observed)?.flags ?? {});
+  return settingsOf(all.find((flags) => Object.keys(flags).length > 0) ?? {});
 }
 
 /** etcd's own flags take milliseconds and bytes, without a unit. */

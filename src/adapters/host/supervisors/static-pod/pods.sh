@@ -25,7 +25,9 @@ has_argument() {
 # Sets $pod_pid. Of several etcds, it is the one with the data folder of the manifest.
 find_pod_process() {
   pod_pid=
-  own_flag=$(grep -os -m 1 -e "--data-dir=[^],\"'[:space:]]*" "$2") || :
+  # A comment is no argument, and kubelet replaces a $(VARIABLE).
+  own_flag=$(sed -E -e 's/(^|[[:space:]])#.*//' -e '/\$\(/d' "$2" 2>/dev/null |
+    grep -o -m 1 -e "--data-dir=[^],\"'[:space:]]*") || :
   for candidate in $(print_pids "$1"); do
     [ -n "$(print_pod_uid "$candidate")" ] || continue
     # A zombie has an empty command line.

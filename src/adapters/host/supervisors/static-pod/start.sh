@@ -16,14 +16,23 @@ manifest=$1
 stopped_manifest=$2
 bootstrap_file=$3
 
+# print_joined FILE
+# Prints the manifest with each of the two flags and its value in one item of the list.
+print_joined() {
+  sed -E -e "/^ *- [\"']?--initial-cluster(-state)?[\"']?( +#.*)? *\$/{" \
+    -e ':value' -e 'N' -e '/\n *- /!b value' \
+    -e "s/^( *- )[\"']?(--[a-z-]+).*\n *- /\1\2=/" -e '}' "$1"
+}
+
 # write_bootstrap FILE
 write_bootstrap() {
   members=$(sed -n 's/^ETCD_INITIAL_CLUSTER=//p' "$bootstrap_file")
-  grep -q "^ *- [\"']\{0,1\}--initial-cluster=" "$1" || fail "$manifest has no line with --initial-cluster="
+  print_joined "$1" | grep -q "^ *- [\"']\{0,1\}--initial-cluster=" ||
+    fail "$manifest has no line with --initial-cluster="
   cp -p -- "$1" "$1.new"
-  sed -e "/^ *- [\"']\{0,1\}--initial-cluster-state=/d" \
+  print_joined "$1" | sed -e "/^ *- [\"']\{0,1\}--initial-cluster-state=/d" \
     -e "s|^\( *- \)[\"']\{0,1\}--initial-cluster=.*|\1--initial-cluster=$members\n\1--initial-cluster-state=existing|" \
-    "$1" >"$1.new"
+    >"$1.new"
   sync -- "$1.new"
   mv -fT -- "$1.new" "$1"
 }

@@ -1,11 +1,14 @@
 /** The value of --initial-cluster with which a member can join. */
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { Ended } from "./ending.js";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
 
 /** Its error has the member list, in which a member that has never started has no name. */
 export function listedSetting({ member, event }: Ended): Remedy | undefined {
   const listed = event?.fields["listed"] ?? "";
-  const entries = listed.split(",").map((entry) => (entry.startsWith("=") ? `${member.name}${entry}` : entry));
+  const entries = initialMembers(listed).flatMap(({ name, peerUrls }) =>
+    peerUrls.map((url) => `${name || member.name}=${url}`),
+  );
   const own = member.settings?.["initial-advertise-peer-urls"]?.split(",");
   const named = entries.filter((entry) => entry.startsWith(`${member.name}=`));
   // The plain text of 3.4 does not have its peer URLs.

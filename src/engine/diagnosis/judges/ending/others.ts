@@ -6,6 +6,7 @@ import { copyOf } from "../../copies-in.js";
 import { eventsOf } from "../log-events.js";
 import { rosterOf } from "../peers/roster.js";
 import { isServing, lastingEnd } from "./runs.js";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
 
 /** none: it is the only voter, or all have lost their data. no-quorum: they have none now, or are too few for one. */
 export type Others = "quorum" | "no-quorum" | "none" | "unknown";
@@ -51,9 +52,8 @@ const hasLostCopy = (member: MemberEvidence): boolean =>
   (member.data?.files?.damage !== undefined || damageKinds.includes(lastingEnd(member)?.kind ?? ""));
 
 /** The names in its `initial-cluster`, which tells of no later change. */
-export const foundersOf = ({ settings }: MemberEvidence): string[] => [
-  ...new Set(settings?.["initial-cluster"]?.split(",").map((pair) => pair.split("=")[0] ?? "")),
-];
+export const foundersOf = ({ settings }: MemberEvidence): string[] =>
+  initialMembers(settings?.["initial-cluster"]).map(({ name }) => name);
 
 /** Where no member could be asked: every member that any log names has ended on damaged data. */
 function areAllLost(evidence: ClusterEvidence, member: MemberEvidence): boolean {

@@ -1,12 +1,13 @@
 import { byHand, onlyIf } from "../../../../base/errors/advice.js";
 import type { Ended, Ending, Reason } from "./ending.js";
 import { listedSetting, listedSigns } from "./initial-cluster.js";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
 
 /** etcd takes all entries with one name for the URLs of one member, and names those that this one does not advertise. */
 const isNameShared = ({ member }: Ended, missing: string): boolean =>
   [missing, member.settings?.["initial-cluster"] ?? ""].some((entries) => {
-    const names = entries.split(",").map((entry) => entry.split("=")[0]);
-    return names.length > 1 && names.every((name) => name === names[0]);
+    const [first, ...others] = initialMembers(entries);
+    return first !== undefined && first.peerUrls.length > 1 && others.length === 0;
   });
 
 const sharedName = ({ member, start }: Ended): Reason => ({

@@ -1,6 +1,7 @@
 /** The members of a cluster as their peers know them: from the member list, or else from the logs. */
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { eventsOf, lastEvent } from "../log-events.js";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
 
 export interface Peer {
   /** Its peer address, or else its ID, where no source has its name. */
@@ -80,8 +81,8 @@ function learnersInLogs(members: readonly MemberEvidence[]): Set<string> {
 }
 
 function nameInSettings({ members }: ClusterEvidence, url: string | undefined): string | undefined {
-  const pairs = members.flatMap(({ settings }) => settings?.["initial-cluster"]?.split(",") ?? []);
-  return pairs.find((pair) => pair.endsWith(`=${url}`))?.split("=")[0];
+  const initial = members.flatMap(({ settings }) => initialMembers(settings?.["initial-cluster"]));
+  return initial.find(({ peerUrls }) => url !== undefined && peerUrls.includes(url))?.name;
 }
 
 /** The host and port of a URL; an IPv6 address has no brackets. */

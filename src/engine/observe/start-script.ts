@@ -1,5 +1,5 @@
-/** The flags in a shell script that starts etcd, as far as they can be told without running it. Pure. */
-import { commandLineFlags, type Flags } from "../../engine/observe/flags.js";
+/** The command with which a shell script starts etcd, as far as it can be told without running it. Pure. */
+import { unknown, type Command } from "./flags.js";
 
 type Variables = Readonly<Record<string, string>>;
 
@@ -7,17 +7,8 @@ const word = /(?:"[^"]*"|'[^']*'|\$\([^)]*\)|\$\{[^}]*\}|[^\s"';&|])+/g;
 const assignment = /^\s*(?:export\s+)?([A-Za-z_]\w*)=(.*)$/;
 const start = /(?:^|[\s/;&])etcd\s+(--?[a-z].*)$/;
 
-/** Stands for what only the shell can know. */
-const unknown = "\0";
-
-export interface ScriptStart {
-  /** Of the script's last command that starts etcd. */
-  readonly flags: Flags;
-  /** With those that the script sets. */
-  readonly variables: Variables;
-}
-
-export function startInScript(script: string, environment: Variables): ScriptStart {
+/** Its last command that starts etcd, with the variables that it sets. What only the shell can know is `unknown`. */
+export function startInScript(script: string, environment: Variables): Command {
   const variables = { ...environment };
   let words: string[] = [];
   for (const line of script.replaceAll("\\\n", " ").split("\n")) {
@@ -26,9 +17,7 @@ export function startInScript(script: string, environment: Variables): ScriptSta
     const args = line.trimStart().startsWith("#") ? undefined : start.exec(line)?.[1];
     if (args !== undefined) words = (args.match(word) ?? []).map((one) => expand(one, variables));
   }
-  const flags = Object.entries(commandLineFlags(words)).filter(([, { value }]) => !value.includes(unknown));
-  const known = Object.entries(variables).filter(([, value]) => !value.includes(unknown));
-  return { flags: Object.fromEntries(flags), variables: Object.fromEntries(known) };
+  return { arguments: ["etcd", ...words], environment: variables };
 }
 
 function expand(text: string, variables: Variables): string {

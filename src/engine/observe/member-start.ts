@@ -1,0 +1,101 @@
+/** With which settings and version a member starts, whatever defines it. Pure. */
+import type { EtcdStart, Reachable } from "../../adapters/host/host.js";
+import { tidy, type MemberSpec } from "../../cluster-file/spec.js";
+import { byText } from "./by-text.js";
+import { configurationFlags } from "./configuration-file.js";
+import { configurationFileOf, flagsInForce, knownFlags, unknown, type Command, type Flags } from "./flags.js";
+import { startInScript } from "./start-script.js";
+import { imageVersionIn, isMounted, staticPodOf, withHostPaths } from "./static-pod.js";
+import { commandOfRunScript, commandOfUnit, configIn, withoutLauncher } from "./unit-command.js";
+
+export interface MemberStart {
+  /** With the host's paths, and without those whose values only systemd, kubelet or a shell knows. */
+  readonly flags: Flags;
+  /** False when a file that was not read, or a script, may set others, or when a value is not known. */
+  readonly hasAllFlags: boolean;
+  /** undefined unless quorate installed etcd, or an image's tag or the member's place says it. */
+  readonly version: string | undefined;
+  /** The data directory or that of the log, if a manifest has it on no volume of the host. */
+  readonly dataInContainer?: string | undefined;
+}
+
+type Defined = { readonly paths: Pick<MemberSpec["paths"], "unit"> };
+type Observed = Pick<Reachable, "texts" | "definition" | "foreignStart">;
+
+/** Whether something on the host says how the member starts. */
+export const isDefined = ({ paths }: Defined, { definition, texts }: Observed): boolean =>
+  definition !== undefined || texts[paths.unit] !== undefined;
+
+/** The member's next start. @returns undefined when its host was not reached, or nothing there defines it */
+export function startOf({ paths }: Defined, host: Observed | undefined): MemberStart | undefined {
+  if (host?.definition !== undefined) {
+    const { settings, version } = host.definition;
+    return { flags: asFlags(settings), hasAllFlags: true, version };
+  }
+  // Unlike the unit's text, this has its drop-ins, its environment files and etcd's configuration file.
+  const next = host?.foreignStart?.next;
+  if (next !== undefined) return startBy(withoutSpecifiers(next));
+  const text = host?.texts[paths.unit];
+  return text === undefined ? undefined : startIn(text);
+}
+
+/** @returns undefined when the member's next start does not set the flag, or that is not known */
+export const settingOf = (member: Defined, host: Observed | undefined, flag: string): string | undefined =>
+  startOf(member, host)?.flags[flag]?.value;
+
+/** The directories of its data and its log, as the cluster file spells them; each undefined where none is known. */
+export function foldersOf(member: Defined, host: Observed | undefined): (string | undefined)[] {
+  const paths = ["data-dir", "wal-dir"].map((flag) => settingOf(member, host, flag) ?? "");
+  return paths.map((path) => (path === "" ? undefined : tidy(path)));
+}
+
+/** @param text of a systemd unit, of quorate's run script, or of a static pod's manifest */
+export const startIn: (text: string) => MemberStart = byText((text) => {
+  if (text.startsWith("#!")) return startBy(commandOfRunScript(text));
+  if (!/^\s*\[Service\]\s*$/m.test(text)) return startOfPod(text);
+  const start = startBy(commandOfUnit(text));
+  return { ...start, hasAllFlags: start.hasAllFlags && configIn(text) !== undefined };
+});
+
+/** @returns undefined when etcd has a configuration file that could not be read */
+export function flagsOfStart(start: Command & Partial<EtcdStart>): Flags | undefined {
+  const { arguments: words, environment, configuration } = start;
+  if (configurationFileOf(words, environment) === undefined) return flagsInForce(words, environment, () => undefined);
+  return configuration === undefined ? undefined : flagsInConfiguration(configuration);
+}
+
+const flagsInConfiguration = byText(configurationFlags);
+
+function startBy(start: Command & Partial<EtcdStart>): MemberStart {
+  const words = withoutLauncher(start);
+  const [program = "", option = "", script = ""] = words;
+  const isScript = /(^|\/)(ba|da)?sh$/.test(program) && /^-[a-z]*c$/.test(option);
+  const command = isScript ? startInScript(script, start.environment) : { arguments: words };
+  const flags = flagsOfStart({ ...start, ...command });
+  const isKnown = flags !== undefined && Object.values(flags).every(({ value }) => !value.includes(unknown));
+  return {
+    flags: knownFlags(flags ?? {}),
+    hasAllFlags: isKnown && program.endsWith("etcd"),
+    version: /\/etcd-v(\d+\.\d+\.\d+)\/etcd$/.exec(program)?.[1],
+  };
+}
+
+/** Only systemd can replace those that are left, such as `%H`. */
+function withoutSpecifiers(start: EtcdStart): EtcdStart {
+  const hidden = (text: string): string => text.replace(/%[A-Za-z]/g, unknown);
+  const variables = Object.entries(start.environment).map(([name, value]) => [name, hidden(value)] as const);
+  return { ...start, arguments: start.arguments.map(hidden), environment: Object.fromEntries(variables) };
+}
+
+function startOfPod(text: string): MemberStart {
+  const pod = staticPodOf(text);
+  const version = imageVersionIn(text);
+  if (pod === undefined) return { flags: {}, hasAllFlags: false, version };
+  const { flags, hasAllFlags } = startBy(pod);
+  const folders = ["data-dir", "wal-dir"].flatMap((name) => flags[name]?.value ?? []);
+  const dataInContainer = folders.find((path) => !isMounted(pod, path));
+  return { flags: withHostPaths(flags, pod), hasAllFlags, version, dataInContainer };
+}
+
+const asFlags = (settings: Readonly<Record<string, string>>): Flags =>
+  Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, { value, source: "command line" }]));
