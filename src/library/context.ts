@@ -6,6 +6,7 @@ import type { StoreOptions } from "../data/backup/store.js";
 import type { QuorateError } from "../base/errors/errors.js";
 import type { ClusterApi, OpenOptions } from "../world/open.js";
 import type { BackupWorld, ConnectedWorld, World } from "../world/world.js";
+import type { Decide } from "./change/prepared.js";
 
 /** What all calls on one cluster share. */
 export interface ClusterOptions extends Pick<
@@ -42,6 +43,8 @@ export interface Context {
   readonly cwd: string;
   readonly command: string;
   readonly options: ClusterOptions;
+  /** Of a caller with rules of its own, as `serve` has. Without it, every plan goes on to consent. */
+  readonly decide?: Decide | undefined;
   /**
    * The spec of a cluster file, or else the connection from flags, variables or a connection file. It is read once.
    * @throws QuorateError E_NO_FILE, E_USAGE; QuorateErrors with every problem of the file

@@ -1,21 +1,20 @@
-/** Plan, ask and apply: what all jobs share that change a cluster. */
+/** Prepare, decide, ask and apply: what all jobs share that change a cluster. */
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { ApplyOptions, Report } from "../../engine/apply/apply.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
 import { proveHealth } from "../../engine/observe/health.js";
-import { isEmpty, refused, type Plan } from "../../engine/plan/plan.js";
 import { applyPlan } from "../../use-cases/change/apply-plan.js";
+import type { Planned } from "../../use-cases/change/compare-before-adding.js";
 import { planAgain } from "../../use-cases/change/plan-again.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import type { PlanOptions, Survey } from "../../use-cases/change/survey.js";
-import type { Site } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import { obtainConsent, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
 import { inPhase } from "../job.js";
 import { replaceClusterFile } from "../write-cluster-file.js";
 import type { ChangeOptions } from "./options.js";
+import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepared.js";
 import { hasEnded, type ChangeResult } from "./result.js";
 
 /** One change of one cluster. */
@@ -40,76 +39,73 @@ type Options = ChangeOptions & NameOptions;
 /** Short, since a member that is down uses all of it while the operator waits for the reason of a failure. */
 const healthAfterFailureMs = 2_000;
 
-/** Plans and asks again when the cluster changed between planning and applying. */
-export function makeChange(context: Context, change: Change, options: Options): Promise<ChangeResult> {
-  const { spec, world, planning, closer } = change;
+/**
+ * Prepares and asks again when the cluster changed between planning and applying.
+ * @param first the first plan, of a job that has made it by itself
+ */
+export function makeChange(context: Context, change: Change, options: Options, first?: Planned): Promise<ChangeResult> {
+  const unused = [first];
   return withPlanningAgain(options, async () =>
-    carryOut(context, change, options, await settledPlan(spec, world, planning, closer)),
+    carryOut(context, await prepare(context, change, options, unused.pop()), options),
   );
 }
 
-/** @param once plans, asks and applies */
+/** @param once prepares and carries out */
 export function withPlanningAgain(options: Options, once: () => Promise<ChangeResult>): Promise<ChangeResult> {
   if (options.planAgain === false) return once();
   return planAgain(once, () => void options.onEvent?.({ type: "planning-again" }));
 }
 
-/** Ask for one plan, and apply it. @throws QuorateError E_CHANGED when it has to be made again */
-export function carryOut(
+/**
+ * Everything before consent, for a change on hosts. Changes nothing.
+ * @param planned of a job that has surveyed and planned by itself
+ */
+export async function prepare(
   context: Context,
   change: Change,
   options: Options,
-  { surveyed: survey, plan }: { readonly surveyed: Survey; readonly plan: Plan },
-): Promise<ChangeResult> {
-  const { spec, world, planning, rewrite, apply = applyPlan } = change;
+  planned?: Planned,
+): Promise<Prepared> {
+  const { spec, world, planning, closer, rewrite, needsName = false, apply = applyPlan } = change;
+  const { surveyed: survey, plan } = planned ?? (await settledPlan(spec, world, planning, closer));
   let file = rewrite;
-  return askAndRun(context, options, {
-    ...change,
+  return preparedOf({
     plan,
     survey,
-    async prepare() {
+    site: { spec, world },
+    question: { cluster: spec.name, text: change.question, plan, needsName },
+    async onConsent() {
       const written = await context.readText();
       // The file first: if this run is interrupted, `up` continues it.
       if (rewrite !== undefined && rewrite !== written) await replaceClusterFile(spec.file, rewrite);
       file ??= written;
     },
-    apply: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, steal: options.stealLock ?? false }),
+    run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, steal: options.stealLock ?? false }),
   });
 }
 
-/** A plan, and the way to apply it. */
-interface PlannedChange extends Site, Pick<Change, "question" | "needsName">, Pick<ChangeResult, "plan" | "survey"> {
-  /** Called once the caller agrees. */
-  prepare?(): Promise<void>;
-  apply(run: Pick<ApplyOptions, "command" | "listen" | "signal">): Promise<Report>;
-}
-
-/** Like `carryOut`, with or without hosts. */
-export async function askAndRun(context: Context, options: Options, change: PlannedChange): Promise<ChangeResult> {
-  const { plan, survey } = change;
-  options.onEvent?.({ type: "planned", plan, survey });
-  const outcome = outcomeOf(plan);
-  const planned: ChangeResult = { outcome, plan, survey, report: undefined, problems: plan.problems };
-  const isToRun = outcome === "planned" && options.dryRun !== true;
-  const result = isToRun ? await askAndApply(context, change, options) : planned;
+/**
+ * Report what was prepared, and apply it unless it is left.
+ * @throws QuorateError E_NOT_CONFIRMED; E_CHANGED when it has to be prepared again
+ */
+export async function carryOut(context: Context, prepared: Prepared, options: Options): Promise<ChangeResult> {
+  options.onEvent?.({ type: "planned", plan: prepared.plan, survey: prepared.survey });
+  const isLeft = options.dryRun === true || (await context.decide?.(prepared)) === "leave";
+  const result =
+    prepared.kind === "plan" && !isLeft ? await askAndApply(context, prepared, options) : unapplied(prepared);
   options.onEvent?.({ type: "result", result });
   return result;
 }
 
-function outcomeOf(plan: Plan): ChangeResult["outcome"] {
-  if (refused(plan)) return "refused";
-  if (!isEmpty(plan)) return "planned";
-  return plan.problems.some(({ severity }) => severity === "degraded") ? "degraded" : "done";
-}
-
-async function askAndApply(context: Context, change: PlannedChange, options: Options): Promise<ChangeResult> {
-  const { spec, world, plan, survey, question, needsName = false } = change;
+async function askAndApply(context: Context, prepared: Applicable, options: Options): Promise<ChangeResult> {
+  const { plan, survey, question } = prepared;
+  const { spec, world } = prepared.site;
   demandNotAborted(options);
-  await obtainConsent(options, { cluster: spec.name, text: question, plan, needsName });
+  await obtainConsent(options, question);
   demandNotAborted(options);
-  await change.prepare?.();
+  await prepared.onConsent?.();
   const report = await inPhase(options, "apply", () =>
-    change.apply({
+    prepared.run({
       command: context.command,
       listen: (event) => void options.onEvent?.({ type: "run", event }),
       signal: options.signal,
@@ -128,8 +124,13 @@ export function demandNotAborted({ signal }: Pick<ChangeOptions, "signal">): voi
 }
 
 /** Like `makeChange`, for a change that leaves the cluster running: the result has the members' health. */
-export async function changeAndCheck(context: Context, change: Change, options: Options): Promise<ChangeResult> {
-  const result = await makeChange(context, change, options);
+export async function changeAndCheck(
+  context: Context,
+  change: Change,
+  options: Options,
+  first?: Planned,
+): Promise<ChangeResult> {
+  const result = await makeChange(context, change, options, first);
   if (!hasEnded(result) || options.dryRun === true || options.checkHealth === false) return result;
   // With kubeadm, a member that was removed on request stays in the file until its node joins again.
   const members = change.spec.members.filter(({ name }) => change.planning.remove?.includes(name) !== true);

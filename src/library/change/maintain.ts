@@ -10,8 +10,9 @@ import { openUpkeep } from "../../world/open-upkeep.js";
 import type { HostSite, Site, UpkeepWorld } from "../../world/upkeep-world.js";
 import type { KeyWriter } from "../../world/world.js";
 import type { Context } from "../context.js";
-import { askAndRun, makeChange, withPlanningAgain, type Change } from "./change.js";
+import { carryOut, makeChange, withPlanningAgain, type Change } from "./change.js";
 import type { ChangeOptions } from "./options.js";
+import { preparedOf, type Prepared } from "./prepared.js";
 import type { ChangeResult } from "./result.js";
 
 export interface Maintenance<More extends object = object> {
@@ -41,7 +42,9 @@ export async function maintain<More extends object>(
   return context.inConnection(async (connection, opened) => {
     const site = { spec: connection, world: openUpkeep(opened) };
     try {
-      const result = await withPlanningAgain(options, () => onEndpoints(context, job, site, options));
+      const result = await withPlanningAgain(options, async () =>
+        carryOut(context, await prepareOnEndpoints(job, site), options),
+      );
       return await complete(result, { ...site, spec: result.survey.spec });
     } catch (error) {
       throw withAdviceFor(connection, error);
@@ -60,24 +63,21 @@ function changeOnHosts(job: Maintenance, { spec, world }: HostSite): Change {
   };
 }
 
-async function onEndpoints(
-  context: Context,
+async function prepareOnEndpoints(
   job: Maintenance,
   { spec: connection, world }: Site<Connection, UpkeepWorld>,
-  options: ChangeOptions,
-): Promise<ChangeResult> {
+): Promise<Prepared> {
   const { surveyed: survey, plan } = await untilSettled(world.clock, async () => {
     const surveyed = await job.closer(await surveyListed(connection, world), world);
     return { surveyed, plan: planListed(surveyed, job.planning) };
   });
-  return askAndRun(context, options, {
-    spec: survey.spec,
-    world,
-    question: job.question(connection.name),
+  return preparedOf({
+    site: { spec: survey.spec, world },
+    question: { cluster: survey.spec.name, text: job.question(connection.name), plan, needsName: false },
     plan,
     // Results and events were released with this type. Without a cluster file, their `survey.spec` is the connection.
     survey: survey as Survey,
-    apply: (run) =>
+    run: (run) =>
       applyListed({ ...job.planning, ...run, plan, survey, world: { ...world, keyWriter: job.keyWriter?.() } }),
   });
 }

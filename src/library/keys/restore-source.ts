@@ -47,28 +47,42 @@ export async function readKeysToRestore<T>(
   }
   const isChosen = options.living === true || (options.snapshot ?? options.revision ?? options.time) !== undefined;
   const backup = options.backup ?? (isChosen ? undefined : "proven");
+  const stored = await trySource(work, (opened) =>
+    readKeys(context, { ...options, backup }, async (keys) => {
+      if (options.living !== true) await reportNewerValues(context, options, target, keys.revision);
+      return opened(keys, []);
+    }),
+  );
+  if (stored.kind === "used") return stored.result;
+  const { failure } = stored;
+  if (!(await isForHistory(context, options, failure))) throw failure;
+  const { revision } = options;
+  const history = await trySource(work, (opened) =>
+    typeof revision === "bigint"
+      ? withKeysAt(context, options, revision, opened)
+      : withKeysBeforeDeletion(context, options, target, opened),
+  );
+  if (history.kind === "used") return history.result;
+  if (history.failure.code === "E_WHICH_DELETION") throw history.failure;
+  throw new QuorateError(failure.code, failure.message, { ...failure.details, found: history.failure.message });
+}
+
+type Tried<T> =
+  | { readonly kind: "used"; readonly result: T }
+  | { readonly kind: "no-keys"; readonly failure: QuorateError };
+
+/** A source that gives no keys is a value. What fails once `work` has them is thrown, so no second source follows. */
+async function trySource<T>(work: Work<T>, read: (opened: Work<T>) => Promise<T>): Promise<Tried<T>> {
   let isOpen = false;
   const opened: Work<T> = (keys, undone) => {
     isOpen = true;
     return work(keys, undone);
   };
-  const isFailureOfSource = (error: unknown): error is QuorateError => !isOpen && error instanceof QuorateError;
   try {
-    return await readKeys(context, { ...options, backup }, async (keys) => {
-      if (options.living !== true) await reportNewerValues(context, options, target, keys.revision);
-      return opened(keys, []);
-    });
+    return { kind: "used", result: await read(opened) };
   } catch (error) {
-    if (!isFailureOfSource(error) || !(await isForHistory(context, options, error))) throw error;
-    const { revision } = options;
-    const reading =
-      typeof revision === "bigint"
-        ? withKeysAt(context, options, revision, opened)
-        : withKeysBeforeDeletion(context, options, target, opened);
-    return reading.catch((second: unknown) => {
-      if (!isFailureOfSource(second) || ["E_WHICH_DELETION", "E_INTERRUPTED"].includes(second.code)) throw second;
-      throw new QuorateError(error.code, error.message, { ...error.details, found: second.message });
-    });
+    if (isOpen) throw error;
+    return { kind: "no-keys", failure: asFailure(error) };
   }
 }
 

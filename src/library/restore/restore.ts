@@ -3,12 +3,16 @@ import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { RestoreRecord } from "../../engine/observe/restore-record.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
+import { settledPlanFrom } from "../../use-cases/change/settled-plan.js";
+import { survey, type Survey } from "../../use-cases/change/survey.js";
 import type { RestoreChoices } from "../../use-cases/restore/prepare-restore.js";
 import type { RestoreSource } from "../../use-cases/restore/restore-source.js";
-import { restoreSurveyor } from "../../use-cases/restore/survey-restore.js";
+import { continuesBehindFence, restoreSurveyor } from "../../use-cases/restore/survey-restore.js";
 import type { World } from "../../world/world.js";
 import { changeAndCheck, type Change } from "../change/change.js";
+import { behindFenceIfAsked } from "../change/fence.js";
 import { planningOf, type Allowances, type ChangeOptions } from "../change/options.js";
+import type { Fenced } from "../change/prepared.js";
 import { hasEnded, type ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
 import { inPhase, inTransfer } from "../job.js";
@@ -26,9 +30,6 @@ export interface RestoreResult extends ChangeResult {
   /** The run has failed, and `undoRestore` can return to the old data. */
   readonly undoable: boolean;
 }
-
-/** The restore that is continued has fenced members, which this world does not reach. */
-class FenceNeeded extends Error {}
 
 /** Replace the cluster by one with the data of a backup, or continue doing so. The old data is kept on the hosts. */
 export async function restore(context: Context, options: RestoreOptions = {}): Promise<RestoreResult> {
@@ -52,15 +53,13 @@ export async function restore(context: Context, options: RestoreOptions = {}): P
     });
   const hasNodes = platformOfCluster(await context.readSpec()).hasControlPlane === true;
   const nodes = hasNodes ? await (await import("./lost-nodes.js")).lostNodes(context, options) : undefined;
-  const attempt = (fence: boolean | undefined): Promise<RestoreResult> =>
-    inWorkFolder((folder) =>
+  return behindFenceIfAsked<RestoreResult>((isAsked) => {
+    const fence = isAsked || options.fence;
+    return inWorkFolder((folder) =>
       context.inWorld({ check: true, behindFence: fence === true }, (spec, world) =>
         restoreIn(context, spec, nodes?.equip(world) ?? world, { ...options, fence, folder }, nodes),
       ),
     );
-  return attempt(options.fence).catch((error: unknown) => {
-    if (error instanceof FenceNeeded) return attempt(true);
-    throw error;
   });
 }
 
@@ -70,7 +69,7 @@ async function restoreIn(
   world: World,
   options: RestoreOptions & Pick<RestoreChoices, "folder">,
   nodes: LostNodes | undefined,
-): Promise<RestoreResult> {
+): Promise<RestoreResult | Fenced> {
   if (platformOfCluster(spec).hasControlPlane === true && options.fence === true)
     throw new QuorateError(
       "E_USAGE",
@@ -85,22 +84,19 @@ async function restoreIn(
     asked,
     fetch: (folder) => inTransfer(options, (transfer) => fetch(folder, transfer)),
   };
-  const surveyor = restoreSurveyor(world, { ...options, source }, (prepared) => {
-    if (prepared.fence === true && options.fence !== true) throw new FenceNeeded();
+  const choices = { ...options, source };
+  const planning = { ...planningOf(spec, options), goal: "restored" } as const;
+  const first = await survey(spec, world, planning.goal);
+  if (continuesBehindFence(first, choices)) return { kind: "fenced" };
+  const surveyor = restoreSurveyor(world, choices, (prepared) => {
     ({ record } = prepared);
     options.onEvent?.({ type: "restore-chosen", spec, restore: prepared });
   });
-  const change: Change = {
-    spec,
-    world,
-    planning: { ...planningOf(spec, options), goal: "restored" },
-    closer: (surveyed) =>
-      inPhase(options, "prepare", () =>
-        surveyor.closer(surveyed).then((found) => nodes?.closer(found, world) ?? found),
-      ),
-    question: `Replace the data of cluster "${spec.name}"?`,
-  };
-  const result = await changeAndCheck(context, change, options);
+  const closer = (surveyed: Survey): Promise<Survey> =>
+    inPhase(options, "prepare", () => surveyor.closer(surveyed).then((found) => nodes?.closer(found, world) ?? found));
+  const change: Change = { spec, world, planning, closer, question: `Replace the data of cluster "${spec.name}"?` };
+  const planned = await settledPlanFrom(first, { spec, world }, planning, closer);
+  const result = await changeAndCheck(context, change, options, planned);
   if (hasEnded(result) && options.dryRun !== true) await surveyor.conclude().then(() => nodes?.conclude());
   return { ...result, record, undoable: result.outcome === "failed" && (await canUndoRestore(spec, world)) };
 }

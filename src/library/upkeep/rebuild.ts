@@ -5,8 +5,9 @@ import { surveyDatabase } from "../../use-cases/change/survey-database.js";
 import type { PlanOptions } from "../../use-cases/change/survey.js";
 import { lossOfPlan } from "../../use-cases/recover/loss-of-plan.js";
 import type { HostSite } from "../../world/upkeep-world.js";
-import { carryOut, withPlanningAgain } from "../change/change.js";
+import { carryOut, prepare, withPlanningAgain } from "../change/change.js";
 import type { ChangeOptions } from "../change/options.js";
+import type { Prepared } from "../change/prepared.js";
 import type { ChangeResult } from "../change/result.js";
 import { demandSameName, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
@@ -28,12 +29,14 @@ export interface RebuildResult extends ChangeResult {
 export const rebuild = (context: Context, options: RebuildOptions): Promise<RebuildResult> =>
   context.inWorld({}, async (spec, world) => {
     demandSameName(spec.name, options);
-    const result = await withPlanningAgain(options, () => rebuildOnce(context, { spec, world }, options));
+    const result = await withPlanningAgain(options, async () =>
+      carryOut(context, await prepareRebuild(context, { spec, world }, options), options),
+    );
     if (result.report?.outcome !== "done") return result;
     return { ...result, hashes: await compareHashes(spec, world.cluster, world.clock) };
   });
 
-async function rebuildOnce(context: Context, site: HostSite, options: RebuildOptions): Promise<ChangeResult> {
+async function prepareRebuild(context: Context, site: HostSite, options: RebuildOptions): Promise<Prepared> {
   const { spec, world } = site;
   const { member, force } = options;
   const planning: PlanOptions = { goal: "rebuilt" };
@@ -46,5 +49,5 @@ async function rebuildOnce(context: Context, site: HostSite, options: RebuildOpt
   const question = needsName
     ? `This may lose writes of ${spec.name}.`
     : `Remove ${member} from ${spec.name} and add it again, empty?`;
-  return carryOut(context, { spec, world, planning, question, needsName }, options, planned);
+  return prepare(context, { spec, world, planning, question, needsName }, options, planned);
 }

@@ -4,23 +4,22 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import type { Repair } from "../../engine/diagnosis/repair.js";
 import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
-import { isEmpty } from "../../engine/plan/plan.js";
-import type { PlannedRecovery } from "../../use-cases/recover/recover.js";
 import { copyBeforeRepair } from "../../use-cases/doctor/copy-before-repair.js";
 import { saveInRecords } from "../../world/open-upkeep.js";
 import { renewCertificates } from "../certificates/renew.js";
 import type { ChangeOptions, DowntimeOptions } from "../change/options.js";
+import type { Decide } from "../change/prepared.js";
 import { hasEnded, type ChangeResult } from "../change/result.js";
 import { obtainConsent, type NameOptions, type Question } from "../consent.js";
 import type { Context } from "../context.js";
-import type { JobEvent } from "../events.js";
 import { inTransfer } from "../job.js";
 import { restore } from "../restore/restore.js";
 import { compact } from "./compact.js";
 import { defrag } from "./defrag.js";
 import { rebuild } from "./rebuild.js";
-import { recover } from "./recover.js";
+import { recoverChosen } from "./recover.js";
 import { recoverSpace, wholeHistory } from "./recover-space.js";
+import { isAllWell } from "./recovery-case.js";
 
 /** `name` is needed only where writes may be lost. */
 export interface RepairOptions extends ChangeOptions, NameOptions, DowntimeOptions {
@@ -34,7 +33,8 @@ export interface RepairOptions extends ChangeOptions, NameOptions, DowntimeOptio
 }
 
 /** @returns the result of the last job, also if that was refused or has failed */
-export async function runRepair(context: Context, repair: Repair, given: RepairOptions = {}): Promise<ChangeResult> {
+export async function runRepair(caller: Context, repair: Repair, given: RepairOptions = {}): Promise<ChangeResult> {
+  const context = { ...caller, decide: caller.decide && decideOn(repair, caller.decide) };
   const options = { ...given, confirm: consentTo(context, repair, given) };
   switch (repair.kind) {
     case "start":
@@ -61,16 +61,23 @@ export async function runRepair(context: Context, repair: Repair, given: RepairO
   }
 }
 
+/** The job does not know that the repair may lose writes, except for `recover`, which compares the members' data. */
+function questionFor(repair: Repair, question: Question): Question {
+  if (!repair.mayLoseData || repair.kind === "recover" || question.needsName) return question;
+  return { ...question, text: `This may lose writes of ${question.cluster}.`, needsName: true };
+}
+
+const decideOn =
+  (repair: Repair, decide: Decide): Decide =>
+  (prepared) =>
+    decide(prepared.kind === "plan" ? { ...prepared, question: questionFor(repair, prepared.question) } : prepared);
+
 /** The copy is taken only once there is a plan to ask about. */
 function consentTo(context: Context, repair: Repair, options: RepairOptions): (question: Question) => Promise<true> {
   let copying: Promise<void> | undefined;
-  // `recover` compares the members' data, and knows best whether it gives up a write.
-  const losesUnasked = repair.mayLoseData && repair.kind !== "recover";
   return async (question) => {
-    const isLoss = losesUnasked && !question.needsName;
-    const text = isLoss ? `This may lose writes of ${question.cluster}.` : question.text;
     if (repair.kind !== "start" && repair.kind !== "renew") await (copying ??= saveCopy(context, repair, options));
-    await obtainConsent(options, { ...question, text, needsName: question.needsName || isLoss });
+    await obtainConsent(options, questionFor(repair, question));
     return true;
   };
 }
@@ -90,31 +97,18 @@ async function saveCopy(context: Context, { finding }: Repair, options: RepairOp
   if (copy !== undefined) onEvent?.(copy);
 }
 
-/** `recover` has repaired what it was called for. */
-class Repaired extends Error {}
-
 /** After a start or a rebuild, a further trouble needs a diagnosis of its own. @returns the result of the last change */
-async function byRecover(context: Context, repair: Repair, options: RepairOptions): Promise<ChangeResult> {
-  let last: ChangeResult | undefined;
-  function check({ diagnosis, plan }: PlannedRecovery): void {
-    const isHealthy = diagnosis.case === "healthy";
-    // With sound members, there may still be API servers to start.
-    const isOver = isHealthy ? isEmpty(plan) : repair.kind !== "recover";
-    if (last !== undefined && isOver) throw new Repaired();
-    if (options.exactly === true && !isHealthy && !isMeant(diagnosis, repair))
+function byRecover(context: Context, repair: Repair, options: RepairOptions): Promise<ChangeResult> {
+  return recoverChosen(context, options, {
+    endsBefore: ({ recovery }) =>
+      recovery.diagnosis.case === "healthy" ? isAllWell(recovery) : repair.kind !== "recover",
+    check({ recovery: { diagnosis } }) {
+      if (options.exactly !== true || diagnosis.case === "healthy" || isMeant(diagnosis, repair)) return;
       throw new QuorateError("E_CHANGED", "the members' files show another trouble than the examination did", {
         found: diagnosis.summary,
         remedies: [byHand`run ${quorate("doctor")}`],
       });
-  }
-  function onEvent(event: JobEvent): unknown {
-    if (event.type === "result") last = event.result;
-    if (event.type === "diagnosed") check(event.recovery);
-    return options.onEvent?.(event);
-  }
-  return recover(context, { ...options, onEvent }).catch((error: unknown) => {
-    if (error instanceof Repaired && last !== undefined) return last;
-    throw error;
+    },
   });
 }
 

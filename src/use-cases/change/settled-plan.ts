@@ -4,8 +4,9 @@ import { parseJournal } from "../../engine/apply/journal.js";
 import type { Ledger } from "../../adapters/records/ledger.js";
 import { isTransient, type Plan } from "../../engine/plan/plan.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import type { HostSite } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
-import { planComparing } from "./compare-before-adding.js";
+import { planComparing, type Planned } from "./compare-before-adding.js";
 import { survey, type PlanOptions, type Survey } from "./survey.js";
 
 /** Milliseconds between two surveys while members start or catch up. */
@@ -19,8 +20,19 @@ export async function settledPlan(
   options: PlanOptions = {},
   closer: (surveyed: Survey) => Promise<Survey> = async (surveyed) => surveyed,
 ): Promise<{ readonly surveyed: Survey; readonly plan: Plan }> {
+  return settledPlanFrom(await survey(spec, world, options.goal), { spec, world }, options, closer);
+}
+
+/** Like `settledPlan`, for a caller that has made the first survey. */
+export function settledPlanFrom(
+  first: Survey,
+  { spec, world }: HostSite,
+  options: PlanOptions,
+  closer: (surveyed: Survey) => Promise<Survey>,
+): Promise<Planned> {
+  const unused = [first];
   return untilSettled(world.clock, async () => {
-    const found = await closer(await survey(spec, world, options.goal));
+    const found = await closer(unused.pop() ?? (await survey(spec, world, options.goal)));
     const surveyed = { ...found, past: await pastMembers(options.remove ?? [], world.ledger) };
     return planComparing(surveyed, options, world);
   });

@@ -29,7 +29,8 @@ export function restoreSurveyor(
   return {
     async closer(surveyed) {
       if (prepared === undefined) {
-        const record = choices.anew === true ? undefined : toContinue(surveyed, choices.source.asked);
+        const record = toContinue(surveyed, choices);
+        if (record instanceof QuorateError) throw record;
         const fence = choices.fence ?? (record !== undefined && wasFenced(record));
         if (fence && (record === undefined || !isCheckedOnAHost(surveyed, record))) await checkFences(surveyed, world);
         prepared = record === undefined ? await prepareRestore(surveyed, world, choices) : { record, own: [], fence };
@@ -43,6 +44,12 @@ export function restoreSurveyor(
       await world.ledger.recordFormed({ clusterId, version, bumpedTo, at: new Date(at).toISOString() });
     },
   };
+}
+
+/** Whether the restore that these choices continue needs a world with `behindFence`, although they do not ask for it. */
+export function continuesBehindFence(surveyed: Survey, choices: RestoreChoices): boolean {
+  const record = choices.fence === undefined ? toContinue(surveyed, choices) : undefined;
+  return record !== undefined && !(record instanceof QuorateError) && wasFenced(record);
 }
 
 /** Data that was not tried beforehand is checked behind the fence. */
@@ -62,8 +69,12 @@ const isCheckedOnAHost = ({ spec, observation }: Survey, { token }: RestoreRecor
 /** Milliseconds for which a run that was killed after its last step is taken for the one that the operator means. */
 const unreportedMs = 3_600_000;
 
-/** @throws QuorateError E_UNFINISHED when the operator asks for something else than the unfinished restore */
-function toContinue({ spec, observation, formed }: Survey, asked: string): RestoreRecord | undefined {
+/** @returns E_UNFINISHED when the operator asks for something else than the unfinished restore */
+function toContinue(
+  { spec, observation, formed }: Survey,
+  { anew, source: { asked } }: RestoreChoices,
+): RestoreRecord | QuorateError | undefined {
+  if (anew === true) return undefined;
   const { record, phases = [] } = latestRestore(spec, observation) ?? {};
   if (record === undefined) return undefined;
   if (phases.every((phase) => phase === "done")) {
@@ -73,11 +84,11 @@ function toContinue({ spec, observation, formed }: Survey, asked: string): Resto
     return isOwn && serves && isMeant ? record : undefined;
   }
   if (record.undone === true)
-    throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is partly undone`, {
+    return new QuorateError("E_UNFINISHED", `the restore of ${record.source} is partly undone`, {
       remedies: [byHand`${quorate("restore", "--undo")} continues that`],
     });
   if (asked === "" || asked === record.asked) return record;
-  throw new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
+  return new QuorateError("E_UNFINISHED", `the restore of ${record.source} is unfinished`, {
     remedies: [byHand`${onVaults("restore")} continues it; to give it up for this one, add --anew`],
   });
 }

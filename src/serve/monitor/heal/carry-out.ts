@@ -6,11 +6,10 @@ import { endpointChange } from "../../../cluster-file/replacements.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import type { Report } from "../../../engine/apply/apply.js";
 import type { SetAside } from "../../../engine/copies/set-aside.js";
-import type { Plan } from "../../../engine/plan/plan.js";
+import type { Decide, Prepared } from "../../../library/change/prepared.js";
 import type { Question } from "../../../library/consent.js";
 import type { Context } from "../../../library/context.js";
 import type { JobEvent } from "../../../library/events.js";
-import type { Survey } from "../../../use-cases/change/survey.js";
 import { messageOf } from "../problems.js";
 import { provenBackup } from "../runs/backup-tasks.js";
 import { fixCommand } from "../runs/fix-task.js";
@@ -28,11 +27,9 @@ import type { StoredAction } from "./stored.js";
 /** Between two decisions while the rest of the grace period passes. */
 const recheckMs = 500;
 
-/** Ends a job before its next run. Without a hold, the next decision says why. */
-class Dropped extends Error {
-  constructor(readonly hold?: Hold) {
-    super("healing has dropped the plan");
-  }
+/** Why a job ends before its next run. Without a hold, the next decision says why. */
+interface Drop {
+  readonly hold?: Hold;
 }
 
 /** Never rejects. */
@@ -64,6 +61,7 @@ class Attempt {
   #setAside: readonly SetAside[] = [];
   #run: string | undefined;
   #report: Report | undefined;
+  #drop: Drop | undefined;
 
   constructor(
     private readonly watched: Watched,
@@ -76,60 +74,63 @@ class Attempt {
     await alone(watched, command, {}, async (connection, { listen, signal }) => {
       this.#connection = connection;
       const onEvent = (event: JobEvent): void => {
-        if (event.type === "planned") this.#admit(event.plan, event.survey);
         if (event.type === "loss-found") this.#setAside = event.setAside;
         if (event.type === "result") this.#report = event.result.report ?? this.#report;
         if (event.type !== "run") return;
         if (event.event.type === "run-started") this.#started(event.event.run);
         listen(event.event);
       };
-      const confirm = (question: Question): Promise<true> => this.#confirm(question);
-      const options = { signal, onEvent, confirm, planAgain: false, checkHealth: false };
-      const context = repairContext(watched, connection, { command });
-      await this.#tryPorts(context);
-      await runAction(context, decision.action, options);
+      const decide: Decide = async (prepared) => {
+        this.#drop ??= this.#objectionTo(prepared);
+        if (prepared.kind === "plan") this.#drop ??= await this.#agreeTo(prepared.question);
+        return this.#drop === undefined ? "go-on" : "leave";
+      };
+      const context = { ...repairContext(watched, connection, { command }), decide };
+      this.#drop = await this.#tryPorts(context);
+      if (this.#drop !== undefined) return;
+      await runAction(context, decision.action, { signal, onEvent, planAgain: false, checkHealth: false });
     });
   }
 
   /** Before the dead member is removed for a spare that could not join. */
-  async #tryPorts(context: Context): Promise<void> {
+  async #tryPorts(context: Context): Promise<Drop | undefined> {
     const { watched, decision } = this;
     const { action } = decision;
-    if (action.kind !== "replace" || decision.continues) return;
+    if (action.kind !== "replace" || decision.continues) return undefined;
     const spec = await context.readSpec();
     const spare = spec.heal?.spares.find(({ name }) => name === action.spare);
-    if (spare === undefined) return;
+    if (spare === undefined) return undefined;
     await watched.healer.probing;
     const needs = { spec: { ...spec, members: [...spec.members, spare] }, observing: true };
     const fault = await context.inWorld(needs, (_, world) => portFaultOf(spare, spec, world, watched).catch(messageOf));
-    if (fault !== undefined) this.#reject(spare, fault);
+    return fault === undefined ? undefined : this.#reject(spare, fault);
   }
 
-  #reject(spare: MemberSpec, fault: string): never {
+  #reject(spare: MemberSpec, fault: string): Drop {
     this.watched.healer.memory.spares[spare.name] = checkOf(spare, fault);
     this.watched.log("warn", `the spare ${spare.name} is not usable: ${fault}`);
-    throw new Dropped();
+    return {};
   }
 
-  #admit(plan: Plan, survey: Survey): void {
+  #objectionTo({ plan, survey }: Prepared): Drop | undefined {
     const { action, continues } = this.decision;
     const spare = survey.spec.members.find(({ name }) => action.kind === "replace" && name === action.spare);
     const fault = spare === undefined || continues ? undefined : faultOfSpare(spare.name, plan);
-    if (spare !== undefined && fault !== undefined) this.#reject(spare, fault);
+    if (spare !== undefined && fault !== undefined) return this.#reject(spare, fault);
     // Healing's own run stops the unit too.
     const hasBegun = continues || this.#stored !== undefined;
     const objection =
       (hasBegun ? undefined : objectionOfHost(action, survey)) ??
       objectionToPlan(action, plan, survey) ??
       objectionToRetiring(this.#setAside, survey.spec);
-    if (objection !== undefined) throw new Dropped(objection);
+    return objection && { hold: objection };
   }
 
-  async #confirm({ needsName, text }: Question): Promise<true> {
-    if (needsName) throw new Dropped(leave("may-lose-data", `the repair would need consent: ${text}`, seeDoctor));
-    if (this.#stored !== undefined) return true;
+  async #agreeTo({ needsName, text }: Question): Promise<Drop | undefined> {
+    if (needsName) return { hold: leave("may-lose-data", `the repair would need consent: ${text}`, seeDoctor) };
+    if (this.#stored !== undefined) return undefined;
     const { watched } = this;
-    await this.#awaitGrace();
+    if (!(await this.#isWantedAfterGrace())) return {};
     watched.healer.phase = "acting";
     this.#remember();
     await watched.save();
@@ -139,11 +140,11 @@ class Attempt {
       await writeReplacements(spec.stateDir, [...(spec.replacements ?? []), ...added]);
       watched.reload();
     }
-    return true;
+    return undefined;
   }
 
   /** Planning has taken time, so the policy must still want the same, by the same file. */
-  async #awaitGrace(): Promise<void> {
+  async #isWantedAfterGrace(): Promise<boolean> {
     const { healer, signal } = this.watched;
     for (;;) {
       const now = healer.decide();
@@ -154,8 +155,8 @@ class Attempt {
         signal.aborted ||
         this.watched.loaded?.connection !== this.#connection
       )
-        throw new Dropped();
-      if (now.inMs <= 0) return;
+        return false;
+      if (now.inMs <= 0) return true;
       await new Promise((resolve) => setTimeout(resolve, Math.min(now.inMs, recheckMs)));
     }
   }
@@ -221,20 +222,20 @@ class Attempt {
     if (left !== undefined) return `${left.member ?? "the cluster"}: expected ${left.expected}, found ${left.found}`;
     if (report.outcome !== "done") return endOf(report).message;
     // A shrink has two runs. After any other, the job only looks for further trouble.
-    if (error === undefined || this.decision.action.kind !== "shrink") return undefined;
-    return error instanceof Dropped ? error.hold?.reason.text : messageOf(error);
+    if (action.kind !== "shrink") return undefined;
+    return error === undefined ? this.#drop?.hold?.reason.text : messageOf(error);
   }
 
   #endWithoutRun(error: unknown): void {
     const { healer } = this.watched;
     const unfinished = this.decision.continues ? unfinishedIn(healer.memory) : undefined;
-    if (error === undefined && unfinished !== undefined) {
+    if (error === undefined && this.#drop === undefined && unfinished !== undefined) {
       unfinished.endedAt = Date.now();
       unfinished.ok = true;
       healer.incidents.enter({ kind: "done", reason: { id: unfinished.kind, text: this.#doneText() } });
       return;
     }
-    const hold = error instanceof Dropped ? error.hold : holdAfter(error);
+    const hold = this.#drop === undefined ? holdAfter(error) : this.#drop.hold;
     if (hold !== undefined) healer.setBack(hold);
   }
 }

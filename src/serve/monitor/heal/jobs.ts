@@ -3,7 +3,7 @@ import { invariant } from "../../../base/errors/errors.js";
 import { withReplacements, type Replacement } from "../../../cluster-file/replacements.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { losesWrites } from "../../../engine/copies/judge-copies.js";
-import { applyQuestion, carryOut } from "../../../library/change/change.js";
+import { applyQuestion, carryOut, prepare } from "../../../library/change/change.js";
 import type { ChangeOptions } from "../../../library/change/options.js";
 import type { ChangeResult } from "../../../library/change/result.js";
 import type { Context } from "../../../library/context.js";
@@ -30,7 +30,8 @@ export async function runAction(context: Context, action: HealAction, options: C
     const setAside = await lossOfPlan(planned, world);
     const needsName = losesWrites(setAside);
     if (needsName) options.onEvent?.({ type: "loss-found", setAside });
-    return carryOut(withoutFile, { spec, world, planning, question: applyQuestion(spec), needsName }, options, planned);
+    const change = { spec, world, planning, question: applyQuestion(spec), needsName };
+    return carryOut(withoutFile, await prepare(withoutFile, change, options, planned), options);
   });
 }
 

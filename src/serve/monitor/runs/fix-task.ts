@@ -7,6 +7,7 @@ import type { Diagnosis } from "../../../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../../../engine/diagnosis/finding.js";
 import { digestOf } from "../../../engine/plan/digest.js";
 import type { Plan } from "../../../engine/plan/plan.js";
+import type { Decide } from "../../../library/change/prepared.js";
 import type { Question } from "../../../library/consent.js";
 import type { Context } from "../../../library/context.js";
 import type { JobEvent } from "../../../library/events.js";
@@ -23,9 +24,6 @@ export const fixCommand = "quorate doctor --fix";
 
 const asPage = { planAgain: false, checkHealth: false, exactly: true };
 
-/** A further trouble needs a consent of its own. */
-class NextPlan extends Error {}
-
 /** @param acceptsLoss the operator has seen what the repair gives up */
 export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
   return {
@@ -41,14 +39,16 @@ export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
       const { repair, diagnosis, evidence } = await examine(context, signal);
       if (repair.kind === "none") return void admit(withoutRepair(repair, diagnosis));
       let plans = 0;
+      const decide: Decide = async ({ plan, survey }) => {
+        plans += 1;
+        if (plans === 1) return admit(shown(repair, plan, survey)) ? "go-on" : "leave";
+        // A further trouble needs a consent of its own. The defragmentation after a compaction was announced.
+        return repair.kind === "shrink" ? "go-on" : "leave";
+      };
       let report: Report | undefined;
       function onEvent(event: JobEvent): void {
         if (event.type === "run") listen(event.event);
         if (event.type === "result") report = event.result.report ?? report;
-        if (event.type !== "planned" || repair.kind === "none") return;
-        plans += 1;
-        if (plans === 1) admit(shown(repair, event.plan, event.survey));
-        else if (repair.kind !== "shrink" && repair.kind !== "restore") throw new NextPlan();
       }
       function confirm({ needsName }: Question): true {
         if (!needsName || acceptsLoss) return true;
@@ -56,11 +56,7 @@ export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
           next: "accept the loss that the plan names",
         });
       }
-      await runRepair(context, repair, { ...asPage, signal, onEvent, confirm, copyFrom: evidence }).catch(
-        (error: unknown) => {
-          if (!(error instanceof NextPlan)) throw error;
-        },
-      );
+      await runRepair({ ...context, decide }, repair, { ...asPage, signal, onEvent, confirm, copyFrom: evidence });
       return report && endOf(report);
     },
   };

@@ -3,6 +3,7 @@ import { digestOf } from "../../../engine/plan/digest.js";
 import type { Plan } from "../../../engine/plan/plan.js";
 import { renewCertificates } from "../../../library/certificates/renew.js";
 import type { ChangeOptions } from "../../../library/change/options.js";
+import type { Decide } from "../../../library/change/prepared.js";
 import type { ChangeResult } from "../../../library/change/result.js";
 import { up } from "../../../library/change/up.js";
 import type { Context } from "../../../library/context.js";
@@ -33,13 +34,13 @@ function taskOf<Result extends ChangeResult>(
       return shown(plan, survey);
     },
     async run(cluster, { command, file, listen, signal }, admit) {
-      let isAdmitted = false;
-      const result = await job(contextIn(cluster, { command, text: file }), {
+      const decide: Decide = async ({ plan, survey }) => (admit(shown(plan, survey)) ? "go-on" : "leave");
+      const context = { ...contextIn(cluster, { command, text: file }), decide };
+      const result = await job(context, {
         ...asMonitor,
         signal,
-        confirm: () => isAdmitted,
+        confirm: () => true,
         onEvent(event) {
-          if (event.type === "planned") isAdmitted = admit(shown(event.plan, event.survey));
           if (event.type === "run") listen(event.event);
         },
       });

@@ -1,0 +1,80 @@
+/** One case of `recover`: it is prepared, and then applied. */
+import { byHand, quorate, withBlank, withFile, withoutFile } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { losesWrites } from "../../engine/copies/judge-copies.js";
+import { isEmpty } from "../../engine/plan/plan.js";
+import { keptOnDisk } from "../../engine/plan/rules/move-foreign-data.js";
+import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
+import { planRecovery, type PlannedRecovery } from "../../use-cases/recover/recover.js";
+import type { World } from "../../world/world.js";
+import { carryOut, prepare } from "../change/change.js";
+import type { Fenced, Prepared } from "../change/prepared.js";
+import { hasEnded } from "../change/result.js";
+import type { Context } from "../context.js";
+import type { RecoverOptions, RecoverResult } from "./recover.js";
+
+/** One call of `recover`, as far as it has come. */
+export interface Cases {
+  readonly context: Context;
+  readonly spec: Spec;
+  readonly world: World;
+  readonly options: RecoverOptions;
+  readonly repaired: readonly RecoverResult[];
+}
+
+export interface PreparedCase {
+  readonly kind: "case";
+  readonly recovery: PlannedRecovery;
+  readonly prepared: Prepared;
+}
+
+export interface AppliedCase {
+  /** "repaired": there may be a further case. */
+  readonly kind: "repaired" | "ended";
+  readonly result: RecoverResult;
+}
+
+/** Changes and reports nothing. Only the recovery of an earlier release has fenced members. */
+export async function prepareCase({ context, spec, world, options, repaired }: Cases): Promise<PreparedCase | Fenced> {
+  const startOver = options.startOver === true && repaired.length === 0;
+  const recovery = await planRecovery(spec, world, { ...options, startOver });
+  const { diagnosis, planning } = recovery;
+  if (diagnosis.needsFence === true) return { kind: "fenced" };
+  const needsName =
+    diagnosis.case === "quorum-lost" || diagnosis.case === "old-members" || losesWrites(diagnosis.setAside);
+  const question = needsName ? `This may lose writes of ${spec.name}.` : `Repair ${spec.name}?`;
+  const change = { spec, world, planning, question, needsName };
+  return { kind: "case", recovery, prepared: await prepare(context, change, options, recovery) };
+}
+
+/** With sound members, there may still be API servers to start. */
+export const isAllWell = ({ diagnosis, plan }: PlannedRecovery): boolean =>
+  diagnosis.case === "healthy" && isEmpty(plan);
+
+/** @throws QuorateError E_NO_EFFECT for a case that was repaired before; as `carryOut` */
+export async function applyCase(cases: Cases, { recovery, prepared }: PreparedCase): Promise<AppliedCase> {
+  const { context, spec, options, repaired } = cases;
+  const { diagnosis, plan } = recovery;
+  options.onEvent?.({ type: "diagnosed", recovery, repairs: repaired.length });
+  if (!isAllWell(recovery) && repaired.some((earlier) => keyOf(earlier.diagnosis) === keyOf(diagnosis)))
+    throw new QuorateError("E_NO_EFFECT", "the same trouble is back after its repair", {
+      found: diagnosis.summary,
+      remedies: [
+        withFile(byHand`see ${withBlank(quorate("logs", "MEMBER"))}`),
+        withoutFile(byHand`see ${quorate("doctor")}`),
+      ],
+    });
+  const result = { ...(await carryOut(context, prepared, options)), diagnosis };
+  const { record, folders } = diagnosis;
+  if (result.report === undefined || !hasEnded(result)) return { kind: "ended", result };
+  if (record === undefined) return { kind: "repaired", result };
+  if (result.report.deviations.length > 0) return { kind: "ended", result };
+  const kept =
+    folders?.map(({ aside }) => aside) ??
+    keptOnDisk(memberNamed(spec, record.survivor), plan.before, record.copy).map(({ to }) => to);
+  const missing = spec.members.map(({ name }) => name).filter((name) => plan.after.members[name]?.listed === "absent");
+  return { kind: "ended", result: { ...result, survivor: { name: record.survivor, kept, missing } } };
+}
+
+const keyOf = (diagnosis: Diagnosis): string => [diagnosis.case, ...diagnosis.members].join(" ");
