@@ -11,7 +11,7 @@ import { followJob, type OnEvent } from "./follow-job.js";
 import { viewOf, type View } from "./live-view.js";
 import { printResult } from "./print-result.js";
 import type { Session } from "./session.js";
-import { demandName, demandTypedName, type NameOptions } from "./typed-name.js";
+import { demandName, demandNamedCluster, demandTypedName, type NameOptions } from "./typed-name.js";
 
 export interface Following extends NameOptions {
   /** The verb prints the plan itself. */
@@ -36,7 +36,10 @@ export function followChange(session: Session, context: Context, flags: Followin
       const spec = await context.readSpec();
       demandName(session, spec, flags);
       await demandTypedName(session, spec, flags, text);
-    } else await demandConsent(session, text, flags);
+    } else {
+      await demandNamedCluster(session, context, flags);
+      await demandConsent(session, text, flags);
+    }
     return true;
   }
   return { ...job, confirm, dryRun, stealLock };

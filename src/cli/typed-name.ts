@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import type { Spec } from "../cluster-file/spec.js";
 import { adviceWord } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
+import type { Context } from "../library/context.js";
 import { ask } from "./ask.js";
 import type { Session } from "./session.js";
 
@@ -16,14 +17,21 @@ export const declareName = (command: Command): Command =>
     .option("-y, --yes", "do not ask; needs --name")
     .option("--name <cluster>", "name of the cluster, as a safeguard");
 
+/** For a job that does not need the name. @throws QuorateError E_NOT_CONFIRMED when that of another cluster is given */
+export async function demandNamedCluster(session: Session, context: Context, { name }: NameOptions): Promise<void> {
+  if (name !== undefined) demandSame(session, (await context.readConnection()).name, name);
+}
+
+function demandSame(session: Session, cluster: string, name: string): void {
+  if (name === cluster) return;
+  throw new QuorateError("E_NOT_CONFIRMED", `${session.file} describes ${cluster}, not ${name}; nothing was changed`, {
+    next: `give --name ${adviceWord(cluster)}, or another cluster file with --file`,
+  });
+}
+
 /** Check the cluster's name before anything is observed. @throws QuorateError E_NOT_CONFIRMED */
 export function demandName(session: Session, spec: Spec, { yes, name }: NameOptions): void {
-  if (name !== undefined && name !== spec.name)
-    throw new QuorateError(
-      "E_NOT_CONFIRMED",
-      `${session.file} describes ${spec.name}, not ${name}; nothing was changed`,
-      { next: `give --name ${adviceWord(spec.name)}, or another cluster file with --file` },
-    );
+  if (name !== undefined) demandSame(session, spec.name, name);
   if (yes === true ? name === undefined : !session.terminal.interactive || session.json)
     throw new QuorateError("E_NOT_CONFIRMED", "the cluster's name was not given; this change was not made", {
       next: `give --yes --name ${adviceWord(spec.name)}`,

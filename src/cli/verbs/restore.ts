@@ -1,34 +1,27 @@
-/** `quorate restore`: replace the whole cluster by one with the data of a backup. */
+/** `quorate restore`: five jobs behind one command line. Each has its file in cli/restore. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { Option, type Command } from "commander";
-import { adviceWord } from "../../base/errors/advice.js";
+import { Option } from "commander";
+import { byHand, onVaults } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { declareConnection } from "../connection/flags.js";
 import { withHosts } from "../here/with-hosts.js";
-import { declareDeletion } from "../keys/deletion.js";
-import { restoreCluster } from "../restore-cluster.js";
-import { choosesKeys, declareIntoLiving, intoLiving } from "../restore-into-living.js";
-import { choosesNamespace, declareNamespace, intoNamespace, type NamespaceOptions } from "../restore-namespace.js";
-import { choosesFolder, declareToFolder, toFolder, type ToFolderOptions } from "../restore-to-folder.js";
-import { undoRestore } from "../restore-undo.js";
-import { declareMoment } from "../moment-options.js";
+import { restoreCluster } from "../restore/cluster.js";
+import { toDirectories } from "../restore/directories.js";
+import { declareJobs, type RestoreFlags } from "../restore/flags.js";
+import { jobOf } from "../restore/job.js";
+import { intoLive } from "../restore/keys.js";
+import { intoNamespace } from "../restore/namespace.js";
+import { undoRestore } from "../restore/undo.js";
 import { declareSecrets } from "../secrets.js";
 import type { Session } from "../session.js";
 import { declareVault, vaultHeading } from "../vault-options.js";
-import { collect, declareChange, examples, revision, underHeading, type Verb } from "../verb.js";
+import { examples, underHeading, type Verb } from "../verb.js";
 
 export const verb: Verb = {
   declare(command) {
     command.argument("[backup]", "its name or number, or `latest`; by default the latest restore-tested one");
-    declareChange(command.option("--dry-run", "check the backup, and print the plan with its expected time"));
-    underHeading(command, "Restore a file, or a point in time", declareSource);
-    underHeading(command, "Replace the whole cluster (the default)", declareWholeCluster);
-    underHeading(command, "After a restore that has not finished", declareUnfinished);
-    underHeading(command, "Put keys back into the running cluster", declareIntoLiving);
-    underHeading(command, "Bring a Kubernetes namespace back", declareNamespace);
-    underHeading(command, "Undo a deletion", declareDeletion);
-    underHeading(command, "Write data directories, to start etcd yourself", declareToFolder);
+    declareJobs(command);
     declareVault(command);
     const from = new Option(
       "--from <vault>",
@@ -51,55 +44,29 @@ export const verb: Verb = {
     ]);
   },
 
-  async run(session, [name], flags: ToFolderOptions & NamespaceOptions) {
+  async run(session, [backup], flags: RestoreFlags) {
     demandVault(session, flags.from);
-    const options = { ...flags, vault: flags.from === undefined ? flags.vault : [flags.from] };
-    if (choosesNamespace(options)) return intoNamespace(session, name, options);
-    if (choosesFolder(options)) return toFolder(session, name, options);
-    if (options.undo === true) return withHosts(session, options, (found) => undoRestore(found, name, options));
-    if (choosesKeys(options)) return intoLiving(session, name, options);
-    return withHosts(session, options, (found) => restoreCluster(found, name, options));
+    const job = jobOf(backup, flags);
+    switch (job.kind) {
+      case "cluster":
+        return withHosts(session, { ...job.access, ...job.consent }, (found) => restoreCluster(found, job));
+      case "undo":
+        return withHosts(session, { ...job.access, ...job.consent }, (found) => undoRestore(found, job));
+      case "directories":
+        return toDirectories(session, job);
+      case "keys":
+        return intoLive(session, job);
+      case "namespace":
+        return intoNamespace(session, job);
+    }
   },
 };
-
-function declareSource(command: Command): void {
-  const snapshot = new Option(
-    "--snapshot <file>",
-    "restore this snapshot, db or data directory, also in a gz, zip or tar",
-  );
-  command
-    .addOption(snapshot.conflicts(["from", "vault", "time"]))
-    .option("--skip-hash-check", "with --snapshot: accept a database without etcd's digest");
-  declareMoment(command);
-}
-
-function declareWholeCluster(command: Command): void {
-  command
-    .option("--drop-v2", "leave out the backup's keys of the v2 API")
-    .option(
-      "--bump-revision <number>",
-      "add this to the revision, not the computed amount; 0 keeps the history",
-      revision,
-    )
-    .option("--fence", "keep clients out until the started members are checked; needs a second start")
-    .option("--no-fence", "start the members once; the default, unless the restore was begun with the fence")
-    .option("--skip-host-checks", "do not try units, certificates and peer connections before the old members stop")
-    .option("--move-aside <member>", "rename another cluster's data that is in this member's way; repeatable", collect);
-}
-
-function declareUnfinished(command: Command): void {
-  const undo = new Option("--undo", "give up an unfinished restore, and return to the old data and units");
-  const sources = ["from", "vault", "snapshot", "revision", "time"];
-  command
-    .option("--anew", "give up an unfinished restore, and begin again")
-    .addOption(undo.conflicts(["anew", ...sources, "bumpRevision", "prefix", "intoLiving"]));
-}
 
 /** In other verbs `--from` names a backup. @throws QuorateError E_USAGE */
 function demandVault(session: Session, from: string | undefined): void {
   if (from === undefined || !/^(?:latest|proven|\d+(?:-[\w.-]+)?)$/.test(from)) return;
   if (existsSync(resolve(session.terminal.cwd, from))) return;
   throw new QuorateError("E_USAGE", `here --from names a backup location, and there is no directory ${from}`, {
-    next: `to restore that backup, leave out the word --from: \`quorate restore ${adviceWord(from)}\``,
+    remedies: [byHand`to restore that backup, leave out the word --from: ${onVaults("restore", from)}`],
   });
 }

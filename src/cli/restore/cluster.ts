@@ -1,0 +1,37 @@
+/** `quorate restore` of a whole cluster. */
+import { connectionFlags } from "../../cluster-file/connection.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { restore } from "../../library/restore/restore.js";
+import { followChange } from "../follow-change.js";
+import { printProof } from "../prove.js";
+import { restoreView } from "../restore-view.js";
+import type { Session } from "../session.js";
+import { demandNamedCluster } from "../typed-name.js";
+import { contextOf } from "../world.js";
+import type { ClusterJob } from "./job.js";
+import { printRestorePlan } from "./print-plan.js";
+
+/** @returns the exit code */
+export async function restoreCluster(
+  session: Session,
+  { access, consent, source, options }: ClusterJob,
+): Promise<number> {
+  const context = contextOf(session, access);
+  // A backup may bring the cluster file. The name is then checked with the question.
+  if (access.vault === undefined) await demandNamedCluster(session, context, consent);
+  const following = { ...consent, preview: `${session.command} --dry-run`, onEvent: restoreView(session, consent) };
+  const result = await restore(context, { ...source, ...options, ...followChange(session, context, following) });
+  if (consent.dryRun === true) return printRestorePlan(session, result);
+  if (result.undoable) offerWayBack(session, await context.readSpec());
+  return printProof(session, result);
+}
+
+function offerWayBack(session: Session, spec: Spec): void {
+  session.event({ type: "restore-undoable", command: `quorate restore --undo${connectionFlags(spec)}` });
+  session.note(
+    "",
+    "The restore is unfinished, and the old data is kept.",
+    `  quorate restore${connectionFlags(spec)}          continues it, once the cause is corrected`,
+    `  quorate restore --undo${connectionFlags(spec)}   returns to the old data and units`,
+  );
+}

@@ -1,0 +1,17 @@
+/** `quorate restore --to-dir DIR`: data directories for those who start etcd themselves. */
+import { restoreToFolder } from "../../library/files/restore-to-folder.js";
+import { foldersJson, foldersLines } from "../../render/folders-text.js";
+import { followJob } from "../follow-job.js";
+import { restoreView } from "../restore-view.js";
+import { exit, type Session } from "../session.js";
+import { contextOf } from "../world.js";
+import type { DirectoriesJob } from "./job.js";
+
+/** @returns the exit code */
+export async function toDirectories(session: Session, { access, source, options }: DirectoriesJob): Promise<number> {
+  const following = followJob(session, restoreView(session, {}));
+  const restored = await restoreToFolder(contextOf(session, access), { ...source, ...options, ...following });
+  session.event({ type: "restored-folders", ...foldersJson(restored) });
+  session.print(...foldersLines(restored, session.layout));
+  return exit.done;
+}

@@ -1,0 +1,125 @@
+/** The flags of `quorate restore`. job.ts decides which of them go together. */
+import { Option, type Command } from "commander";
+import type { ConnectionFlags } from "../connection/flags.js";
+import { declareEtcdPrefix } from "../keys/object-options.js";
+import { declareKeyChoice } from "../keys/write.js";
+import { declareMoment, type MomentOptions } from "../moment-options.js";
+import type { SecretOptions } from "../secrets.js";
+import type { VaultOptions } from "../vault-options.js";
+import { collect, declareChange, revision, underHeading, type ChangeOptions } from "../verb.js";
+
+/** What leads to the cluster and to its backups. */
+export type AccessFlags = SecretOptions & VaultOptions & ConnectionFlags;
+
+/** Those that only some of the jobs take. */
+export interface JobFlags extends ChangeOptions, MomentOptions {
+  readonly dryRun?: boolean;
+  /** Members with `toFolder`, and else the cluster. */
+  readonly name?: readonly string[];
+  readonly from?: string;
+  readonly snapshot?: string;
+  readonly skipHashCheck?: boolean;
+  readonly dropV2?: boolean;
+  readonly bumpRevision?: bigint;
+  readonly fence?: boolean;
+  readonly skipHostChecks?: boolean;
+  readonly moveAside?: readonly string[];
+  readonly anew?: boolean;
+  readonly undo?: boolean;
+  readonly intoLiving?: boolean;
+  readonly prefix?: string;
+  readonly deleteExtra?: boolean;
+  readonly dropLeases?: boolean;
+  readonly namespace?: string;
+  readonly keepUids?: boolean;
+  readonly catchUp?: boolean;
+  readonly acceptKey?: readonly string[];
+  readonly etcdPrefix?: string;
+  readonly beforeDeletion?: boolean;
+  readonly deletion?: readonly string[];
+  readonly toFolder?: string;
+  readonly initialCluster?: string;
+  readonly initialClusterToken?: string;
+}
+
+export type RestoreFlags = JobFlags & AccessFlags;
+
+export function declareJobs(command: Command): void {
+  declareChange(command.option("--dry-run", "check the backup, and print the plan with its expected time"));
+  command.option(
+    "--name <name>",
+    "name of the cluster, as a safeguard; with --to-dir: only this member's directory, and repeatable",
+    collect,
+  );
+  underHeading(command, "Restore a file, or a point in time", declareSource);
+  underHeading(command, "Replace the whole cluster (the default)", declareWholeCluster);
+  underHeading(command, "After a restore that has not finished", declareUnfinished);
+  underHeading(command, "Put keys back into the running cluster", declareKeys);
+  underHeading(command, "Bring a Kubernetes namespace back", declareNamespace);
+  underHeading(command, "Undo a deletion", declareDeletion);
+  underHeading(command, "Write data directories, to start etcd yourself", declareDirectories);
+}
+
+function declareSource(command: Command): void {
+  const snapshot = new Option(
+    "--snapshot <file>",
+    "restore this snapshot, db or data directory, also in a gz, zip or tar",
+  );
+  command
+    .addOption(snapshot.conflicts(["from", "vault", "time"]))
+    .option("--skip-hash-check", "with --snapshot: accept a database without etcd's digest");
+  declareMoment(command);
+}
+
+function declareWholeCluster(command: Command): void {
+  command
+    .option("--drop-v2", "leave out the backup's keys of the v2 API")
+    .option(
+      "--bump-revision <number>",
+      "add this to the revision, not the computed amount; 0 keeps the history",
+      revision,
+    )
+    .option("--fence", "keep clients out until the started members are checked; needs a second start")
+    .option("--no-fence", "start the members once; the default, unless the restore was begun with the fence")
+    .option("--skip-host-checks", "do not try units, certificates and peer connections before the old members stop")
+    .option("--move-aside <member>", "rename another cluster's data that is in this member's way; repeatable", collect);
+}
+
+function declareUnfinished(command: Command): void {
+  command
+    .option("--anew", "give up an unfinished restore, and begin again")
+    .option("--undo", "give up an unfinished restore, and return to the old data and units");
+}
+
+function declareKeys(command: Command): void {
+  command.option("--into-live, --into-living", "write the keys of --prefix into the running cluster; nothing restarts");
+  declareKeyChoice(command);
+}
+
+function declareNamespace(command: Command): void {
+  command
+    .option("-n, --namespace <name>", "write the missing objects of this namespace of Kubernetes")
+    .option("--keep-uids", "with --namespace: keep the UIDs of all objects")
+    .option("--catch-up", "with --namespace: let CronJobs make up their last missed run, which may repeat it")
+    .option("--accept-key <key>", "with --namespace: the API servers have this PROVIDER:NAME; repeatable", collect);
+  declareEtcdPrefix(command);
+}
+
+function declareDeletion(command: Command): void {
+  command
+    .option(
+      "--before-deletion",
+      "with --into-live or --namespace: find the deletion, and take the values from just before it; needs no backup",
+    )
+    .option("--deletion <id>", "the same, for this one of several deletions; repeatable", collect);
+}
+
+function declareDirectories(command: Command): void {
+  command
+    .option("--to-dir, --to-folder <path>", "write a data directory for each member there; nothing is started")
+    .option("--initial-cluster <members>", "with --to-dir: NAME=PEER-URL,… of all members")
+    .option(
+      "--initial-cluster-token <token>",
+      "with --to-dir: the token from which the IDs are made; default: a new one",
+    );
+}

@@ -1,0 +1,126 @@
+/** The command line of `quorate restore` as one job, with only the options of that job. Pure. */
+import { QuorateError } from "../../base/errors/errors.js";
+import type { DeletionChoice } from "../../library/keys/restore-source.js";
+import type { SourceChoice } from "../../library/restore/source.js";
+import type { NameOptions } from "../typed-name.js";
+import type { AccessFlags, JobFlags, RestoreFlags } from "./flags.js";
+import { whichJob } from "./which-job.js";
+
+export type RestoreJob = ClusterJob | UndoJob | DirectoriesJob | KeysJob | NamespaceJob;
+
+/** A job that changes a cluster. */
+export interface ChangingJob {
+  readonly access: AccessFlags;
+  readonly consent: NameOptions & Pick<JobFlags, "dryRun" | "stealLock">;
+}
+
+export interface ClusterJob extends ChangingJob {
+  readonly kind: "cluster";
+  readonly source: SourceChoice;
+  readonly options: Pick<JobFlags, "dropV2" | "bumpRevision" | "fence" | "skipHostChecks" | "moveAside" | "anew">;
+}
+
+export interface UndoJob extends ChangingJob {
+  readonly kind: "undo";
+}
+
+export interface DirectoriesJob {
+  readonly kind: "directories";
+  readonly access: AccessFlags;
+  readonly source: SourceChoice;
+  readonly options: Pick<JobFlags, "initialClusterToken" | "bumpRevision" | "dropV2"> & {
+    readonly folder: string;
+    readonly initialCluster: string;
+    readonly names: readonly string[] | undefined;
+  };
+}
+
+export interface KeysJob extends ChangingJob {
+  readonly kind: "keys";
+  readonly source: SourceChoice & DeletionChoice;
+  readonly options: Pick<JobFlags, "deleteExtra" | "dropLeases"> & { readonly prefix: string };
+}
+
+export interface NamespaceJob extends ChangingJob {
+  readonly kind: "namespace";
+  readonly source: SourceChoice & DeletionChoice;
+  readonly options: Pick<JobFlags, "etcdPrefix" | "keepUids" | "catchUp"> & {
+    readonly namespace: string;
+    readonly acceptKeys: readonly string[] | undefined;
+  };
+}
+
+/** @param backup the argument @throws QuorateError E_USAGE */
+export function jobOf(backup: string | undefined, flags: RestoreFlags): RestoreJob {
+  const kind = whichJob(flags);
+  const access = accessIn(flags);
+  const source = { backup, ...only(flags, "snapshot", "skipHashCheck", "revision", "time") };
+  if (kind === "directories") return { kind, access, source, options: directoryOptions(flags) };
+  const changing = { access, consent: consentIn(flags) };
+  const orDeletion = { ...source, beforeDeletion: flags.beforeDeletion, deletions: flags.deletion };
+  switch (kind) {
+    case "cluster": {
+      const options = only(flags, "dropV2", "bumpRevision", "fence", "skipHostChecks", "moveAside", "anew");
+      return { kind, ...changing, source, options };
+    }
+    case "undo":
+      if (backup !== undefined) throw new QuorateError("E_USAGE", "--undo takes no backup");
+      return { kind, ...changing };
+    case "keys":
+      return { kind, ...changing, source: orDeletion, options: keyOptions(flags) };
+    case "namespace":
+      return { kind, ...changing, source: orDeletion, options: namespaceOptions(flags) };
+  }
+}
+
+function only<Key extends keyof RestoreFlags>(
+  flags: RestoreFlags,
+  ...keys: readonly Key[]
+): Partial<Pick<RestoreFlags, Key>> {
+  const chosen: Partial<Pick<RestoreFlags, Key>> = {};
+  for (const key of keys) if (flags[key] !== undefined) chosen[key] = flags[key];
+  return chosen;
+}
+
+const accessIn = (flags: RestoreFlags): AccessFlags => ({
+  ...only(flags, "sudoPasswordFile", "passphraseFile", "encryptCaKey"),
+  ...only(flags, "signingKey", "identity", "backupPassphraseFile", "allowUnsigned"),
+  vault: flags.from === undefined ? flags.vault : [flags.from],
+});
+
+function consentIn(flags: RestoreFlags): ChangingJob["consent"] {
+  const [name, other] = new Set(flags.name);
+  if (other !== undefined)
+    throw new QuorateError("E_USAGE", "without --to-dir, --name is the name of the cluster, and there is only one", {
+      next: "give --name once; to write the directories of these members, add --to-dir and --initial-cluster",
+    });
+  return { ...only(flags, "yes", "dryRun", "stealLock"), ...(name !== undefined && { name }) };
+}
+
+function directoryOptions(flags: RestoreFlags): DirectoriesJob["options"] {
+  const { toFolder: folder, initialCluster, name: names } = flags;
+  if (!folder || initialCluster === undefined)
+    throw new QuorateError("E_USAGE", "writing data directories needs both --to-dir and --initial-cluster", {
+      next: "name the members as for etcd: --initial-cluster a=https://a:2380,b=https://b:2380",
+    });
+  return { folder, initialCluster, names, ...only(flags, "initialClusterToken", "bumpRevision", "dropV2") };
+}
+
+function keyOptions(flags: RestoreFlags): KeysJob["options"] {
+  const { intoLiving, prefix } = flags;
+  if (intoLiving !== true || prefix === undefined)
+    throw new QuorateError("E_USAGE", "restoring chosen keys needs both --into-live and --prefix", {
+      next: 'add the missing one; the prefix "" chooses all keys',
+    });
+  return { prefix, ...only(flags, "deleteExtra", "dropLeases") };
+}
+
+function namespaceOptions(flags: RestoreFlags): NamespaceJob["options"] {
+  const { namespace, acceptKey: acceptKeys } = flags;
+  if (namespace === undefined)
+    throw new QuorateError(
+      "E_USAGE",
+      "--keep-uids, --catch-up, --accept-key and --etcd-prefix are only for --namespace",
+    );
+  return { namespace, acceptKeys, ...only(flags, "etcdPrefix", "keepUids", "catchUp") };
+}

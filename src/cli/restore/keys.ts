@@ -1,0 +1,24 @@
+/** `quorate restore --prefix P --into-live`: put chosen keys back into the running cluster. */
+import { restoreKeys } from "../../library/keys/restore-keys.js";
+import { printSnapshotNotes } from "../keys/snapshot-options.js";
+import { choiceOf } from "../keys/source.js";
+import { followKeys } from "../keys/write.js";
+import type { Session } from "../session.js";
+import { demandNamedCluster } from "../typed-name.js";
+import type { KeysJob } from "./job.js";
+
+/** @returns the exit code */
+export function intoLive(session: Session, { access, consent, source, options }: KeysJob): Promise<number> {
+  const { backup: name, ...others } = source;
+  return followKeys(session, { ...access, ...consent, ...options }, async (context, chosen) => {
+    await demandNamedCluster(session, context, consent);
+    return restoreKeys(context, {
+      ...chosen,
+      ...choiceOf({ name, ...others }),
+      onEvent(event) {
+        printSnapshotNotes(session, event);
+        return chosen.onEvent?.(event);
+      },
+    });
+  });
+}

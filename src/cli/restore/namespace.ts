@@ -1,0 +1,31 @@
+/** `quorate restore --namespace NAME`: bring the missing objects of one namespace of Kubernetes back. */
+import { namespaceLines, restoredObjectJson } from "../../render/namespace-lines.js";
+import { printSnapshotNotes } from "../keys/snapshot-options.js";
+import { choiceOf } from "../keys/source.js";
+import { followKeys } from "../keys/write.js";
+import type { Session } from "../session.js";
+import { demandNamedCluster } from "../typed-name.js";
+import type { NamespaceJob } from "./job.js";
+
+/** @returns the exit code */
+export async function intoNamespace(
+  session: Session,
+  { access, consent, source, options }: NamespaceJob,
+): Promise<number> {
+  const { backup: name, ...others } = source;
+  const { restoreNamespace } = await import("../../library/keys/restore-namespace.js");
+  return followKeys(session, { ...access, ...consent }, async (context, chosen) => {
+    await demandNamedCluster(session, context, consent);
+    return restoreNamespace(context, {
+      ...chosen,
+      ...choiceOf({ name, ...others }),
+      ...options,
+      onEvent(event) {
+        printSnapshotNotes(session, event);
+        if (event.type !== "namespace-compared") return chosen.onEvent?.(event);
+        for (const object of event.report.objects) session.event(restoredObjectJson(object));
+        return session.print(...namespaceLines(event.report, session.layout));
+      },
+    });
+  });
+}
