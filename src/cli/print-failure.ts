@@ -2,27 +2,17 @@
 import { inspect } from "node:util";
 import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
 import { errorJson, errorLines } from "../render/error-text.js";
-import { remindOfWorkload } from "./connection/reminder.js";
 import { exit, type Session } from "./session.js";
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import { userName } from "../base/files/user-name.js";
 
-/** As far as the command line was understood. */
-interface Called {
-  readonly verb?: string | undefined;
-  /** The one in which the verb ran. */
-  readonly session?: Session | undefined;
-}
-
-/** @returns the exit code */
-export function printFailure(thrown: unknown, session: Session, called: Called = {}): number {
-  const error = known(thrown, called.verb);
+/** @param verb as far as the command line was understood @returns the exit code */
+export function printFailure(thrown: unknown, session: Session, verb?: string): number {
+  const error = known(thrown, verb);
   const code = error instanceof QuorateError ? error.code : undefined;
   session.event(errorJson(error));
   session.note(...errorLines(error, session.layout));
-  const hasCommands = error instanceof QuorateError && error.details.commands !== undefined;
-  if (called.session !== undefined && !hasCommands) remindOfWorkload(called.session);
   if (session.verbose || code === "E_BUG") session.warn(inspect(thrown));
   return code === "E_INTERRUPTED" ? exit.interrupted : exit.trouble;
 }

@@ -4,7 +4,6 @@ import { failureLines, problemBlocks, problemLines } from "../render/error-text.
 import { healthSummary } from "../render/health-lines.js";
 import { nothingMoreToDo, nothingToDo, planLines } from "../render/plan-text.js";
 import { fitted } from "../render/wrap.js";
-import { remindOfWorkload } from "./connection/reminder.js";
 import type { View } from "./live-view.js";
 import { exit, type Session } from "./session.js";
 
@@ -33,7 +32,6 @@ export function printResult(session: Session, result: ChangeResult, view?: View)
   else if (outcome === "interrupted")
     session.note("Stopped after the current stage. Run the same command again to continue.");
   else if (outcome === "failed" && !session.json) printFailedSteps(session, result, view);
-  if (outcome === "refused" || outcome === "failed") remindOfWorkload(session);
 }
 
 function printNoRun(session: Session, { plan, outcome }: ChangeResult, followsRun: boolean): void {

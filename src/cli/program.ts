@@ -16,7 +16,6 @@ import { verbNamed } from "./verbs.js";
 export async function run(argv: readonly string[], terminal: Terminal): Promise<number> {
   let code: number = exit.done;
   let tree: Tree | undefined;
-  let ofVerb: Session | undefined;
   const sessionOf = (access?: AccessFlags): Session =>
     openSession(terminal, { ...tree?.program.opts<CommonOptions>(), ...(access && { access }) }, argv);
   try {
@@ -26,7 +25,6 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
       const loud = sessionOf(plugin === undefined ? flags : withKube(flags, command, plugin.namespace));
       const quiet = tree?.program.opts<CommonOptions>().quiet === true ? quietSession(loud) : undefined;
       const session = quiet ?? loud;
-      ofVerb = session;
       const { own, ignored } = sortOptions(command);
       session.warn(...ignored.map((flag) => `! ${flag} has no effect on \`${callOf(command)}\``));
       try {
@@ -48,7 +46,7 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
     const { printFailure } = await import("./print-failure.js");
     const { parserFailure } = await import("./connection/parser-failure.js");
     const failure = error instanceof CommanderError ? parserFailure(error, argv, tree) : error;
-    return printFailure(failure, sessionOf(), { verb: tree?.command && callOf(tree.command), session: ofVerb });
+    return printFailure(failure, sessionOf(), tree?.command && callOf(tree.command));
   }
 }
 

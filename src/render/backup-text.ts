@@ -75,7 +75,7 @@ export function backupWarnings(
   const hasHosts = !isOfConnection(manifest);
   const warnings = passedOver.map(({ member, reason, message }) => {
     const rebuild = hasHosts ? `, then ${quorateText(flags, "rebuild", member)}` : "";
-    const next = reason === "differs" ? ` See \`quorate hash-check${flags}\`${rebuild}.` : "";
+    const next = reason === "differs" ? ` See ${quorateText(flags, "hash-check")}${rebuild}.` : "";
     return `${member} was not used: it ${message}.${next}`;
   });
   warnings.push(...comparisonGaps(manifest, unseen));

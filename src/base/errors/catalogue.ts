@@ -135,7 +135,7 @@ export const catalogue = define({
   E_ADOPT_LAYOUT: { title: "a cluster file cannot describe how this cluster is built", next: "change it by hand, one member at a time, and run the same command again" },
   E_ADOPT_VARIABLES: { title: "variables of etcd's process are not in the cluster file", next: "add those that etcd needs to `service.environment`, which plans and units show as it is" },
   E_ADOPT_TRUST: { title: "a certificate or key that quorate needs is missing or does not match", next: "name the files with --cacert, --cert, --key and --ca-key" },
-  E_ADOPT_UNVERIFIED: { title: "not everything could be verified", next: "compare the cluster file with what you know; after the adoption, `quorate recover --dry-run` shows what is broken" },
+  E_ADOPT_UNVERIFIED: { title: "not everything could be verified", next: "compare the cluster file with what you know" },
   E_ADOPT_NAME: { title: "a host already has another cluster of this name", next: "give this one another name with --name" },
 
   // no longer reported; programs may still name it
@@ -211,7 +211,7 @@ export const catalogue = define({
   E_STATE_EXISTS: { title: "there are records of the cluster on this machine already", next: "check the existing records first; nothing was changed" },
   E_RECORD_FORMAT: { title: "a record was written in a newer format", next: "use the newer quorate that wrote it, or a later one" },
   E_RECORD_DAMAGED: { title: "a record on this machine is damaged", ...step(byHand`restore the file from a copy`, withFile(joined(", or ", byHand`all records with ${withBlank(quorate("state", "import"))}`))) },
-  E_STATE_FILE: { title: "a state file cannot be used", next: "export it again with `quorate state export`" },
+  E_STATE_FILE: { title: "a state file cannot be used", ...step(byHand`export it again with ${quorate("state", "export")}`) },
   E_STATE_HOSTS: { title: "lost records cannot be rebuilt: the hosts lack the necessary files", next: "check the hosts that the message names; nothing was changed" },
   E_STATE_SEALED: { title: "a state file could not be decrypted", next: "give the right passphrase with --passphrase-file, or the right identity with --identity" },
   E_NO_RUN: { title: "no such run", ...step(byHand`${quorate("log")} lists all runs`) },

@@ -45,6 +45,12 @@ export const generally = (...remedies: readonly Remedy[]): Instructions =>
     applies: ({ access }) => access !== "without-file",
   });
 
+/** For a table, or other data that is made without a cluster: the remedy, and its words where no flag is needed. */
+export const advised = (remedy: ByHand): { readonly next: string; readonly remedy: ByHand } => ({
+  next: generally(remedy).next,
+  remedy,
+});
+
 interface Clause {
   readonly step: Step;
   /** What joins it to the clause before it. */

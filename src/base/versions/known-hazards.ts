@@ -1,4 +1,8 @@
 /** Known faults of etcd: in a change of version, in an operation, or while a cluster runs. */
+import { byHand, quorate } from "../errors/advice.js";
+import { advised } from "../errors/instructions.js";
+import type { ByHand } from "../errors/remedy.js";
+
 /** The planned operation. "run": none, the cluster continues as it is. */
 export type Trigger = "run" | "patch" | "upgrade" | "downgrade" | "defragment";
 
@@ -32,6 +36,8 @@ export interface Hazard {
   readonly text: string;
   /** What to do. */
   readonly next: string;
+  /** The same, where it has a command that needs the cluster's flags. */
+  readonly remedy?: ByHand;
   /** The document, issue or advisory that describes it. */
   readonly source: string;
 }
@@ -237,7 +243,7 @@ export const knownHazards: readonly Hazard[] = [
     shape: "mixed",
     severity: "warn",
     text: "an upgrade or downgrade is unfinished; until it is finished, the cluster has only the features of its oldest member",
-    next: "finish it with `quorate up`, or put the members that moved back to the older version",
+    ...advised(byHand`finish it with ${quorate("up")}, or put the members that moved back to the older version`),
     source: "etcd.io/docs, op-guide/versioning",
   },
   {

@@ -2,9 +2,12 @@
  * Rules for etcd's versions, as data. Each has a range, a severity, the reason as text for the user, and its source.
  * policy.ts and hazards.ts apply them.
  */
+import { byHand, quorate } from "../errors/advice.js";
+import { advised } from "../errors/instructions.js";
 import type { Hazard, Range } from "./known-hazards.js";
 
-export type VersionRule = Range & Pick<Hazard, "id" | "arch" | "severity" | "text" | "source"> & { next?: string };
+export type VersionRule = Range &
+  Pick<Hazard, "id" | "arch" | "severity" | "text" | "source" | "remedy"> & { next?: string };
 
 /** The newest line that the rules below cover. A newer line is used only when the user names it, never by default. */
 export const newestKnownLine = "3.7";
@@ -50,7 +53,7 @@ export const versionRules: readonly VersionRule[] = [
     below: "3.5.3",
     severity: "refuse",
     text: "members of 3.5.0 to 3.5.2 can silently differ in their data after a crash under load",
-    next: "before any other change, run `quorate upgrade --to 3.5`",
+    ...advised(byHand`before any other change, run ${quorate("upgrade", "--to", "3.5")}`),
     source: "etcd-io/etcd#13766; etcd Documentation/postmortems/v3.5-data-inconsistency.md",
   },
   {
@@ -75,7 +78,7 @@ export const versionRules: readonly VersionRule[] = [
     below: "3.6.5",
     severity: "refuse",
     text: "3.6.0 to 3.6.4 can forget a learner's promotion and corrupt a member that defragments while it catches up",
-    next: "before any other change, run `quorate upgrade --to 3.6`",
+    ...advised(byHand`before any other change, run ${quorate("upgrade", "--to", "3.6")}`),
     source: "etcd-io/etcd#20387, #20650",
   },
   {

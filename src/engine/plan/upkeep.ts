@@ -1,3 +1,4 @@
+import type { ByHand } from "../../base/errors/remedy.js";
 import { withMember, type Facts } from "../observe/facts.js";
 import type { KeySummary } from "../steps/write-keys.js";
 
@@ -24,7 +25,7 @@ export interface Upkeep {
   /** The keys to write; absent when none differs. */
   readonly keys?: KeySummary | undefined;
   /** What will still be missing from a namespace once the keys are written. */
-  readonly shortfalls?: readonly { readonly message: string; readonly next: string }[];
+  readonly shortfalls?: readonly { readonly message: string; readonly next: string; readonly remedy?: ByHand }[];
 }
 
 /** A rewrite is a revision that deletes a key and writes it again. No compaction may be at one. */

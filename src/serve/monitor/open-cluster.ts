@@ -1,4 +1,6 @@
 /** The outside things of one cluster, whether it has a cluster file or only endpoints. */
+import { adviceFor } from "../../platforms/of-cluster.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { openLedger } from "../../adapters/records/folder-ledger.js";
 import type { Ledger } from "../../adapters/records/ledger.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -41,7 +43,7 @@ export async function openCluster(
   }
   if (connect === undefined)
     throw new QuorateError("E_USAGE", `${connection.name} has only endpoints, and the monitor has no \`connect\``, {
-      next: "observe it with `quorate serve`",
+      ...adviceFor(connection, byHand`observe it with ${quorate("serve")}`),
     });
   const world = await connect(connection);
   return { connection, world, ledger: async () => openLedger(await world.recordsFolder()), close: () => world.close() };

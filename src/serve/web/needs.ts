@@ -25,7 +25,7 @@ export function needsOf({ cwd, monitor, stateDir, port }: ServeConfig, env: Envi
   if (temporary !== undefined)
     throw new QuorateError("E_SCHEDULE", "local members would lose their directories when the service stops", {
       ...{ expected: "local members outside of /tmp and /var/tmp", found: temporary },
-      next: "run `quorate serve` in the foreground, or create the cluster in another directory",
+      next: "leave out --install to serve in the foreground, or create the cluster in another directory",
     });
   const records = connections.flatMap((connection) => specBehind(connection)?.stateDir ?? connection.records ?? []);
   const vaults = connections.flatMap((connection) => {

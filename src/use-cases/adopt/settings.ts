@@ -24,7 +24,7 @@ export function settingsOf(
     const next =
       like === undefined
         ? "make them alike, or name the member to go by with --settings-of MEMBER"
-        : `the next \`quorate up\` restarts the members that differ from ${like}`;
+        : `the members that differ from ${like} are restarted when the file is next applied`;
     return [{ code: "E_ADOPT_DIFFERS", member: undefined, message, severity, found, next }];
   });
   return { settings: model?.settings ?? {}, problems };

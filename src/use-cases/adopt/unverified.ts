@@ -23,7 +23,7 @@ export function unverified(members: readonly InspectedMember[]): Problem[] {
       warning(
         name,
         `its host was not read: its addresses are from the member list, and its user, paths and unit are those of ${nameOf(first)}`,
-        `correct them in the cluster file if they differ; \`quorate recover\` may need --gone ${adviceWord(name)} too`,
+        `correct them in the cluster file if they differ; a recovery may need --gone ${adviceWord(name)} too`,
       ),
     ),
     ...ofCluster(members, first.listing),

@@ -1,4 +1,5 @@
 /** The version to upgrade to, the cluster file with that version, and the path to it through versions on offer. */
+import { adviceFor } from "../../platforms/of-cluster.js";
 import { parseDocument } from "yaml";
 import { QuorateError } from "../../base/errors/errors.js";
 import { withLineFeeds } from "../../base/files/user-text.js";
@@ -62,7 +63,9 @@ export async function findUpgradePath(
   const found = hopsBetween(running, to, offered, { accept: spec.etcd.accept, arch });
   if (found.kind === "refused") {
     const message = [found.message, ...(found.lacksRelease === true ? unasked : [])].join("; ");
-    return { hops: [to], blocked: { message, next: found.next }, pathWarnings: [] };
+    const { remedy } = found.hazard;
+    const { next } = remedy === undefined ? found : adviceFor(spec, remedy);
+    return { hops: [to], blocked: { message, next }, pathWarnings: [] };
   }
   const unwritten = hazardNamed("never-written-on-3.4");
   if (revision !== undefined && revision <= 1n && running.some((version) => lineOf(version) === "3.4")) {

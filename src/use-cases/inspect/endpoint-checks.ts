@@ -1,4 +1,6 @@
 /** The checks of health and hashes without a cluster file, where only the ID in an answer tells whose it is. */
+import { adviceFor } from "../../platforms/of-cluster.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { ifEtcdFails, isProxyListing, type Cluster, type ListedMember } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { connectionFlags, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
@@ -86,7 +88,7 @@ export async function endpointHashes(connection: Connection, api: Api): Promise<
   if (rows.every(({ hash }) => hash === undefined))
     throw new QuorateError("E_NOT_SERVING", "no member gives the hash of its keys", {
       found: rows.map(({ name, why }) => `${name}: ${why}`).join("\n"),
-      next: `see \`quorate status${flags}\``,
+      ...adviceFor(connection, byHand`see ${quorate("status")}`),
     });
   return judgeHashes(compared.revision, rows, flags);
 }

@@ -4,6 +4,7 @@
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import { ifThere } from "../../base/files/if-there.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -82,7 +83,9 @@ async function demandNoRecords(spec: Spec): Promise<void> {
   if (!names.some((name) => records.includes(name))) return;
   throw new QuorateError("E_STATE_EXISTS", `there are records of ${spec.name} in ${spec.stateDir}`, {
     where: spec.stateDir,
-    next: "`quorate state rebuild` is for a machine that has none; move the directory away to rebuild them",
+    remedies: [
+      byHand`${quorate("state", "rebuild")} is for a machine that has none; move the directory away to rebuild them`,
+    ],
   });
 }
 

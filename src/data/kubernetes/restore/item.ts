@@ -1,4 +1,7 @@
 /** An object while its restore is planned. */
+import type { ByHand } from "../../../base/errors/remedy.js";
+import { byHand, onVaults, withBlank } from "../../../base/errors/advice.js";
+import { advised } from "../../../base/errors/instructions.js";
 import type { KeyValue } from "../../../adapters/etcd/keys/api.js";
 import type { KeySet } from "../../keys/key-set.js";
 import { decodeObject } from "../decode/decode-object.js";
@@ -25,6 +28,8 @@ export interface Item extends ObjectKey {
 export interface Shortfall {
   readonly message: string;
   readonly next: string;
+  /** The same as `next`, where that has a command which needs the cluster's flags. */
+  readonly remedy?: ByHand;
 }
 
 /** The two sides of a restore. */
@@ -76,9 +81,14 @@ export function leaveOut(item: Item, reason: string): void {
 }
 
 /** Leaves out an object that nothing in Kubernetes makes again, so that the restore is incomplete. */
-export function giveUp(item: Item, reason: string, next = createByHand): void {
+export function giveUp(item: Item, reason: string, next?: string): void {
   leaveOut(item, reason);
-  item.shortfall = { message: `${item.resource}/${item.name} is not restored: ${reason}`, next };
+  item.shortfall = {
+    message: `${item.resource}/${item.name} is not restored: ${reason}`,
+    ...(next === undefined ? createByHand : { next }),
+  };
 }
 
-const createByHand = "create it from your own manifest; `quorate backup cat` prints the stored value";
+const createByHand = advised(
+  byHand`create it from your own manifest; ${withBlank(onVaults("backup", "cat", "KEY"))} prints the stored value`,
+);

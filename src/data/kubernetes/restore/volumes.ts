@@ -2,7 +2,8 @@
  * A claim without its volume is written all the same. It becomes `Lost`, and its pods wait; without it, a StatefulSet
  * would start them on a new, empty volume.
  */
-import { adviceWord } from "../../../base/errors/advice.js";
+import { advised } from "../../../base/errors/instructions.js";
+import { adviceWord, byHand, onVaults } from "../../../base/errors/advice.js";
 import { textAt } from "../json.js";
 import { keyOf } from "../object-key.js";
 import { deletionOf, readItem, uidOf, type Item, type Sides } from "./item.js";
@@ -21,12 +22,13 @@ export async function checkVolumes(items: readonly Item[], present: readonly Ite
     if (loss === undefined) continue;
     const deletion = `kubectl -n ${adviceWord(item.namespace ?? "")} delete pvc ${adviceWord(item.name)}`;
     const anew = `for a new, empty volume, run \`${deletion}\` and create the claim again`;
-    const again = `if the storage still exists, give \`quorate backup cat ${adviceWord(key)} -o yaml\`, with the same source, to \`kubectl apply -f -\``;
+    const cat = onVaults("backup", "cat", key, "-o", "yaml");
+    const again = byHand`if the storage still exists, give ${cat}, with the same source, to \`kubectl apply -f -\`; or, ${anew}`;
     const canReturn = volume === undefined && (await source.get(key)) !== undefined;
     item.notes.push(loss);
     item.shortfall = {
       message: `the claim ${item.name} is Lost, and its pods cannot start: ${loss}`,
-      next: canReturn ? `${again}; or, ${anew}` : anew,
+      ...(canReturn ? advised(again) : { next: anew }),
     };
   }
 }

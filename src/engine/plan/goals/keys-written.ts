@@ -20,12 +20,12 @@ const fullHazards: HazardCheck<Connection> = ({ spec, facts }) =>
     : [];
 
 const shortfallHazards: HazardCheck<Connection> = ({ request }) =>
-  (request.upkeep?.shortfalls ?? []).map(({ message, next }) => ({
+  (request.upkeep?.shortfalls ?? []).map(({ message, next, remedy }) => ({
     code: "E_NAMESPACE",
     member: undefined,
     message,
     severity: "degraded",
-    next,
+    ...(remedy === undefined ? { next } : adviceFor(request.spec, remedy)),
   }));
 
 /** Chosen keys have the values and leases of a backup or an export. */

@@ -1,3 +1,5 @@
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { Facts } from "../../observe/facts.js";
 import type { Observation } from "../../observe/observation.js";
 import type { HazardCheck } from "../hazards.js";
@@ -20,12 +22,15 @@ export const deniedHazards: HazardCheck = ({ observation }) => {
 };
 
 /** A restore brings the passwords of its backup, so it needs none. It only cannot compare them with the file's. */
-export const uncomparedPasswordHazards: HazardCheck = ({ observation: { auth } }) =>
+export const uncomparedPasswordHazards: HazardCheck = ({ spec, observation: { auth } }) =>
   Object.values(auth === undefined || auth.state === "refused" ? {} : auth.unreadable).map((why) => ({
     code: "E_AUTH_PASSWORD",
     member: undefined,
     message: `${why}. The user keeps the password of the backup, which is not checked`,
-    next: "provide the password before you run `quorate up`, which needs it; the restore does not",
+    ...adviceFor(
+      spec,
+      byHand`provide the password before you run ${quorate("up")}, which needs it; the restore does not`,
+    ),
     severity: "warn",
   }));
 

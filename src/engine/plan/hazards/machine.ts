@@ -1,11 +1,12 @@
 import { dirname } from "node:path";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import type { Reachable } from "../../../adapters/host/host.js";
 import { dataRoom } from "../../observe/database.js";
 import { reachableHost, type Observation } from "../../observe/observation.js";
 import { dataFolders, trustRoot } from "../../observe/question.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
-import type { Plan, Problem } from "../plan.js";
+import { refuse, type Plan, type Problem } from "../plan.js";
 import { refusalOf } from "../../../base/versions/hazards.js";
 import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 import { isLocalCluster } from "../../../cluster-file/local-cluster.js";
@@ -33,9 +34,9 @@ export const installHazards = ({ spec, observation }: HazardContext, { before, s
   spec.members.flatMap((member) => {
     const steps = stages.flatMap((stage) => stage.steps.filter((step) => step.member === member.name));
     const refused = steps.flatMap((step): Problem[] => {
-      const { text, source, next } = (step.kind === "install-release" && refusalOf(step.version)) || {};
+      const { text, source, next, remedy } = (step.kind === "install-release" && refusalOf(step.version)) || {};
       const message = `a refused version would be installed: ${text} (${source})`;
-      return text ? [{ code: "E_RELEASE_REFUSED", member: member.name, message, severity: "refuse", next }] : [];
+      return text ? [refuse("E_RELEASE_REFUSED", member.name, message, remedy ? adviceFor(spec, remedy) : next)] : [];
     });
     const host = reachableHost(observation, member.name);
     const isFirst = before.members[member.name]?.adopted && steps.some(({ kind }) => kind === "restart-member");

@@ -1,5 +1,5 @@
 /** Which plans healing may apply: a job plans from the cluster file, which may have unapplied edits. Pure. */
-import { adviceWord } from "../../../base/errors/advice.js";
+import { byHand, command, quorate } from "../../../base/errors/advice.js";
 import { catalogue } from "../../../base/errors/catalogue.js";
 import { memberNamed, type Spec } from "../../../cluster-file/spec.js";
 import { losesWrites } from "../../../engine/copies/judge-copies.js";
@@ -15,7 +15,7 @@ import { subjectOf } from "./stored.js";
 /** Data is set aside and never deleted, so this bounds what healing leaves on a host. */
 export const mostSetAside = 10;
 
-const applyFile = "see `quorate plan`, and apply or revert the change";
+const applyFile = byHand`see ${quorate("plan")}, and apply or revert the change`;
 
 /** @returns undefined when the plan does what the action says, and nothing else */
 export function objectionToPlan(action: HealAction, plan: Plan, survey: Survey): Hold | undefined {
@@ -62,8 +62,8 @@ function tooMuchSetAside({ member }: HealAction, steps: readonly Step[], { obser
 export function objectionToRetiring(setAside: readonly SetAside[], { former }: Spec): Hold | undefined {
   const member = former.find(({ name }) => losesWrites(setAside.filter((one) => one.name === name)));
   if (member === undefined) return undefined;
-  const save = `quorate export keys --snapshot ${adviceWord(member.paths.data)} --skip-hash-check`;
-  const next = `on its host, stop etcd and save its keys with \`${save}\`; then take it out of the file, and run \`quorate up\``;
+  const save = command("quorate", "export", "keys", "--snapshot", member.paths.data, "--skip-hash-check");
+  const next = byHand`on its host, stop etcd and save its keys with ${save}; then take it out of the file, and run ${quorate("up")}`;
   return leave("may-lose-data", `the former member ${member.name} may have writes that the cluster lacks`, next);
 }
 

@@ -1,4 +1,5 @@
 /** Carries out what the policy has decided: the plan, a last decision, the records, the run, and its end. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
 import { writeReplacements } from "../../../adapters/records/healing.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Connection } from "../../../cluster-file/connection.js";
@@ -259,7 +260,9 @@ export async function backUpFirst(watched: Watched): Promise<void> {
   await backupsTurn(watched).catch(() => undefined);
   if (proven() === before && !watched.signal.aborted) {
     const text = `no backup has passed a test restore: ${ended.message}`;
-    watched.healer.setBack(leave("no-backup", text, "make `quorate backup` work, or run `quorate doctor --fix`"));
+    watched.healer.setBack(
+      leave("no-backup", text, byHand`make ${quorate("backup")} work, or run ${quorate("doctor", "--fix")}`),
+    );
   }
   watched.wake("healing");
 }

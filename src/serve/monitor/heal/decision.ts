@@ -1,5 +1,7 @@
 /** What the policy is given, and what it answers. Pure. */
-import { namesText } from "../../../base/errors/advice.js";
+import { advised } from "../../../base/errors/instructions.js";
+import type { ByHand } from "../../../base/errors/remedy.js";
+import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
 import type { HealSpec } from "../../../cluster-file/heal.js";
 import type { NoRepair, Repair } from "../../../engine/diagnosis/repair.js";
 import type { Duty, HealingPause, Reason } from "../state.js";
@@ -55,8 +57,8 @@ export interface Act {
 
 export type Hold =
   | { readonly kind: "wait"; readonly reason: Reason; readonly needs?: "examination" | "backup" | undefined }
-  /** `next` is what a person has to do. */
-  | { readonly kind: "leave"; readonly reason: Reason; readonly next: string };
+  /** `next` is what a person has to do, and `remedy` the same where a command needs the cluster's flags. */
+  | { readonly kind: "leave"; readonly reason: Reason; readonly next: string; readonly remedy?: ByHand };
 
 /** docs/reference/healing.md explains each. */
 export const waitReasons = [
@@ -100,10 +102,10 @@ export const wait = (id: (typeof waitReasons)[number], text: string, needs?: "ex
   needs,
 });
 
-export const leave = (id: (typeof leaveReasons)[number], text: string, next: string): Hold => ({
+export const leave = (id: (typeof leaveReasons)[number], text: string, next: string | ByHand): Hold => ({
   kind: "leave",
   reason: { id, text },
-  next,
+  ...(typeof next === "string" ? { next } : advised(next)),
 });
 
 export const withinGrace = (members: readonly string[], { graceMs }: HealSpec): Hold =>
@@ -144,4 +146,7 @@ export function timeText(milliseconds: number): string {
   return parts.map(([count, unit]) => (count === 0 ? "" : `${count}${unit}`)).join("") || "0s";
 }
 
-export const seeDoctor = "run `quorate doctor`";
+export const runDoctor: ByHand = byHand`run ${quorate("doctor")}`;
+
+/** An incident gets doctor's own advice in its place, or else `runDoctor`. */
+export const seeDoctor: string = advised(runDoctor).next;

@@ -1,4 +1,5 @@
 /** What the policy wants for a rebuild or a replacement of its own that was cut short, or has failed. Pure. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
 import { act, leave, seeDoctor, timeText, wait, type Case, type Decision, type HealAction } from "./decision.js";
 import { hasFailed, lastedMs, type MemberSight, type Sight } from "./sight.js";
 import { repairsIn, subjectOf, type HealingMemory, type StoredAction } from "./stored.js";
@@ -41,7 +42,8 @@ export function forUnfinished(known: Case, sight: Sight): Decision | undefined {
   if (other !== undefined) return leave("several", `${other.name} has failed before ${name} had joined`, seeDoctor);
   const removal = known.memory.actions.at(-1);
   if (removal?.kind === "remove-learner") {
-    const next = removal.ok === true ? "find the cause with `quorate log`, and then run `quorate up`" : seeDoctor;
+    const next =
+      removal.ok === true ? byHand`find the cause with ${quorate("log")}, and then run ${quorate("up")}` : seeDoctor;
     return leave("repair-failed", `${name} could not join the cluster`, next);
   }
   const isStuck = member?.seat === "learner" && member.state !== "serves" && !isCutShort;

@@ -173,7 +173,8 @@ export class Healer {
     if (decision.kind === "wait") return this.#wait(decision);
     const { reason } = decision;
     incidents.beginNow();
-    if (decision.kind === "leave") return incidents.decided({ kind: "not-acting", reason }, decision.next);
+    if (decision.kind === "leave")
+      return incidents.decided({ kind: "not-acting", reason }, decision.remedy ?? decision.next);
     if (decision.inMs > 0)
       await incidents.decided(
         { kind: "waiting", reason: withinGrace([decision.action.member], this.policy).reason },

@@ -1,10 +1,13 @@
 /** Keeps the incidents of one cluster, and gives each entry to the log, the metrics and the notifications. */
+import { generally } from "../../../base/errors/instructions.js";
+import type { ByHand } from "../../../base/errors/remedy.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { milliseconds } from "../../../base/time/monotonic.js";
 import { journalled } from "../runs/journalled.js";
 import { messageOf } from "../problems.js";
 import type { IncidentEntry, RunRow } from "../state.js";
 import type { Watched } from "../watched.js";
-import { seeDoctor } from "./decision.js";
+import { runDoctor, seeDoctor } from "./decision.js";
 import { addEntry, adviceNow, causeNow, entryLine, isNews, openIn, withIncident, type Trouble } from "./incidents.js";
 import type { StoredIncident } from "./stored.js";
 
@@ -68,13 +71,21 @@ export class IncidentLog {
   }
 
   /** @param left what a person has to do now. In place of a referral to doctor, doctor's own advice is kept. */
-  leave(left: string | undefined): void {
+  leave(left: string | ByHand | undefined): void {
     const { open, watched } = this;
-    if (open !== undefined) open.left = left === seeDoctor ? adviceNow(open, watched.examiner.diagnosis) : left;
+    if (open === undefined) return;
+    const advice = left === seeDoctor ? adviceNow(open, watched.examiner.diagnosis) : left;
+    open.left = this.#inWords(advice === seeDoctor ? runDoctor : advice);
+  }
+
+  #inWords(advice: string | ByHand | undefined): string | undefined {
+    if (typeof advice !== "object") return advice;
+    const connection = this.watched.loaded?.connection;
+    return (connection === undefined ? generally(advice) : adviceFor(connection, advice)).next;
   }
 
   /** A decision that starts no run gets a journal of its own. @param left what a person has to do */
-  async decided(entry: Entry, left: string | undefined): Promise<void> {
+  async decided(entry: Entry, left: string | ByHand | undefined): Promise<void> {
     const { open, watched } = this;
     if (open === undefined) return;
     this.leave(left);

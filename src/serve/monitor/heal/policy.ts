@@ -1,4 +1,5 @@
 /** The one decision of healing: act, wait, or leave it to a person. Pure. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
 import { act, leave, seeDoctor, timeText, wait, type Act, type Case, type Decision, type Hold } from "./decision.js";
 import { forMembers } from "./for-members.js";
 import { forUnfinished } from "./for-unfinished.js";
@@ -32,14 +33,22 @@ function forRest(known: Case, sight: Sight): Decision | undefined {
 /** One that healing has added, and that nobody has taken over, is `forUnfinished`'s. */
 function forLearner({ examined }: Case): Decision | undefined {
   if (examined?.repair.kind !== "promote") return undefined;
-  return leave("membership", examined.repair.finding.what, "run `quorate doctor --fix`, which promotes it");
+  return leave(
+    "membership",
+    examined.repair.finding.what,
+    byHand`run ${quorate("doctor", "--fix")}, which promotes it`,
+  );
 }
 
 function forReturned({ returned: [member], memory }: Case): Decision | undefined {
   if (member === undefined) return undefined;
   const last = memory.actions.findLast((one) => one.member === member);
   if (last?.kind !== "retire" || last.ok !== false) return act({ kind: "retire", member }, "its host has returned");
-  return leave("repair-failed", `the host of the former member ${member} could not be cleaned up`, "run `quorate up`");
+  return leave(
+    "repair-failed",
+    `the host of the former member ${member} could not be cleaned up`,
+    byHand`run ${quorate("up")}`,
+  );
 }
 
 function forSpace({ examined }: Case, sight: Sight): Decision | undefined {
@@ -85,7 +94,7 @@ function byEarlierActions({ action }: Act, { policy, memory, now, troubleSince }
   }
   if (repairsToday(memory, now) >= policy.mostPerDay) {
     const text = `the limit of ${policy.mostPerDay} within ${timeText(dayMs)} is reached`;
-    return leave("limit", text, "run `quorate doctor --fix`, and find out why so much fails");
+    return leave("limit", text, byHand`run ${quorate("doctor", "--fix")}, and find out why so much fails`);
   }
   const last = repairs.at(-1);
   if (last !== undefined && now < (last.endedAt ?? last.at) + policy.pauseMs)

@@ -1,4 +1,7 @@
 /** `quorate doctor --fix` for the page: one repair, with consent to its plan. */
+import { byHand, quorate } from "../../../base/errors/advice.js";
+import type { Connection } from "../../../cluster-file/connection.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import { sha256Of } from "../../../base/files/digest.js";
 import type { Report } from "../../../engine/apply/apply.js";
@@ -30,14 +33,14 @@ export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
     async plan({ connection }) {
       const context = repairContext(watched, connection, { command: "quorate serve" });
       const { repair, diagnosis } = await examine(context, watched.signal);
-      if (repair.kind === "none") return withoutRepair(repair, diagnosis);
+      if (repair.kind === "none") return withoutRepair(repair, diagnosis, connection);
       const { plan, survey } = await runRepair(context, repair, { ...asPage, dryRun: true, signal: watched.signal });
       return shown(repair, plan, survey);
     },
     async run({ connection }, { command, file, listen, signal }, admit) {
       const context = repairContext(watched, connection, { command, text: file });
       const { repair, diagnosis, evidence } = await examine(context, signal);
-      if (repair.kind === "none") return void admit(withoutRepair(repair, diagnosis));
+      if (repair.kind === "none") return void admit(withoutRepair(repair, diagnosis, connection));
       let plans = 0;
       const decide: Decide = async ({ plan, survey }) => {
         plans += 1;
@@ -96,7 +99,7 @@ function digestOfRepair({ kind, mayLoseData }: Repair, plan: Plan): string {
   );
 }
 
-function withoutRepair({ reason, finding }: NoRepair, diagnosis: Diagnosis): PlannedTask {
+function withoutRepair({ reason, finding }: NoRepair, diagnosis: Diagnosis, connection: Connection): PlannedTask {
   const nothing: PlanView = {
     summary: "Nothing to do: no fault was found.",
     refused: false,
@@ -106,7 +109,7 @@ function withoutRepair({ reason, finding }: NoRepair, diagnosis: Diagnosis): Pla
   };
   if (reason === "no-fault") return { plan: nothing, digest: sha256Of(reason) };
   const message = finding?.what ?? diagnosis.summary;
-  const next = finding?.next ?? diagnosis.next ?? "run `quorate doctor`";
+  const next = finding?.next ?? diagnosis.next ?? adviceFor(connection, byHand`run ${quorate("doctor")}`).next;
   return {
     plan: {
       ...nothing,

@@ -71,13 +71,13 @@ const withoutHosts: Readonly<Record<string, string>> = {
   "mixed-lines": "move the other members to the newer version too, one at a time, or put those that moved back",
 };
 
-const adviceOf = ({ id, severity, minor, text, next, source }: Hazard, what: string): Draft => ({
+const adviceOf = ({ id, severity, minor, text, next, remedy, source }: Hazard, what: string): Draft => ({
   id,
   what,
   why: text,
   do: [
     unlessKept(id === "mixed-lines" ? "unfinished upgrade" : "newer version", [
-      withFile(byHand`${next}`),
+      withFile(remedy ?? byHand`${next}`),
       withoutFile(byHand`${withoutHosts[id] ?? next}`),
     ]),
   ],
