@@ -138,9 +138,19 @@ for i in $(seq 300); do systemctl is-active -q etcd && exit 0; sleep 0.1; done
 systemctl status etcd; exit 1
 `;
 
-/** @param more additional flags of every member, such as `--snapshot-count=5000 ` */
-export async function buildByTutorial(lab: Lab, files: TutorialFiles, version: string, more = ""): Promise<void> {
-  await Promise.all(lab.hosts.map((host) => copyFiles(host, files, version)));
+/**
+ * @param files those of all hosts, or of each
+ * @param more additional flags of every member, such as `--snapshot-count=5000 `
+ */
+export async function buildByTutorial(
+  lab: Lab,
+  files: TutorialFiles | ((host: LabHost) => TutorialFiles),
+  version: string,
+  more = "",
+): Promise<void> {
+  await Promise.all(
+    lab.hosts.map((host) => copyFiles(host, typeof files === "function" ? files(host) : files, version)),
+  );
   await Promise.all(
     lab.hosts.map((host) => host.must(script(host.name, host.address, lab, more), { timeout: 60_000 })),
   );
@@ -150,7 +160,9 @@ async function copyFiles(host: LabHost, files: TutorialFiles, version: string): 
   const root = (path: string): string => join(host.root, "root", path);
   await mkdir(root("local/bin"), { recursive: true });
   await must(["cp", ...["etcd", "etcdctl"].map((name) => join(etcdFolder(version), name)), root("local/bin/")]);
-  await must(["cp", files.ca, files.cert, files.key, root("")]);
+  await must(["cp", files.ca, root("ca.pem")]);
+  await must(["cp", files.cert, root("etcd.pem")]);
+  await must(["cp", files.key, root("etcd-key.pem")]);
 }
 
 /** As kubespray does: one certificate per member, all settings in /etc/etcd.env, and a short unit. */

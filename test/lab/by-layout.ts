@@ -33,7 +33,7 @@ export async function buildByLayout(lab: Lab, layout: Layout): Promise<void> {
   await Promise.all(all.map(({ host, files }) => putFiles(host, files)));
 }
 
-async function putFiles(host: LabHost, files: ForeignHost["files"]): Promise<void> {
+export async function putFiles(host: LabHost, files: ForeignHost["files"]): Promise<void> {
   for (const [path, text] of Object.entries(files)) {
     const at = join(host.root, path);
     await mkdir(dirname(at), { recursive: true });

@@ -6,12 +6,12 @@ import { must } from "./execute.js";
 import { project } from "./folders.js";
 import type { LabHost } from "./host.js";
 
-/** Copies Node, quorate and etcd 3.5.30 to /opt/quorate. @returns the command that runs quorate there */
-export async function installQuorate(host: LabHost): Promise<string> {
+/** Copies Node, quorate and, by default, etcd 3.5.30 to /opt/quorate. @returns the command that runs quorate there */
+export async function installQuorate(host: LabHost, { withEtcd = true } = {}): Promise<string> {
   const folder = join(host.root, "opt/quorate");
   await mkdir(folder);
   const ofPackage = ["dist", "schema", "package.json"].map((name) => join(project, name));
-  const programs = [process.execPath, ...ofPackage, etcdFolder("3.5.30")];
+  const programs = [process.execPath, ...ofPackage, ...(withEtcd ? [etcdFolder("3.5.30")] : [])];
   await must(["cp", "-rL", ...programs, folder]);
   await host.must("chmod -R a+rX /opt/quorate");
   return "/opt/quorate/node /opt/quorate/dist/cli/main.js";

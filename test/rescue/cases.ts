@@ -1,6 +1,6 @@
 /** The cases of the comparison with etcd's own tools: a history, and damage to each member, both chosen by a seed. */
 import fc from "fast-check";
-import { damages, type Damage } from "./damage.js";
+import { damages, type Damage } from "../truth/catalogue/damage.js";
 import { happenings, type Happening } from "./history.js";
 
 export interface RescueCase {

@@ -11,7 +11,7 @@ import { freePorts } from "../support/free-ports.js";
 import { until } from "../support/until.js";
 import { clientOptions } from "../workload/child.js";
 import type { RescueCase } from "./cases.js";
-import type { MemberFiles } from "./damage.js";
+import type { MemberFiles } from "../truth/catalogue/damage.js";
 
 const run = promisify(execFile);
 

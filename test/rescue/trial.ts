@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { said } from "../cli/quorate.js";
 import type { RescueCase } from "./cases.js";
-import { damages } from "./damage.js";
+import { damages } from "../truth/catalogue/damage.js";
 import { liveThrough } from "./history.js";
 import { login, RescueCluster } from "./rescue-cluster.js";
 

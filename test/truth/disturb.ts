@@ -1,7 +1,7 @@
 /** Applies disturbances, as an operator, a script or a failing machine could. */
 import { mkdirSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { damages } from "../rescue/damage.js";
+import { damages } from "./catalogue/damage.js";
 import { nameOf, type Disturbance, type Of, type Primitive } from "./case.js";
 import { moveToDisk, unmount } from "./disks.js";
 import { put } from "./gateway.js";

@@ -3,7 +3,7 @@
  * Nothing here knows a cause of quorate.
  */
 import fc from "fast-check";
-import type { Damage } from "../rescue/damage.js";
+import type { Damage } from "./catalogue/damage.js";
 import type { Disturbance, Primitive, Repair, Transaction, TruthCase } from "./case.js";
 import { versions, weighted } from "./generate.js";
 

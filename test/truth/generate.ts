@@ -1,6 +1,6 @@
 /** Makes a case from a seed. Nothing here knows a cause of quorate. */
 import fc from "fast-check";
-import { damages, type Damage } from "../rescue/damage.js";
+import { damages, type Damage } from "./catalogue/damage.js";
 import type { Act, Change, Disturbance, Part, Primitive, TruthCase } from "./case.js";
 
 /** They take turns by the seed. The list is fixed, so that a seed means the same on every machine. */

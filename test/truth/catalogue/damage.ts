@@ -28,7 +28,7 @@ function newestLog({ member }: MemberFiles): { path: string; used: number } {
   return { path, used: bytes.findLastIndex((byte) => byte !== 0) + 1 };
 }
 
-function overwrite(path: string, at: number, bytes: Buffer): void {
+export function overwrite(path: string, at: number, bytes: Buffer): void {
   const file = openSync(path, "r+");
   writeSync(file, bytes, 0, bytes.length, at);
   closeSync(file);

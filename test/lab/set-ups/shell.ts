@@ -1,0 +1,54 @@
+/** Where somebody types quorate's commands for a set-up, without a cluster file or a source of etcd. */
+import { join } from "node:path";
+import { plainOutput } from "../../support/plain-output.js";
+import type { Ended } from "../execute.js";
+import { project } from "../folders.js";
+import type { LabHost } from "../host.js";
+import { installQuorate } from "../operator-machine.js";
+import { said } from "../operator.js";
+import { quoted } from "../place.js";
+import { operatorPath, type SetUpCluster } from "./cluster.js";
+
+const timeout = 300_000;
+const installed = new WeakMap<LabHost, string>();
+
+const assignments = (variables: object): string[] => Object.entries(variables).map((pair) => pair.join("="));
+
+export class Shell {
+  private constructor(
+    private readonly cluster: SetUpCluster,
+    private readonly prompt: string,
+    /** The flags that name the cluster. */
+    private readonly flags: readonly string[],
+    private readonly run: (args: readonly string[]) => Promise<Ended>,
+  ) {}
+
+  /** As root on the host of the member with this index. No flag names the cluster. */
+  static async onHostOf(cluster: SetUpCluster, index: number): Promise<Shell> {
+    const host = cluster.hostOf(cluster.memberAt(index));
+    const command = installed.get(host) ?? (await installQuorate(host, { withEtcd: false }));
+    installed.set(host, command);
+    const env = quoted(["env", ...assignments({ HOME: "/root", ...plainOutput })]);
+    return new Shell(cluster, `${host.name}#`, [], (args) =>
+      host.exec(`cd /root && exec ${env} ${command} ${quoted(args)}`, { timeout }),
+    );
+  }
+
+  /** On the operator's machine, with `--ssh` for each host. */
+  static ofOperator(cluster: SetUpCluster): Shell {
+    const { lab, operatorHome } = cluster;
+    const own = { HOME: operatorHome, PATH: operatorPath, QUORATE_FIND: "off" };
+    const env = ["env", "-i", ...assignments({ ...own, ...lab.env, ...plainOutput })];
+    const flags = lab.hosts.flatMap(({ address }) => ["--ssh", `root@${address}`]);
+    return new Shell(cluster, "operator$", flags, (args) =>
+      lab.run([...env, process.execPath, join(project, "dist/cli/main.js"), ...args], { cwd: operatorHome, timeout }),
+    );
+  }
+
+  async quorate(...words: readonly string[]): Promise<Ended> {
+    const args = [...words, ...this.flags];
+    const ended = await this.run(args);
+    this.cluster.transcript.push(`${this.prompt} quorate ${args.join(" ")}\n${said(ended)}`);
+    return ended;
+  }
+}
