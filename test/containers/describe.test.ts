@@ -1,13 +1,13 @@
 /** What is made of the containers that were found. */
 import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
-import { runsEtcd } from "../../src/adapters/host/containers/runtime.js";
 import type { FoundContainer } from "../../src/adapters/host/host.js";
 import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
 import { clustersOf } from "../../src/use-cases/workload/clusters.js";
 import { connectionOf } from "../../src/use-cases/workload/connection.js";
 import { readStart } from "../../src/use-cases/workload/read-start.js";
 import { container, memberFlags, pod } from "./found.js";
+import { runsEtcd } from "../../src/cluster-file/runs-etcd.js";
 
 const clusters = async (found: FoundContainer[]) => clustersOf(await Promise.all(found.map(readStart)));
 const connect = async (...found: FoundContainer[]) =>
@@ -24,8 +24,22 @@ test.each([
   ["etcd:3.5", ["sleep", "infinity"], false],
   ["etcdkeeper:1", ["./etcdkeeper"], false],
   ["etcd/exporter:1", [], false],
+  ["etcd:3.5", ["etcd", "grpc-proxy", "start"], false],
+  ["etcd:3.5", ["gateway", "start"], false],
+  ["etcd:3.5", ["sh", "-c", "exec /usr/local/bin/etcd gateway start"], false],
+  ["etcd:3.5", ["etcd", "--name", "gateway"], true],
+  ["own/ha:1", ["/bin/sh", "/entrypoint.sh", "etcd", "--name", "a"], true],
+  ["own/ha:1", ["/bin/sh", "/entrypoint.sh", "haproxy"], false],
+  ["own/ha:1", ["keeper", "--store", "etcd", "--data-dir", "/d"], false],
 ])("%s with %j runs a member: %s", (image, command, runs) => {
   expect(runsEtcd(image, command)).toBe(runs);
+});
+
+test("an entry script runs a member if its variables say where etcd listens", () => {
+  const listens = { ETCD_LISTEN_CLIENT_URLS: "http://0.0.0.0:2379" };
+  expect(runsEtcd("own/store:1", ["/entrypoint.sh"], listens)).toBe(true);
+  expect(runsEtcd("own/store:1", ["/entrypoint.sh"], { ETCD_ENDPOINTS: "a:2379" })).toBe(false);
+  expect(runsEtcd("own/store:1", ["/entrypoint.sh", "serve"], listens)).toBe(false);
 });
 
 test.each([

@@ -1,5 +1,5 @@
 /** Data about an etcd member that was found on a host and that quorate did not create. */
-import type { ContainerFact, ProcessFact, Reachable, UnitFact } from "../../adapters/host/host.js";
+import type { ContainerFact, ProcessFact, PublishedPorts, Reachable, UnitFact } from "../../adapters/host/host.js";
 import { tidy } from "../../cluster-file/spec.js";
 import type { Alarm, ListedMember, MemberListing, MemberStatus } from "../../adapters/etcd/cluster.js";
 import type { ConfigurationFault } from "../../engine/observe/configuration-file.js";
@@ -22,6 +22,21 @@ export interface Chosen {
   readonly process: ProcessFact | undefined;
 }
 
+/** The container in which a unit runs etcd. */
+export interface UnitContainer {
+  readonly program: "docker" | "podman";
+  /** undefined: the engine chooses one at each start, and none runs. */
+  readonly name: string | undefined;
+  readonly image: string;
+  readonly isRemovedAtStop: boolean;
+  /** By the port inside; empty with the host's network. */
+  readonly published: PublishedPorts;
+  /** Left out with the host's network. The address is known only while it runs. */
+  readonly ownNetwork?: { readonly address: string | undefined };
+  /** The container's ID, where the engine has etcd's log and the unit has not. */
+  readonly logId?: string;
+}
+
 /** Settings from the member's process and files. */
 export interface Reading {
   /** Flags of the running process, or those in the files when no process runs. Paths are those on the host. */
@@ -38,6 +53,10 @@ export interface Reading {
   readonly sources: readonly string[];
   /** Path of the etcd that runs, or else that the unit starts; undefined when the unit's command does not show it. */
   readonly binary: string | undefined;
+  /** `flags` may lack some: a script in its container sets them, or they name what the host does not have. */
+  readonly lacksFlags?: boolean;
+  /** Only for a unit that runs one. `binary` is then undefined. */
+  readonly container?: UnitContainer;
 }
 
 type HostPart = Pick<Reachable, "node" | "stats" | "data" | "dataOwners" | "arch" | "machineId" | "clockSkew">;

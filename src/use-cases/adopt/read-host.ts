@@ -1,11 +1,10 @@
 /** Reads a host that is in no cluster file yet. Each round trip reads the files that the previous ones refer to. */
 import { posix } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { Host, HostQuestion, PathStat, Reachable, ProcessFact } from "../../adapters/host/host.js";
+import type { EtcdRunners, Host, HostQuestion, PathStat, Reachable, ProcessFact } from "../../adapters/host/host.js";
 import {
   dataFolderOf,
   walFolderOf,
-  valueOf,
   type DiscoveredMember,
   type Reading,
   type Chosen,
@@ -20,6 +19,9 @@ import { stoppedManifest } from "../../adapters/host/supervisors/supervisors.js"
 import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
 import { isStaticPod, k3sData, kubeadmCertificates, manifestOn, stillWorks } from "./pods.js";
 import { startIn } from "../../engine/observe/member-start.js";
+import { containerInUnit } from "./containers/in-unit.js";
+import { findRunners } from "./runners.js";
+import { layoutOf } from "./layout.js";
 
 /** Limit on further round trips. The longest chain: unit, environment file, configuration file, certificates. */
 const mostRounds = 6;
@@ -42,7 +44,7 @@ const keyFlags = ["key-file", "peer-key-file"];
  * Never reads a key: only certificates are read from certificate files, and only owner and mode of key files.
  * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`
  * @param usual the unit of other members, which replaces `etcd` as the default
- * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL, E_NOT_ROOT, or the error of a host that cannot be reached
+ * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL, E_ADOPT_KEEPER, E_NOT_ROOT, or the error of a host that cannot be reached
  */
 export async function readHost(
   host: Host,
@@ -52,9 +54,19 @@ export async function readHost(
 ): Promise<DiscoveredMember> {
   const search: Search = { unit: unit ?? usual, choose: (observed) => choose(target.host, observed, unit, usual) };
   const { member } = await searchHost(host, target, search);
+  // The script that starts a container may have etcd's name, and its unit etcd's variables.
+  if (member.supervisor.kind === "unit" && member.process === undefined && member.written !== undefined)
+    await refuseContainer(host, target, { ...search, runners: await findRunners(host) }, member.supervisor.name);
   // An operator may give its certificates the same names.
   const isOfCluster = member.process !== undefined && !isStaticPod(member.process);
   return isOfCluster || kubeadmCertificates(member) === undefined ? member : withNode(host, member);
+}
+
+async function refuseContainer(host: Host, target: Target, search: Search, unit: string): Promise<void> {
+  if (search.runners?.engineUnits?.includes(unit) !== true) return;
+  if ((await searchHost(host, target, search)).member.container === undefined) return;
+  const message = `unit ${unit} runs etcd in a container: its paths are not the host's`;
+  throw new QuorateError("E_ADOPT_KEEPER", message, { where: target.host, next: stillWorks });
 }
 
 /** Observes the member once more, as the static pod that it is. */
@@ -91,6 +103,8 @@ export interface Search {
   readonly unit: string;
   /** What only root can read is then left out. */
   readonly mayLackRoot?: boolean;
+  /** With these, a unit that runs a container is read as that container. */
+  readonly runners?: EtcdRunners;
   choose(observed: Reachable): Chosen;
   /** What else to ask when the member is known. */
   more?(chosen: Chosen, flags: Flags): Partial<HostQuestion>;
@@ -118,9 +132,12 @@ export async function searchHost(
     Object.assign(texts, observed.texts);
     Object.assign(stats, observed.stats);
     Object.assign(certificates, observed.certificates);
-    const { supervisor, process } = search.choose(observed);
-    const reading = readingOf({ supervisor, process }, texts);
-    const next = questionsFor(reading, process === undefined ? Object.values(specifierFiles) : []);
+    const { supervisor, process: own } = search.choose(observed);
+    const inUnit =
+      own === undefined && search.runners ? containerInUnit(supervisor, texts, search.runners, observed) : undefined;
+    const process = own ?? inUnit?.process;
+    const reading = readingOf({ supervisor, process }, texts, inUnit);
+    const next = questionsFor(reading, own === undefined ? Object.values(specifierFiles) : []);
     const all = [...(next.texts ?? []), ...(next.stats ?? []), ...(next.certificates ?? []), next.data ?? ""];
     if (all.every((path) => asked.has(path)) || round === mostRounds) {
       const { arch, machineId, clockSkew, data, dataOwners = [] } = observed;
@@ -190,25 +207,6 @@ async function observe(
       { where: host.name },
     );
   return observed;
-}
-
-/** Names the tool or guide that built the cluster, recognized by its paths. For display only. */
-function layoutOf({ supervisor, flags, sources }: Pick<DiscoveredMember, "supervisor" | "flags" | "sources">): string {
-  const uses = (start: string): boolean =>
-    sources.some((path) => path.startsWith(start)) || Object.values(flags).some(({ value }) => value.startsWith(start));
-  if (uses("/var/lib/rancher/rke2/")) return "RKE2";
-  if (supervisor.kind === "static-pod") return "kubeadm: a static pod under kubelet";
-  if (supervisor.kind === "container") return "a container";
-  if (supervisor.kind === "none") return "a process without a systemd unit";
-  if (uses("/etc/etcd.env") || uses("/etc/ssl/etcd/ssl")) return "kubespray";
-  if (uses("/etc/etcd/etcd.env")) return "etcdadm";
-  if (uses("/etc/kubernetes/pki/etcd")) return "kubeadm: a unit beside kubelet";
-  if (uses("/etc/default/etcd")) return "Debian's package";
-  const certificate = valueOf(flags, "cert-file") ?? "";
-  const peer = valueOf(flags, "peer-cert-file") ?? "";
-  if (certificate !== "" && certificate === peer)
-    return "the tutorial: a unit with flags, one certificate for everything";
-  return "a unit of its own kind";
 }
 
 /**

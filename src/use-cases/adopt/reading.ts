@@ -1,18 +1,25 @@
 /** The flags with which a member runs, and those that its unit or manifest would start it with. Pure. */
 import { posix } from "node:path";
-import { environmentFilesOf, serviceSection, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
+import { environmentFilesOf, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
 import { configurationFault, configurationFlags } from "../../engine/observe/configuration-file.js";
-import { type Flags, configurationFileOf, flagsInForce, knownFlags } from "../../engine/observe/flags.js";
-import { hostPathBy, staticPodOf, withHostPaths, type StaticPod } from "../../engine/observe/static-pod.js";
+import { type Command, type Flags, configurationFileOf, flagsInForce, knownFlags } from "../../engine/observe/flags.js";
+import { staticPodOf, withHostPaths, type StaticPod } from "../../engine/observe/static-pod.js";
 import type { Chosen, Reading, Supervisor } from "./discovered-member.js";
-import { hostSpecifiers } from "./stopped-unit.js";
 import { withoutShell } from "../../engine/observe/unit-command.js";
+import { filesOf, sectionOf, type UnitSupervisor } from "./stopped-unit.js";
+import { podOf, withoutInnerFolders } from "./containers/container-flags.js";
+import type { InUnit } from "./containers/in-unit.js";
+import { isProxy } from "../../cluster-file/runs-etcd.js";
 
 /** Contents of the host's text files, by path. */
 type Texts = Readonly<Record<string, string>>;
 
-/** Interprets the files that were read so far. Call it again when more of `sources` have been read. */
-export function readingOf({ supervisor, process }: Chosen, texts: Texts): Reading {
+/**
+ * Interprets the files that were read so far. Call it again when more of `sources` have been read.
+ * @param inUnit the container that its unit runs
+ */
+export function readingOf({ supervisor, process }: Chosen, texts: Texts, inUnit?: InUnit): Reading {
+  if (inUnit !== undefined && supervisor.kind === "unit") return readingInUnit(supervisor, inUnit, texts);
   const isStopped = process === undefined;
   const written =
     supervisor.kind === "unit" ? unitReading(supervisor, texts, isStopped) : podReading(supervisor, texts);
@@ -37,6 +44,37 @@ export function readingOf({ supervisor, process }: Chosen, texts: Texts): Readin
     variables: written?.variables ?? {},
     sources: [...new Set([...(written?.sources ?? []), ...configuration.map(inside)])],
     binary: process?.executable ?? written?.binary,
+    ...(isStopped && written?.lacksFlags === true && { lacksFlags: true }),
+  };
+}
+
+function readingInUnit(unit: UnitSupervisor, { container, start, process, sources }: InUnit, texts: Texts): Reading {
+  const pod = podOf(start);
+  // Only root and its owner see a process's variables.
+  const environment = process === undefined || process.executable === "" ? pod.environment : process.environment;
+  const inUse = { arguments: process?.arguments ?? pod.arguments, environment };
+  function flagsOf(command: Command): Flags {
+    const read = (path: string): Flags => configurationFlags(texts[pod.hostPath(path)] ?? "") ?? {};
+    const written = flagsInForce(command.arguments, command.environment, read);
+    // The default directory is not that of an etcd whose settings are known only in part.
+    const isKnown = Object.keys(written).length > 0 && (pod.hasAllFlags || command !== pod);
+    const all = withDataDir(written, isKnown ? start.workingDirectory : undefined);
+    return withHostPaths(knownFlags(withoutInnerFolders(all, start)), pod);
+  }
+  const files = [inUse, pod].map((one) => configurationFileOf(one.arguments, one.environment));
+  const [path, next] = files.map((file) => (file?.startsWith("/") === true ? pod.hostPath(file) : undefined));
+  const flags = flagsOf(process === undefined ? pod : inUse);
+  const ofUnit = [...filesOf(unit), ...environmentFilesOf(sectionOf(unit, texts, true))];
+  return {
+    configurationFault: path === undefined ? undefined : configurationFault(path, texts[path]),
+    flags,
+    written: flagsOf(pod),
+    unset: [],
+    variables: pod.environment,
+    sources: [...new Set([...ofUnit, ...sources, path, next])].filter((one) => one !== undefined),
+    binary: undefined,
+    lacksFlags: (process === undefined && !pod.hasAllFlags) || flags["data-dir"] === undefined,
+    container,
   };
 }
 
@@ -56,22 +94,23 @@ interface Written {
   readonly configuration: string | undefined;
   readonly variables?: Texts;
   readonly pod?: StaticPod;
+  readonly lacksFlags?: boolean;
   readonly binary?: string | undefined;
   /** The working directory. */
   readonly folder?: string | undefined;
 }
 
 /** @param isStopped there is no process whose flags show what the host's specifiers and a shell make of the command */
-function unitReading({ name, fact }: Extract<Supervisor, { kind: "unit" }>, texts: Texts, isStopped: boolean): Written {
-  const files = [fact.path, ...fact.dropIns].filter((path) => path !== "");
-  const present = files.flatMap((path) => texts[path] ?? []);
-  const [prefix = name, instance = ""] = name.split("@");
-  const ofUnit = { p: prefix, i: instance, N: name, n: `${name}.service` };
-  const section = serviceSection(present, { ...ofUnit, ...(isStopped && hostSpecifiers(texts)) });
+function unitReading(unit: UnitSupervisor, texts: Texts, isStopped: boolean): Written {
+  const files = filesOf(unit);
+  const section = sectionOf(unit, texts, isStopped);
   const asWritten = startedBy(section, (path) => texts[path]);
   const started = isStopped ? { ...asWritten, arguments: withoutShell(asWritten) } : asWritten;
   const [binary] = started.arguments;
-  const readable = files.every((path) => texts[path] !== undefined) && binary?.endsWith("etcd") === true;
+  const readable =
+    files.every((path) => texts[path] !== undefined) &&
+    binary?.endsWith("etcd") === true &&
+    !isProxy(started.arguments);
   const folder = section["WorkingDirectory"]?.at(-1)?.replace(/^-/, "") ?? "/";
   return {
     flags: readable ? inForce(started.arguments, started.environment, texts) : undefined,
@@ -88,7 +127,8 @@ function podReading(supervisor: Supervisor, texts: Texts): Written | undefined {
   if (supervisor.kind === "static-pod")
     return containerReading(staticPodOf(texts[supervisor.path] ?? ""), [supervisor.path], texts);
   if (supervisor.kind !== "container" || supervisor.fact === undefined) return undefined;
-  return containerReading({ ...supervisor.fact, hostPath: hostPathBy(supervisor.fact.mounts) }, [], texts);
+  const pod = podOf(supervisor.fact);
+  return { ...containerReading(pod, [], texts), lacksFlags: !pod.hasAllFlags };
 }
 
 function containerReading(pod: StaticPod | undefined, sources: readonly string[], texts: Texts): Written {

@@ -20,7 +20,7 @@ export function endpointsOf(found: FoundMember, canRead: (path: string) => boole
   const { member } = found;
   const login = loginOf(member);
   const isReadable = Object.values(login).every((path) => path === undefined || canRead(path));
-  const urls = clientUrlsOf(member);
+  const urls = member.container?.ownNetwork === undefined ? clientUrlsOf(member) : urlsOfContainer(found);
   const own = urls.find(({ scheme }) => isReadable || scheme === "http") ?? urls[0];
   if (own === undefined) return { endpoints: [] };
   const endpoints = [own, ...(isListening(found, own) ? [] : othersOf(member, own))].map(urlText);
@@ -45,8 +45,29 @@ function clientUrlsOf({ flags }: DiscoveredMember): Url[] {
   return [...advertised, ...listeners].filter(({ scheme }) => scheme === "http" || scheme === "https");
 }
 
+/** The host's own ports and loopback may be another etcd's, so only what leads into the container counts. */
+function urlsOfContainer({ member: { flags, container }, observed }: FoundMember): Url[] {
+  const advertised = urlsIn(valueOf(flags, "advertise-client-urls")).filter(
+    ({ host }) => !isLoopback(host) && !isAnyAddress(host),
+  );
+  const bound = urlsIn(valueOf(flags, "listen-client-urls")).filter(({ host }) => !isLoopback(host));
+  const published = bound.flatMap(({ scheme, port }) => {
+    const outside = container?.published[port];
+    if (outside === undefined) return [];
+    const isSame = (url: Url): boolean => url.scheme === scheme && url.port === outside.port;
+    const named = advertised.filter((url) => isSame(url) && observed.addresses.includes(url.host));
+    // A certificate has the advertised address, but a port may be published on loopback alone.
+    return [...(scheme === "https" ? named : []), { scheme, ...outside }];
+  });
+  const host = container?.ownNetwork?.address;
+  const direct = host === undefined ? [] : bound.map((url) => ({ ...url, host }));
+  const ofOthers = advertised.filter((url) => !observed.addresses.includes(url.host));
+  return [...published, ...direct, ...ofOthers].filter(({ scheme }) => scheme === "http" || scheme === "https");
+}
+
 const isListening = ({ member, observed }: FoundMember, { port }: Url): boolean =>
-  member.process !== undefined && observed.listeners.some((one) => one.port === port);
+  member.process !== undefined &&
+  (member.container?.ownNetwork !== undefined || observed.listeners.some((one) => one.port === port));
 
 /** A member that is down cannot name the others. Those of its first start usually have the same client port. */
 function othersOf(member: DiscoveredMember, own: Url): Url[] {

@@ -5,7 +5,16 @@ import type { Chosen } from "../adopt/discovered-member.js";
 import { isStaticPod, k3sData, manifestOn } from "../adopt/pods.js";
 import { choose, observeFirst, searchHost } from "../adopt/read-host.js";
 import type { Target } from "../adopt/target.js";
-import { isOfMember, questionAbout, type FoundMember } from "../doctor/hosts/find-member.js";
+import {
+  isOfMember,
+  questionAbout,
+  type FoundMember,
+  findInContainerUnit,
+  isShelved,
+  membersIn,
+} from "../doctor/hosts/find-member.js";
+import { findRunners } from "../adopt/runners.js";
+import { isProxy } from "../../cluster-file/runs-etcd.js";
 
 /** What runs a member. k3s has etcd inside its own process. */
 export type Runner = "unit" | "process" | "kubeadm" | "rke2" | "k3s";
@@ -19,29 +28,33 @@ export interface FoundHere extends FoundMember {
 /** A host that runs more is no operator's machine to guess on. */
 const mostCandidates = 16;
 
-/** Members in containers are left out. @throws QuorateError when the machine cannot be observed */
+/** Containers are left out, unless a unit runs them. @throws QuorateError when the machine cannot be observed */
 export async function findAllHere(host: Host, target: Target): Promise<FoundHere[]> {
-  let runners: EtcdRunners = { units: [], containers: [] };
-  const [observed] = await Promise.all([
+  const [observed, runners] = await Promise.all([
     observeFirst(host, { unit: "etcd", mayLackRoot: true }),
-    host.act([{ do: "find-etcd", answer: (found) => (runners = found) }]),
+    findRunners(host),
   ]);
-  const processes = (observed.processes ?? []).filter((process) => !isInContainer(process));
+  const processes = membersIn(observed).filter((process) => !isInContainer(process));
   const ids = [
     ...platformsIn(observed),
     ...processes.flatMap(({ unit }) => unit ?? []),
-    ...runners.units.filter(isOfMember),
+    ...[...runners.units, ...(runners.engineUnits ?? [])].filter(isOfMember),
   ];
-  const supervised = withoutAliases(await findEach(host, target, [...new Set(ids)])).filter(isMember);
+  const supervised = withoutAliases(await findEach(host, target, [...new Set(ids)], runners)).filter(isMember);
   const loose = processes.filter(({ pid }) => !supervised.some(({ member }) => member.process?.pid === pid));
   const pids = loose.map(({ pid }) => String(pid));
-  const all = [...supervised, ...(await findEach(host, target, pids))];
+  const all = [...supervised, ...(await findEach(host, target, pids, runners))];
   const inUse = all.filter((one) => !isLeftOver(one));
   return inUse.length === 0 ? all : inUse;
 }
 
-async function findEach(host: Host, target: Target, ids: readonly string[]): Promise<FoundHere[]> {
-  const searches = ids.slice(0, mostCandidates).map((id) => findHere(host, target, id).catch(unlessGone));
+async function findEach(
+  host: Host,
+  target: Target,
+  ids: readonly string[],
+  runners: EtcdRunners,
+): Promise<FoundHere[]> {
+  const searches = ids.slice(0, mostCandidates).map((id) => findHere(host, target, id, runners).catch(unlessGone));
   return (await Promise.all(searches)).flat();
 }
 
@@ -51,9 +64,17 @@ function unlessGone(error: unknown): never[] {
   throw error;
 }
 
-/** @param id as in `FoundHere` @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL */
-export async function findHere(host: Host, target: Target, id: string): Promise<FoundHere> {
+/**
+ * @param id as in `FoundHere`
+ * @param runners where the machine was asked for them already
+ * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL
+ */
+export async function findHere(host: Host, target: Target, id: string, runners?: EtcdRunners): Promise<FoundHere> {
   const runner = runnerOf(id);
+  if (runner === "unit") {
+    const inContainer = await findInContainerUnit(host, target, id, runners ?? (await findRunners(host)), true);
+    if (inContainer !== undefined) return { ...inContainer, id, runner };
+  }
   const found = await searchHost(host, target, {
     unit: runner === "unit" || runner === "k3s" ? id : "etcd",
     mayLackRoot: true,
@@ -108,9 +129,13 @@ const isInContainer = ({ contained, executable, controlGroup }: ProcessFact): bo
   contained === true && (executable !== "" || /kubepods|docker|containerd|libpod|crio|lxc|machine/.test(controlGroup));
 
 /** Any unit may have a process of etcd, such as that of a terminal, and any unit may have "etcd" in its name. */
-function isMember({ runner, id, member }: FoundHere): boolean {
+function isMember(found: FoundHere): boolean {
+  const { runner, id, member } = found;
   if (runner !== "unit") return true;
   if (member.supervisor.kind !== "unit") return false;
+  // Somebody else has started a container of that name.
+  if (member.container !== undefined) return member.process === undefined || !isShelved(found);
+  if (member.process !== undefined && isProxy(member.process.arguments)) return false;
   return member.written !== undefined || (member.process !== undefined && id.includes("etcd"));
 }
 
@@ -122,7 +147,5 @@ function withoutAliases(found: readonly FoundHere[]): FoundHere[] {
 }
 
 /** The unit of a package that was installed for its programs. */
-function isLeftOver({ runner, member: { supervisor, process }, observed }: FoundHere): boolean {
-  if (runner !== "unit" || supervisor.kind !== "unit" || process !== undefined) return false;
-  return !supervisor.fact.enabled && observed.service.state === "stopped";
-}
+const isLeftOver = (found: FoundHere): boolean =>
+  found.runner === "unit" && found.member.process === undefined && isShelved(found);

@@ -11,7 +11,7 @@ import {
   knownFlags,
 } from "../../engine/observe/flags.js";
 import { settingsOf, type Settings } from "../doctor/hosts/settings.js";
-import { startInScript } from "../../engine/observe/start-script.js";
+import { startBehindScript } from "../../engine/observe/start-script.js";
 import { versionOfImage } from "../../base/versions/image.js";
 
 export interface ContainerStart {
@@ -50,9 +50,7 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
   return { found, settings, hasAllSettings, isBitnami, loggedVersion, environment };
 }
 
-/** A wrapper such as tini has etcd's arguments as words of their own, and a shell has them in one. */
 function flagsBehindScript({ command, hostname }: FoundContainer, environment: ContainerStart["environment"]): Flags {
-  const script = command.includes("-c") || command.includes("-ec") ? command.join("\n") : command.join(" ");
-  const start = startInScript(script, { HOSTNAME: hostname, ...environment });
+  const start = startBehindScript({ arguments: command, environment: { HOSTNAME: hostname, ...environment } });
   return knownFlags(flagsInForce(start.arguments, start.environment, () => undefined));
 }

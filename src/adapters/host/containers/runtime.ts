@@ -28,15 +28,6 @@ export const lastingMs = 30_000;
 export const notRunning = (what: string): Error =>
   Object.assign(new Error(`${what} does not run`), { code: "ECONNREFUSED" });
 
-/** A command that only names etcd's other programs, such as a client's or a backup's, runs no member. */
-export function runsEtcd(image: string, command: readonly string[]): boolean {
-  if (/(?:^|\/)etcd$/.test(command[0] ?? "")) return true;
-  const hasImage = /(?:^|[/-])etcd(?:-wrapper)?(?:[:@]|$)/.test(image.slice(image.lastIndexOf("/") + 1));
-  const text = command.join(" ");
-  const isOtherProgram = /\b(?:etcdctl|etcdutl|sleep)\b/.test(text) && !/(?:^|[\s/])etcd(?:\s|$)/.test(text);
-  return hasImage && !isOtherProgram;
-}
-
 export const linesIn = (text: string): string[] => text.split("\n").filter((line) => line !== "");
 
 /** One reading that several callers share, since each starts a program. */

@@ -47,9 +47,18 @@ export interface EtcdRunners {
   readonly units: readonly string[];
   /** Of docker and podman, the newest first. */
   readonly containers: readonly ContainerFact[];
+  /** Services of any name whose files name docker or podman, and etcd or one of `containers`. */
+  readonly engineUnits?: readonly string[];
+  /** The scripts that these start, by path. */
+  readonly scripts?: Readonly<Record<string, string>>;
+  /** Only with such units: the named volumes that are directories of the host while no container uses them. */
+  readonly volumes?: readonly { readonly program: string; readonly name: string; readonly path: string }[];
 }
 
-/** A container whose command is etcd. */
+/** Where the engine's machine reaches a container's ports, by the port inside. */
+export type PublishedPorts = Readonly<Record<number, { readonly host: string; readonly port: number }>>;
+
+/** A container whose command is etcd, or a script that starts it. */
 export interface ContainerFact extends Pick<EtcdStart, "arguments" | "environment"> {
   readonly id: string;
   /** undefined while it is stopped. */
@@ -60,6 +69,14 @@ export interface ContainerFact extends Pick<EtcdStart, "arguments" | "environmen
   readonly wasOutOfMemory: boolean;
   readonly restarts: number;
   readonly memoryLimitBytes: number | undefined;
+  readonly name?: string;
+  readonly image?: string;
+  readonly workingDirectory?: string;
+  readonly isRemovedAtStop?: boolean;
+  readonly logsToJournal?: boolean;
+  readonly published?: PublishedPorts;
+  /** Left out in its machine's network. It has no address while it is stopped. */
+  readonly ownNetwork?: { readonly address: string | undefined };
 }
 
 export interface DiskTimes {

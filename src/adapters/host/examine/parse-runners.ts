@@ -2,13 +2,47 @@
 import { jsonIn } from "../../../base/files/json.js";
 import { fieldsOf, type Sections } from "../observe/observe-sections.js";
 import type { ContainerFact, EtcdRunners } from "./examination.js";
+import { runsEtcd } from "../../../cluster-file/runs-etcd.js";
+import {
+  hasHostNetwork,
+  isComplete,
+  nameOf,
+  ownAddressOf,
+  publishedPorts,
+  type Inspected,
+} from "../containers/engine/inspected.js";
 
 export function runnersIn(sections: Sections): EtcdRunners {
-  // A template names no member.
-  const units = sections.lines("units").filter((name) => /^[\w.:@\\-]+$/.test(name) && !name.endsWith("@"));
-  const inspected = sections.all("containers").flatMap(({ body }) => listOf(jsonIn(body.toString("utf8"))));
-  return { units: [...new Set(units)], containers: inspected.flatMap(containerOf) };
+  const listed = (name: string): unknown[] => sections.all(name).flatMap(({ body }) => listIn(body));
+  const engineUnits = sections.all("engine-unit").map(({ words }) => words.join(" "));
+  const scripts = sections.all("script").map(({ words, body }) => [words.join(" "), body.toString("utf8")] as const);
+  return {
+    units: namesAmong(sections.lines("units")),
+    containers: listed("containers").flatMap(containerOf),
+    ...(engineUnits.length > 0 && {
+      engineUnits: namesAmong(engineUnits),
+      scripts: Object.fromEntries(scripts),
+      volumes: sections.all("volumes").flatMap(({ words, body }) => listIn(body).flatMap(volumeOf(words.join(" ")))),
+    }),
+  };
 }
+
+/** A template names no member. */
+const namesAmong = (names: readonly string[]): string[] =>
+  [...new Set(names)].filter((name) => /^[\w.:@\\-]+$/.test(name) && !name.endsWith("@"));
+
+const listIn = (body: Buffer): unknown[] => listOf(jsonIn(body.toString("utf8")));
+
+/** One with a device, or of another driver, is at its mount point only while a container uses it. */
+const volumeOf =
+  (program: string) =>
+  (volume: unknown): NonNullable<EtcdRunners["volumes"]> => {
+    const device = fieldOf(volume, "Options", "device");
+    const isBound = /\br?bind\b/.test(String(fieldOf(volume, "Options", "o")));
+    const path = device === undefined ? fieldOf(volume, "Mountpoint") : isBound && device;
+    if (fieldOf(volume, "Driver") !== "local" || typeof path !== "string") return [];
+    return [{ program, name: String(fieldOf(volume, "Name")), path }];
+  };
 
 const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 
@@ -19,16 +53,21 @@ const fieldOf = (value: unknown, ...keys: readonly string[]): unknown =>
 function containerOf(inspected: unknown): ContainerFact[] {
   const id = String(fieldOf(inspected, "Id"));
   const program = String(fieldOf(inspected, "Path"));
-  if (!/^[0-9a-f]{64}$/.test(id) || !/(^|\/)etcd$/.test(program)) return [];
   const words = listOf(fieldOf(inspected, "Args")).map(String);
+  // For a command of one word, podman repeats it.
+  const command = words[0] === program ? words : [program, ...words];
   const variables = listOf(fieldOf(inspected, "Config", "Env")).map(String);
-  const ownVariables = variables.filter((variable) => variable.startsWith("ETCD_"));
+  const environment = fieldsOf(
+    variables.filter((variable) => variable.startsWith("ETCD_")),
+    "=",
+  );
+  const image = String(fieldOf(inspected, "Config", "Image"));
+  if (!/^[0-9a-f]{64}$/.test(id) || !runsEtcd(image, command, environment)) return [];
   const container: ContainerFact = {
     id,
     pid: Number(fieldOf(inspected, "State", "Pid")) || undefined,
-    // For a command of one word, podman repeats it.
-    arguments: words[0] === program ? words : [program, ...words],
-    environment: fieldsOf(ownVariables, "="),
+    arguments: command,
+    environment,
     mounts: listOf(fieldOf(inspected, "Mounts")).map((mount) => ({
       inside: String(fieldOf(mount, "Destination")),
       onHost: String(fieldOf(mount, "Source")),
@@ -38,5 +77,16 @@ function containerOf(inspected: unknown): ContainerFact[] {
     restarts: Number(fieldOf(inspected, "RestartCount")) || 0,
     memoryLimitBytes: Number(fieldOf(inspected, "HostConfig", "Memory")) || undefined,
   };
-  return [container];
+  const whole = inspected as Partial<Inspected>;
+  return [isComplete(whole) ? { ...container, ...placeOf(whole) } : container];
 }
+
+const placeOf = (inspected: Inspected): Partial<ContainerFact> => ({
+  name: nameOf(inspected),
+  image: inspected.Config.Image,
+  workingDirectory: inspected.Config.WorkingDir || "/",
+  isRemovedAtStop: fieldOf(inspected, "HostConfig", "AutoRemove") === true,
+  logsToJournal: fieldOf(inspected, "HostConfig", "LogConfig", "Type") === "journald",
+  published: publishedPorts(inspected),
+  ...(!hasHostNetwork(inspected) && { ownNetwork: { address: ownAddressOf(inspected) } }),
+});

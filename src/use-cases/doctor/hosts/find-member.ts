@@ -1,5 +1,12 @@
 /** Finds the member on a host that is in no cluster file, whatever runs it, and also when it is down. */
-import type { ContainerFact, EtcdRunners, Host, HostQuestion, Reachable } from "../../../adapters/host/host.js";
+import type {
+  ContainerFact,
+  EtcdRunners,
+  Host,
+  HostQuestion,
+  ProcessFact,
+  Reachable,
+} from "../../../adapters/host/host.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Flags } from "../../../engine/observe/flags.js";
 import { valueOf, type Chosen, type DiscoveredMember } from "../../adopt/discovered-member.js";
@@ -7,6 +14,10 @@ import { manifestOn } from "../../adopt/pods.js";
 import { choose, searchHost } from "../../adopt/read-host.js";
 import type { Target } from "../../adopt/target.js";
 import { urlsIn, usualUrls } from "../../adopt/urls.js";
+import { findRunners } from "../../adopt/runners.js";
+import { isInside } from "../../adopt/containers/in-unit.js";
+import { isProxy } from "../../../cluster-file/runs-etcd.js";
+import { podOf } from "../../adopt/containers/container-flags.js";
 
 export interface FoundMember {
   readonly member: DiscoveredMember;
@@ -19,21 +30,73 @@ export interface FoundMember {
  * @throws QuorateError E_ADOPT_NONE, E_ADOPT_SEVERAL, E_NOT_ROOT, or the error of a host that cannot be reached
  */
 export async function findMember(host: Host, target: Target, unit: string | undefined): Promise<FoundMember> {
-  let runners: EtcdRunners = { units: [], containers: [] };
-  await host.act([{ do: "find-etcd", answer: (found) => (runners = found) }]);
-  const usual = likeliestUnit(runners.units);
+  const runners = await findRunners(host);
+  const names = (runners.engineUnits ?? []).filter((name) => (unit === undefined ? isOfMember(name) : name === unit));
+  const searches = names.slice(0, mostUnits).map((name) => findInContainerUnit(host, target, name, runners));
+  const inUnits = (await Promise.all(searches)).filter((found) => found !== undefined);
+  const [only, another] = unit === undefined ? inUnits.filter((found) => !isShelved(found)) : inUnits;
+  if (only !== undefined && another === undefined && (unit !== undefined || isAlone(only))) return only;
+  if (only !== undefined && another !== undefined && membersIn(only.observed).length === 0)
+    throw new QuorateError(
+      "E_ADOPT_SEVERAL",
+      `several units run etcd there (${unitsOf(inUnits).join(", ")}); name one with --unit`,
+    );
+  const usual = likeliestUnit([...new Set([...runners.units, ...unitsOf(inUnits)])]);
   // It stays with its first choice, since a member that keeps failing has a process only now and then.
   let first: Chosen["supervisor"] | undefined;
   return searchHost(host, target, {
     unit: unit ?? usual,
-    choose(observed) {
-      if (first !== undefined && observed.processes?.length === 0) return { supervisor: first, process: undefined };
+    runners,
+    choose(all) {
+      const observed = { ...all, processes: membersIn(all) };
+      if (first !== undefined && observed.processes.length === 0) return { supervisor: first, process: undefined };
       const chosen = chooseAny(target.host, observed, runners.containers, unit, usual);
       first ??= chosen.supervisor;
       return chosen;
     },
     more: questionAbout,
   });
+}
+
+/** A host that has more is no operator's machine to guess on. */
+const mostUnits = 16;
+
+/** The processes of etcd, without proxies. */
+export const membersIn = ({ processes = [] }: Reachable): ProcessFact[] =>
+  processes.filter((process) => !isProxy(process.arguments));
+
+const unitsOf = (found: readonly FoundMember[]): string[] =>
+  found.flatMap(({ member: { supervisor } }) => (supervisor.kind === "unit" ? [supervisor.name] : []));
+
+/** Nothing else runs etcd on its host. */
+const isAlone = ({ member, observed }: FoundMember): boolean =>
+  membersIn(observed).every(({ pid }) => pid === member.process?.pid) &&
+  (member.process !== undefined || manifestOn(observed) === undefined);
+
+/** Its unit neither runs nor starts at boot. */
+export const isShelved = ({ member: { supervisor }, observed }: FoundMember): boolean =>
+  supervisor.kind === "unit" && !supervisor.fact.enabled && observed.service.state === "stopped";
+
+/** @returns undefined unless there is such a unit, and it runs a container of etcd */
+export async function findInContainerUnit(
+  host: Host,
+  target: Target,
+  name: string,
+  runners: EtcdRunners,
+  mayLackRoot = false,
+): Promise<FoundMember | undefined> {
+  if (runners.engineUnits?.includes(name) !== true) return undefined;
+  const found = await searchHost(host, target, {
+    unit: name,
+    mayLackRoot,
+    runners,
+    choose: ({ units }) => {
+      const fact = units?.[name];
+      return { supervisor: fact === undefined ? { kind: "none" } : { kind: "unit", name, fact }, process: undefined };
+    },
+    more: questionAbout,
+  });
+  return found.member.container === undefined ? undefined : found;
 }
 
 /** Others, such as etcd-backup and etcd-defrag, only work on a member. */
@@ -59,15 +122,14 @@ function chooseAny(
   }
   if (unit === undefined && processes.length === 0) {
     if (manifest !== undefined) return { supervisor: { kind: "static-pod", path: manifest }, process: undefined };
-    const [fact] = containers;
+    // One that starts a script may also be a job on etcd's image.
+    const fact = containers.find((one) => podOf(one).hasAllFlags) ?? containers[0];
     if (fact !== undefined && units[usual] === undefined)
       return { supervisor: { kind: "container", fact }, process: undefined };
   }
   const { supervisor, process } = choose(host, observed, unit, usual);
   if (supervisor.kind === "static-pod") return { supervisor, process };
-  const fact = containers.find(
-    ({ id, pid }) => process !== undefined && (process.pid === pid || process.controlGroup.includes(id)),
-  );
+  const fact = containers.find((one) => process !== undefined && isInside(one, process));
   return { supervisor: fact === undefined ? supervisor : { kind: "container", fact }, process };
 }
 

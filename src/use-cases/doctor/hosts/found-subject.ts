@@ -1,5 +1,5 @@
 /** What is to be examined of a member that was found on a host. Pure. */
-import type { ContainerFact, Reachable } from "../../../adapters/host/host.js";
+import type { ContainerFact, LogSource, Reachable } from "../../../adapters/host/host.js";
 import type { DataPlace } from "../../../data/salvage/folders.js";
 import type { ServedEvidence } from "../../../engine/diagnosis/evidence/api-evidence.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
@@ -8,11 +8,14 @@ import { anchorsOf, leafOf, roles } from "../../adopt/member-certificates.js";
 import { described } from "../../../engine/diagnosis/evidence/certificates.js";
 import type { HostSubject } from "./examine-host.js";
 import type { FoundMember } from "./find-member.js";
+import { versionOfImage } from "../../../base/versions/image.js";
 
 export function subjectOfFound({ member, observed }: FoundMember, peers: readonly Peer[]): HostSubject {
   const name = nameOf(member);
   const place = placeOf(member);
-  const pid = member.process?.pid ?? (member.supervisor.kind === "unit" ? observed.service.pid : undefined);
+  // The main process of a unit with a container is the engine's.
+  const isMain = member.supervisor.kind === "unit" && member.container === undefined;
+  const pid = member.process?.pid ?? (isMain ? observed.service.pid : undefined);
   // The observation knew only a unit's process as the member's own.
   const others = observed.dataUsers?.filter((user) => user.pid !== pid) ?? [];
   const { dataUsers: _all, ...rest } = observed;
@@ -22,7 +25,9 @@ export function subjectOfFound({ member, observed }: FoundMember, peers: readonl
     pid,
     ...supervisionOf(member, observed, pid),
     flags: Object.keys(member.flags).length === 0 ? undefined : member.flags,
+    lacksFlags: member.lacksFlags === true,
     place,
+    version: member.container && versionOfImage(member.container.image),
     peers: peers.filter((peer) => peer.name !== name),
   };
 }
@@ -42,13 +47,18 @@ function placeOf(member: DiscoveredMember): DataPlace | undefined {
 
 type Supervision = Pick<HostSubject, "supervisor" | "logSource" | "limits" | "definitions">;
 
-function supervisionOf({ supervisor, process }: DiscoveredMember, observed: Reachable, pid = 0): Supervision {
+function supervisionOf(
+  { supervisor, process, container }: DiscoveredMember,
+  observed: Reachable,
+  pid = 0,
+): Supervision {
   if (supervisor.kind === "unit") {
     const { name: unit, fact } = supervisor;
     const path = /^(?:append|file|truncate):(\/.+)$/.exec(fact.output)?.[1];
+    const ofUnit: LogSource = path === undefined ? { kind: "unit", unit } : { kind: "file", path };
     return {
       supervisor: { kind: "systemd", unit, state: observed.service.state, restarts: observed.service.restarts },
-      logSource: path === undefined ? { kind: "unit", unit } : { kind: "file", path },
+      logSource: container?.logId === undefined ? ofUnit : { kind: "container", id: container.logId },
       definitions: [fact.path, ...fact.dropIns],
     };
   }

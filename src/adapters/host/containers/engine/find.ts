@@ -5,9 +5,10 @@ import type { EngineAccess } from "../../../../cluster-file/workload.js";
 import { fieldsOf } from "../../observe/observe-sections.js";
 import type { FoundContainer } from "../container.js";
 import { missing } from "../program.js";
-import { linesIn, runsEtcd } from "../runtime.js";
+import { linesIn } from "../runtime.js";
 import { Engine } from "./engine.js";
 import { commandOf, inspectedIn, isRunning, nameOf, type Inspected } from "./inspected.js";
+import { runsEtcd } from "../../../../cluster-file/runs-etcd.js";
 
 export interface EngineSearch {
   /** The newest first. */
@@ -59,8 +60,9 @@ async function inspectAll(engine: Engine, ids: readonly string[]): Promise<Found
 function isMember(inspected: Inspected): boolean {
   const labels = inspected.Config.Labels ?? {};
   const isOfOthers = "io.kubernetes.pod.name" in labels || labels["com.docker.compose.oneoff"] === "True";
+  const environment = fieldsOf(inspected.Config.Env ?? [], "=");
   const hasPlainName = /^\w[\w.-]*$/.test(nameOf(inspected));
-  return !isOfOthers && hasPlainName && runsEtcd(inspected.Config.Image, commandOf(inspected));
+  return !isOfOthers && hasPlainName && runsEtcd(inspected.Config.Image, commandOf(inspected), environment);
 }
 
 function foundOf(engine: Engine, inspected: Inspected): FoundContainer {

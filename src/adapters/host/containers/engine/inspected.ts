@@ -1,6 +1,7 @@
 /** The fields of `inspect` in which docker and podman agree, and what they say. Pure. */
 import { jsonIn } from "../../../../base/files/json.js";
 import type { ContainerState } from "../container.js";
+import type { PublishedPorts } from "../../host.js";
 import { lastingMs } from "../runtime.js";
 
 export interface Inspected {
@@ -24,13 +25,19 @@ export interface Inspected {
     readonly Env?: readonly string[] | null;
     readonly Labels?: Readonly<Record<string, string>> | null;
   };
-  readonly HostConfig?: { readonly Memory?: number; readonly NetworkMode?: string };
+  readonly HostConfig?: {
+    readonly Memory?: number;
+    readonly NetworkMode?: string;
+    readonly PortBindings?: Ports;
+  };
   readonly Mounts?: readonly { readonly Type: string; readonly Destination: string; readonly RW?: boolean }[];
   readonly NetworkSettings?: {
-    readonly Ports?: Readonly<Record<string, readonly Published[] | null>> | null;
+    readonly Ports?: Ports;
     readonly Networks?: Readonly<Record<string, { readonly IPAddress?: string }>> | null;
   };
 }
+
+type Ports = Readonly<Record<string, readonly Published[] | null>> | null;
 
 interface Published {
   readonly HostIp?: string;
@@ -42,7 +49,7 @@ export function inspectedIn(output: Buffer): Inspected[] {
   return Array.isArray(all) ? (all as Partial<Inspected>[]).filter(isComplete) : [];
 }
 
-const isComplete = (one: Partial<Inspected> | null): one is Inspected =>
+export const isComplete = (one: Partial<Inspected> | null): one is Inspected =>
   typeof one?.Name === "string" && typeof one.State?.Status === "string" && typeof one.Config?.Image === "string";
 
 export const nameOf = ({ Name }: Inspected): string => Name.replace(/^\//, "");
@@ -80,16 +87,30 @@ function notesOf(inspected: Inspected): ContainerState["notes"] {
   return [{ at, text: `the container has ended with exit code ${ExitCode}${reason ? `: ${reason}` : ""}` }];
 }
 
+/** Those in use while it runs, and else those that it asks for. Only TCP on IPv4. */
+export function publishedPorts(inspected: Inspected): PublishedPorts {
+  if (hasHostNetwork(inspected)) return {};
+  const ports = isRunning(inspected) ? inspected.NetworkSettings?.Ports : inspected.HostConfig?.PortBindings;
+  const entries = Object.entries(ports ?? {}).flatMap(([inside, bindings]) => {
+    const binding = bindings?.find(({ HostIp = "", HostPort }) => !HostIp.includes(":") && Number(HostPort) > 0);
+    if (binding === undefined || !inside.endsWith("/tcp")) return [];
+    const { HostIp = "", HostPort } = binding;
+    const host = ["", "0.0.0.0"].includes(HostIp) ? "127.0.0.1" : HostIp;
+    return [[Number.parseInt(inside, 10), { host, port: Number(HostPort) }] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+export const hasHostNetwork = ({ HostConfig }: Inspected): boolean => HostConfig?.NetworkMode === "host";
+
+/** In a network of the engine. */
+export const ownAddressOf = ({ NetworkSettings }: Inspected): string | undefined =>
+  Object.values(NetworkSettings?.Networks ?? {}).find(({ IPAddress }) => IPAddress)?.IPAddress;
+
 /**
  * Where the engine's machine reaches a port. A published one comes first, since only that works without root.
  * @returns no host for a container in its machine's network
  */
 export function addressOf(inspected: Inspected, port: number): { host: string | undefined; port: number } {
-  const { Ports, Networks } = inspected.NetworkSettings ?? {};
-  const published = Ports?.[`${port}/tcp`]?.find(({ HostIp = "" }) => !HostIp.includes(":"));
-  if (published !== undefined) {
-    const isAny = ["", "0.0.0.0"].includes(published.HostIp ?? "");
-    return { host: isAny ? "127.0.0.1" : published.HostIp, port: Number(published.HostPort) };
-  }
-  return { host: Object.values(Networks ?? {}).find(({ IPAddress }) => IPAddress)?.IPAddress, port };
+  return publishedPorts(inspected)[port] ?? { host: ownAddressOf(inspected), port };
 }

@@ -3,11 +3,12 @@ import { QuorateError } from "../../../../base/errors/errors.js";
 import { jsonIn } from "../../../../base/files/json.js";
 import type { KubectlAccess } from "../../../../cluster-file/workload.js";
 import type { FoundContainer } from "../container.js";
-import { linesIn, runsEtcd } from "../runtime.js";
+import { linesIn } from "../runtime.js";
 import { Kubectl } from "./kubectl.js";
 import type { Metadata, Pod, PodContainer, PodSpec, StatefulSet } from "./objects.js";
 import { environmentOf, expanded, KeyStore, mountedFile } from "./pod-content.js";
 import { imageOf, statusOf } from "./pod-state.js";
+import { runsEtcd } from "../../../../cluster-file/runs-etcd.js";
 
 export interface PodSearch {
   readonly access: KubectlAccess;
