@@ -23,6 +23,8 @@ export function followJob(session: Session, onEvent?: OnEvent): JobOptions {
       }
       if (event.type === "phase-ended" && event.phase !== "files") interrupt?.release();
       if (event.type === "phase-ended" && (event.phase === "transfer" || event.phase === "files")) session.live([]);
+      // A release may have been fetched for the plan.
+      if (event.type === "planned") session.live([]);
       return onEvent?.(event);
     },
   };

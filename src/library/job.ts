@@ -28,7 +28,7 @@ export function inTransfer<T>(options: JobOptions, work: (transfer: Transfer) =>
 export const inFileWork = <T>(options: JobOptions, work: (progress: Transfer["progress"]) => Promise<T>): Promise<T> =>
   inPhase(options, "files", () => work(progressOf(options)));
 
-const progressOf =
+export const progressOf =
   ({ onEvent }: JobOptions): Transfer["progress"] =>
   (done, total, what) =>
     void onEvent?.({ type: "progress", what, done, total });

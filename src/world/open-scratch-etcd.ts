@@ -2,12 +2,10 @@
 import { chosenRelease } from "../cluster-file/connection-backup.js";
 import type { ReleaseSpec } from "../cluster-file/release-spec.js";
 import type { Spec } from "../cluster-file/spec.js";
-import { platformKeeps } from "../platforms/of-cluster.js";
 import type { World } from "./world.js";
 
-/** Where the platform keeps the versions, any etcd of this machine will do, unless the file chooses sources. */
-export const releaseForTrials = (spec: Spec): ReleaseSpec | undefined =>
-  platformKeeps(spec, "versions") ? chosenRelease(spec) : spec.release;
+/** Any etcd of this machine will do, unless the file chooses sources. */
+export const releaseForTrials = (spec: Spec): ReleaseSpec | undefined => chosenRelease(spec);
 
 /** @param release undefined: the etcd on PATH, and the usual sources */
 export function scratchEtcdFrom(release: ReleaseSpec | undefined, env = process.env): World["scratchEtcd"] {

@@ -6,7 +6,7 @@ import type { ScratchEtcd, Store } from "../data/backup/store.js";
 import type { Cluster, Member, Through, V2Key } from "../adapters/etcd/cluster.js";
 import type { Container, Host } from "../adapters/host/host.js";
 import type { Authority, ClientIdentity } from "../adapters/pki/authority.js";
-import type { Release } from "../adapters/release/release.js";
+import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
 import type { Ledger } from "../adapters/records/ledger.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
@@ -87,6 +87,8 @@ export interface World {
   containers?: Containers;
   /** Only while a cluster of kubeadm is restored. */
   nodeMaker?: NodeMaker;
+  /** Only during a run: what is installed in place of a release, from the member's own host. */
+  ownPrograms?: (member: string, version: string) => readonly OwnProgram[] | undefined;
   /** Only while keys are restored or imported. */
   keyWriter?: KeyWriter;
   clock: Clock;

@@ -59,6 +59,10 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     checkUser(machine, owner);
     machine.files.write(path, content, { mode, owner, group });
   },
+  "copy-program": (machine, { from, ...file }) => {
+    const content = Buffer.from(machine.files.read(from) ?? missing(from));
+    actions["put-file"](machine, { ...file, do: "put-file", mode: "0755", bytes: async () => content }, content);
+  },
   "seal-release": ({ files }, { path }) => {
     const names = files.names(path).filter((name) => name !== "manifest");
     if (names.length === 0) throw new Error(`${path} holds no binaries`);

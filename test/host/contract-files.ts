@@ -137,6 +137,16 @@ export function fileContract(current: () => Trial): void {
     expect((await observe({ stats: [at("large")] })).stats[at("large")]?.size).toBe(3_000_000);
   });
 
+  it("copies a program of the host, if it has the digest", async () => {
+    const { host, owner, group } = current();
+    await host.act([put("own", "a program", "0755")]);
+    const copy = { do: "copy-program", from: at("own"), path: at("copy"), owner, group } as const;
+    await expect(host.act([{ ...copy, sha256: sha256("another") }])).rejects.toMatchObject({ code: "E_HOST_DIGEST" });
+    await host.act([{ ...copy, sha256: sha256("a program") }]);
+    const { texts, stats } = await observe({ texts: [at("copy")], stats: [at("copy")] });
+    expect([texts[at("copy")], stats[at("copy")]?.mode]).toEqual(["a program", "0755"]);
+  });
+
   it("creates folders, and changes the mode of existing ones", async () => {
     await current().host.act([folder("deep/er", "0700")]);
     await current().host.act([folder("deep/er", "0750")]);

@@ -27,6 +27,8 @@ export type HostAction =
       readonly bytes: () => Promise<Uint8Array>;
       readonly file?: string;
     })
+  /** Like "put-file" with the mode 0755, for the file `from` of the host itself. */
+  | (Owner & { readonly do: "copy-program"; readonly from: string; readonly path: string; readonly sha256: string })
   /**
    * Write `manifest` in a release folder from the files on disk. `verified` has digests, by file name, that were just
    * checked and are not computed again.

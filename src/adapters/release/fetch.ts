@@ -134,7 +134,8 @@ export async function newestRelease(
   arch: string,
 ): ReturnType<Release["newest"]> {
   const said: string[] = [];
-  for (const place of places.toSorted((a, b) => Number(a === "cache") - Number(b === "cache"))) {
+  const offering = places.filter((place) => place === "cache" || place.name !== "PATH");
+  for (const place of offering.toSorted((a, b) => Number(a === "cache") - Number(b === "cache"))) {
     const source = place === "cache" ? place : place.name;
     try {
       const offered = await offersOf(root, place, arch);

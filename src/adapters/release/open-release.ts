@@ -6,12 +6,15 @@
  */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { cacheRoot } from "./cache.js";
 import { fetchRelease, newestRelease, offeredVersions } from "./fetch.js";
 import type { ReleaseSpec } from "../../cluster-file/release-spec.js";
+import { usualRelease } from "../../cluster-file/resolve/resolve.js";
 import type { Release, ReleaseFolder } from "./release.js";
 import { buildSource } from "./sources/build.js";
 import { distributionSource } from "./sources/distribution.js";
+import { installedSource } from "./sources/installed.js";
 import { suppliedSource } from "./sources/supplied.js";
 import { officialSource } from "./sources/official.js";
 import type { Place } from "./sources/source.js";
@@ -29,18 +32,24 @@ export function openRelease(
   const root = cacheRoot(environment);
   const places = placesOf(spec, root, environment).map((place) => announced(place, notice));
   const had = new Map<string, Promise<ReleaseFolder>>();
+  // A fetch before the run has nobody to warn, so the warning waits for the first caller that has.
+  const warnings = new Map<string, string>();
   // Several hosts get the same binaries at about the same time. Each file is read once and freed when no host needs it.
   const reading = new Map<string, WeakRef<Promise<Uint8Array>>>();
   return {
     newest: (arch) => newestRelease(root, places, arch),
     offers: (arch) => offeredVersions(root, places, arch),
-    fetch(version, arch, progress = () => undefined, warn) {
+    async fetch(version, arch, progress = () => undefined, warn) {
       const key = `${version} ${arch}`;
-      const folder = had.get(key) ?? fetchRelease(root, places, version, arch, progress, warn);
+      const folder =
+        had.get(key) ?? fetchRelease(root, places, version, arch, progress, (text) => warnings.set(key, text));
       had.set(key, folder);
       // A failed fetch is tried again by the next call. A successful one is not verified again.
       folder.catch(() => had.delete(key));
-      return folder;
+      const fetched = await folder;
+      const warning = warnings.get(key);
+      if (warn !== undefined && warning !== undefined && warnings.delete(key)) warn(warning);
+      return fetched;
     },
     read({ path }, name) {
       const file = join(path, name);
@@ -53,7 +62,7 @@ export function openRelease(
 }
 
 function announced(place: Place, notice: (line: string) => void): Place {
-  if (place === "cache" || place.name === "given") return place;
+  if (place === "cache" || place.name === "given" || place.name === "PATH") return place;
   let isKnown = false;
   return {
     ...place,
@@ -77,7 +86,11 @@ function placesOf(spec: ReleaseSpec, root: string, environment: NodeJS.ProcessEn
       case "distribution":
         return [distributionSource({ root, suites: spec.suites, environment })];
       case "build":
-        return [buildSource(environment)];
+        // Unless the file chooses its sources, programs that are there come before a build, which takes minutes.
+        return [
+          ...(isDeepStrictEqual(spec, usualRelease) ? [installedSource(environment)] : []),
+          buildSource(environment),
+        ];
     }
   });
 }

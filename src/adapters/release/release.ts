@@ -34,6 +34,14 @@ export interface Release {
   read(folder: ReleaseFolder, name: string): Promise<Uint8Array>;
 }
 
+/** A program of etcd that is on a member's host already. */
+export interface OwnProgram {
+  readonly name: "etcd" | "etcdctl" | "etcdutl";
+  /** On that host. */
+  readonly path: string;
+  readonly sha256: string;
+}
+
 export interface ReleaseFolder {
   readonly version: string;
   readonly arch: string;

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { HostAction, Owner } from "../../adapters/host/host.js";
-import type { ReleaseFolder } from "../../adapters/release/release.js";
+import type { OwnProgram, Release, ReleaseFolder } from "../../adapters/release/release.js";
 import { withMember } from "../observe/facts.js";
 import type { StepBase, StepKind } from "./step.js";
 
@@ -13,7 +13,7 @@ export interface InstallRelease extends StepBase<"install-release">, Owner {
   readonly current: string;
 }
 
-export const installRelease: StepKind<InstallRelease, ReleaseFolder> = {
+export const installRelease: StepKind<InstallRelease, ReleaseFolder | { readonly own: readonly OwnProgram[] }> = {
   kind: "install-release",
   risk: "none",
   actsOn: "host",
@@ -24,27 +24,23 @@ export const installRelease: StepKind<InstallRelease, ReleaseFolder> = {
       releases: { ...now.members[step.member]?.releases, [step.version]: "sealed" },
     });
   },
-  prefetch: (step, { world, progress, warn }) => world.release.fetch(step.version, step.arch, progress, warn),
-  async run(step, { world, progress }, release) {
-    const total = release.binaries.reduce((sum, binary) => sum + binary.size, 0);
+  async prefetch(step, { world, progress, warn }) {
+    const own = world.ownPrograms?.(step.member, step.version);
+    return own === undefined ? world.release.fetch(step.version, step.arch, progress, warn) : { own };
+  },
+  async run(step, { world, progress }, found) {
+    const total = "own" in found ? undefined : found.binaries.reduce((sum, binary) => sum + binary.size, 0);
+    const programs: readonly Pick<OwnProgram, "name" | "sha256">[] = "own" in found ? found.own : found.binaries;
     const own = { owner: step.owner, group: step.group };
-    const uploads: HostAction[] = release.binaries.map((binary) => ({
-      do: "put-file",
-      path: join(step.path, binary.name),
-      mode: "0755",
-      ...own,
-      sha256: binary.sha256,
-      bytes: () => world.release.read(release, binary.name),
-      file: join(release.path, binary.name),
-    }));
+    const files = "own" in found ? copies(step, found.own) : uploads(step, found, world.release);
     await world.host(step.member).act(
       [
         { do: "make-directory", path: step.path, mode: "0755", ...own },
-        ...uploads,
+        ...files,
         {
           do: "seal-release",
           path: step.path,
-          verified: Object.fromEntries(release.binaries.map(({ name, sha256 }) => [name, sha256])),
+          verified: Object.fromEntries(programs.map(({ name, sha256 }) => [name, sha256])),
         },
         { do: "link", path: step.current, target: step.path },
       ],
@@ -52,3 +48,25 @@ export const installRelease: StepKind<InstallRelease, ReleaseFolder> = {
     );
   },
 };
+
+const copies = ({ path, owner, group }: InstallRelease, programs: readonly OwnProgram[]): HostAction[] =>
+  programs.map(({ name, path: from, sha256 }) => ({
+    do: "copy-program",
+    from,
+    path: join(path, name),
+    owner,
+    group,
+    sha256,
+  }));
+
+const uploads = ({ path, owner, group }: InstallRelease, folder: ReleaseFolder, release: Release): HostAction[] =>
+  folder.binaries.map(({ name, sha256 }) => ({
+    do: "put-file",
+    path: join(path, name),
+    mode: "0755",
+    owner,
+    group,
+    sha256,
+    bytes: () => release.read(folder, name),
+    file: join(folder.path, name),
+  }));

@@ -6,12 +6,13 @@ import { proveHealth } from "../../engine/observe/health.js";
 import { applyPlan } from "../../use-cases/change/apply-plan.js";
 import type { Planned } from "../../use-cases/change/compare-before-adding.js";
 import { planAgain } from "../../use-cases/change/plan-again.js";
+import { secureReleases } from "../../use-cases/change/secure-releases.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import type { PlanOptions, Survey } from "../../use-cases/change/survey.js";
 import type { World } from "../../world/world.js";
 import { obtainConsent, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
-import { inPhase } from "../job.js";
+import { inPhase, progressOf } from "../job.js";
 import { replaceClusterFile } from "../write-cluster-file.js";
 import type { ChangeOptions } from "./options.js";
 import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepared.js";
@@ -57,7 +58,7 @@ export function withPlanningAgain(options: Options, once: () => Promise<ChangeRe
 }
 
 /**
- * Everything before consent, for a change on hosts. Changes nothing.
+ * Everything before consent, for a change on hosts. Changes nothing on them.
  * @param planned of a job that has surveyed and planned by itself
  */
 export async function prepare(
@@ -66,8 +67,10 @@ export async function prepare(
   options: Options,
   planned?: Planned,
 ): Promise<Prepared> {
-  const { spec, world, planning, closer, rewrite, needsName = false, apply = applyPlan } = change;
-  const { surveyed: survey, plan } = planned ?? (await settledPlan(spec, world, planning, closer));
+  const { spec, planning, closer, rewrite, needsName = false, apply = applyPlan } = change;
+  const found = planned ?? (await settledPlan(spec, change.world, planning, closer));
+  const { surveyed: survey } = found;
+  const { plan, world } = await secureReleases(found, change.world, progressOf(options));
   let file = rewrite;
   return preparedOf({
     plan,

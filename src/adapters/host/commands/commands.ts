@@ -6,6 +6,7 @@ import type { HostAction } from "../host.js";
 import {
   appendText,
   linkTo,
+  copyProgram,
   makeDirectories,
   moveAside,
   putFiles,
@@ -83,6 +84,8 @@ function commandFor(
       return makeDirectories(group as (typeof action)[]);
     case "put-file":
       return putFiles(group as [typeof action], isLocal);
+    case "copy-program":
+      return copyProgram(action);
     case "seal-release":
       return sealRelease(action.path, { ...action.verified, ...digestsPutIn(action.path, actions.slice(0, index)) });
     case "link":
@@ -177,6 +180,7 @@ function digestsPutIn(folder: string, earlier: readonly HostAction[]): Record<st
 function changedFolder(action: HostAction): string[] {
   switch (action.do) {
     case "put-file":
+    case "copy-program":
     case "link":
     case "make-key":
       return [posix.dirname(action.path)];

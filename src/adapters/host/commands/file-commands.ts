@@ -21,7 +21,8 @@ type Action<K extends HostAction["do"]> = Extract<HostAction, { do: K }>;
  */
 export function putFiles(actions: readonly [Action<"put-file">, ...Action<"put-file">[]], here = false): Command {
   const [first] = actions;
-  if (first.file !== undefined) return putBinary(first, here ? first.file : undefined);
+  if (first.file !== undefined)
+    return here ? putBinary(first, first.file) : { ...putBinary(first, undefined), payload: first.bytes };
   const modes = actions.map(({ mode }) => quoteMode(mode)).join(" ");
   const checksums = actions.map(({ sha256 }, index) => `${digest(sha256)}  ${index + 1}`).join("\n");
   const paths = actions.map(({ path }) => quotePath(path));
@@ -36,7 +37,14 @@ export function putFiles(actions: readonly [Action<"put-file">, ...Action<"put-f
   return { intent: `write ${names} in ${posix.dirname(first.path)}`, script, payload: () => withSizes(actions) };
 }
 
-function putBinary(action: Action<"put-file">, source: string | undefined): Command {
+export const copyProgram = (action: Action<"copy-program">): Command =>
+  putBinary({ ...action, mode: "0755" }, action.from, "copy");
+
+function putBinary(
+  action: Omit<Action<"put-file">, "do" | "bytes">,
+  source: string | undefined,
+  ...how: readonly "copy"[]
+): Command {
   return {
     intent: `write ${action.path}`,
     script: shellScript("host/scripts/put-binary.sh", [
@@ -45,8 +53,8 @@ function putBinary(action: Action<"put-file">, source: string | undefined): Comm
       quoteMode(action.mode),
       quote(digest(action.sha256)),
       quoteOptionalPath(source),
+      ...how.map((word) => quote(word)),
     ]),
-    ...(source === undefined && { payload: action.bytes }),
   };
 }
 

@@ -1,8 +1,9 @@
 #!/bin/sh
 # Writes one large file, such as etcd.
 #
-# Arguments: PATH OWNER:GROUP MODE SHA256 SOURCE
+# Arguments: PATH OWNER:GROUP MODE SHA256 SOURCE [copy]
 #   SOURCE  a verified file on this machine, which is linked or copied; empty to read the input
+#   copy    SOURCE is somebody else's, who may write to it: it is never linked
 # Input: the content, unless SOURCE is given
 # Output: none
 # Exit codes: 0 it is in place; 81 wrong content; 82 PATH is a folder;
@@ -17,6 +18,7 @@ ownership=$2
 mode=$3
 sha256=$4
 source=$5
+how=${6-}
 
 complete_file() {
   # openssl takes a fifth of the time.
@@ -38,7 +40,7 @@ link_or_copy_source() {
     wanted=${wanted##*:}
     found=${found##*:}
   fi
-  if [ "$wanted" != "$found" ] || ! ln -- "$source" 1 2>/dev/null; then
+  if [ "$how" = copy ] || [ "$wanted" != "$found" ] || ! ln -- "$source" 1 2>/dev/null; then
     cp --reflink=auto -- "$source" 1
     complete_file
   fi

@@ -15,7 +15,7 @@ export interface Order {
 }
 
 export interface Source {
-  readonly name: Exclude<ReleaseSource, "cache">;
+  readonly name: Exclude<ReleaseSource, "cache"> | "PATH";
   /** Exact versions available for this arch, in any order. @throws QuorateError E_RELEASE_* when they are unknown. */
   offers(arch: string): Promise<readonly string[]>;
   /**
