@@ -1,0 +1,50 @@
+/** What a caller decides between `prepare` and `apply`, on a fake world. */
+import { afterEach, beforeEach, expect, it } from "vitest";
+import type { Prepared } from "../../src/library/change/prepared.js";
+import { stop } from "../../src/library/change/stop.js";
+import { up } from "../../src/library/change/up.js";
+import type { Context } from "../../src/library/context.js";
+import type { JobEvent } from "../../src/library/events.js";
+import { recover, recoverChosen } from "../../src/library/upkeep/recover.js";
+import { worldContext } from "../../src/library/world-context.js";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
+import { sampleSpec } from "../fake/sample-spec.js";
+
+let fake: FakeWorld;
+let session: FakeSession;
+let context: Context;
+
+beforeEach(() => {
+  fake = new FakeWorld(sampleSpec());
+  session = fake.session();
+  context = worldContext(fake.spec, session, { command: "a test" });
+});
+afterEach(() => session.close());
+
+it("a plan that is left is neither asked about nor applied", async () => {
+  const seen: Prepared[] = [];
+  async function decide(prepared: Prepared): Promise<"leave"> {
+    seen.push(prepared);
+    return "leave";
+  }
+  const result = await up({ ...context, decide }, { confirm: () => expect.unreachable() });
+  expect(seen).toMatchObject([{ kind: "plan", question: { cluster: fake.spec.name, needsName: false } }]);
+  expect(result).toMatchObject({ outcome: "planned", report: undefined });
+  expect(fake.machines.flatMap(({ done }) => done)).toEqual([]);
+});
+
+it.each([
+  ["goes on until the cluster is healthy", recover, ["stopped", "healthy"]],
+  ["ends before a case that its caller does not want", endingEarly, ["stopped"]],
+])("recover %s", async (_, job, cases) => {
+  await up(context);
+  await stop(context);
+  const events: JobEvent[] = [];
+  const result = await job(context, { onEvent: (event) => events.push(event) });
+  expect(events.flatMap((event) => (event.type === "diagnosed" ? [event.recovery.diagnosis.case] : []))).toEqual(cases);
+  expect(result).toMatchObject({ outcome: "done", diagnosis: { case: cases.at(-1) } });
+});
+
+function endingEarly(...[caller, options = {}]: Parameters<typeof recover>): ReturnType<typeof recover> {
+  return recoverChosen(caller, options, { endsBefore: () => true });
+}
