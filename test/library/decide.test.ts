@@ -1,5 +1,6 @@
 /** What a caller decides between `prepare` and `apply`, on a fake world. */
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { QuorateError } from "../../src/base/errors/errors.js";
 import type { Prepared } from "../../src/library/change/prepared.js";
 import { stop } from "../../src/library/change/stop.js";
 import { up } from "../../src/library/change/up.js";
@@ -17,7 +18,8 @@ let context: Context;
 beforeEach(() => {
   fake = new FakeWorld(sampleSpec());
   session = fake.session();
-  context = worldContext(fake.spec, session, { command: "a test" });
+  const backups = (): Promise<never> => Promise.reject(new QuorateError("E_VAULT", "the vault is away"));
+  context = worldContext(fake.spec, { ...session, backups }, { command: "a test" });
 });
 afterEach(() => session.close());
 

@@ -54,13 +54,13 @@ export interface NamespaceJob extends ChangingJob {
 export function jobOf(backup: string | undefined, flags: RestoreFlags): RestoreJob {
   const kind = whichJob(flags);
   const access = accessIn(flags);
-  const source = { backup, ...only(flags, "snapshot", "skipHashCheck", "revision", "time") };
+  const source = { backup, ...pick(flags, "snapshot", "skipHashCheck", "revision", "time") };
   if (kind === "directories") return { kind, access, source, options: directoryOptions(flags) };
   const changing = { access, consent: consentIn(flags) };
   const orDeletion = { ...source, beforeDeletion: flags.beforeDeletion, deletions: flags.deletion };
   switch (kind) {
     case "cluster": {
-      const options = only(flags, "dropV2", "bumpRevision", "fence", "skipHostChecks", "moveAside", "anew");
+      const options = pick(flags, "dropV2", "bumpRevision", "fence", "skipHostChecks", "moveAside", "anew");
       return { kind, ...changing, source, options };
     }
     case "undo":
@@ -73,7 +73,7 @@ export function jobOf(backup: string | undefined, flags: RestoreFlags): RestoreJ
   }
 }
 
-function only<Key extends keyof RestoreFlags>(
+function pick<Key extends keyof RestoreFlags>(
   flags: RestoreFlags,
   ...keys: readonly Key[]
 ): Partial<Pick<RestoreFlags, Key>> {
@@ -83,8 +83,8 @@ function only<Key extends keyof RestoreFlags>(
 }
 
 const accessIn = (flags: RestoreFlags): AccessFlags => ({
-  ...only(flags, "sudoPasswordFile", "passphraseFile", "encryptCaKey"),
-  ...only(flags, "signingKey", "identity", "backupPassphraseFile", "allowUnsigned"),
+  ...pick(flags, "sudoPasswordFile", "passphraseFile", "encryptCaKey"),
+  ...pick(flags, "signingKey", "identity", "backupPassphraseFile", "allowUnsigned"),
   vault: flags.from === undefined ? flags.vault : [flags.from],
 });
 
@@ -94,7 +94,7 @@ function consentIn(flags: RestoreFlags): ChangingJob["consent"] {
     throw new QuorateError("E_USAGE", "without --to-dir, --name is the name of the cluster, and there is only one", {
       next: "give --name once; to write the directories of these members, add --to-dir and --initial-cluster",
     });
-  return { ...only(flags, "yes", "dryRun", "stealLock"), ...(name !== undefined && { name }) };
+  return { ...pick(flags, "yes", "dryRun", "stealLock"), ...(name !== undefined && { name }) };
 }
 
 function directoryOptions(flags: RestoreFlags): DirectoriesJob["options"] {
@@ -103,7 +103,7 @@ function directoryOptions(flags: RestoreFlags): DirectoriesJob["options"] {
     throw new QuorateError("E_USAGE", "writing data directories needs both --to-dir and --initial-cluster", {
       next: "name the members as for etcd: --initial-cluster a=https://a:2380,b=https://b:2380",
     });
-  return { folder, initialCluster, names, ...only(flags, "initialClusterToken", "bumpRevision", "dropV2") };
+  return { folder, initialCluster, names, ...pick(flags, "initialClusterToken", "bumpRevision", "dropV2") };
 }
 
 function keyOptions(flags: RestoreFlags): KeysJob["options"] {
@@ -112,7 +112,7 @@ function keyOptions(flags: RestoreFlags): KeysJob["options"] {
     throw new QuorateError("E_USAGE", "restoring chosen keys needs both --into-live and --prefix", {
       next: 'add the missing one; the prefix "" chooses all keys',
     });
-  return { prefix, ...only(flags, "deleteExtra", "dropLeases") };
+  return { prefix, ...pick(flags, "deleteExtra", "dropLeases") };
 }
 
 function namespaceOptions(flags: RestoreFlags): NamespaceJob["options"] {
@@ -122,5 +122,5 @@ function namespaceOptions(flags: RestoreFlags): NamespaceJob["options"] {
       "E_USAGE",
       "--keep-uids, --catch-up, --accept-key and --etcd-prefix are only for --namespace",
     );
-  return { namespace, acceptKeys, ...only(flags, "etcdPrefix", "keepUids", "catchUp") };
+  return { namespace, acceptKeys, ...pick(flags, "etcdPrefix", "keepUids", "catchUp") };
 }
