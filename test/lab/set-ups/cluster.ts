@@ -1,6 +1,6 @@
 /** A set-up that runs in a lab of its own, as a place of the catalogue of faults. */
 import { existsSync } from "node:fs";
-import { mkdir, rm } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { etcdFolder } from "../../support/etcd-binaries.js";
 import { untilServing } from "../../truth/catalogue/etcdctl.js";
@@ -49,6 +49,8 @@ export class SetUpCluster implements OwnedPlace {
       const issued = setUp.tls ? await issueCertificates(lab) : undefined;
       const cluster = new SetUpCluster(lab, setUp, issued?.ofClient);
       await mkdir(cluster.operatorHome);
+      // An attempt to download fails at once, and on the host itself.
+      for (const { root } of lab.hosts) await writeFile(join(root, "etc/resolv.conf"), "nameserver 127.0.0.1\n");
       await setUp.build(lab, (host) => {
         const files = issued?.ofHosts.get(host);
         if (files === undefined) throw new Error("a set-up without TLS has no certificates");

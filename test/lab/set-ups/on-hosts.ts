@@ -1,9 +1,12 @@
 /** Set-ups whose unit runs etcd's program on the host. */
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { ForeignHost } from "../../adopt/foreign-world.js";
 import * as layouts from "../../adopt/layouts.js";
+import { etcdFolder } from "../../support/etcd-binaries.js";
 import { buildByTutorial, type TutorialFiles } from "../by-hand.js";
 import { buildByLayout } from "../by-layout.js";
+import { must } from "../execute.js";
 import { tutorialHosts } from "../lab.js";
 import { addFlag, addVariable, quotaBytes, unit, type SetUp } from "./set-up.js";
 
@@ -55,11 +58,15 @@ export const kubespray: SetUp = {
       certificates: async (host) => textsOf(certificatesOf(host)),
       version: this.version,
     });
-    for (const host of lab.hosts) await host.must("chown -R etcd /etc/ssl/etcd && chmod -R go= /etc/ssl/etcd");
+    const programs = ["etcdctl", "etcdutl"].map((name) => join(etcdFolder(this.version), name));
+    for (const host of lab.hosts) {
+      await must(["cp", ...programs, join(host.root, "usr/local/bin")]);
+      await host.must("chown -R etcd /etc/ssl/etcd && chmod -R go= /etc/ssl/etcd");
+    }
   },
 };
 
-/** With the version of Debian 12. */
+/** Only the package of the server, in the version of Debian 12. */
 export const debian: SetUp = {
   version: "3.4.23",
   tls: false,

@@ -73,7 +73,7 @@ class Scene {
 
 async function diagnoseAndRepair(shell: Shell, { fault, repair }: Case): Promise<number> {
   const examined = await shell.quorate("doctor", ...sample, "--json");
-  const { cluster = "", diagnosis } = JSON.parse(examined.stdout || "{}") as {
+  const { cluster, diagnosis } = JSON.parse(examined.stdout || "{}") as {
     cluster?: string;
     diagnosis?: { findings: { id: string }[] };
   };
@@ -84,11 +84,15 @@ async function diagnoseAndRepair(shell: Shell, { fault, repair }: Case): Promise
       "doctor's findings",
     )
     .toBeOneOf(causes);
-  if (repair === "recover") return (await shell.quorate("recover", "--yes", "--name", cluster)).code;
+  const named = (): string[] => {
+    if (cluster === undefined) throw new Error("the repair needs the cluster's name, and doctor's JSON has none");
+    return ["--name", cluster];
+  };
+  if (repair === "recover") return (await shell.quorate("recover", "--yes", ...named())).code;
   const fix = ["doctor", ...sample, "--fix", "--yes"];
   const { code, stdout, stderr } = await shell.quorate(...fix);
   const asksForName = code !== 0 && `${stdout}${stderr}`.includes("--name");
-  return asksForName ? (await shell.quorate(...fix, "--name", cluster)).code : code;
+  return asksForName ? (await shell.quorate(...fix, ...named())).code : code;
 }
 
 /** Declares the tests. They share one cluster, which is set up again after a failure. */
