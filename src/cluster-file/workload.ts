@@ -51,6 +51,8 @@ export interface ContainerListener {
   readonly urls: readonly [string, ...string[]];
   /** Inside the container. A URL may have a published one. */
   readonly port: number;
+  /** The address at which etcd listens on that port; absent for every address, and where it is not known. */
+  readonly host?: string;
 }
 
 /** Paths inside the container. */

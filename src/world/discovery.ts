@@ -1,10 +1,5 @@
-/** Finds endpoints before there is a connection. The modules are loaded at their first use. */
-import type { Preset, PresetFlags } from "../adapters/etcd/discovery/presets.js";
+/** Finds endpoints before there is a connection. The module is loaded at its first use. */
 import type { SrvRequest } from "../adapters/etcd/discovery/srv.js";
-
-/** @throws QuorateError E_DISCOVERY */
-export const findPreset = async (preset: Preset): Promise<PresetFlags> =>
-  (await import("../adapters/etcd/discovery/presets.js")).findPreset(preset);
 
 /** @throws QuorateError E_DISCOVERY */
 export const discoverEndpoints = async (request: SrvRequest): Promise<string[]> =>

@@ -12,6 +12,7 @@ import { addressIn, memberOf } from "../cluster-file/workload-spec.js";
 import type { FoundTrust, Workload } from "../cluster-file/workload.js";
 import { clusterOptionsOf, openLoginFiles } from "./login-files.js";
 import type { ClientPem, ClientTrust, Containers } from "./world.js";
+import { withoutStrangers } from "./strangers.js";
 
 export { searchEngines } from "../adapters/host/containers/engine/find.js";
 export { searchPods } from "../adapters/host/containers/kubernetes/find.js";
@@ -49,7 +50,11 @@ export async function openWorkload(workload: Workload, login: Login | undefined)
     ...(peerTrust && { probe: async () => ({ ...peerTrust, key: peerTrust.key?.reveal() }) }),
     through: throughContainers(workload, containers),
   };
-  return { options, authority, containers, close };
+  const through = await withoutStrangers(workload.members, options).catch(async (error: unknown) => {
+    await close();
+    throw error;
+  });
+  return { options: { ...options, through }, authority, containers, close };
 }
 
 function containersOf({ members, helperImage }: Workload, opened: ReturnType<typeof openContainers>): Containers {

@@ -1,6 +1,7 @@
 /** The search of the machine on which quorate runs, on fake hosts. */
 import { afterAll, describe, expect, test } from "vitest";
 import type { Host } from "../../src/adapters/host/host.js";
+import type { RancherData } from "../../src/use-cases/adopt/pods.js";
 import { endpointsOf, type OwnEndpoints } from "../../src/use-cases/here/endpoints.js";
 import { findAllHere, type FoundHere } from "../../src/use-cases/here/find-here.js";
 import { setUpAdopt } from "./adopting.js";
@@ -13,7 +14,7 @@ afterAll(() => setup.remove());
 const [address] = addresses;
 const first = (layout: typeof debian): ForeignHost => layout(setup.certificates)[0]!;
 
-function search(machine: ForeignHost): Promise<FoundHere[]> {
+function search(machine: ForeignHost, rancher?: RancherData): Promise<FoundHere[]> {
   const fake = foreignWorld([machine]).world.host(address);
   const host: Host = {
     ...fake,
@@ -28,7 +29,7 @@ function search(machine: ForeignHost): Promise<FoundHere[]> {
       if (action?.do === "find-etcd") action.answer({ units: Object.keys(machine.units ?? {}), containers: [] });
     },
   };
-  return findAllHere(host, { host: address, user: undefined, port: undefined });
+  return findAllHere(host, { host: address, user: undefined, port: undefined }, rancher);
 }
 
 const idsOn = async (machine: ForeignHost): Promise<string[]> => (await search(machine)).map(({ id }) => id);
@@ -58,6 +59,21 @@ describe("the search", () => {
     const other = processIn(undefined, ["etcd"], { pid: 91, contained: true, controlGroup: "/kubepods/pod1-2/3" });
     expect(await idsOn({ ...node, processes: [...node.processes, other] })).toEqual(["kubeadm"]);
     expect(await idsOn({ ...node, processes: [other] })).toEqual(["kubeadm"]);
+  });
+
+  test("finds k3s and RKE2 in another data-dir", async () => {
+    const rancher = { k3s: "/var/lib/rancher/other", rke2: "/data" };
+    const k3s = { name: "a", address, files: { "/var/lib/rancher/other/server/db/etcd/config": "" }, processes: [] };
+    expect((await search(k3s, rancher)).map(({ id }) => id)).toEqual(["k3s"]);
+    expect(await idsOn(k3s)).toEqual([]);
+    const words = ["etcd", "--config-file=/data/server/db/etcd/config"];
+    const pod = processIn(undefined, words, { contained: true, controlGroup: `/kubepods/pod${"a".repeat(32)}/1` });
+    expect((await search({ ...k3s, files: {}, processes: [pod] }, rancher)).map(({ id }) => id)).toEqual(["rke2"]);
+  });
+
+  test("takes a proxy for no member", async () => {
+    const processes = [processIn("etcd", ["/usr/bin/etcd", "grpc-proxy", "start"])];
+    expect(await idsOn({ ...ofDebian, processes })).toEqual([]);
   });
 
   test("takes the variables from the unit's files where the process hides them", async () => {

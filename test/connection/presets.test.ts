@@ -3,18 +3,23 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { findPreset, type Preset } from "../../src/adapters/etcd/discovery/presets.js";
+import { findPreset, rancherData, type Preset } from "../../src/library/here/presets.js";
 
 type Files = Readonly<Record<string, string>>;
 
-/** @returns the endpoints and the paths, as on the node */
-function found(preset: Preset, files: Files): (string | undefined)[] {
+function rootWith(files: Files): string {
   const root = mkdtempSync(join(tmpdir(), "quorate-node-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text);
   }
+  return root;
+}
+
+/** @returns the endpoints and the paths, as on the node */
+function found(preset: Preset, files: Files): (string | undefined)[] {
+  const root = rootWith(files);
   const { endpoints, cacert, cert, key } = findPreset(preset, root);
   return [endpoints.join(), ...[cacert, cert, key].map((path) => path?.slice(root.length))];
 }
@@ -78,4 +83,32 @@ it("k3s: takes the data-dir of the last drop-in", () => {
     "/etc/rancher/k3s/config.yaml.d/40-d.yaml.old": "data-dir: /old\n",
   };
   expect(found("k3s", { ...files, ...empty(paths) }).slice(1)).toEqual(paths);
+});
+
+it("kubeadm: reads a value in the next item, and a manifest that quorate has stopped", () => {
+  const paths = trio("/pki", "ca", "healthcheck-client");
+  const [text = ""] = Object.values(
+    pod("etcd", "--listen-client-urls", "https://127.0.0.1:2399", "--trusted-ca-file", "/pki/ca.crt"),
+  );
+  const files = { "/etc/kubernetes/manifests.stopped/etcd.yaml": text, ...empty(paths) };
+  expect(found("kubeadm", files)).toEqual(["https://127.0.0.1:2399", ...paths]);
+});
+
+const k3sUnit = (...lines: string[]): Files => ({
+  "/etc/systemd/system/k3s.service": `[Service]\n${lines.join("\n")}`,
+});
+const configured = (path: string): Files => ({ "/etc/rancher/k3s/config.yaml": `data-dir: ${path}\n` });
+
+it.each<[string, Files]>([
+  ["its configuration", { ...configured("/data/"), ...k3sUnit("Environment=K3S_DATA_DIR=/old") }],
+  ["its unit", { ...configured("/old"), ...k3sUnit("ExecStart=/usr/local/bin/k3s server \\", "'--data-dir' '/data'") }],
+  ["a variable", { ...k3sUnit("EnvironmentFile=-/etc/k3s.env"), "/etc/k3s.env": "K3S_DATA_DIR=/data\n" }],
+])("k3s: the preset and the search of this machine take the data-dir from %s", (_, files) => {
+  const paths = trio("/data/server/tls/etcd", "server-ca", "server-client");
+  expect(found("k3s", { ...files, ...empty(paths) }).slice(1)).toEqual(paths);
+  expect(rancherData(rootWith(files))).toEqual({ k3s: "/data", rke2: "/var/lib/rancher/rke2" });
+});
+
+it("k3s: a configuration that cannot be read does not end the search of this machine", () => {
+  expect(rancherData(rootWith(configured("["))).k3s).toBe("/var/lib/rancher/k3s");
 });

@@ -2,7 +2,7 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import { connectionTo } from "../../cluster-file/connection-to.js";
 import type { Connection, ConnectionTimeouts } from "../../cluster-file/connection.js";
-import { discoverEndpoints, findPreset } from "../../world/discovery.js";
+import { discoverEndpoints } from "../../world/discovery.js";
 import type { Session } from "../session.js";
 import { accessOptions, workloadFlag, type AccessFlags } from "./flags.js";
 import { userLoginOf } from "./user.js";
@@ -35,7 +35,7 @@ export async function connectionFromFlags(session: Session, name?: string): Prom
   if (flags.here !== undefined) return (await import("../here/connection.js")).connectionHere(session);
   if (workloadFlag(flags) !== undefined) return (await import("./of-workload.js")).connectionOfWorkload(session);
   const variables = flagsInVariables(env, flags);
-  const preset = flags.preset && (await findPreset(flags.preset));
+  const preset = flags.preset && (await import("../../library/here/presets.js")).findPreset(flags.preset);
   const settings: AccessFlags = { ...variables, ...preset, ...flags };
   const { endpoints, origin, serverName } = await findEndpoints(session, settings);
   // The metrics of a preset are those of its own endpoint.

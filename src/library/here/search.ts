@@ -9,8 +9,8 @@ import type { Target } from "../../use-cases/adopt/target.js";
 import { hostWithDeadline } from "../../use-cases/doctor/hosts/deadline.js";
 import { endpointsOf, type OwnEndpoints } from "../../use-cases/here/endpoints.js";
 import { findAllHere, findHere, type FoundHere } from "../../use-cases/here/find-here.js";
-import { findPreset } from "../../world/discovery.js";
 import { openBareHost } from "../../world/open-hosts.js";
+import { findPreset, rancherData } from "./presets.js";
 
 export const thisMachine = (): Target => ({
   host: hostname(),
@@ -30,7 +30,7 @@ export async function onThisMachine<T>(work: (host: Host, target: Target) => Pro
 
 /** Those in units, static pods and plain processes. Other systems than Linux have none that can be read. */
 export const membersHere = async (): Promise<FoundHere[]> =>
-  process.platform === "linux" ? onThisMachine(findAllHere) : [];
+  process.platform === "linux" ? onThisMachine((host, target) => findAllHere(host, target, rancherData())) : [];
 
 /** @param id as in `FoundHere` @throws QuorateError E_USAGE, E_ADOPT_NONE, E_ADOPT_SEVERAL */
 export function memberHere(id: string): Promise<FoundHere> {
@@ -45,7 +45,7 @@ export function memberHere(id: string): Promise<FoundHere> {
 /** @throws QuorateError E_DISCOVERY */
 export async function requestFor(found: FoundHere): Promise<OwnEndpoints> {
   if (found.runner === "k3s" || found.runner === "rke2") {
-    const { endpoints, cacert: ca, cert, key, listenMetricsUrls } = await findPreset(found.runner);
+    const { endpoints, cacert: ca, cert, key, listenMetricsUrls } = findPreset(found.runner);
     return { endpoints, ca, cert, key, metricsUrls: listenMetricsUrls?.split(",") };
   }
   const request = endpointsOf(found, (path) => inspectFile(path).kind === "file");

@@ -5,8 +5,18 @@ import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
 import { staticPodOf } from "../../engine/observe/static-pod.js";
 import { valueOf, type DiscoveredMember } from "./discovered-member.js";
 
+/** The `data-dir` of each. */
+export interface RancherData {
+  readonly k3s: string;
+  readonly rke2: string;
+}
+
+export const usualRancherData: RancherData = { k3s: "/var/lib/rancher/k3s", rke2: "/var/lib/rancher/rke2" };
+
+export const etcdDataIn = (dataDir: string): string => posix.join(dataDir, "server/db/etcd");
+
 /** k3s runs etcd inside its own process, so only its data shows it. */
-export const k3sData = "/var/lib/rancher/k3s/server/db/etcd";
+export const k3sData: string = etcdDataIn(usualRancherData.k3s);
 
 /** The UID of a static pod has no dashes. */
 export const isStaticPod = ({ controlGroup }: ProcessFact): boolean => /kubepods.*pod[0-9a-f]{32}/.test(controlGroup);

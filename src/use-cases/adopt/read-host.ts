@@ -113,8 +113,11 @@ export interface Search {
 const firstQuestion: Partial<HostQuestion> = { texts: wellKnown, stats: [k3sData] };
 
 /** The observation with which a search begins. @throws QuorateError E_NOT_ROOT, or the error of the host */
-export const observeFirst = async (host: Host, search: Pick<Search, "unit" | "mayLackRoot">): Promise<Reachable> =>
-  withStoppedManifest(await observe(host, search, firstQuestion), undefined);
+export const observeFirst = async (
+  host: Host,
+  search: Pick<Search, "unit" | "mayLackRoot">,
+  stats: readonly string[],
+): Promise<Reachable> => withStoppedManifest(await observe(host, search, { ...firstQuestion, stats }), undefined);
 
 /** @returns also the last observation @throws as `readHost`, and the errors of `search.choose` */
 export async function searchHost(

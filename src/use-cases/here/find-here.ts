@@ -2,7 +2,7 @@
 import type { EtcdRunners, Host, ProcessFact, Reachable } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Chosen } from "../adopt/discovered-member.js";
-import { isStaticPod, k3sData, manifestOn } from "../adopt/pods.js";
+import { isStaticPod, manifestOn, etcdDataIn, usualRancherData, type RancherData } from "../adopt/pods.js";
 import { choose, observeFirst, searchHost } from "../adopt/read-host.js";
 import type { Target } from "../adopt/target.js";
 import {
@@ -29,14 +29,18 @@ export interface FoundHere extends FoundMember {
 const mostCandidates = 16;
 
 /** Containers are left out, unless a unit runs them. @throws QuorateError when the machine cannot be observed */
-export async function findAllHere(host: Host, target: Target): Promise<FoundHere[]> {
+export async function findAllHere(
+  host: Host,
+  target: Target,
+  rancher: RancherData = usualRancherData,
+): Promise<FoundHere[]> {
   const [observed, runners] = await Promise.all([
-    observeFirst(host, { unit: "etcd", mayLackRoot: true }),
+    observeFirst(host, { unit: "etcd", mayLackRoot: true }, [etcdDataIn(rancher.k3s)]),
     findRunners(host),
   ]);
   const processes = membersIn(observed).filter((process) => !isInContainer(process));
   const ids = [
-    ...platformsIn(observed),
+    ...platformsIn(observed, rancher),
     ...processes.flatMap(({ unit }) => unit ?? []),
     ...[...runners.units, ...(runners.engineUnits ?? [])].filter(isOfMember),
   ];
@@ -113,14 +117,14 @@ function chosenIn(observed: Reachable, { host }: Target, id: string): Chosen {
   return choose(host, { ...observed, processes: pods }, undefined, "etcd");
 }
 
-function platformsIn(observed: Reachable): string[] {
+function platformsIn(observed: Reachable, { k3s, rke2 }: RancherData): string[] {
   const manifest = manifestOn(observed);
   const [pod] = (observed.processes ?? []).filter(isStaticPod);
   const paths = [manifest ?? "", ...(pod?.arguments ?? [])];
-  const ofPod = paths.some((path) => path.includes("/var/lib/rancher/rke2/")) ? "rke2" : "kubeadm";
+  const ofPod = paths.some((path) => path.includes(`${rke2}/`)) ? "rke2" : "kubeadm";
   return [
     ...((manifest ?? pod) === undefined ? [] : [ofPod]),
-    ...(observed.stats[k3sData] === undefined ? [] : ["k3s"]),
+    ...(observed.stats[etcdDataIn(k3s)] === undefined ? [] : ["k3s"]),
   ];
 }
 

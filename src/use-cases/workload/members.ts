@@ -67,10 +67,11 @@ function listenerOf(
   const candidates = [...outward, ...listening];
   const fitting = candidates.find((url) => named !== undefined && new URL(url).protocol === new URL(named).protocol);
   const listener = fitting ?? candidates[0] ?? named ?? usual;
-  const { port } = addressIn(listener);
+  const { host: bound, port } = addressIn(listener);
+  const isBound = listening.includes(listener) && !isAnyAddress(bound);
   const isAlone = kind === "peer" && others.length === 0 && start.hasAllSettings;
   const first = named ?? (isAlone ? usual : `${new URL(listener).protocol}//${host}:${port}`);
-  return { urls: [first, ...own.filter((url) => url !== first)], port };
+  return { urls: [first, ...own.filter((url) => url !== first)], port, ...(isBound && { host: bound }) };
 }
 
 function storageOf({ found, settings, hasAllSettings }: ContainerStart): ContainerStorage | undefined {

@@ -1,5 +1,5 @@
 /** Opens the containers of a workload. Nothing is run yet. */
-import type { Workload } from "../../../cluster-file/workload.js";
+import type { ContainerListener, EnginePlace, Workload } from "../../../cluster-file/workload.js";
 import { openEngineContainers } from "./engine/open.js";
 import { openPods } from "./kubernetes/open.js";
 import type { OpenedContainer } from "./runtime.js";
@@ -9,7 +9,9 @@ export function openContainers({ members }: Workload, env: NodeJS.ProcessEnv): R
   const places = members.map(({ place }) => place);
   const pods = places.filter((place) => place.kind === "pod");
   const others = places.filter((place) => place.kind === "engine");
-  const opened = new Map([...openPods(pods, env), ...openEngineContainers(others, env)]);
+  const listenersOf = (place: EnginePlace): ContainerListener[] =>
+    members.filter((member) => member.place === place).flatMap(({ client, peer }) => [client, peer]);
+  const opened = new Map([...openPods(pods, env), ...openEngineContainers(others, env, listenersOf)]);
   return new Map(
     members.flatMap(({ name, place }) => {
       const container = opened.get(place);

@@ -4,7 +4,7 @@ import { QuorateError } from "../../../../base/errors/errors.js";
 import type { EngineAccess } from "../../../../cluster-file/workload.js";
 import { fieldsOf } from "../../observe/observe-sections.js";
 import type { FoundContainer } from "../container.js";
-import { missing } from "../program.js";
+import { missing, type Ended } from "../program.js";
 import { linesIn } from "../runtime.js";
 import { Engine } from "./engine.js";
 import { commandOf, inspectedIn, isRunning, nameOf, type Inspected } from "./inspected.js";
@@ -96,10 +96,15 @@ function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
   };
 }
 
+/** The exit status of both programs for an option that they do not have. */
+const usageFailure = 125;
+
 /** `cp` needs no program in the container, and works while that is stopped. podman follows links by itself. */
 async function copyOut(engine: Engine, container: string, path: string): Promise<string | undefined> {
-  const follow = engine.access.program === "docker" ? ["--follow-link"] : [];
-  const { status, stdout } = await engine.attempt("cp", ...follow, `${container}:${path}`, "-");
+  const copy = (...options: string[]): Promise<Ended> => engine.attempt("cp", ...options, `${container}:${path}`, "-");
+  const ofDocker = engine.access.program === "docker" ? await copy("--follow-link") : undefined;
+  // A podman with docker's name refuses that option.
+  const { status, stdout } = ofDocker === undefined || ofDocker.status === usageFailure ? await copy() : ofDocker;
   if (status !== 0) return undefined;
   const { Parser } = await import("tar");
   const chunks: Buffer[] = [];

@@ -3,6 +3,7 @@ import { jsonIn } from "../../../../base/files/json.js";
 import type { ContainerState } from "../container.js";
 import type { PublishedPorts } from "../../host.js";
 import { lastingMs } from "../runtime.js";
+import { isLoopback } from "../../../../cluster-file/address.js";
 
 export interface Inspected {
   readonly Name: string;
@@ -87,15 +88,18 @@ function notesOf(inspected: Inspected): ContainerState["notes"] {
   return [{ at, text: `the container has ended with exit code ${ExitCode}${reason ? `: ${reason}` : ""}` }];
 }
 
-/** Those in use while it runs, and else those that it asks for. Only TCP on IPv4. */
-export function publishedPorts(inspected: Inspected): PublishedPorts {
+/**
+ * Those in use while it runs, and else those that it asks for. Only TCP on IPv4.
+ * @param machine stands for every address of the engine's machine
+ */
+export function publishedPorts(inspected: Inspected, machine = "127.0.0.1"): PublishedPorts {
   if (hasHostNetwork(inspected)) return {};
   const ports = isRunning(inspected) ? inspected.NetworkSettings?.Ports : inspected.HostConfig?.PortBindings;
   const entries = Object.entries(ports ?? {}).flatMap(([inside, bindings]) => {
     const binding = bindings?.find(({ HostIp = "", HostPort }) => !HostIp.includes(":") && Number(HostPort) > 0);
     if (binding === undefined || !inside.endsWith("/tcp")) return [];
     const { HostIp = "", HostPort } = binding;
-    const host = ["", "0.0.0.0"].includes(HostIp) ? "127.0.0.1" : HostIp;
+    const host = ["", "0.0.0.0"].includes(HostIp) ? machine : HostIp;
     return [[Number.parseInt(inside, 10), { host, port: Number(HostPort) }] as const];
   });
   return Object.fromEntries(entries);
@@ -107,10 +111,27 @@ export const hasHostNetwork = ({ HostConfig }: Inspected): boolean => HostConfig
 export const ownAddressOf = ({ NetworkSettings }: Inspected): string | undefined =>
   Object.values(NetworkSettings?.Networks ?? {}).find(({ IPAddress }) => IPAddress)?.IPAddress;
 
-/**
- * Where the engine's machine reaches a port. A published one comes first, since only that works without root.
- * @returns no host for a container in its machine's network
- */
-export function addressOf(inspected: Inspected, port: number): { host: string | undefined; port: number } {
-  return publishedPorts(inspected)[port] ?? { host: ownAddressOf(inspected), port };
+/** A port inside of a container. */
+export interface Listener {
+  readonly port: number;
+  /** Where etcd listens on it; undefined: on every address. */
+  readonly host?: string | undefined;
+}
+
+/** Where the engine's machine reaches a port. A published one comes first, since only that works without root. */
+export function addressOf(inspected: Inspected, { port, host }: Listener): { host: string; port: number } {
+  const ofMachine = host === undefined || host === "localhost" ? "127.0.0.1" : host;
+  return publishedPorts(inspected)[port] ?? { host: ownAddressOf(inspected) ?? ofMachine, port };
+}
+
+/** Where other machines reach it. @returns undefined when only the engine's own machine does */
+export function outerAddressOf(
+  inspected: Inspected,
+  { port, host }: Listener,
+  machine: string,
+): { host: string; port: number } | undefined {
+  const address = hasHostNetwork(inspected)
+    ? { host: host ?? machine, port }
+    : publishedPorts(inspected, machine)[port];
+  return address === undefined || isLoopback(address.host) ? undefined : address;
 }

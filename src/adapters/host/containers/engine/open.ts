@@ -8,11 +8,22 @@ import { helperCommand, helperName } from "../volume-shell.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
 import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
 import { Engine } from "./engine.js";
-import { addressOf, inspectedIn, isRunning, nameOf, stateOf, type Inspected } from "./inspected.js";
+import {
+  addressOf,
+  inspectedIn,
+  isRunning,
+  nameOf,
+  stateOf,
+  type Inspected,
+  outerAddressOf,
+  type Listener,
+} from "./inspected.js";
+import { machineOf, type EngineMachine } from "./machine.js";
 
 export function openEngineContainers(
   places: readonly EnginePlace[],
   env: NodeJS.ProcessEnv,
+  listenersOf: (place: EnginePlace) => readonly Listener[],
 ): Map<ContainerPlace, OpenedContainer> {
   const opened = new Map<ContainerPlace, OpenedContainer>();
   for (const access of new Set<EngineAccess>(places.map(({ engine }) => engine))) {
@@ -20,7 +31,9 @@ export function openEngineContainers(
     const own = places.filter((place) => place.engine === access);
     const names = own.map(({ container }) => container);
     const reading = new SharedReading(() => inspect(engine, names));
-    for (const place of own) opened.set(place, new EngineContainer(place.container, engine, reading, env));
+    const machine = new SharedReading(() => machineOf(engine, env));
+    for (const place of own)
+      opened.set(place, new EngineContainer(place.container, listenersOf(place), { engine, reading, machine, env }));
   }
   return opened;
 }
@@ -32,8 +45,18 @@ async function inspect(engine: Engine, names: readonly string[]): Promise<readon
   return inspectedIn(stdout);
 }
 
+/** What the containers of one engine have in common. */
+interface Shared {
+  readonly engine: Engine;
+  readonly reading: SharedReading<readonly Inspected[]>;
+  readonly machine: SharedReading<EngineMachine>;
+  readonly env: NodeJS.ProcessEnv;
+}
+
 class EngineContainer implements OpenedContainer {
   readonly #name: string;
+  readonly #listeners: readonly Listener[];
+  readonly #machine: Shared["machine"];
   readonly #engine: Engine;
   readonly #reading: SharedReading<readonly Inspected[]>;
   readonly #env: NodeJS.ProcessEnv;
@@ -41,7 +64,9 @@ class EngineContainer implements OpenedContainer {
   readonly #tunnels = new Map<string, Tunnel>();
   #isMeantToRun = false;
 
-  constructor(name: string, engine: Engine, reading: SharedReading<readonly Inspected[]>, env: NodeJS.ProcessEnv) {
+  constructor(name: string, listeners: readonly Listener[], { engine, reading, machine, env }: Shared) {
+    this.#listeners = listeners;
+    this.#machine = machine;
     this.#name = name;
     this.#engine = engine;
     this.#reading = reading;
@@ -81,13 +106,16 @@ class EngineContainer implements OpenedContainer {
   }
 
   async routeTo(port: number): Promise<string> {
-    const inspected = await this.#inspect(maxAge.route);
+    const [inspected, machine] = await Promise.all([this.#inspect(maxAge.route), this.#machine.get(Infinity)]);
     if (!isRunning(inspected)) throw notRunning(`the container ${this.#name}`);
-    const { host = "127.0.0.1", port: reached } = addressOf(inspected, port);
-    const { ssh } = this.#engine.access;
-    const route = `${host}:${reached}`;
-    if (ssh === undefined) return route;
-    const address = { host, port: reached };
+    const listener = this.#listeners.find((one) => one.port === port) ?? { port };
+    const address =
+      machine.reach === "tcp" ? outerAddressOf(inspected, listener, machine.host) : addressOf(inspected, listener);
+    if (address === undefined)
+      throw new Error(`the container ${this.#name} is on another machine, which does not publish its port ${port}`);
+    const route = `${address.host.includes(":") ? `[${address.host}]` : address.host}:${address.port}`;
+    if (machine.reach !== "ssh") return route;
+    const ssh = machine.target;
     const tunnel = this.#tunnels.get(route) ?? openTunnel(ssh.host, ssh, [address], { environment: this.#env });
     this.#tunnels.set(route, tunnel);
     return tunnel.pathTo(address);
