@@ -10,6 +10,7 @@ import { freePorts } from "../support/free-ports.js";
 import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../support/real-etcd.js";
 import { onVersion } from "../support/matrix.js";
 import { tcpBalancer } from "../support/tcp-balancer.js";
+import { fillQuota } from "../truth/catalogue/faults.js";
 
 async function started(options: Partial<RealEtcdOptions> = {}) {
   const etcd = await realEtcd({ version: "3.5.30", tls: false, ...options });
@@ -186,7 +187,6 @@ it("an election is no lost quorum, and an alarm that stops writes is no success"
   etcd.members[leader]!.start();
   await etcd.ready();
 
-  const write = async () => (await etcd.etcdctl("put", "big", "x".repeat(100_000))).stderr;
-  await expect.poll(write, { timeout: 60_000 }).toContain("database space exceeded");
+  await fillQuota(() => etcd.etcdctl("put", "big", "x".repeat(100_000)));
   expect(await status(etcd)).toMatchObject({ code: 3, verdict: { state: "degraded" } });
 });

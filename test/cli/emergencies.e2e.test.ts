@@ -2,10 +2,12 @@
  * Runs the commands of docs/emergencies.md in the states for which its tables advise them, on a cluster that quorate
  * has built. etcdctl judges the result on every member. The tests build on each other.
  */
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 import { until } from "../support/until.js";
+import { fillQuota } from "../truth/catalogue/faults.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { said } from "./quorate.js";
 
 const page = readFileSync(new URL("../../docs/emergencies.md", import.meta.url), "utf8");
@@ -59,7 +61,7 @@ async function expectRepairedAsAdvised(symptom: string): Promise<string> {
 
 async function loseData(...names: readonly string[]): Promise<void> {
   for (const name of names) await cluster.stopMember(name);
-  for (const name of names) rmSync(cluster.dataOf(name), { recursive: true });
+  await harm(cluster, "directory removed", names);
 }
 
 test("stopped members", async () => {
@@ -74,7 +76,7 @@ test("deleted keys", async () => {
 
 test("a damaged database", async () => {
   await cluster.stopMember("etcd-1");
-  cluster.shred("etcd-1");
+  await harm(cluster, "database overwritten", ["etcd-1"]);
   await expectRepairedAsAdvised("invalid database");
 });
 
@@ -104,7 +106,7 @@ test("no member with data", async () => {
 
 // Last, since a member that joins later would replay the writes from the log, and raise the alarm again.
 test("NOSPACE", async () => {
-  await expect(cluster.fill(32, 64)).rejects.toThrow(/database space exceeded/);
+  await fillQuota(() => cluster.fill(32, 64));
   await expectRepairedAsAdvised("database space exceeded");
   expect(await cluster.etcdctl("alarm", "list")).toBe("");
 });

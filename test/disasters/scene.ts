@@ -1,8 +1,11 @@
 /** The lab and the cluster that the disasters of one test file share. */
+import { existsSync } from "node:fs";
 import { expect } from "vitest";
 import type { Ended } from "../lab/execute.js";
+import { ourUnits } from "../lab/fault-places.js";
 import type { Lab } from "../lab/lab.js";
 import { Operator, said, type OperatorOptions } from "../lab/operator.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { KnownClients } from "./clients.js";
 
 export class Scene {
@@ -39,7 +42,10 @@ export class Scene {
 
   /** Kill etcd on these hosts, and delete its data. */
   async wipe(hosts = this.lab.hosts.filter(({ isUp }) => isUp)): Promise<void> {
-    const script = "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd/*";
-    await Promise.all(hosts.map((host) => host.must(script)));
+    await harm(
+      ourUnits,
+      "emptied",
+      hosts.filter((host) => existsSync(ourUnits.dataOf(host))),
+    );
   }
 }

@@ -1,13 +1,12 @@
 import { expect, it, onTestFinished } from "vitest";
 import { connect } from "../../src/index.js";
 import { realEtcd } from "../support/real-etcd.js";
+import { fillQuota } from "../truth/catalogue/faults.js";
 
 it("advise names the cause of a full database in doctor's words", async () => {
   const etcd = await realEtcd({ version: "3.5.30", tls: false, args: ["--quota-backend-bytes=1048576"] });
   onTestFinished(() => etcd.remove());
-  let put = await etcd.etcdctl("put", "/jobs/hot", "");
-  while (put.code === 0) put = await etcd.etcdctl("put", "/jobs/hot", "x".repeat(100_000));
-  expect(put.stderr).toContain("database space exceeded");
+  await fillQuota(() => etcd.etcdctl("put", "/jobs/hot", "x".repeat(100_000)));
   const cluster = await connect({ endpoints: etcd.members.map(({ clientUrl }) => clientUrl) });
   onTestFinished(() => cluster.close());
   const [finding] = (await cluster.doctor({ sampleMs: 100 })).diagnosis.findings;

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { said, type Ended } from "../cli/quorate.js";
 import { BrokenCluster } from "../recovery/broken-cluster.js";
 import { until } from "../support/until.js";
+import { harm } from "../truth/catalogue/harms.js";
 
 const cluster = new BrokenCluster("3.5.30");
 let keys: unknown;
@@ -35,8 +36,7 @@ async function expectRepaired(ended: Ended): Promise<void> {
 }
 
 test("offers the repair of a damaged member, changes nothing without consent, and then saves a copy and rebuilds it", async () => {
-  await cluster.kill("etcd-1");
-  cluster.shred("etcd-1");
+  await harm(cluster, "database overwritten", ["etcd-1"]);
   const list = await cluster.etcdctl("member", "list");
   expect(said(await cluster.quorate("doctor", ...quickly))).toContain("`quorate doctor --fix` can rebuild etcd-1");
   const planned = await cluster.quorate(...fixing, "--dry-run", "--json");
@@ -54,7 +54,7 @@ test("starts one member that is stopped, and rebuilds another that is emptied", 
   // A leader still seems to serve for a moment, so the first repair can be the rebuild.
   if ((await cluster.nameOf("leader")) !== "etcd-1") await cluster.makeLeader("etcd-1");
   await cluster.kill("etcd-0", "etcd-2");
-  cluster.wipe("etcd-2");
+  await harm(cluster, "data removed", ["etcd-2"]);
   const fixed = await cluster.quorate(...fixing, "--yes");
   await expectRepaired(fixed);
   expect(said(fixed)).toContain("The repair is done. quorate examines the cluster again.");
@@ -97,8 +97,7 @@ test("names the process that has the port of a stopped member, and starts the me
 });
 
 test("finishes a rebuild that has met a taken port, once that is free", async () => {
-  await cluster.kill("etcd-1");
-  cluster.shred("etcd-1");
+  await harm(cluster, "database overwritten", ["etcd-1"]);
   // The copy is saved after the examination, and before the first step.
   const copies = join(cluster.folder, ".quorate", "trial", "snapshots");
   rmSync(copies, { recursive: true, force: true });
@@ -107,15 +106,13 @@ test("finishes a rebuild that has met a taken port, once that is free", async ()
 });
 
 test("continues a rebuild that was killed after the old data was set aside", async () => {
-  await cluster.kill("etcd-1");
-  cluster.shred("etcd-1");
+  await harm(cluster, "database overwritten", ["etcd-1"]);
   expect((await cluster.killedAt(6, ...fixing, "--yes")).code).toBe(255);
   await expectRepaired(await cluster.quorate(...fixing, "--yes"));
 });
 
 test("recovers a lost quorum only with the cluster's name, also after a kill", async () => {
-  await cluster.kill("etcd-1", "etcd-2");
-  cluster.wipe("etcd-1", "etcd-2");
+  await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
   expect(said(await cluster.quorate(...fixing, "--yes"))).toContain("give --yes --name trial");
   expect((await cluster.killedAt(14, ...fixing, ...named)).code).toBe(255);
   await expectRepaired(await cluster.quorate(...fixing, ...named));
@@ -123,8 +120,7 @@ test("recovers a lost quorum only with the cluster's name, also after a kill", a
 
 test("restores the backup when no member has data, and only with the cluster's name", async () => {
   await cluster.must("backup");
-  await cluster.kill("etcd-0", "etcd-1", "etcd-2");
-  cluster.wipe("etcd-0", "etcd-1", "etcd-2");
+  await harm(cluster, "data removed", ["etcd-0", "etcd-1", "etcd-2"]);
   expect(said(await cluster.quorate(...fixing, "--yes"))).toContain("give --yes --name trial");
   await expectRepaired(await cluster.quorate(...fixing, ...named));
 });

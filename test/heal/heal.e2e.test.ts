@@ -3,7 +3,7 @@
  * number of failures in a row.
  */
 import { spawn } from "node:child_process";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { ClusterState, Prepared, Update } from "../../src/serve/web/protocol.js";
@@ -11,6 +11,7 @@ import { childrenOf, startOf } from "../lab/process.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 import { freePorts } from "../support/free-ports.js";
 import { until } from "../support/until.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { ask, tokenIn } from "../web/served.js";
 import { quickPaces, Serving } from "./serving.js";
 
@@ -38,8 +39,7 @@ async function fail(member: string, how: "lost" | "damaged", signal = "SIGKILL")
   const pid = Number.parseInt(readFileSync(join(dirname(data), "state", "etcd.pid"), "utf8"));
   process.kill(pid, signal);
   await until(() => startOf(pid) === undefined);
-  if (how === "lost") rmSync(data, { recursive: true });
-  else cluster.shred(member);
+  await harm(cluster, how === "lost" ? "directory removed" : "database overwritten", [member]);
 }
 
 /** By etcdctl: three voters, each with the key. */

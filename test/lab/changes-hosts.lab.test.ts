@@ -1,6 +1,8 @@
 /** Follows docs/guides/members.md to replace a host while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { harm } from "../truth/catalogue/harms.js";
 import { members, nothingToDo, underLoad, voters } from "./change.js";
+import { ourUnits } from "./fault-places.js";
 import { Guide } from "./guide.js";
 import { createLab, tutorialHosts, type Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
@@ -62,7 +64,8 @@ describe("quorate under client load", () => {
     const before = await ids();
     await underLoad(operator, "disk lost", async (context) => {
       const host = lab.host("etcd-host2");
-      await host.must("systemctl stop etcd && rm -rf /var/lib/etcd/*");
+      await host.must("systemctl stop etcd");
+      await harm(ourUnits, "emptied", [host]);
       // As at boot.
       await host.must("systemctl start etcd");
       expect(await host.must("ls -A /var/lib/etcd")).toBe("");

@@ -1,10 +1,12 @@
 /** quorate on the only node of a kubeadm cluster, without a file or SSH. kubectl judges. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { createKubeadmLab, kubectl } from "./by-kubeadm.js";
 import { until } from "./execute.js";
+import { staticPods } from "./fault-places.js";
 import { tutorialHosts, type Lab } from "./lab.js";
-import { OnTheHost, shred } from "./on-the-host.js";
+import { OnTheHost } from "./on-the-host.js";
 
 needClients();
 
@@ -27,8 +29,7 @@ test("finds the static pod, and says what root would add", async () => {
 test("recovers a damaged database, and ends with an API server that has every object", async () => {
   const { host } = here;
   expect((await kubectl(host, "create configmap kept")).code).toBe(0);
-  const pid = (await host.must("pgrep -x etcd")).trim();
-  await host.must(`kill -STOP ${pid}; ${shred("/var/lib/etcd")}; kill -KILL ${pid}`);
+  await harm(staticPods, "database overwritten", [host]);
   const hasFailed = "grep -rq 'invalid database' /var/log/pods/kube-system_etcd-*";
   await until("the pod to fail", 180_000, async () => (await host.exec(hasFailed)).code === 0);
 

@@ -2,8 +2,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Scene } from "../disasters/scene.js";
 import { recover } from "../recovery/lab-scene.js";
+import { harm } from "../truth/catalogue/harms.js";
+import { ourUnits } from "./fault-places.js";
 import { createLab } from "./lab.js";
-import { shred } from "./on-the-host.js";
 import { Operator } from "./operator.js";
 
 let scene: Scene;
@@ -27,7 +28,8 @@ async function expectKeys(keys: string[]) {
 test("`doctor --fix` repairs a damaged database", async () => {
   await put("/saved");
   const host = scene.lab.host("etcd-host2");
-  await host.must(`systemctl stop etcd; ${shred("/var/lib/etcd")}`);
+  await host.must("systemctl stop etcd");
+  await harm(ourUnits, "database overwritten", [host]);
   expect((await host.exec("systemctl start etcd")).code).not.toBe(0);
   await scene.must("doctor", "--fix", "--yes");
   await expectKeys(["/saved"]);

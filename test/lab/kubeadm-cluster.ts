@@ -5,8 +5,10 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { createKubeadmLab, kubectl, untilApiReady } from "./by-kubeadm.js";
 import type { Ended } from "./execute.js";
+import { staticPods } from "./fault-places.js";
 import type { LabHost } from "./host.js";
 import type { Lab } from "./lab.js";
 import { Operator, said } from "./operator.js";
@@ -133,8 +135,7 @@ export class KubeadmCluster {
 }
 
 /** The disk is emptied under the running member, which kubelet then starts again. */
-export const loseData = (node: LabHost): Promise<string> =>
-  node.must('pid=$(pgrep -x etcd); kill -STOP "$pid"; rm -r /var/lib/etcd/member; kill -KILL "$pid"');
+export const loseData = (node: LabHost): Promise<void> => harm(staticPods, "data removed", [node]);
 
 /** What `kubeadm upgrade` does to a manifest, on the disk of a node that is down. */
 export async function nameOnlyItself({ name, address, root }: LabHost): Promise<void> {

@@ -1,8 +1,8 @@
 /** A cluster of kubeadm without a quorum. The tests build on each other. */
-import { rm } from "node:fs/promises";
-import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
+import { harm } from "../truth/catalogue/harms.js";
+import { staticPods } from "./fault-places.js";
 import { eventually, KubeadmCluster, nameOnlyItself } from "./kubeadm-cluster.js";
 import { openWatch, resume } from "./kubeadm-watch.js";
 
@@ -19,7 +19,6 @@ const names = ["etcd-host0", "etcd-host1", "etcd-host2"];
 
 const powerFails = () => Promise.all(cluster.nodes.map((node) => node.powerLoss()));
 const powerReturns = () => Promise.all(cluster.nodes.map((node) => node.boot()));
-const emptyDisk = ({ root }: { root: string }) => rm(join(root, "var/lib/etcd/member"), { recursive: true });
 
 /** None of these kubelets has reached an API server since its start, so each ignores the removal of a manifest. */
 test(
@@ -29,7 +28,7 @@ test(
     await cluster.write("kept");
     const watch = await openWatch(third);
     await powerFails();
-    await Promise.all([first, second].map(emptyDisk));
+    await harm(staticPods, "data removed", [first, second]);
     await nameOnlyItself(second);
     // The first node must not hear of the real cluster before it has elected itself.
     await Promise.all([first, second].map((node) => node.boot()));
@@ -69,7 +68,7 @@ test(
     const watch = await openWatch(first);
     await Promise.all([second, third].map((node) => node.powerLoss()));
     for (const node of [second, third]) {
-      await emptyDisk(node);
+      await harm(staticPods, "data removed", [node]);
       await nameOnlyItself(node);
       await node.boot();
     }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
+import { fillQuota } from "../truth/catalogue/faults.js";
 import { kubectl } from "./by-kubeadm.js";
 import { eventually, KubeadmCluster, manifests } from "./kubeadm-cluster.js";
 import { openWatch, resume } from "./kubeadm-watch.js";
@@ -121,11 +122,11 @@ test(
     await cluster.must("up", "--yes");
     await writeFile(join(first.root, "root/filler"), "x".repeat(900_000));
     const watch = await openWatch(cluster.nodes[1]);
-    const fill = async () => {
+    await fillQuota(async () => {
       const created = await kubectl(first, "-n shop create configmap filler --from-file=/root/filler");
-      return created.stderr + (await kubectl(first, "-n shop delete configmap filler --wait=false")).stderr;
-    };
-    await expect.poll(fill, { timeout: 600_000, interval: 1 }).toContain("database space exceeded");
+      const deleted = await kubectl(first, "-n shop delete configmap filler --wait=false");
+      return { stderr: created.stderr + deleted.stderr };
+    });
     const status = await cluster.quorate("status");
     expect(status.stdout, said(status)).toContain("NOSPACE");
     await cluster.must("recover-space", "--yes");

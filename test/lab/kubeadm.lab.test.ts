@@ -1,9 +1,10 @@
 /** The short way through a cluster of kubeadm: adopt, back up, restore, recover, give back. They build on each other. */
 import { readdirSync, readFileSync } from "node:fs";
-import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
+import { harm } from "../truth/catalogue/harms.js";
+import { staticPods } from "./fault-places.js";
 import { eventually, KubeadmCluster, manifestsOf, nameOnlyItself, pidsOf } from "./kubeadm-cluster.js";
 import { openWatch, resume } from "./kubeadm-watch.js";
 
@@ -48,7 +49,7 @@ test("restore ends with every API server ready on the old data, and makes watche
 test("recover keeps every write when two members have lost their data", async () => {
   const lost = cluster.nodes.slice(1);
   await Promise.all(lost.map((node) => node.powerLoss()));
-  await Promise.all(lost.map(({ root }) => rm(join(root, "var/lib/etcd/member"), { recursive: true })));
+  await harm(staticPods, "data removed", lost);
   // Otherwise the last node could join again without its data, and there would be a quorum.
   await Promise.all(lost.map(nameOnlyItself));
   await Promise.all(lost.map((node) => node.boot()));

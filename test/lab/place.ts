@@ -6,7 +6,20 @@ import { crashingQuorate } from "../support/crashing.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { plainOutput } from "../support/plain-output.js";
 import { testAuthority } from "../support/test-certificates.js";
+import {
+  insist,
+  keysOf,
+  memberList,
+  putKeys,
+  untilServing,
+  type Keys,
+  type ListedMember,
+} from "../truth/catalogue/etcdctl.js";
+import { faults, fillerKey } from "../truth/catalogue/faults.js";
+import { harm, harms } from "../truth/catalogue/harms.js";
+import type { WithEtcdctl, WithFiles } from "../truth/catalogue/place.js";
 import { until, type Ended, type ExecuteOptions } from "./execute.js";
+import { seenFromHere } from "./fault-places.js";
 import { labFolder, project } from "./folders.js";
 import type { LabHost } from "./host.js";
 import type { Lab } from "./lab.js";
@@ -26,22 +39,13 @@ export interface PlaceOptions {
   readonly subdirectory?: boolean;
 }
 
-export interface ListedMember {
-  readonly id: string;
-  /** Empty until the member has started. */
-  readonly name: string;
-  readonly peerUrl: string;
-  readonly isLearner: boolean;
-}
-
 export const volumePath = "/var/lib/etcd";
 export const tlsPath = "/etc/etcd/tls";
 /** With this limit etcd starts, and is OOM-killed before it serves. */
 const tooLittleMiB = 8;
-const fillerKey = "/filler";
 const limitMs = 300_000;
 
-export abstract class Place<Options extends PlaceOptions = PlaceOptions> {
+export abstract class Place<Options extends PlaceOptions = PlaceOptions> implements WithFiles, WithEtcdctl {
   /** The operator's working directory, which is empty at first. */
   readonly folder: string;
   readonly members: readonly string[];
@@ -120,62 +124,54 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> {
   }
 
   /** Repeats a command until etcd accepts it. @returns its output @throws Error with the last refusal */
-  async insist(member: string, args: readonly string[]): Promise<string> {
-    const end = Date.now() + limitMs;
-    for (;;) {
-      const { code, stdout, stderr } = await this.etcdctl(member, args);
-      if (code === 0) return stdout;
-      if (Date.now() > end) throw new Error(`etcdctl ${args.join(" ")} keeps failing on ${member}\n${stderr}`);
-      await pause(500);
-    }
+  insist(member: string, args: readonly string[]): Promise<string> {
+    return insist(this, member, args, limitMs);
   }
 
   /** Writes `/PREFIX/0` and so on in one transaction; at most 128. @returns the acknowledged keys and values */
-  async putKeys(count = 20, prefix = "kept", through = "etcd-0"): Promise<Record<string, string>> {
-    const pairs = Array.from({ length: count }, (_, index) => [`/${prefix}/${index}`, `${prefix}-${index}`] as const);
-    const puts = pairs.map(([key, value]) => `put ${key} ${value}\n`).join("");
-    const { code, stdout, stderr } = await this.etcdctl(through, ["txn"], `\n${puts}\n\n`);
-    if (code !== 0 || !stdout.startsWith("SUCCESS")) throw new Error(`etcd took no keys\n${stdout}${stderr}`);
-    return Object.fromEntries(pairs);
+  putKeys(count = 20, prefix = "kept", through = "etcd-0"): Promise<Keys> {
+    return putKeys(this, through, prefix, count);
   }
 
   /** Every key and value that the member has, except the filler of `fillQuota`. The read needs a quorum. */
-  async keysOf(member: string): Promise<Record<string, string>> {
-    const answer = await this.insist(member, ["get", "", "--from-key", "--write-out=json"]);
-    const { kvs = [] } = JSON.parse(answer) as { kvs?: { key: string; value?: string }[] };
-    const decoded = (text = ""): string => Buffer.from(text, "base64").toString();
-    const pairs = kvs.map(({ key, value }) => [decoded(key), decoded(value)] as const);
-    return Object.fromEntries(pairs.filter(([key]) => key !== fillerKey));
+  keysOf(member: string): Promise<Keys> {
+    return keysOf(this, member, limitMs);
   }
 
   /** `keysOf` each member, in their order. */
-  keysOfAll(): Promise<readonly Record<string, string>[]> {
+  keysOfAll(): Promise<readonly Keys[]> {
     return Promise.all(this.members.map((member) => this.keysOf(member)));
   }
 
   /** Sorted by name. */
-  async memberList(through = "etcd-0"): Promise<readonly ListedMember[]> {
-    const lines = (await this.insist(through, ["member", "list"])).trim().split("\n");
-    const listed = lines.map((line) => {
-      const [id = "", , name = "", peerUrl = "", , isLearner] = line.split(", ");
-      return { id, name, peerUrl, isLearner: isLearner === "true" };
-    });
-    return listed.sort((a, b) => a.name.localeCompare(b.name));
+  memberList(through = "etcd-0"): Promise<readonly ListedMember[]> {
+    return memberList(this, through, limitMs);
   }
 
-  async untilServing(): Promise<void> {
-    for (const member of this.members) await this.insist(member, ["get", "/", "--keys-only"]);
+  untilServing(): Promise<void> {
+    return untilServing(this, limitMs);
+  }
+
+  dataOf(member: string): string {
+    return join(seenFromHere(this.host, this.volumeOf(member)), this.options.subdirectory === true ? "data" : "");
+  }
+
+  /** Resolves when the members crash-loop. */
+  whileDown(members: readonly string[], work: () => void): Promise<void> {
+    return this.#spoil(members, work, true);
   }
 
   /** Resolves when the members crash-loop; a single member bootstraps an empty cluster instead. */
   async emptyVolume(...members: readonly string[]): Promise<void> {
-    await this.#spoil(members, "find . -mindepth 1 -delete", this.members.length > 1);
+    const empty = (): void => {
+      for (const member of members) harms.emptied(seenFromHere(this.host, this.volumeOf(member)));
+    };
+    await this.#spoil(members, empty, this.members.length > 1);
   }
 
   /** Overwrites both meta pages of the database. Resolves when the members crash-loop. */
-  async damageDatabase(...members: readonly string[]): Promise<void> {
-    const database = `${this.options.subdirectory === true ? "data/" : ""}member/snap/db`;
-    await this.#spoil(members, `dd if=/dev/urandom of=${database} bs=4096 count=2 conv=notrunc`, true);
+  damageDatabase(...members: readonly string[]): Promise<void> {
+    return harm(this, "meta pages overwritten", members);
   }
 
   /** Damages etcd-1 and etcd-2. Two that are emptied may bootstrap again, and then catch up by themselves. */
@@ -195,16 +191,13 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> {
     const former = `--peer-urls=${this.scheme}://former-${this.addressOf(member)}:2380`;
     await this.insist(this.#otherThan(member), ["member", "update", await this.#idOf(member), former]);
     // Its old connections would last.
-    await this.#spoil([member], "true", false);
+    await this.#spoil([member], () => undefined, false);
   }
 
   /** Overwrites one key until etcd raises NOSPACE, so history is the cause. It needs `quotaBytes`, such as 4 MiB. */
   async fillQuota(through = "etcd-0"): Promise<void> {
     if (this.options.quotaBytes === undefined) throw new Error("fillQuota needs a cluster with quotaBytes");
-    await until("NOSPACE", limitMs, async () => {
-      const { stderr } = await this.etcdctl(through, ["put", fillerKey], "x".repeat(300_000));
-      return stderr.includes("database space exceeded");
-    });
+    await faults.NOSPACE.stage(this, [through]);
   }
 
   /** Gives the last member too little memory. @returns its name, when it has been OOM-killed twice */
@@ -268,17 +261,17 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> {
     await this.insist("etcd-0", ["auth", "enable"]);
   }
 
-  /** Stops the members' processes, runs the script in each volume, and kills them: their supervisor starts them again. */
-  async #spoil(members: readonly string[], script: string, crashLoops: boolean): Promise<void> {
+  /** Pauses the members' processes, does the work, and kills them: their supervisor starts them again. */
+  async #spoil(members: readonly string[], work: () => void, crashLoops: boolean): Promise<void> {
     const before = await Promise.all(members.map((member) => this.exitsOf(member)));
-    await this.host.must(`set -e; pids=
+    const paused = await this.host.must(`set -e
       for volume in ${quoted(members.map((member) => this.volumeOf(member)))}; do
         for pid in $(pgrep -x etcd); do
-          if [ /proc/$pid/root${volumePath} -ef "$volume" ]; then kill -STOP $pid; pids="$pids $pid"; fi
+          if [ /proc/$pid/root${volumePath} -ef "$volume" ]; then kill -STOP $pid; printf '%s ' $pid; fi
         done
-        cd "$volume"; ${script}
-      done
-      [ -z "$pids" ] || kill -KILL $pids`);
+      done`);
+    work();
+    if (paused !== "") await this.host.must(`kill -KILL ${paused}`);
     if (!crashLoops) return await this.untilServing();
     for (const [index, member] of members.entries()) await this.#untilExits(member, (before[index] ?? 0) + 2);
   }

@@ -6,6 +6,7 @@ import { memberNamed } from "../../src/cluster-file/spec.js";
 import { loadSpec, type Spec } from "../../src/index.js";
 import { said } from "../cli/quorate.js";
 import { BrokenCluster, recover } from "../recovery/broken-cluster.js";
+import { harm } from "../truth/catalogue/harms.js";
 
 const cluster = new BrokenCluster("3.5.30");
 const pair = ["etcd-1", "etcd-2"];
@@ -35,7 +36,7 @@ test("members that a recovery has removed are no source of a backup, and their l
   const oldId = await idOf("etcd-0");
   await cluster.kill("etcd-0", ...pair);
   for (const name of pair) cpSync(cluster.dataOf(name), join(cluster.folder, `old-${name}`), { recursive: true });
-  cluster.wipe(...pair);
+  await harm(cluster, "data removed", pair);
   await cluster.must(...recover);
   await at("etcd-0", "put", "real", "1");
   for (const name of pair) await at("etcd-0", "member", "remove", await idOf(name));

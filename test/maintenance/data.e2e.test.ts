@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { DatabaseCluster } from "./database-cluster.js";
 import { onVersion } from "../support/matrix.js";
 
@@ -101,7 +102,7 @@ describe.each(onVersion("3.4.23"))("the data of three members of etcd %s", (vers
   test("is copied from the others also when etcd cannot start with its database", async () => {
     const broken = await cluster.nameOf("follower");
     await cluster.stopMember(broken);
-    cluster.shred(broken);
+    await harm(cluster, "database overwritten", [broken]);
     const ended = await cluster.quorate("rebuild", broken, "--yes");
     expect(ended.code, said(ended)).toBe(0);
     expect((await compared()).verdict).toBe("equal");

@@ -1,11 +1,13 @@
 /** A local cluster whose databases a test can fill, fragment or damage. */
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { openClient, op, type EtcdClient } from "../etcd-client/client.js";
 import { said, type Ended, LocalOperator } from "../cli/quorate.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { until } from "../support/until.js";
+import { databaseIn } from "../truth/catalogue/harms.js";
+import type { WithFiles } from "../truth/catalogue/place.js";
 import { clientOptions } from "../workload/child.js";
 
 export interface MemberRow {
@@ -18,7 +20,7 @@ export interface MemberRow {
   readonly alarms: readonly string[];
 }
 
-export class DatabaseCluster extends LocalOperator {
+export class DatabaseCluster extends LocalOperator implements WithFiles {
   readonly version: string;
 
   constructor(version: string) {
@@ -126,11 +128,23 @@ export class DatabaseCluster extends LocalOperator {
 
   /** Stops etcd on this member. */
   async stopMember(member: string): Promise<void> {
-    const data = `--data-dir=${this.dataOf(member)}`;
-    const pids = execFileSync("pgrep", ["-f", "--", data], { encoding: "utf8" }).trim().split("\n");
-    const exact = pids.filter((pid) => argvOf(pid).includes(data));
-    for (const pid of exact) process.kill(Number(pid), "SIGTERM");
-    await until(() => exact.every((pid) => !argvOf(pid).includes(data)));
+    if ((await this.#end([member], "SIGTERM")) === 0) throw new Error(`${member} does not run`);
+  }
+
+  /** Those that run are killed. All stay down. */
+  async whileDown(members: readonly string[], work: () => void): Promise<void> {
+    await this.#end(members, "SIGKILL");
+    work();
+  }
+
+  /** @returns how many processes have ended */
+  async #end(members: readonly string[], signal: NodeJS.Signals): Promise<number> {
+    const flags = members.map((member) => `--data-dir=${this.dataOf(member)}`);
+    const isMember = (pid: string): boolean => argvOf(pid).some((word) => flags.includes(word));
+    const pids = readdirSync("/proc").filter((name) => /^\d+$/.test(name) && isMember(name));
+    for (const pid of pids) process.kill(Number(pid), signal);
+    await until(() => !pids.some(isMember));
+    return pids.length;
   }
 
   /** Replaces a value in the database file of a stopped member. Returns the number of replacements. */
@@ -145,15 +159,7 @@ export class DatabaseCluster extends LocalOperator {
     writeFileSync(path, bytes);
     return changed;
   }
-
-  /** Overwrites the database file of a stopped member with invalid data. */
-  shred(member: string): void {
-    const path = databaseIn(this.dataOf(member));
-    writeFileSync(path, Buffer.alloc(readFileSync(path).length, 0x5a));
-  }
 }
-
-const databaseIn = (data: string): string => join(data, "member", "snap", "db");
 
 function argvOf(pid: string): string[] {
   try {

@@ -13,6 +13,7 @@ import { connect } from "../../src/library/open.js";
 import { grpcBalancer, type GrpcBalancer } from "../support/grpc-balancer.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { until } from "../support/until.js";
+import { fillQuota } from "../truth/catalogue/faults.js";
 
 const version = "3.5.30";
 const quota = "--quota-backend-bytes=2000000";
@@ -53,7 +54,7 @@ const defragmentations = (etcd: RealEtcd): number[] =>
 
 async function fill(etcd: RealEtcd): Promise<void> {
   const value = "x".repeat(120_000);
-  await until(async () => /database space exceeded/.test((await etcd.etcdctl("put", "big", value)).stderr));
+  await fillQuota(() => etcd.etcdctl("put", "big", value));
   await until(async () => (await etcd.etcdctl("alarm", "list")).stdout.includes("NOSPACE"));
 }
 

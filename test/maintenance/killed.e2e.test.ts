@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { until } from "../support/until.js";
 import { everyPoint, oneOf } from "../support/matrix.js";
+import { fillQuota } from "../truth/catalogue/faults.js";
 import { DatabaseCluster } from "./database-cluster.js";
 
 /** Two boundaries per step: one compaction, three defragmentations, one transfer of leadership, one disarmed alarm. */
@@ -15,7 +16,7 @@ describe("quorate, killed at a boundary while it recovers space", () => {
   test.each(oneOf(5, everyPoint(boundaries)))(
     "continues after boundary %i until the cluster accepts writes",
     async (boundary) => {
-      await expect(cluster.fill(32, 64)).rejects.toThrow(/database space exceeded/);
+      await fillQuota(() => cluster.fill(32, 64));
       await until(async () => (await cluster.members()).some(({ alarms }) => alarms.includes("NOSPACE")));
       expect((await cluster.killedAt(boundary, "recover-space", "--yes")).code).toBe(255);
       const ended = await cluster.quorate("recover-space", "--yes");
@@ -27,7 +28,7 @@ describe("quorate, killed at a boundary while it recovers space", () => {
   );
 
   test("has no further boundaries", async () => {
-    await expect(cluster.fill(32, 64)).rejects.toThrow(/database space exceeded/);
+    await fillQuota(() => cluster.fill(32, 64));
     await until(async () => (await cluster.members()).some(({ alarms }) => alarms.includes("NOSPACE")));
     expect((await cluster.killedAt(boundaries + 1, "recover-space", "--yes")).code).toBe(0);
   });

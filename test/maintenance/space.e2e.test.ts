@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { until } from "../support/until.js";
 import { onVersion } from "../support/matrix.js";
+import { fillQuota } from "../truth/catalogue/faults.js";
 import { DatabaseCluster } from "./database-cluster.js";
 
 const quota = 16 << 20;
@@ -18,7 +19,7 @@ describe.each(onVersion("3.5.30"))("a cluster of etcd %s that has no space left"
   });
 
   test("raises its alarm and refuses writes", async () => {
-    await expect(cluster.fill(64, 64)).rejects.toThrow(/database space exceeded/);
+    await fillQuota(() => cluster.fill(64, 64));
     await until(async () => (await cluster.members()).some(({ alarms }) => alarms.includes("NOSPACE")));
     await expect(cluster.etcdctl("put", "one", "more")).rejects.toThrow(/database space exceeded/);
   });

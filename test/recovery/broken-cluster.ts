@@ -1,6 +1,6 @@
-/** A local cluster whose members a test can kill and wipe. */
+/** A local cluster whose members a test can kill. */
 import { execFileSync } from "node:child_process";
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readSpecFile } from "../../src/cluster-file/load.js";
 import { memberNamed } from "../../src/cluster-file/spec.js";
@@ -56,10 +56,6 @@ export class BrokenCluster extends DatabaseCluster {
     const world = await openWorld(spec);
     for (const name of names) await world.host(name).act([{ do: "start", unit: memberNamed(spec, name).unit }]);
     await world.close();
-  }
-
-  wipe(...names: readonly string[]): void {
-    for (const name of names) rmSync(join(this.dataOf(name), "member"), { recursive: true });
   }
 
   async diagnosis(...args: readonly string[]): Promise<PrintedDiagnosis> {

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openClient } from "../etcd-client/client.js";
 import { until } from "../support/until.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { clientOptions } from "../workload/child.js";
 import { BrokenCluster } from "./broken-cluster.js";
 import { needClients, startApiServer, startPatroni } from "./real-clients.js";
@@ -53,8 +54,7 @@ test("kube-apiserver and Patroni go on when the survivor has missed 13,000 write
   await lists("?resourceVersion=0", "kept lost lost-late");
   await agrees("lost");
 
-  await cluster.kill("etcd-0", "etcd-1");
-  cluster.wipe("etcd-0", "etcd-1");
+  await harm(cluster, "data removed", ["etcd-0", "etcd-1"]);
   await cluster.must("recover", "--yes", "--name", "trial");
 
   await create("new");

@@ -2,6 +2,7 @@
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { ReleasedCluster } from "../releases/released-cluster.js";
 import { buildReleases, releases } from "../releases/releases.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { recover } from "./broken-cluster.js";
 
 beforeAll(() => buildReleases());
@@ -14,7 +15,7 @@ test("a recovery that a release has left behind the fence, before its bump, is f
   await cluster.etcdctl("put", "kept", "value");
   const before = await cluster.content();
   for (const name of ["etcd-1", "etcd-2", "etcd-0"]) await cluster.stopMember(name);
-  cluster.wipe("etcd-1", "etcd-2");
+  await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
   await cluster.releasedUntil("check-survivor", ...recover);
   expect((await cluster.must("recover", "--yes")).stdout).toContain("It is continued.");
   expect(await cluster.content()).toEqual(before);

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { explores } from "../support/matrix.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { BrokenCluster, recover } from "./broken-cluster.js";
 
 const cluster = new BrokenCluster("3.5.30");
@@ -20,8 +21,8 @@ test("a recovery that is killed after each of its steps ends with all data, and 
   await cluster.fill(16, 2);
   const before = await cluster.content();
   await cluster.kill("etcd-1", "etcd-2");
-  cluster.wipe("etcd-1");
-  cluster.shred("etcd-2");
+  await harm(cluster, "data removed", ["etcd-1"]);
+  await harm(cluster, "database overwritten", ["etcd-2"]);
   const seen = new Set<string>();
   // Checks are repeated by the next run, so it gets further as long as the plan is not new.
   for (let boundary = 0, left = await remaining(); left !== ""; left = await remaining()) {

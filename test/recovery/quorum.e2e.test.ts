@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.js";
 import { onVersion } from "../support/matrix.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { BrokenCluster, recover } from "./broken-cluster.js";
 
 const digestsIn = (folder: string): string =>
@@ -23,7 +24,7 @@ describe.each(onVersion("3.6.16"))("a lost quorum of etcd %s", (version) => {
       const late = kv.put("too-late", "a secret", {}, { deadline: 1_000 });
       await expect(late).rejects.toThrow(/no answer|request timed out/);
     });
-    cluster.wipe("etcd-1", "etcd-2");
+    await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
     const unnamed = said(await cluster.quorate("recover", "--yes"));
     expect(unnamed).toContain("E_NOT_CONFIRMED");
     expect(unnamed).toMatch(/entry \d+: put "too-late"/);
@@ -39,8 +40,8 @@ describe.each(onVersion("3.6.16"))("a lost quorum of etcd %s", (version) => {
     const before = await cluster.content();
     const { members } = await cluster.json<{ members: { hash: number }[] }>("hash-check");
     await cluster.kill("etcd-0", "etcd-1", "etcd-2");
-    cluster.wipe("etcd-0");
-    cluster.shred("etcd-1");
+    await harm(cluster, "data removed", ["etcd-0"]);
+    await harm(cluster, "database overwritten", ["etcd-1"]);
     const files = digestsIn(cluster.dataOf("etcd-2"));
     expect((await cluster.diagnosis()).survivors).toMatchObject([
       { damage: { kind: "lost-disk" } },

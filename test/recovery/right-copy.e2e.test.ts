@@ -6,6 +6,7 @@ import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
 import { said } from "../cli/quorate.js";
 import { compare, op } from "../etcd-client/client.js";
 import { onVersion } from "../support/matrix.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { BrokenCluster, recover } from "./broken-cluster.js";
 
 const all = ["etcd-0", "etcd-1", "etcd-2"];
@@ -57,7 +58,7 @@ test("a wrong value is not copied to a new member, and a copy of it does not out
   const id = (await cluster.etcdctlAt("etcd-2", "endpoint", "status")).split(", ")[1] ?? "";
   await cluster.stopMember("etcd-2");
   await cluster.etcdctlAt("etcd-0", "member", "remove", id);
-  cluster.wipe("etcd-2");
+  await harm(cluster, "data removed", ["etcd-2"]);
   expect(await text("up", "--yes", "--replace-data", "etcd-2")).toMatch(/^exit 1 .*E_HASH_SPLIT/);
   expect(await text("recover", "--yes")).toMatch(/^exit 1 .*E_HASH_SPLIT/);
   expect((await cluster.etcdctlAt("etcd-0", "member", "list")).trim().split("\n")).toHaveLength(2);
@@ -75,7 +76,7 @@ test.each(onVersion("3.5.30"))("a replay on etcd %s does not apply a transaction
     expect((await kv.txn(swap)).succeeded).toBe(true);
   });
   for (const name of all) await cluster.stopMember(name);
-  cluster.wipe("etcd-1", "etcd-2");
+  await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
   truncateSync(databaseOf("etcd-0"), 3 * 4096);
   await cluster.must(...recover);
   expect(await valueAt("etcd-0", "lock")).toBe("taken");
@@ -93,7 +94,7 @@ test("the names of snapshots show that a cut WAL lacks writes", async () => {
   await start("3.5.30", { "snapshot-count": "10" });
   await putKeys(60);
   for (const name of all) await cluster.stopMember(name);
-  cluster.wipe("etcd-1", "etcd-2");
+  await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
   const folder = join(cluster.dataOf("etcd-0"), "member", "wal");
   const wal = join(folder, readdirSync(folder).find((name) => name.endsWith(".wal")) ?? "");
   truncateSync(wal, readFileSync(wal).indexOf("key-20"));
@@ -112,7 +113,7 @@ test("the keys on a lost page of the only database come from a WAL that does not
   await start("3.5.30");
   for (const key of ["old", "deleted"]) await cluster.etcdctl("put", key, "before");
   for (const name of all) await cluster.stopMember(name);
-  cluster.wipe("etcd-1", "etcd-2");
+  await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
   await cluster.must(...recover);
   await cluster.withClient(async ({ kv }) => {
     for (let index = 0; index < 300; index += 1) {
@@ -123,7 +124,7 @@ test("the keys on a lost page of the only database come from a WAL that does not
   const values = (): Promise<string> => cluster.etcdctl("get", "", "--prefix");
   const before = await values();
   for (const name of all) await cluster.stopMember(name);
-  cluster.wipe("etcd-1", "etcd-2");
+  await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
   const bytes = readFileSync(databaseOf("etcd-0"));
   for (let at = bytes.indexOf("value of 200"); at >= 0; at = bytes.indexOf("value of 200"))
     bytes.fill(0, at - (at % 4096), at - (at % 4096) + 4096);

@@ -8,6 +8,7 @@ import { said } from "../cli/quorate.js";
 import { AlarmType, compare, op } from "../etcd-client/client.js";
 import { testedVersions } from "../support/etcd-binaries.js";
 import { onVersion } from "../support/matrix.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { BrokenCluster } from "./broken-cluster.js";
 
 const recover = ["recover", "--yes", "--name", "trial"];
@@ -59,7 +60,7 @@ test.concurrent("a promoted member counts as a voter, although the database of 3
   await putKeys(cluster, "acknowledged", 3);
   const before = await cluster.content();
   await cluster.kill("etcd-0", "etcd-1");
-  cluster.wipe("etcd-1");
+  await harm(cluster, "data removed", ["etcd-1"]);
   expect(await cluster.diagnosis()).toMatchObject({ case: "stopped", members: ["etcd-0", "etcd-2"] });
   await cluster.must("recover", "--yes");
   expect(await cluster.content()).toEqual(before);
@@ -139,7 +140,7 @@ describe.concurrent.each(onVersion("3.7.3"))("with etcd %s", (version) => {
       const before = await cluster.content();
       const { revision } = await header(cluster);
       for (const name of all) await cluster.stopMember(name);
-      cluster.wipe("etcd-1", "etcd-2");
+      await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
       if (fate === "older") copyFileSync(older, snapOf(cluster, "etcd-0"));
       else rmSync(snapOf(cluster, "etcd-0"));
       await cluster.must(...recover, "--bump-revision", "1");
@@ -174,7 +175,7 @@ test.concurrent.each(onVersion("3.4.23", testedVersions))(
     const before = v2("/net?sorted=true&quorum=true");
     expect(before.node.nodes).toMatchObject([{ value: "early" }, { value: "second" }]);
     for (const name of all) await cluster.stopMember(name);
-    cluster.wipe("etcd-1", "etcd-2");
+    await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
     await cluster.must(...recover);
     expect(v2("/net?sorted=true")).toEqual(before);
     expect(v2(`/net?wait=true&waitIndex=${modifiedIndex}`)).toMatchObject({ errorCode: 401 });
@@ -186,7 +187,7 @@ test.concurrent("the plan names the writes that are only in data that it moves a
   await cluster.stopMember("etcd-2");
   await putKeys(cluster, "missed", 2);
   for (const name of ["etcd-0", "etcd-1"]) await cluster.stopMember(name);
-  cluster.wipe("etcd-1");
+  await harm(cluster, "data removed", ["etcd-1"]);
   rmSync(join(cluster.dataOf("etcd-0"), "member", "wal"), { recursive: true });
   const { stdout } = await cluster.must("recover", "--dry-run", "--from", "etcd-2");
   expect(stdout).toMatch(/etcd-0: Only its database has the revisions after 1, up to 3.*put "missed0".*put "missed1"/s);

@@ -1,11 +1,12 @@
 /** The page during a real loss of data, which an operator fixes once and `quorate serve` heals once. */
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
 import { freePorts } from "../support/free-ports.js";
 import { needProgram } from "../support/programs.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { expectText, expectUsable, newPage } from "./browser.js";
 import { launch, signIn } from "./chromium.js";
 import { startServe, tokenIn } from "./served.js";
@@ -38,11 +39,7 @@ async function visit(options?: BrowserContextOptions): Promise<Page> {
   return page;
 }
 
-async function loseData(member: string): Promise<void> {
-  const [pid] = readFileSync(join(cluster.dataOf(member), "../state/etcd.pid"), "utf8").split(" ");
-  process.kill(Number(pid), "SIGKILL");
-  rmSync(cluster.dataOf(member), { recursive: true });
-}
+const loseData = (member: string): Promise<void> => harm(cluster, "directory removed", [member]);
 
 async function expectWhole(): Promise<void> {
   expect((await cluster.etcdctl("member", "list")).match(/, started, .*, false$/gm)).toHaveLength(3);

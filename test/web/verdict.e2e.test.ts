@@ -12,6 +12,7 @@ import { DatabaseCluster } from "../maintenance/database-cluster.js";
 import { startReceiver } from "../monitor/receiver.js";
 import { freePorts } from "../support/free-ports.js";
 import { needProgram } from "../support/programs.js";
+import { fillQuota } from "../truth/catalogue/faults.js";
 import { expectText, expectUsable, newPage } from "./browser.js";
 import { launch, signIn } from "./chromium.js";
 import { ask, startServe, tokenIn } from "./served.js";
@@ -102,7 +103,7 @@ it("shows the cause and the log of a member that was stopped, a gap in its chart
 });
 
 it("calls no member healthy under NOSPACE", async () => {
-  await expect(cluster.fill(64, 64)).rejects.toThrow(/database space exceeded/);
+  await fillQuota(() => cluster.fill(64, 64));
   const page = await visit();
   await expectText(page, /rejects writes under the alarm NOSPACE[^]*quorate recover-space/);
   // On a busy machine, members may miss the deadline of a single observation.

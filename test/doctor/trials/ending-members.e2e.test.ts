@@ -1,7 +1,8 @@
 /** One of three members ends or differs, while the others have a quorum. There is no cluster file. */
-import { cpSync, renameSync, rmSync } from "node:fs";
+import { cpSync, renameSync } from "node:fs";
 import { expect } from "vitest";
 import { until } from "../../lab/execute.js";
+import { harms } from "../../truth/catalogue/harms.js";
 import { changeValues } from "./ending/damage.js";
 import {
   changeMembers,
@@ -38,7 +39,7 @@ runTrials([
     lines: everyLine,
     async stage(setting) {
       const staged = await withoutThird(setting);
-      rmSync(staged.member.dataDir, { recursive: true });
+      harms["directory removed"](staged.member.dataDir);
       await failsWith(staged.member, /has already been bootstrapped/);
       return rejoining(staged, { folder: [...logsOf(staged.member), "--data-dir", staged.member.dataDir] });
     },
@@ -55,7 +56,7 @@ runTrials([
       await etcd.ready();
       await putKeys(etcd, 3);
       await member.stop();
-      rmSync(member.dataDir, { recursive: true });
+      harms["directory removed"](member.dataDir);
       renameSync(`${member.dataDir}.old`, member.dataDir);
       await failsWith(member, /tocommit/);
       return rejoining(staged);
@@ -108,7 +109,7 @@ runTrials([
       const { etcd, member, scene } = await withoutThird(setting);
       await changeMembers(etcd, "remove", await idOf(etcd, member.name));
       await changeMembers(etcd, "add", member.name, `--peer-urls=${member.peerUrl}`);
-      rmSync(member.dataDir, { recursive: true });
+      harms["directory removed"](member.dataDir);
       const joining = "--initial-cluster-state=existing";
       const tooFew = `--initial-cluster=m1=${memberOf(etcd, "m1").peerUrl},m3=${member.peerUrl}`;
       await failsWith(member, /member count is unequal/, [joining, tooFew]);
@@ -126,7 +127,7 @@ runTrials([
     async stage(setting) {
       const staged = await withoutThird(setting);
       const { etcd, member } = staged;
-      rmSync(member.dataDir, { recursive: true });
+      harms["directory removed"](member.dataDir);
       member.start([`--initial-cluster=m3=${member.peerUrl}`, "--initial-cluster-token=other"]);
       await etcd.ready();
       await untilLogged(member, /cluster ID mismatch/);

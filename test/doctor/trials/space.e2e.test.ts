@@ -3,6 +3,7 @@ import { expect } from "vitest";
 import { until } from "../../lab/execute.js";
 import { DatabaseCluster } from "../../maintenance/database-cluster.js";
 import type { RealEtcd } from "../../support/real-etcd.js";
+import { fillQuota } from "../../truth/catalogue/faults.js";
 import { runTrials } from "./run-trials.js";
 import { localShell, runAdvice } from "./shell.js";
 import { compactAll, fill, quotaBytes, smallEtcd, statusOf } from "./staging/filling.js";
@@ -86,7 +87,7 @@ runTrials([
       const cluster = new DatabaseCluster(version);
       atEnd(() => cluster.leave());
       await cluster.start({ "quota-backend-bytes": String(quotaBytes) });
-      await expect(cluster.fill(64, 100)).rejects.toThrow("database space exceeded");
+      await fillQuota(() => cluster.fill(64, 100));
       const shell = localShell(cluster.folder, version);
       return {
         looks: { file: [] },

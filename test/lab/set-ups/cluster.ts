@@ -102,6 +102,7 @@ export class SetUpCluster implements OwnedPlace {
     await this.#onHosts(members, this.setUp.supervisor.start);
   }
 
+  /** Resolves when the members were started again, and have crashed. */
   async whileDown(members: readonly string[], work: () => void): Promise<void> {
     await this.stop(members);
     work();

@@ -6,6 +6,7 @@ import { LocalOperator, said } from "../../cli/quorate.js";
 import { recover } from "../../recovery/broken-cluster.js";
 import { freePorts } from "../../support/free-ports.js";
 import { until } from "../../support/until.js";
+import { harm } from "../../truth/catalogue/harms.js";
 import { ask, tokenIn } from "../../web/served.js";
 import { ReleasedCluster } from "../released-cluster.js";
 import type { Release } from "../releases.js";
@@ -99,7 +100,7 @@ export function storedBy(release: Release): void {
   it("a recovery that was killed after it removed the other members is finished", async () => {
     const content = await cluster.content();
     await cluster.kill("etcd-0", "etcd-1", "etcd-2");
-    cluster.wipe("etcd-1", "etcd-2");
+    await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
     await cluster.releasedUntil("remove-others", ...recover);
     const record = readFileSync(cluster.at(".quorate/trial/members/etcd-0/state/recovery.json"), "utf8");
     if (release.name !== "dc419e5") expect(JSON.parse(record)).toMatchObject({ format: 2 });

@@ -1,7 +1,7 @@
-/** What can happen to the files of a stopped member. */
-import { copyFileSync, existsSync, openSync, closeSync, readdirSync, readSync, rmSync, statSync } from "node:fs";
-import { truncateSync, writeFileSync, writeSync } from "node:fs";
-import { join } from "node:path";
+/** The damages among which a generated case chooses. A new one changes the case of every seed. */
+import { closeSync, copyFileSync, existsSync, openSync, readdirSync, readSync, rmSync, truncateSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { harms, overwrite } from "./harms.js";
 
 export interface MemberFiles {
   /** The folder `member` of the data. */
@@ -28,15 +28,9 @@ function newestLog({ member }: MemberFiles): { path: string; used: number } {
   return { path, used: bytes.findLastIndex((byte) => byte !== 0) + 1 };
 }
 
-export function overwrite(path: string, at: number, bytes: Buffer): void {
-  const file = openSync(path, "r+");
-  writeSync(file, bytes, 0, bytes.length, at);
-  closeSync(file);
-}
-
 export const damages = {
   none: () => undefined,
-  "data removed": ({ member }) => rmSync(member, { recursive: true }),
+  "data removed": ({ member }) => harms["data removed"](dirname(member)),
   "log removed": ({ member }) => rmSync(join(member, "wal"), { recursive: true }),
   "log cut"(files) {
     const { path, used } = newestLog(files);
@@ -53,8 +47,7 @@ export const damages = {
   },
   "database removed": (files) => rmSync(databaseOf(files)),
   "database cut": (files) => truncateSync(databaseOf(files), 3 * 4096),
-  "database overwritten": (files) =>
-    writeFileSync(databaseOf(files), Buffer.alloc(statSync(databaseOf(files)).size, 0x5a)),
+  "database overwritten": ({ member }) => harms["database overwritten"](dirname(member)),
   "database older"(files) {
     if (existsSync(files.olderDatabase)) copyFileSync(files.olderDatabase, databaseOf(files));
   },

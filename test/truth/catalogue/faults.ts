@@ -1,42 +1,9 @@
 /** The faults, each staged in one way for every place. */
-import { readdirSync, rmSync, statSync } from "node:fs";
-import { join } from "node:path";
-import { overwrite } from "./damage.js";
-import type { FaultPlace, WithFiles } from "./place.js";
-import { flipWalRecord } from "./wal-record.js";
+import { harm } from "./harms.js";
+import type { FaultPlace, WithEtcdctl } from "./place.js";
 
 export const fillerKey = "/filler";
-const pageBytes = 4096;
-const mostWrites = 10_000;
-
-const garbage = (bytes: number): Buffer => Buffer.alloc(bytes, "Z");
-const databaseIn = (data: string): string => join(data, "member", "snap", "db");
-
-/** What happens to the data directory of a member that does not run. */
-export const harms = {
-  /** The directory stays, since it may be a mount point. */
-  emptied(data) {
-    for (const name of readdirSync(data)) rmSync(join(data, name), { recursive: true });
-  },
-  removed: (data) => rmSync(data, { recursive: true }),
-  "WAL damaged": flipWalRecord,
-  "meta pages overwritten": (data) => overwrite(databaseIn(data), 0, garbage(2 * pageBytes)),
-  "database overwritten": (data) => overwrite(databaseIn(data), 0, garbage(statSync(databaseIn(data)).size)),
-  /** Not emptied: two empty members may join the third again, and catch up by themselves. */
-  destroyed(data) {
-    const wal = join(data, "member", "wal");
-    for (const name of readdirSync(wal)) overwrite(join(wal, name), 0, garbage(1 << 20));
-    overwrite(databaseIn(data), 0, garbage(statSync(databaseIn(data)).size));
-  },
-} satisfies Record<string, (dataDirectory: string) => void>;
-
-export type Harm = keyof typeof harms;
-
-export function harm(place: WithFiles, how: Harm, members: readonly string[]): Promise<void> {
-  return place.whileDown(members, () => {
-    for (const member of members) harms[how](place.dataOf(member));
-  });
-}
+const fillMs = 600_000;
 
 /**
  * Writes until etcd raises NOSPACE.
@@ -45,7 +12,8 @@ export function harm(place: WithFiles, how: Harm, members: readonly string[]): P
  */
 export async function fillQuota(write: (index: number) => Promise<unknown>): Promise<void> {
   const isFull = (said: unknown): boolean => String(said).includes("database space exceeded");
-  for (let index = 0; index < mostWrites; index += 1) {
+  const end = Date.now() + fillMs;
+  for (let index = 0; Date.now() < end; index += 1) {
     try {
       const answer = (await write(index)) as { stderr?: string } | undefined;
       if (isFull(answer?.stderr)) return;
@@ -54,7 +22,7 @@ export async function fillQuota(write: (index: number) => Promise<unknown>): Pro
       throw error;
     }
   }
-  throw new Error(`the quota was not reached by ${mostWrites} writes`);
+  throw new Error(`the quota was not reached in ${fillMs} ms`);
 }
 
 export interface Fault {
@@ -88,7 +56,8 @@ export const faults = {
   },
   NOSPACE: {
     causes: ["no-compaction", "rewritten-keys"],
-    stage: (place, [through = ""]) => fillQuota(() => place.etcdctl(through, ["put", fillerKey], "x".repeat(300_000))),
+    stage: (place: WithEtcdctl, [through = ""]) =>
+      fillQuota(() => place.etcdctl(through, ["put", fillerKey], "x".repeat(300_000))),
   },
 } satisfies Record<string, Fault>;
 

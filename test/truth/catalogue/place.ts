@@ -6,14 +6,11 @@ export interface Answer {
   readonly stderr: string;
 }
 
-export interface WithFiles {
+export interface WithFiles<Member = string> {
   /** The member's data directory, as this process finds it. */
-  dataOf(member: string): string;
-  /**
-   * Does the work while these members do not run. Where a supervisor starts them again, it resolves when they have
-   * crashed; elsewhere they stay down.
-   */
-  whileDown(members: readonly string[], work: () => void): Promise<void>;
+  dataOf(member: Member): string;
+  /** Does the work while these members do not run. The place says whether they then stay down or are started. */
+  whileDown(members: readonly Member[], work: () => void): Promise<void>;
 }
 
 export interface WithEtcdctl {

@@ -51,7 +51,7 @@ class Scene {
   }
 
   /** Runs the fault and its repair, which returns quorate's exit code, between the checks. */
-  async check(run: () => Promise<number>, isEdited: boolean): Promise<void> {
+  async expectRepaired(run: () => Promise<number>, isEdited: boolean): Promise<void> {
     const { cluster } = this;
     expect(await cluster.aidsAtHand(), "what quorate must do without").toEqual([]);
     await makeLeader(cluster, this.leader);
@@ -122,7 +122,7 @@ export function faultsOn(setUp: SetUp): void {
       const place = scene.cluster;
       const hit = one.hits.map((index) => place.memberAt(index));
       const shell = one.overSsh === true ? Shell.ofOperator(place) : await Shell.onHostOf(place, one.hits[0]);
-      await scene.check(async () => {
+      await scene.expectRepaired(async () => {
         await faults[one.fault].stage(place, hit);
         return await diagnoseAndRepair(shell, one);
       }, one.isEdited === true);
@@ -132,7 +132,7 @@ export function faultsOn(setUp: SetUp): void {
   test("a restore brings back the keys of a snapshot, and no later ones", async () => {
     const place = scene.cluster;
     const snapshot = join(place.operatorHome, "snapshot.db");
-    await scene.check(async () => {
+    await scene.expectRepaired(async () => {
       await insist(place, scene.leader, ["snapshot", "save", snapshot]);
       await insist(place, scene.leader, ["del", "/kept-", "--prefix"]);
       await putKeys(place, scene.leader, "later", 3);

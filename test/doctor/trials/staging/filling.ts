@@ -1,6 +1,7 @@
 /** Fills the database of a single member. */
 import { openClient, type EtcdClient } from "../../../etcd-client/client.js";
 import type { RealEtcd } from "../../../support/real-etcd.js";
+import { fillQuota } from "../../../truth/catalogue/faults.js";
 import type { Setting } from "../trial.js";
 import { memberOf, mustCtl, plainEtcd } from "./plain-etcd.js";
 
@@ -19,14 +20,8 @@ export async function smallEtcd(setting: Setting, args: readonly string[] = []):
 }
 
 /** Writes until etcd refuses for its quota. */
-export async function fill({ client }: Filled, keyOf: (index: number) => string, valueBytes: number): Promise<void> {
-  try {
-    for (let index = 0; index < 10_000; index += 1) await client.kv.put(keyOf(index), Buffer.alloc(valueBytes, "v"));
-  } catch (error) {
-    if (String(error).includes("database space exceeded")) return;
-    throw error;
-  }
-  throw new Error("the quota was not reached");
+export function fill({ client }: Filled, keyOf: (index: number) => string, valueBytes: number): Promise<void> {
+  return fillQuota((index) => client.kv.put(keyOf(index), Buffer.alloc(valueBytes, "v")));
 }
 
 export async function statusOf(etcd: RealEtcd): Promise<{ dbSize: number; header: { revision: number } }> {
