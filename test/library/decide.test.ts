@@ -1,8 +1,8 @@
 /** What a caller decides between `prepare` and `apply`, on a fake world. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.js";
+import { memberNamed } from "../../src/cluster-file/spec.js";
 import type { Prepared } from "../../src/library/change/prepared.js";
-import { stop } from "../../src/library/change/stop.js";
 import { up } from "../../src/library/change/up.js";
 import type { Context } from "../../src/library/context.js";
 import type { JobEvent } from "../../src/library/events.js";
@@ -36,11 +36,12 @@ it("a plan that is left is neither asked about nor applied", async () => {
 });
 
 it.each([
-  ["goes on until the cluster is healthy", recover, ["stopped", "healthy"]],
-  ["ends before a case that its caller does not want", endingEarly, ["stopped"]],
+  ["goes on until the cluster is healthy", recover, ["damaged-member", "healthy"]],
+  ["ends before a case that its caller does not want", endingEarly, ["damaged-member"]],
 ])("recover %s", async (_, job, cases) => {
   await up(context);
-  await stop(context);
+  // The fake has no database files, so a member that is down counts as damaged.
+  await session.host("c").act([{ do: "stop", unit: memberNamed(fake.spec, "c").unit, graceSeconds: 1 }]);
   const events: JobEvent[] = [];
   const result = await job(context, { onEvent: (event) => events.push(event) });
   expect(events.flatMap((event) => (event.type === "diagnosed" ? [event.recovery.diagnosis.case] : []))).toEqual(cases);
