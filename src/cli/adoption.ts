@@ -1,4 +1,4 @@
-/** Reading a cluster that quorate did not create, and taking it over: for `adopt`, and for a repair on this machine. */
+/** Reading a cluster that quorate did not create, and taking it over. */
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { planLines } from "../render/plan-text.js";
@@ -35,10 +35,8 @@ export interface AdoptOptions extends SecretOptions, LoginOptions {
   readonly yes?: boolean;
 }
 
-/** Hosts as they were named, or a member of this machine. withoutSsh: the hosts of the others are not read. */
-export type Subject =
-  | { readonly targets: readonly Target[] }
-  | { readonly here: FoundHere; readonly withoutSsh?: true };
+/** Hosts as they were named, or a member of this machine. */
+export type Subject = { readonly targets: readonly Target[] } | { readonly here: FoundHere };
 
 export interface Inspected {
   readonly adoption: AnyAdoption;
@@ -62,7 +60,7 @@ export async function inspectAdoption(session: Session, subject: Subject, option
     name: options.name ?? "etcd",
     targets,
     unit: here?.runner === "unit" ? here.id : options.unit?.replace(/\.service$/, ""),
-    ssh: "withoutSsh" in subject ? { ...ssh, use: "off" } : ssh,
+    ssh,
     trust: await readOwnTrust(trustFilesOf(session, options, here), cwd, resolve(cwd, session.file)),
     gone: options.gone,
     reading: { file: session.file, cwd, env },

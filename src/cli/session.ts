@@ -28,6 +28,8 @@ export interface Session {
   readonly fileFrom: "flag" | "variable" | "default";
   /** etcdctl's flags, as far as the verb has them. */
   readonly access: AccessFlags;
+  /** Where nothing names a cluster, the members' files are looked for on this machine. */
+  readonly isForRepair?: boolean | undefined;
   /** Print lines on standard output; nothing with --json. Control characters in them are made visible. */
   print(...lines: readonly string[]): void;
   /** Print lines on standard error; nothing with --json. */

@@ -1,5 +1,6 @@
 /** Consent by typing the cluster's name, for what must not happen to the wrong cluster. */
 import type { Command } from "commander";
+import type { Connection } from "../cluster-file/connection.js";
 import type { Spec } from "../cluster-file/spec.js";
 import { adviceWord } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
@@ -19,11 +20,15 @@ export const declareName = (command: Command): Command =>
 
 /** For a job that does not need the name. @throws QuorateError E_NOT_CONFIRMED when that of another cluster is given */
 export async function demandNamedCluster(session: Session, context: Context, { name }: NameOptions): Promise<void> {
-  if (name !== undefined) demandSame(session, (await context.readConnection()).name, name);
+  if (name !== undefined) demandSame(session, await context.readConnection(), name);
 }
 
-function demandSame(session: Session, cluster: string, name: string): void {
+function demandSame(session: Session, { name: cluster, file }: Connection, name: string): void {
   if (name === cluster) return;
+  if (!file)
+    throw new QuorateError("E_NOT_CONFIRMED", `the cluster's name is ${cluster}, not ${name}; nothing was changed`, {
+      next: `give --name ${adviceWord(cluster)}`,
+    });
   throw new QuorateError("E_NOT_CONFIRMED", `${session.file} describes ${cluster}, not ${name}; nothing was changed`, {
     next: `give --name ${adviceWord(cluster)}, or another cluster file with --file`,
   });
@@ -31,7 +36,7 @@ function demandSame(session: Session, cluster: string, name: string): void {
 
 /** Check the cluster's name before anything is observed. @throws QuorateError E_NOT_CONFIRMED */
 export function demandName(session: Session, spec: Spec, { yes, name }: NameOptions): void {
-  if (name !== undefined) demandSame(session, spec.name, name);
+  if (name !== undefined) demandSame(session, spec, name);
   if (yes === true ? name === undefined : !session.terminal.interactive || session.json)
     throw new QuorateError("E_NOT_CONFIRMED", "the cluster's name was not given; this change was not made", {
       next: `give --yes --name ${adviceWord(spec.name)}`,

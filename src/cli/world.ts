@@ -15,9 +15,10 @@ export { demandFitTrust } from "../library/file-context.js";
 
 export function contextOf(session: Session, flags: SecretOptions & VaultOptions & ConnectionFlags = {}): Context {
   const { cwd, env, interactive } = session.terminal;
+  const secrets = secretsOf(session, flags);
   return fileContext(session.file, {
-    ...secretsOf(session, flags),
-    ...accessOf(session),
+    ...secrets,
+    ...accessOf(session, secrets),
     cwd,
     env,
     command: session.command,

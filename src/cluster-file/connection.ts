@@ -3,6 +3,7 @@ import { adviceWord } from "../base/errors/advice.js";
 import type { BackupSpec } from "./backup-spec.js";
 import type { HealSpec } from "./heal.js";
 import type { Login } from "./login.js";
+import type { Machines, MemberAddresses } from "./machines.js";
 import type { MaintenanceSpec } from "./maintenance.js";
 import type { ReleaseSpec } from "./release-spec.js";
 import type { Spec } from "./spec.js";
@@ -26,6 +27,10 @@ export interface Connection {
   readonly canRepair?: boolean | undefined;
   /** For members that were found in containers or pods. Their URLs are reached through these. */
   readonly workload?: Workload | undefined;
+  /** For members that were found on hosts, or on this machine for a repair. Their URLs are reached through these. */
+  readonly machines?: Machines | undefined;
+  /** The cluster's members besides those of `workload` or `machines`. Only their API is reached. */
+  readonly others?: readonly MemberAddresses[] | undefined;
   /** What a connection file names in place of endpoints, and its `name`. There are no members until it is found. */
   readonly sought?: (WorkloadRequest & { readonly name?: string | undefined }) | undefined;
   /** Members that are to leave the cluster, and may still serve. */
@@ -75,9 +80,9 @@ const isSpec = (connection: Connection): connection is Spec => "stateDir" in con
 /** For work that can say more with a cluster file. @returns undefined when the connection is not from one */
 export const specBehind = (connection: Connection): Spec | undefined => (isSpec(connection) ? connection : undefined);
 
-/** Whether every verb works. The spec of members in containers is only for their repairs. */
+/** Whether every verb works. The spec of members that were found is only for their repairs. */
 export const hasClusterFile = (connection: Connection): boolean =>
-  isSpec(connection) && connection.workload === undefined;
+  isSpec(connection) && (connection.workload ?? connection.machines) === undefined;
 
 /** Whether the members can be asked only with a client certificate from the operator's records. */
 export const needsRecordedClient = (connection: Connection): boolean => specBehind(connection)?.tls !== undefined;

@@ -255,7 +255,8 @@ export interface TrustPhase {
 }
 
 export interface ServiceSpec {
-  readonly kind: "systemd" | "process" | "static-pod" | "container";
+  /** systemd: a unit of quorate. unit: one that somebody else has written. */
+  readonly kind: "systemd" | "process" | "static-pod" | "container" | "unit";
   readonly user: string;
   readonly group: string;
   /** LimitNOFILE. */

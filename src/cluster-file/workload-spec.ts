@@ -3,9 +3,12 @@ import { posix } from "node:path";
 import { byHand, quorate } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import type { Connection } from "./connection.js";
-import { resolveConsumers, usualRelease } from "./resolve/resolve.js";
-import type { Endpoint, HostSpec, MemberSpec, ServiceSpec, Spec } from "./spec.js";
-import type { ContainerListener, ContainerStorage, Workload, WorkloadMember } from "./workload.js";
+import { foundMember, specOfFound } from "./found-spec.js";
+import type { MemberAddresses } from "./machines.js";
+import type { MemberSpec, ServiceSpec, Spec } from "./spec.js";
+import type { ContainerStorage, Workload, WorkloadMember } from "./workload.js";
+
+export const usualHelperImage = "busybox:1.37";
 
 /** A helper runs as etcd's user, so an owner is set only where that is root. */
 export const containerService: ServiceSpec = {
@@ -34,64 +37,17 @@ export function specOfWorkload(connection: Connection, workload: Workload, recor
       remedies,
     });
   });
-  return {
-    ...connection,
-    token: workload.members[0]?.settings["initial-cluster-token"] ?? "etcd-cluster",
-    file: connection.file ?? "",
-    stateDir: records,
-    etcd: { version: undefined, settings: {}, accept: [] },
-    members,
-    former: [],
-    // The certificates are the owner's, so no plan judges or changes them.
-    tls: undefined,
-    service: containerService,
-    release: connection.release ?? usualRelease,
-    consumers: resolveConsumers(undefined),
-  };
+  const settings = workload.members[0]?.settings;
+  return specOfFound(connection, { members, service: containerService, settings, records });
 }
-
-/** Released programs take every host that is not local for one of ssh. This one has no name, so ssh never gets it. */
-const elsewhere: HostSpec = {
-  kind: "ssh",
-  host: "",
-  user: undefined,
-  port: undefined,
-  identity: undefined,
-  jump: undefined,
-  become: "none",
-  ports: "direct",
-};
 
 /** One member, also of a workload that is only read. quorate's own files are on the volume, as nothing else lasts. */
-export function memberOf({ name, client, peer }: WorkloadMember, storage: ContainerStorage): MemberSpec {
-  const state = posix.join(storage.volumes[0], ".quorate");
-  const peerEndpoint = endpointOf(peer);
-  return {
-    name,
-    address: peerEndpoint.address,
-    client: endpointOf(client),
-    peer: peerEndpoint,
-    host: elsewhere,
-    unit: "etcd",
-    paths: {
-      data: storage.data,
-      wal: storage.walDir,
-      walDir: storage.walDir,
-      certificates: posix.join(state, "certificates"),
-      binaries: posix.join(state, "bin"),
-      unit: posix.join(state, "etcd.yaml"),
-      state,
-    },
-  };
+export function memberOf(member: WorkloadMember, { data, walDir, volumes }: ContainerStorage): MemberSpec {
+  return foundMember(addressesOf(member), { data, walDir, state: posix.join(volumes[0], ".quorate") });
 }
 
-function endpointOf({ urls: [url] }: ContainerListener): Endpoint {
-  const { host, port } = addressIn(url);
-  return { address: host, port, url, listen: [] };
-}
-
-/** @returns the host without brackets */
-export function addressIn(url: string): { host: string; port: number } {
-  const { hostname, port, protocol } = new URL(url);
-  return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) || (protocol === "https:" ? 443 : 80) };
-}
+export const addressesOf = ({ name, client, peer }: WorkloadMember): MemberAddresses => ({
+  name,
+  clientUrl: client.urls[0],
+  peerUrl: peer.urls[0],
+});

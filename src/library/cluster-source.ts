@@ -5,10 +5,9 @@ import { asHealed } from "../adapters/records/healing.js";
 import { QuorateError } from "../base/errors/errors.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { readConnectionFile, type ConnectionReading } from "../cluster-file/load-connection.js";
-import { needsHosts } from "../cluster-file/needs-hosts.js";
 import type { Spec } from "../cluster-file/spec.js";
-import { specOfWorkload } from "../cluster-file/workload-spec.js";
 import type { ClusterOptions, Context } from "./context.js";
+import { repairSpecOf } from "./found/repair-spec.js";
 import { withMembersFound } from "./workloads/of-file.js";
 
 export interface Access {
@@ -16,13 +15,15 @@ export interface Access {
   readonly connect?: (() => Promise<Connection>) | undefined;
   /** `connect` counts only while the file does not exist. A restore may write that file. */
   readonly fileWins?: boolean | undefined;
-  /** Makes the connection when the file does not exist, and only for work that needs no hosts. */
+  /** Makes the connection when the file does not exist. */
   readonly find?: (() => Promise<Connection>) | undefined;
+  /** `find` also serves work that needs hosts. */
+  readonly isForRepair?: boolean | undefined;
   /** Changes what the file says. */
   readonly amend?: (<C extends Connection>(ofFile: C) => Promise<C>) | undefined;
 }
 
-export interface ClusterSource extends Pick<Context, "readConnection" | "readSpec"> {
+export interface ClusterSource extends Pick<Context, "readConnection" | "readSpec" | "namedBy"> {
   usesFile(): boolean;
   /** Gives the caller's login to a spec that a job has read itself, such as that of an earlier run. */
   withLogin(spec: Spec): Promise<Spec>;
@@ -50,35 +51,35 @@ export function clusterSource(
   const read = (): Promise<ConnectionReading> => reading ?? (exists() ? (reading = readHealed()) : readHealed());
   let amending: Promise<Connection> | undefined;
   const amendOnce = <C extends Connection>(written: C): Promise<C> => (amending ??= amended(written)) as Promise<C>;
+  async function readConnection(): Promise<Connection> {
+    if (connect !== undefined && !usesFile()) return (connecting ??= connect());
+    if (find !== undefined && !exists()) return (connecting ??= find());
+    const ofFile = await read().catch((error: unknown) => Promise.reject(exists() ? error : withOtherWay(error)));
+    return amendOnce(ofFile.connection);
+  }
+  let specifying: Promise<Spec> | undefined;
+  const specOfFound = (): Promise<Spec> =>
+    (specifying ??= readConnection().then((connection) => repairSpecOf(connection, env ?? process.env)));
   return {
     usesFile,
+    namedBy: namedBy(options),
     withLogin: async (spec) => (spec.login === undefined && spec.words === undefined ? amended(spec) : spec),
-    async readConnection() {
-      if (connect !== undefined && !usesFile()) return (connecting ??= connect());
-      if (find !== undefined && !exists()) return (connecting ??= find());
-      const ofFile = await read().catch((error: unknown) => Promise.reject(exists() ? error : withOtherWay(error)));
-      return amendOnce(ofFile.connection);
-    },
+    readConnection,
     async readSpec(how) {
-      if (connect !== undefined && !usesFile()) {
-        if (fileWins) throw onlyEndpoints(file);
-        return specOfFound(await (connecting ??= connect()));
-      }
+      if (!usesFile() && fileWins) throw onlyEndpoints(file);
+      if (!usesFile() || (namedBy(options) === "search" && !exists())) return specOfFound();
       const { connection, warnings } = await read();
-      if (connection.workload !== undefined) return specOfFound(await amendOnce(connection));
       const spec = specBehind(connection);
-      if (spec === undefined) throw needsHosts(file);
+      if (spec === undefined) return specOfFound();
       if (how?.warn === true) options.onFileWarnings?.(warnings);
       return amendOnce(spec);
     },
   };
 }
 
-/** @throws QuorateError E_NEEDS_HOSTS for endpoints; E_ADOPT_KEEPER, E_DATA_ELSEWHERE */
-function specOfFound(connection: Connection): Spec {
-  const { workload, records } = connection;
-  if (workload === undefined || records === undefined) throw needsHosts();
-  return specOfWorkload(connection, workload, records);
+function namedBy({ connect, fileWins, find, isForRepair }: Access): NonNullable<Context["namedBy"]> {
+  if (connect !== undefined && fileWins !== true) return "caller";
+  return find !== undefined && isForRepair === true ? "search" : "file";
 }
 
 function withOtherWay(error: unknown): unknown {

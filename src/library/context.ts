@@ -43,6 +43,8 @@ export interface Context {
   readonly cwd: string;
   readonly command: string;
   readonly options: ClusterOptions;
+  /** What names the cluster of a repair. search: the file, and while there is none this machine. Default: the file. */
+  readonly namedBy?: "file" | "caller" | "search" | undefined;
   /** Of a caller with rules of its own, as `serve` has. Without it, every plan goes on to consent. */
   readonly decide?: Decide | undefined;
   /**

@@ -20,7 +20,7 @@ export interface ContextOptions extends ClusterOptions, Access {
 export function fileContext(file: string, options: ContextOptions): Context {
   const { cwd = process.cwd(), env = process.env, command } = options;
   const backup = { cwd, ...options.vaults };
-  const { usesFile, readConnection, readSpec, withLogin } = clusterSource(file, { ...options, cwd, env });
+  const { usesFile, namedBy, readConnection, readSpec, withLogin } = clusterSource(file, { ...options, cwd, env });
   const inConnection: Context["inConnection"] = async (work) => {
     const connection = await readConnection();
     const world = await openConnection(connection, { backup, env });
@@ -37,6 +37,7 @@ export function fileContext(file: string, options: ContextOptions): Context {
     cwd,
     command,
     options,
+    namedBy,
     readConnection,
     inConnection,
     readSpec,

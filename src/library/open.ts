@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import { connectionTo, loginOf, wordsFor, type ConnectionRequest } from "../cluster-file/connection-to.js";
 import type { Connection } from "../cluster-file/connection.js";
+import type { HostsRequest } from "../cluster-file/machines.js";
 import type { WorkloadRequest } from "../cluster-file/workload.js";
 import { archive } from "./backups/archive.js";
 import { archiveStatus } from "./backups/archive-status.js";
@@ -86,13 +87,33 @@ export function connect(options: ConnectOptions): Promise<Cluster>;
  * @throws QuorateError E_USAGE, E_NO_CONTAINER, E_CONTAINER, E_CONTAINER_DENIED
  */
 export function connect(options: WorkloadOptions): Promise<Cluster>;
-export async function connect(options: ConnectOptions | WorkloadOptions): Promise<Cluster> {
-  const isOfWorkload = (given: typeof options): given is WorkloadOptions => "kube" in given || "container" in given;
-  const connection = isOfWorkload(options) ? await connectionToWorkload(options) : connectionWithWords(options);
+/**
+ * Find the members on these hosts, whatever runs them, and return the calls for their cluster. `rebuild`, `recover` and
+ * `restore` work there too, and change none of the owner's files.
+ * @throws QuorateError E_USAGE, E_ADOPT_NONE, E_NEEDS_HOSTS, E_NOT_ROOT, E_SSH_*
+ */
+export function connect(options: OnHostsOptions): Promise<Cluster>;
+export async function connect(options: ConnectOptions | WorkloadOptions | OnHostsOptions): Promise<Cluster> {
+  const connection = await connectionFor(options);
   return clusterOf(new Calls(contextsOf("cluster.yaml", { ...options, connect: async () => connection })));
 }
 
 type WorkloadOptions = WorkloadRequest & Omit<ConnectOptions, "endpoints">;
+
+type OnHostsOptions = HostsRequest & Pick<ClusterOptions, "sudoPassword"> & Omit<ConnectOptions, "endpoints">;
+
+async function connectionFor(options: ConnectOptions | WorkloadOptions | OnHostsOptions): Promise<Connection> {
+  const isOfWorkload = (given: typeof options): given is WorkloadOptions => "kube" in given || "container" in given;
+  if ("ssh" in options && !("endpoints" in options)) return connectionToHosts(options);
+  return isOfWorkload(options) ? connectionToWorkload(options) : connectionWithWords(options as ConnectOptions);
+}
+
+async function connectionToHosts(options: OnHostsOptions): Promise<Connection> {
+  const { findOnHosts } = await import("./found/on-hosts.js");
+  const { ssh, unit, become, env = process.env } = options;
+  const login = { ...loginOf(options), user: options.user };
+  return { ...(await findOnHosts({ ssh, unit, become }, { ...options, env, login })), timeouts: options.timeouts };
+}
 
 function connectionWithWords(options: ConnectOptions): Connection {
   const made = connectionTo(options);

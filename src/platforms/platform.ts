@@ -58,9 +58,9 @@ export const keeps = (platform: Platform, topic: Topic): boolean => platform.kee
 
 /**
  * installed: quorate writes the units, and installs etcd. static-pods: it only moves manifests and data. containers: it
- * only stops and starts them, and moves data on their volumes.
+ * only stops and starts them, and moves data on their volumes. units: the same for somebody else's units.
  */
-export type Plans = "installed" | "static-pods" | "containers";
+export type Plans = "installed" | "static-pods" | "containers" | "units";
 
 export interface NodeCertificates {
   readonly ca: string;

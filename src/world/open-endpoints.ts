@@ -4,15 +4,24 @@ import type { Timeouts } from "../adapters/etcd/transport/session.js";
 import type { Clock } from "../base/time/clock.js";
 import type { Connection } from "../cluster-file/connection.js";
 import { metricsUrlAt } from "../cluster-file/metrics-urls.js";
-import type { Workload } from "../cluster-file/workload.js";
+import { clusterTargetOf } from "../cluster-file/target.js";
+import type { OpenedMachines } from "./open-machines.js";
 import type { ConnectionWorld, World } from "./world.js";
 
 export async function openEndpoints(
   connection: Connection,
   clock: Clock,
 ): Promise<ConnectionWorld & Pick<World, "close">> {
-  const { login, workload } = connection;
-  if (workload !== undefined) return openInContainers(connection, workload, clock);
+  const { login } = connection;
+  const target = clusterTargetOf(connection);
+  if (target.kind === "workload") {
+    const { openWorkload } = await import("./open-workload.js");
+    return withCluster(connection, await openWorkload(target.workload, login), clock);
+  }
+  if (target.kind === "machines") {
+    const { openMachines } = await import("./open-machines.js");
+    return withCluster(connection, await openMachines(target.machines, connection), clock);
+  }
   const { clusterOptionsOf, openLoginFiles } = await import("./login-files.js");
   const authority = openLoginFiles(login);
   // Later, a file that cannot be used would look like members that do not answer.
@@ -27,23 +36,25 @@ export async function openEndpoints(
   return { cluster, authority, clock, close: () => cluster.close() };
 }
 
-async function openInContainers(
+/** @param opened has the ways to the members that were found */
+function withCluster(
   connection: Connection,
-  workload: Workload,
+  opened: OpenedFound,
   clock: Clock,
-): Promise<ConnectionWorld & Pick<World, "close">> {
-  const { openWorkload } = await import("./open-workload.js");
-  const { options, authority, containers, close } = await openWorkload(workload, connection.login);
+): ConnectionWorld & Pick<World, "close"> {
+  const { options, authority, containers } = opened;
   const cluster = openCluster({ ...options, timeouts: transportTimeouts(connection) });
   return {
     cluster,
     authority,
-    containers,
-    through: options.through,
+    ...(containers && { containers }),
+    ...(options.through && { through: options.through }),
     clock,
-    close: () => cluster.close().finally(close),
+    close: () => cluster.close().finally(() => opened.close()),
   };
 }
+
+type OpenedFound = OpenedMachines & Pick<World, "containers">;
 
 export const transportTimeouts = ({ timeouts = {} }: Connection): Partial<Timeouts> => ({
   ...(timeouts.dialMs !== undefined && { connect: timeouts.dialMs }),

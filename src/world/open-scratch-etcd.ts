@@ -1,4 +1,5 @@
 /** The throw-away etcd in which backups and new data are tried. */
+import type { MemberPrograms } from "../adapters/release/for-proof.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
 import type { ReleaseSpec } from "../cluster-file/release-spec.js";
 import type { Spec } from "../cluster-file/spec.js";
@@ -8,10 +9,14 @@ import type { World } from "./world.js";
 export const releaseForTrials = (spec: Spec): ReleaseSpec | undefined => chosenRelease(spec);
 
 /** @param release undefined: the etcd on PATH, and the usual sources */
-export function scratchEtcdFrom(release: ReleaseSpec | undefined, env = process.env): World["scratchEtcd"] {
+export function scratchEtcdFrom(
+  release: ReleaseSpec | undefined,
+  env = process.env,
+  ofMembers?: MemberPrograms,
+): World["scratchEtcd"] {
   return async (snapshot, version, ...more) => {
     const { etcdForProof } = await import("../adapters/release/for-proof.js");
     const { startScratchEtcd } = await import("../data/backup/scratch-etcd.js");
-    return startScratchEtcd(await etcdForProof(release, version, env), snapshot, ...more);
+    return startScratchEtcd(await etcdForProof(release, version, env, ofMembers), snapshot, ...more);
   };
 }

@@ -7,12 +7,13 @@ import { openContainers } from "../adapters/host/containers/open-containers.js";
 import { invariant } from "../base/errors/errors.js";
 import { within } from "../base/time/within.js";
 import { isAnyAddress } from "../cluster-file/any-address.js";
+import { addressIn } from "../cluster-file/found-spec.js";
 import type { Login } from "../cluster-file/login.js";
-import { addressIn, memberOf } from "../cluster-file/workload-spec.js";
-import type { FoundTrust, Workload } from "../cluster-file/workload.js";
-import { clusterOptionsOf, openLoginFiles } from "./login-files.js";
-import type { ClientPem, ClientTrust, Containers } from "./world.js";
+import { memberOf } from "../cluster-file/workload-spec.js";
+import type { Workload } from "../cluster-file/workload.js";
+import { openFoundLogin } from "./found-trust.js";
 import { withoutStrangers } from "./strangers.js";
+import type { ClientTrust, Containers } from "./world.js";
 
 export { searchEngines } from "../adapters/host/containers/engine/find.js";
 export { searchPods } from "../adapters/host/containers/kubernetes/find.js";
@@ -29,9 +30,7 @@ const openingMs = 15_000;
 
 /** @throws QuorateError E_CONTAINER_DENIED when the ports may not be reached */
 export async function openWorkload(workload: Workload, login: Login | undefined): Promise<OpenedWorkload> {
-  const authority = trustOf(workload.clientTrust, login);
-  // Later, a file that cannot be used would look like members that do not answer.
-  await authority.storedClient();
+  const { options: ofLogin, authority } = await openFoundLogin(workload, login);
   const opened = openContainers(workload, workload.env());
   const close = async (): Promise<void> => void (await Promise.all([...opened.values()].map((one) => one.close())));
   const containers = containersOf(workload, opened);
@@ -43,13 +42,7 @@ export async function openWorkload(workload: Workload, login: Login | undefined)
     await close();
     throw denial;
   }
-  const insecureSkipTlsVerify = login?.insecureSkipTlsVerify ?? workload.clientTrust?.insecureSkipTlsVerify;
-  const { peerTrust } = workload;
-  const options = {
-    ...clusterOptionsOf({ ...login, insecureSkipTlsVerify }, authority),
-    ...(peerTrust && { probe: async () => ({ ...peerTrust, key: peerTrust.key?.reveal() }) }),
-    through: throughContainers(workload, containers),
-  };
+  const options = { ...ofLogin, through: throughContainers(workload, containers) };
   const through = await withoutStrangers(workload.members, options).catch(async (error: unknown) => {
     await close();
     throw error;
@@ -74,18 +67,6 @@ function containersOf({ members, helperImage }: Workload, opened: ReturnType<typ
       return new ContainerHost(member, of(name), options);
     },
   };
-}
-
-/** Each file that the operator names replaces what was found in the members. */
-function trustOf(found: FoundTrust | undefined, login: Login | undefined): ClientTrust {
-  const files = openLoginFiles(login);
-  async function storedClient(): Promise<ClientPem | undefined> {
-    const { ca, cert, key } = found ?? {};
-    const pair = cert !== undefined && key !== undefined && { cert, key: key.reveal() };
-    const pem = { ...(ca !== undefined && { ca }), ...pair, ...(await files.storedClient()) };
-    return Object.keys(pem).length === 0 ? undefined : pem;
-  }
-  return { storedClient, trusted: async () => (await storedClient())?.ca };
 }
 
 /** An address that only has a meaning among the containers must not be dialled on this machine. */

@@ -7,7 +7,6 @@ import { clusterFolder } from "../base/files/user-state-folder.js";
 import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
 import { withReportedQuota } from "../adapters/etcd/reported-quota.js";
 import { openCluster } from "../adapters/etcd/grpc-cluster.js";
-import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
 import { fencedOrOpen } from "../adapters/etcd/fenced-or-open.js";
 import { checkFence, openFenceTunnels } from "../adapters/host/ssh/fence-tunnels.js";
 import { openTunnels } from "../adapters/host/ssh/tunnel.js";
@@ -21,6 +20,7 @@ import { withFormer, withPlaces } from "../cluster-file/former-members.js";
 import { plainListeners } from "../cluster-file/plaintext.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
+import { placeOf, wasFound } from "../cluster-file/target.js";
 import type { Clock } from "../base/time/clock.js";
 import type { Connected, Store, StoreOptions } from "../data/backup/store.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
@@ -128,9 +128,8 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   const ledger = ledgerOf(spec);
   const [knownMembers, places] = await Promise.all([ledger.knownMembers(), ledger.places()]);
   // Loaded here, so that `openClusterApi` does not wait for these modules.
-  const [{ openLocalHost }, { openSshHost }, { openRelease }, { openPasswords }, api] = await Promise.all([
-    import("../adapters/host/local-host.js"),
-    import("../adapters/host/ssh/ssh-host.js"),
+  const [{ openPlace }, { openRelease }, { openPasswords }, api] = await Promise.all([
+    import("./open-place.js"),
     import("../adapters/release/open-release.js"),
     import("../adapters/pki/user-passwords.js"),
     clusterApi(spec, knownMembers, options, options.observing === true ? "storedClient" : "client"),
@@ -139,25 +138,21 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   if (spec.tls !== undefined && (await api.authority.storedClient()) === undefined)
     setTimeout(() => void x509(), requestsSentAfterMs).unref();
   const members = everyPlace(withPlaces(spec, knownMembers, places));
-  const vaults = openBackups(options.backup ?? {}, spec);
+  const vaults = backupsForRepair(spec, options, api.cluster);
+  const ofMembers = wasFound(spec)
+    ? (await import("./member-programs.js")).openMemberPrograms(spec, options.sudoPassword)
+    : undefined;
   const hosts = new Map<string, Host>();
-  const openHost = ({ name, paths, host }: MemberSpec): Host => {
-    const service = { kind: spec.service.kind, unitPath: paths.unit };
-    const common = { state: paths.state, service, readIdentity: readWalIdentity };
-    if (api.containers !== undefined) return api.containers.openHost(name);
-    if (host.kind === "local") return openLocalHost(name, common);
-    const { sudoPassword, connectSeconds } = options;
-    const asked = sudoPassword !== undefined && { sudoPassword: () => sudoPassword(name) };
-    return openSshHost(name, host, { ...common, ...asked, connectSeconds });
-  };
   const world: World = {
     ...vaults,
     ...api,
+    ...(ofMembers && { scratchEtcd: scratchEtcdFrom(releaseForTrials(spec), process.env, ofMembers) }),
     ...(options.behindFence === true && { checkFence: (name: string) => checkFence(memberNamed(spec, name)) }),
     host(name) {
       const member = members.find((candidate) => candidate.name === name);
       invariant(member !== undefined, `not a member: ${name}`);
-      const opened = hosts.get(name) ?? openHost(member);
+      const opened =
+        hosts.get(name) ?? openPlace(placeOf(spec, member), member, { ...options, containers: api.containers });
       hosts.set(name, opened);
       return opened;
     },
@@ -166,7 +161,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       const { etcdForProof } = await import("../adapters/release/for-proof.js");
       // The version of an image may be one that no source has. Its line reads the same files.
       const programs = platformKeeps(spec, "versions")
-        ? await etcdForProof(releaseForTrials(spec), order.version, process.env)
+        ? await etcdForProof(releaseForTrials(spec), order.version, process.env, ofMembers)
         : await world.release.fetch(order.version, thisArch());
       return salvage(programs.path, world.host(member.name), member, order);
     },
@@ -174,17 +169,29 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     ledger,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
     async close() {
-      await Promise.allSettled([...hosts.values(), vaults].map((opened) => opened.close()));
+      await Promise.allSettled([...hosts.values(), vaults, ofMembers].map(async (opened) => opened?.close()));
       await api.close();
     },
   };
   return world;
 }
 
-/** The members of a workload are those that are found, so none is remembered. */
-const ledgerOf = ({ stateDir, workload }: Spec): World["ledger"] => ({
-  ...openLedger(stateDir),
-  ...(workload !== undefined && { knownMembers: async () => [], places: async () => [] }),
+/** Unless vaults are named, members on machines have the backups that were taken through their endpoints. */
+function backupsForRepair(
+  spec: Spec,
+  options: OpenOptions,
+  cluster: World["cluster"],
+): BackupWorld & Pick<World, "close"> {
+  const { backup = {}, env = process.env } = options;
+  if (spec.machines === undefined || backup.from !== undefined) return openBackups(backup, spec);
+  const endpoints = { ...spec, records: undefined };
+  return openBackupsOfEndpoints(backup, endpoints, () => clusterIdOf(spec, cluster, openSeenClusters(env)));
+}
+
+/** The members are those that are found, so none becomes a former one. */
+const ledgerOf = (spec: Spec): World["ledger"] => ({
+  ...openLedger(spec.stateDir),
+  ...(wasFound(spec) && { knownMembers: async () => [], places: async () => [] }),
 });
 
 /** Open only the vaults: those of `options.from`, or else those of the spec. Nothing is connected or created yet. */
@@ -229,7 +236,7 @@ async function clusterApi(
   options: OpenOptions,
   identity: "client" | "storedClient",
 ): Promise<Omit<ClusterApi, "ledger">> {
-  if (spec.workload !== undefined) {
+  if (wasFound(spec)) {
     const api = await openEndpoints(spec, clock);
     return { ...api, cluster: withReportedQuota(api.cluster, milliseconds), authority: openAuthority(spec, options) };
   }

@@ -159,6 +159,14 @@ test.each([
   expect([dataFolderOf(member.flags), member.lacksFlags]).toEqual([undefined, true]);
 });
 
+test("a script that is named etcd, and waits for its container, is no second member", async () => {
+  const running = up(wrapper);
+  const script = processIn("etcd", ["/bin/bash", "/usr/local/bin/etcd"], { pid: 70, executable: "/usr/bin/bash" });
+  const host = hostWith({ ...running, processes: [script, ...(running.processes ?? [])] });
+  expect((await findMember(host, target, undefined)).member.process?.pid).toBe(811);
+  expect((await findAllHere(host, target)).map((one) => one.id)).toEqual(["etcd"]);
+});
+
 test("a configuration file is read where the host has it", async () => {
   const files = { "/srv/tls/etcd.yml": "name: b\ndata-dir: /data/b\n" };
   const { member } = await only(running(volumes, { files }, "--config-file /tls/etcd.yml"));

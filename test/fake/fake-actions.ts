@@ -130,6 +130,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
       lastPid: undefined,
       memoryLimitBytes: undefined,
     }),
+  "unpack-programs": () => undefined,
   "find-etcd": (_machine, { answer }) => answer({ units: [], containers: [] }),
   "measure-disk": () => {
     throw new Error("a fake machine has no disk to measure");
@@ -159,6 +160,12 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     answer((readable(machine).read(path) ?? missing(path)).subarray(offset, offset + length)),
   "copy-folder": ({ files }, { path, to }) => {
     if (!files.isFolder(to)) files.copyTree(files.isFolder(path) ? files.place(path) : missing(path), to);
+  },
+  "keep-unit": ({ files }, { path, to }) => {
+    const unit = files.stat(path);
+    if (unit === undefined || Buffer.from(unit.bytes).includes("QUORATE_CONFIG=") || files.stat(to) !== undefined)
+      return;
+    files.write(to, unit.bytes, unit);
   },
   "receive-file": receiveFile,
   "replace-end": ({ files }, { path, offset, bytes }) => {
@@ -231,6 +238,7 @@ export function describeAction(action: HostAction): string {
     case "probe-routes":
     case "resolve":
     case "find-etcd":
+    case "unpack-programs":
     case "measure-round-trips":
     case "sample":
     case "read-logs":

@@ -40,13 +40,19 @@ test("says that there is no etcd, finds a user's own process, and lists two with
   await here.host.must(`kill -9 ${first} ${second}`);
 });
 
+const digests = (): Promise<string> => here.host.must("find /etc -type f -exec sha256sum {} + | sort");
+
 describe("a single unit with etcd's default addresses", () => {
+  let before: string;
   beforeAll(async () => {
     const unit = `[Service]\nType=notify\nUser=store\nEnvironmentFile=/etc/default/etcd\nExecStart=${programs}/etcd
 Restart=on-failure\nRestartSec=3\n[Install]\nWantedBy=multi-user.target`;
     await here.host.must(`useradd --system store; install -d -m 700 -o store /srv/solo
 printf 'ETCD_NAME=solo\\nETCD_DATA_DIR=/srv/solo\\nETCD_QUOTA_BACKEND_BYTES=16777216\\n' >/etc/default/etcd
-echo '${unit}' >/etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl enable --now etcd`);
+echo '${unit}' >/etc/systemd/system/etcd.service
+printf '[Unit]\\nRequires=etcd.service\\n[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/client.service
+systemctl daemon-reload; systemctl enable --now etcd`);
+    before = await digests();
     await here.etcdctl("put kept yes");
   });
   afterAll(() => here.host.must("systemctl disable --now etcd; rm -r /var/lib/quorate"));
@@ -70,6 +76,7 @@ echo '${unit}' >/etc/systemd/system/etcd.service; systemctl daemon-reload; syste
       "127.0.0.1:2379\n127.0.0.1:2380\n",
     );
     expect(await here.host.must("ls /empty")).toBe("");
+    expect(await digests()).toBe(before);
   });
 
   test("accepts writes again after NOSPACE", async () => {
@@ -84,6 +91,19 @@ echo '${unit}' >/etc/systemd/system/etcd.service; systemctl daemon-reload; syste
     await here.host.must("systemctl stop etcd; rm -r /srv/solo/member");
     await here.must(`${fix} --name etcd --vault /root/vault`);
     expect([await valueOf("kept"), await valueOf("later")]).toEqual(["yes\n", "too\n"]);
+  });
+
+  test("is restored from the usual backup location, and the unit that requires it runs again", async () => {
+    await here.must("backup");
+    await here.etcdctl("del kept");
+    await here.host.must("systemctl start client");
+    expect(await here.must("restore --dry-run")).toContain("systemd stops client.service together with solo");
+    await here.killAt("stop etcd.*: done", "restore --yes");
+    expect((await here.host.exec("systemctl is-active client")).stdout).not.toBe("active\n");
+    await here.must(`${fix} --name etcd`);
+    expect(await valueOf("kept")).toBe("yes\n");
+    expect(await here.host.must("systemctl is-active client")).toBe("active\n");
+    expect(await digests()).toBe(before);
   });
 });
 
@@ -119,6 +139,14 @@ describe("one of three units with TLS, whose other hosts it cannot reach", () =>
     await here.host.must(`systemctl stop etcd-main; ${shred("/var/lib/etcd")}; systemctl start etcd-main; true`);
     await here.killAt("remove it from the cluster.*: done", fix);
     await here.must(fix);
+    await expectWhole();
+  });
+
+  test("is not restored alone, and no other member is rebuilt from its host", async () => {
+    await here.etcdctl(`${login} snapshot save /root/all.db`);
+    expect(await here.must("restore --snapshot /root/all.db --yes", 1)).toContain("E_NEEDS_HOSTS");
+    expect(await here.must("rebuild etcd-host1 --force --yes", 1)).toContain("E_NEEDS_HOSTS");
+    expect(await here.must("recover --yes")).toContain("No damage was found");
     await expectWhole();
   });
 });

@@ -47,6 +47,8 @@ export type HostAction =
       readonly to?: string | undefined;
     }
   | { readonly do: "move-aside"; readonly path: string; readonly to: string }
+  /** Copy the unit, if there is one that quorate did not write. An earlier copy stays. */
+  | { readonly do: "keep-unit"; readonly path: string; readonly to: string }
   /** Remove a file or a folder tree that quorate made. With `data`, a linked folder is emptied and its link stays. */
   | { readonly do: "remove"; readonly path: string; readonly data?: boolean }
   /** Sizes of the files in a folder, in bytes by name. */
@@ -58,6 +60,13 @@ export type HostAction =
       readonly offset: number;
       readonly length: number;
       readonly answer: (bytes: Uint8Array) => void;
+    }
+  /** Copy etcd and its tool out of an image into a new directory, which the caller removes. No answer: it has none. */
+  | {
+      readonly do: "unpack-programs";
+      readonly program: "docker" | "podman";
+      readonly image: string;
+      readonly answer: (directory: string) => void;
     }
   /** The copy gets its name when it is complete and synced. Does nothing when a folder has that name. */
   | { readonly do: "copy-folder"; readonly path: string; readonly to: string }

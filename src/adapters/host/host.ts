@@ -4,14 +4,17 @@
  * contract tests.
  */
 import type { QuorateError } from "../../base/errors/errors.js";
+import type { UnitPlace } from "../../cluster-file/place.js";
 import type { ServiceSpec } from "../../cluster-file/spec.js";
 import type { HostAction, Route } from "./action.js";
+import type { DataAge, StopEffect } from "./in-place.js";
 import type { NodeFact } from "./node.js";
 
 export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
 export type { HostAction, Route };
 export type * from "./containers/container.js";
 export type * from "./examine/examination.js";
+export type * from "./in-place.js";
 export type * from "./node.js";
 
 export interface Host {
@@ -46,7 +49,13 @@ export interface LockHolder {
 
 /** What to observe. Paths are absolute. */
 export interface HostQuestion {
-  readonly service: { readonly kind: ServiceSpec["kind"]; readonly unit: string; readonly unitPath: string };
+  readonly service: {
+    readonly kind: ServiceSpec["kind"];
+    readonly unit: string;
+    readonly unitPath: string;
+    /** Only for somebody else's unit. */
+    readonly place?: UnitPlace | undefined;
+  };
   readonly user: string;
   /** Group that the user's programs run with, besides the user's own groups. */
   readonly group?: string;
@@ -141,6 +150,10 @@ export interface Reachable {
   readonly staticPods?: Readonly<Record<string, string>>;
   /** Only for a member that is a static pod. */
   readonly node?: NodeFact;
+  /** Only for a member in a container, a pod or somebody else's unit. */
+  readonly dataAge?: DataAge;
+  /** What a stop of the member would set off; left out where its place is not asked. */
+  readonly stopEffects?: readonly StopEffect[];
   /** Listening sockets on the ports in the question. */
   readonly listeners: readonly {
     readonly port: number;

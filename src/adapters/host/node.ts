@@ -1,17 +1,13 @@
 /** What a Kubernetes node has around its member. Types only. */
+import type { DataAge } from "./in-place.js";
 
 /** placed: in kubelet's folder. stopped: in the folder beside it, where quorate has put it. */
 export type ManifestPlace = "placed" | "stopped" | "absent";
 
-export interface NodeFact {
+export interface NodeFact extends DataAge {
   /** That of etcd. */
   readonly manifest: ManifestPlace;
   readonly hasKubelet: boolean;
-  /** When the member's data was created, and its marker written: milliseconds since the epoch, by the node's clock. */
-  readonly dataSince: number | undefined;
-  readonly markedAt: number | undefined;
-  /** Its data is known to come from a snapshot. */
-  readonly isRestored?: boolean;
   /** Empty on a node that has only etcd. */
   readonly controlPlane: readonly ControlPlaneFact[];
   /** Other files in kubelet's folder that describe a pod of the control plane. */

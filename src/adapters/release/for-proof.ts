@@ -11,6 +11,13 @@ import type { Release } from "./release.js";
 
 type Search = () => Promise<EtcdPrograms | undefined>;
 
+/** The programs that the cluster's members run. */
+export interface MemberPrograms {
+  /** Otherwise they would be copied from a host and run here, which comes after the sources with verified digests. */
+  readonly areOnThisMachine: boolean;
+  find(fits: (programs: EtcdPrograms) => boolean): Promise<EtcdPrograms | undefined>;
+}
+
 /** A version that is refused, a pre-release, or a line. */
 const noSuchVersion: readonly ErrorCode[] = ["E_RELEASE_REFUSED", "E_RELEASE_VERSION"];
 /** Failures that say only that a source lacks a version. */
@@ -29,8 +36,11 @@ export function etcdForProof(
   spec: ReleaseSpec | undefined,
   version: string,
   environment: NodeJS.ProcessEnv,
+  ofMembers?: MemberPrograms,
 ): Promise<EtcdPrograms> {
-  return spec === undefined ? fromUsualSources(version, environment) : fromSources(spec, version, environment);
+  return spec === undefined
+    ? fromUsualSources(version, environment, ofMembers)
+    : fromSources(spec, version, environment);
 }
 
 async function fromSources(spec: ReleaseSpec, version: string, environment: NodeJS.ProcessEnv): Promise<EtcdPrograms> {
@@ -45,7 +55,11 @@ async function fromSources(spec: ReleaseSpec, version: string, environment: Node
   }
 }
 
-async function fromUsualSources(version: string, environment: NodeJS.ProcessEnv): Promise<EtcdPrograms> {
+async function fromUsualSources(
+  version: string,
+  environment: NodeJS.ProcessEnv,
+  ofMembers: MemberPrograms | undefined,
+): Promise<EtcdPrograms> {
   const lines = linesFor(version);
   const installed = (await etcdOnPath(environment)).filter((one) => lines.includes(lineOf(one.version)));
   // The sources have programs for Linux only.
@@ -53,11 +67,14 @@ async function fromUsualSources(version: string, environment: NodeJS.ProcessEnv)
     return installed.find((one) => one.version === version) ?? installed[0] ?? notFound(lines, []);
   const from = (...sources: ReleaseSource[]): Release => openRelease({ ...usualRelease, sources }, environment);
   const ready = from("cache", "official", "distribution");
+  const ofMember: Search = async () => ofMembers?.find((one) => lines.includes(lineOf(one.version)));
   // A build takes minutes, so every finished program of the line comes first.
   const searches: Search[] = [
     async () => installed.find((one) => one.version === version),
+    ...(ofMembers?.areOnThisMachine === true ? [ofMember] : []),
     () => fetched(ready, version),
     async () => installed[0],
+    ofMember,
     () => ofLines(from("cache"), lines),
     () => ofLines(ready, lines),
     () => fetched(from("build"), version),

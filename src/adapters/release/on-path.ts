@@ -20,7 +20,8 @@ export async function etcdOnPath(environment: NodeJS.ProcessEnv): Promise<EtcdPr
   return found.filter((programs) => programs !== undefined);
 }
 
-async function programsIn(path: string): Promise<EtcdPrograms | undefined> {
+/** @returns undefined unless the directory has both programs, and they run on this machine */
+export async function programsIn(path: string): Promise<EtcdPrograms | undefined> {
   const tool = existsSync(join(path, "etcdutl")) ? "etcdutl" : "etcdctl";
   try {
     const [version, ofTool] = await Promise.all([versionOf(join(path, "etcd")), versionOf(join(path, tool))]);

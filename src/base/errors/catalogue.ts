@@ -18,7 +18,7 @@ const orWithoutFile = (remedy: Remedy): Omit<Entry, "title"> => step(withFile(re
 export const catalogue = define({
   // the cluster file, flags, environment
   E_NO_FILE: { title: "the cluster file does not exist", next: "write one with `quorate init`, or name it with --file" },
-  E_NEEDS_HOSTS: { title: "this needs the members' hosts", next: "name a cluster file with --file; `quorate adopt` writes one for members that systemd runs" },
+  E_NEEDS_HOSTS: { title: "this needs the members' hosts", next: "name a cluster file with --file, or for a repair the host of each member with --ssh" },
   E_NEEDS_LINUX: { title: "this needs Linux", next: "run it on a Linux machine; verbs that take --endpoints or --snapshot also work here" },
   E_DISCOVERY: { title: "no endpoints were found", next: "name the endpoints with --endpoints" },
   E_BUNDLE: { title: "a file of doctor cannot be read or written", next: "name a file that `quorate doctor --bundle FILE` has written, or a path where you may write" },
@@ -123,6 +123,7 @@ export const catalogue = define({
   E_ADOPT_KEEPER: { title: "quorate does not support the supervisor that runs this etcd", next: "move the member to a systemd unit first, one member at a time; until then `health`, `status` and `advise` work with the cluster file that `quorate adopt --look` shows" },
   E_KUBEADM: { title: "kubeadm manages this part of the cluster", next: "use kubeadm for it" },
   E_STATIC_POD: { title: "kubelet cannot run the member's static pod as quorate needs it", next: "correct that on the node, and run the same command again" },
+  E_STOP_EFFECT: { title: "a stop of the member does more than stop it", next: "read what it sets off before you agree" },
   E_NO_CONTAINER: { title: "the pods or containers of etcd were not found", next: "check the name, and the context of kubectl or docker" },
   E_CONTAINER: { title: "kubectl, docker or podman has failed", next: "correct what it reports, and run the same command again" },
   E_CONTAINER_DENIED: { title: "a permission for the pods or containers is missing", next: "ask for it, and run the same command again" },

@@ -1,4 +1,4 @@
-/** Decides whether flags, a file or variables name the cluster, in this order, and prints which one it is. */
+/** The target of a run → the access to its cluster. Prints which cluster it is. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -6,12 +6,14 @@ import { endpointIn } from "../../cluster-file/connection-to.js";
 import { connectionFlags, specBehind, type Connection } from "../../cluster-file/connection.js";
 import type { UserLogin } from "../../cluster-file/login.js";
 import type { Access } from "../../library/cluster-source.js";
+import type { ClusterOptions } from "../../library/context.js";
 import { fitted } from "../../render/wrap.js";
 import type { Session } from "../session.js";
-import { workloadFlag, type AccessFlags } from "./flags.js";
+import type { AccessFlags } from "./flags.js";
 import { connectionFromFlags, timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
+import { targetOfRun } from "./target.js";
 import { userLoginOf } from "./user.js";
-import { variablesNameCluster } from "./variables.js";
+import { passwordVariables } from "./variables.js";
 
 /** A verb may open several contexts, but asks for a password and names the cluster only once. */
 interface Memory {
@@ -29,6 +31,13 @@ function memoryOf(session: Session): Memory {
   return memory;
 }
 
+/** The same run, so its failure is advised on with the flags of the cluster that it has read. */
+export function changedSession(session: Session, changes: Partial<Session>): Session {
+  const changed = { ...session, ...changes };
+  memories.set(changed, memoryOf(session));
+  return changed;
+}
+
 export const clusterOfRun = (session: Session): Connection | undefined => memoryOf(session).cluster;
 
 /** As `connectionFlags`, for the cluster that the verb has read. */
@@ -39,46 +48,37 @@ export const flagsOfRun = (session: Session): string =>
 export const fileWords = ({ file, fileFrom }: Session): string[] =>
   fileFrom === "flag" && file !== "cluster.yaml" ? ["-f", file] : [];
 
-/** The flag that names the cluster instead of a file, if there is one. */
-export function namingFlag(flags: AccessFlags): string | undefined {
-  const { endpoints, preset, discoverySrv } = flags;
-  if (flags.here !== undefined) return "--here";
-  if (endpoints !== undefined) return "--endpoints";
-  if (preset !== undefined) return "--preset";
-  return discoverySrv ? "--discovery-srv" : workloadFlag(flags);
-}
-
-const hasSettings = ({ access, terminal }: Session): boolean =>
-  Object.keys(access).length > 0 || variablesNameCluster(terminal.env);
-
-/** Whether `--here` names the cluster, or nothing does. */
-export function looksHere(session: Session): boolean {
-  const { terminal, file, fileFrom, access } = session;
-  if (access.here !== undefined) return fileFrom !== "flag";
-  const isNamed = fileFrom !== "default" || hasSettings(session) || existsSync(resolve(terminal.cwd, file));
-  return terminal.findsHere === true && !isNamed;
-}
-
-/** @throws QuorateError E_USAGE when both a flag and --file name a cluster */
-export function accessOf(session: Session): Access {
-  const flag = namingFlag(session.access);
-  if (flag !== undefined && session.fileFrom === "flag")
-    throw new QuorateError("E_USAGE", `${flag} and --file exclude each other: each names a cluster`, {
-      next: "leave one of them out",
-    });
-  const connect = (): Promise<Connection> =>
-    (memoryOf(session).connection ??= connectAndName(session, connectionFromFlags));
-  if (flag !== undefined) return { connect };
-  const amend = async <C extends Connection>(ofFile: C): Promise<C> => {
+/**
+ * @param secrets for the hosts of `--ssh`
+ * @throws QuorateError E_USAGE when two things name a cluster
+ */
+export function accessOf(session: Session, secrets: Pick<ClusterOptions, "sudoPassword"> = {}): Access {
+  const { kind } = targetOfRun(session);
+  const once = (choose: (session: Session) => Promise<Chosen>) => (): Promise<Connection> =>
+    (memoryOf(session).connection ??= connectAndName(session, choose));
+  async function amend<C extends Connection>(ofFile: C): Promise<C> {
     nameFile(session, ofFile);
     const words = ofFile.words ?? fileWords(session);
     const cluster = await withAccessFlags(session, words.length === 0 ? ofFile : { ...ofFile, words });
     memoryOf(session).cluster = cluster;
     return cluster;
-  };
-  if (session.fileFrom === "default" && hasSettings(session)) return { connect, fileWins: true, amend };
-  const find = (): Promise<Connection> => (memoryOf(session).connection ??= connectAndName(session, searchHere));
-  return looksHere(session) ? { find, amend } : { amend };
+  }
+  switch (kind) {
+    case "endpoints":
+      return { connect: once(connectionFromFlags) };
+    case "workload":
+      return { connect: once(async () => (await import("./of-workload.js")).connectionOfWorkload(session)) };
+    case "hosts":
+      return { connect: once(async () => (await import("./of-hosts.js")).connectionOfHosts(session, secrets)) };
+    case "this-machine":
+      return { connect: once(searchHere) };
+    case "file":
+      return { amend };
+    case "file-or-variables":
+      return { connect: once(connectionFromFlags), fileWins: true, amend };
+    case "file-or-search":
+      return { find: once(searchHere), isForRepair: session.isForRepair, amend };
+  }
 }
 
 /**
@@ -122,8 +122,7 @@ export async function withAccessFlags<C extends Connection>(session: Session, of
  */
 function loginVariables(session: Session, ofFile: Connection): AccessFlags {
   const { env } = session.terminal;
-  const password = env["ETCDCTL_PASSWORD"] || undefined;
-  const passwordFile = env["QUORATE_PASSWORD_FILE"] || undefined;
+  const { password, passwordFile } = passwordVariables(env);
   if (hasLogin(ofFile) || variablesNameOther(session, ofFile)) return { password, passwordFile };
   const user = env["ETCDCTL_USER"] || undefined;
   const hasPassword = (password ?? passwordFile) !== undefined || user?.includes(":") === true;
@@ -151,7 +150,9 @@ const searchHere = async (session: Session): Promise<Chosen> =>
 async function connectAndName(session: Session, choose: (session: Session) => Promise<Chosen>): Promise<Connection> {
   const { connection, origin, title, notes } = await choose(session);
   const isFileThere = existsSync(resolve(session.terminal.cwd, session.file));
-  const found = connection.workload?.title ?? `${title === undefined ? "" : `${title} at `}${urlsOf(connection)}`;
+  const found =
+    (connection.workload ?? connection.machines)?.title ??
+    `${title === undefined ? "" : `${title} at `}${urlsOf(connection)}`;
   printCluster(session, `${found} (from ${origin}${isFileThere ? `, not ${session.file}` : ""})`, notes);
   memoryOf(session).cluster = connection;
   return connection;

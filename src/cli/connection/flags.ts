@@ -1,12 +1,15 @@
 /** etcdctl's flags, for the verbs that work without a cluster file. */
 import { InvalidArgumentError, Option, type Command } from "commander";
+import type { HostsRequest } from "../../cluster-file/machines.js";
 import type { WorkloadRequest } from "../../cluster-file/workload.js";
 import { collect, seconds } from "../verb.js";
 
 export const presets = ["kubeadm", "k3s", "rke2"] as const;
 
+export const waysToRoot = ["none", "sudo", "sudo-password"] as const;
+
 /** Times are in seconds. */
-export interface ConnectionFlags extends Omit<WorkloadRequest, "kube"> {
+export interface ConnectionFlags extends Omit<WorkloadRequest, "kube">, Partial<HostsRequest> {
   /** true: without a value. */
   readonly kube?: string | true | undefined;
   /** Each entry is a list with commas. */
@@ -37,12 +40,6 @@ export interface ConnectionFlags extends Omit<WorkloadRequest, "kube"> {
 /** `--user` is apart, since the options of `backup schedule` have another one. */
 export interface AccessFlags extends ConnectionFlags {
   readonly user?: string | undefined;
-}
-
-/** The flag that asks for members in pods or containers, if there is one. */
-export function workloadFlag({ kube, container, context, kubeconfig }: ConnectionFlags): string | undefined {
-  const given = Object.entries({ kube, container, context, kubeconfig }).find(([, value]) => value !== undefined);
-  return given && `--${given[0]}`;
 }
 
 /** Tells these options from others of the same name, such as the `--cert` of `adopt`. */
@@ -90,21 +87,29 @@ const endpointOptions = (): Option[] => [
   rare("--keepalive-timeout <time>").argParser(seconds),
 ];
 
-const inContainers = (flags: string, text: string): Option =>
-  new AccessOption(flags, text).helpGroup("etcd in pods or containers:");
+const inPlaces = (flags: string, text: string): Option =>
+  new AccessOption(flags, text).helpGroup("etcd on hosts, in pods or in containers:");
 
-/** No variable of etcdctl stands for these. */
-export const workloadOptions = (): Option[] => [
-  inContainers("--kube [namespace[/name]]", "find its pods with kubectl; also --context, --kubeconfig"),
-  inContainers("--container <[host/]name>", "a container or Compose project; repeatable").argParser(collect),
-  inContainers("--helper-image <image>", "reaches the members' volumes (default: busybox:1.37)"),
+const hostOptions = (): Option[] => [
+  inPlaces("--ssh <host>", "a member's host; repeatable; also --unit").argParser(collect),
+  rare("--unit <unit>"),
+  rare("--become <how>").choices(waysToRoot),
+];
+
+const workloadOptions = (): Option[] => [
+  inPlaces("--kube [namespace[/name]]", "find its pods with kubectl; also --context, --kubeconfig"),
+  inPlaces("--container <[host/]name>", "a container or Compose project; repeatable").argParser(collect),
+  inPlaces("--helper-image <image>", "reaches the members' volumes (default: busybox:1.37)"),
   rare("--context <name>"),
   rare("--kubeconfig <path>"),
 ];
 
+/** No variable of etcdctl stands for these. */
+export const placeOptions = (): Option[] => [...hostOptions(), ...workloadOptions()];
+
 export const accessOptions = (): Option[] => [
   ...endpointOptions(),
-  ...workloadOptions(),
+  ...placeOptions(),
   userOption(),
   ...passwordOptions(),
 ];
@@ -115,17 +120,23 @@ Also as in etcdctl: --cluster, --password, --discovery-srv[-name],
 --auth-jwt-token, and the ETCDCTL_* variables. As in etcd:
 --listen-metrics-urls. See docs/reference/connections.md.`;
 
-/** @param options user: false for a verb in which `--user` has another meaning */
-export function declareConnection(command: Command, { user = true }: { readonly user?: boolean } = {}): Command {
+interface Declaring {
+  /** false for a verb in which `--user` has another meaning. */
+  readonly user?: boolean;
+  /** false for a verb that cannot use `--ssh`. */
+  readonly hosts?: boolean;
+}
+
+export function declareConnection(command: Command, { user = true, hosts = true }: Declaring = {}): Command {
   if (command.options.some(({ long }) => long === "--endpoints")) return command;
-  add(command, [...workloadOptions(), ...endpointOptions()]).addHelpText("after", rareOnes);
+  add(command, [...(hosts ? placeOptions() : workloadOptions()), ...endpointOptions()]).addHelpText("after", rareOnes);
   return user ? declareUser(command) : command;
 }
 
 /** For the repairs, to which endpoints are not enough. */
 export function declareWorkload(command: Command): Command {
   const few = endpointOptions().filter((option) => ["here", "cacert", "cert", "key"].includes(option.name()));
-  return add(command, [...workloadOptions(), ...few]);
+  return add(command, [...placeOptions(), ...few]);
 }
 
 /** The login by password, which also works with a cluster file. */

@@ -1,10 +1,9 @@
 /** Flags and variables → Connection. A flag wins over a preset, and both win over a variable. */
-import { QuorateError } from "../../base/errors/errors.js";
 import { connectionTo } from "../../cluster-file/connection-to.js";
 import type { Connection, ConnectionTimeouts } from "../../cluster-file/connection.js";
 import { discoverEndpoints } from "../../world/discovery.js";
 import type { Session } from "../session.js";
-import { accessOptions, workloadFlag, type AccessFlags } from "./flags.js";
+import { accessOptions, type AccessFlags } from "./flags.js";
 import { userLoginOf } from "./user.js";
 import { flagsInVariables } from "./variables.js";
 
@@ -30,10 +29,6 @@ const etcdctlDefault: Found = { endpoints: ["127.0.0.1:2379"], origin: "etcdctl'
 export async function connectionFromFlags(session: Session, name?: string): Promise<Chosen> {
   const { cwd, env } = session.terminal;
   const flags = session.access;
-  for (const flag of ["cacert", "cert", "key"] as const)
-    if (flags[flag] === "") throw new QuorateError("E_USAGE", `--${flag} is empty`);
-  if (flags.here !== undefined) return (await import("../here/connection.js")).connectionHere(session);
-  if (workloadFlag(flags) !== undefined) return (await import("./of-workload.js")).connectionOfWorkload(session);
   const variables = flagsInVariables(env, flags);
   const preset = flags.preset && (await import("../../library/here/presets.js")).findPreset(flags.preset);
   const settings: AccessFlags = { ...variables, ...preset, ...flags };
@@ -96,6 +91,7 @@ export function wordsOf({ password, user, ...flags }: AccessFlags): string[] {
     const flag = `--${option.name()}`;
     if (value === undefined) return [];
     if (typeof value === "boolean") return [value ? flag : `${flag}=false`];
+    if (option.name() === "ssh") return (flags.ssh ?? []).flatMap((host) => [flag, host]);
     return [flag, typeof value === "number" ? `${value}s` : String(value)];
   });
 }

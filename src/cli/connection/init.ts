@@ -10,9 +10,8 @@ import { fitted } from "../../render/wrap.js";
 import { openClusterApi } from "../../world/open.js";
 import { exit, fileOption, type Session } from "../session.js";
 import { createClusterFile } from "../write-cluster-file.js";
-import { namingFlag } from "./access.js";
-import { workloadFlag } from "./flags.js";
 import { connectionFromFlags } from "./from-flags.js";
+import { flagTarget, targetOfRun } from "./target.js";
 import { flagsInVariables } from "./variables.js";
 
 export async function initConnection(
@@ -22,10 +21,7 @@ export async function initConnection(
   demandOnlyAccessFlags(session, options);
   const { cwd, env } = session.terminal;
   const passwordFile = passwordFileOf(session);
-  const ofFlags =
-    workloadFlag(session.access) === undefined
-      ? (await connectionFromFlags(session, options.name)).connection
-      : (await import("./of-workload.js")).connectionSeeking(session, options.name, passwordFile);
+  const ofFlags = await connectionToWrite(session, options.name, passwordFile);
   const text = writeConnection(ofFlags, passwordFile);
   const { connection } = readConnectionText(text, { file: session.file, cwd, env });
   // This checks the certificates, the key and the password file.
@@ -35,8 +31,17 @@ export async function initConnection(
   return exit.done;
 }
 
+async function connectionToWrite(session: Session, name?: string, passwordFile?: string): Promise<Connection> {
+  // `--file` names what is written.
+  const { kind } = targetOfRun({ ...session, fileFrom: "default" });
+  if (kind === "workload") return (await import("./of-workload.js")).connectionSeeking(session, name, passwordFile);
+  if (kind === "this-machine")
+    return (await (await import("../here/connection.js")).connectionHere(session)).connection;
+  return (await connectionFromFlags(session, name)).connection;
+}
+
 function demandOnlyAccessFlags(session: Session, options: object): void {
-  const flag = namingFlag(session.access);
+  const flag = flagTarget(session.access)?.flag;
   if (flag === undefined)
     throw new QuorateError("E_USAGE", "etcdctl's flags describe a running cluster, but none is named", {
       next: "add --endpoints, --preset or --discovery-srv",

@@ -7,22 +7,20 @@ import type { Connection } from "../../cluster-file/connection.js";
 import type { WorkloadRequest } from "../../cluster-file/workload.js";
 import { findWorkload } from "../../library/workloads/find-workload.js";
 import type { Session } from "../session.js";
-import { workloadFlag, type AccessFlags } from "./flags.js";
+import type { AccessFlags } from "./flags.js";
 import { timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
+import { flagTarget } from "./target.js";
 import { userLoginOf } from "./user.js";
+import { passwordVariables } from "./variables.js";
 
 /** @throws QuorateError E_USAGE, E_NO_TERMINAL, and those of `findWorkload` */
 export async function connectionOfWorkload(session: Session): Promise<Chosen> {
   const { env } = session.terminal;
   const { origin, request, given, others } = partsOf(session);
-  // Variables with a user may be meant for any other cluster, so only a password for --user is taken from them.
-  const variables = {
-    password: env["ETCDCTL_PASSWORD"] || undefined,
-    passwordFile: env["QUORATE_PASSWORD_FILE"] || undefined,
-  };
   const warn = (line: string): void => session.warn(`! ${line}`);
   const found = await findWorkload(request, { env, warn });
-  const user = others.user === undefined ? found.login?.user : await userLoginOf(session, others, variables);
+  const user =
+    others.user === undefined ? found.login?.user : await userLoginOf(session, others, passwordVariables(env));
   const words = [...(found.words ?? []), ...wordsOf(others)];
   return { connection: { ...found, login: { ...given, user }, timeouts: timeoutsOf(others), words }, origin };
 }
@@ -51,13 +49,8 @@ interface Parts {
 
 function partsOf({ access, terminal: { cwd } }: Session): Parts {
   const { kube, container, context, kubeconfig, helperImage, ...others } = access;
-  const { endpoints, preset, discoverySrv, cacert: ca, cert, key, insecureSkipTlsVerify } = others;
-  const origin = workloadFlag(access) ?? "";
-  const [rival] = wordsOf({ endpoints, preset, discoverySrv });
-  if (rival !== undefined)
-    throw new QuorateError("E_USAGE", `${origin} and ${rival} exclude each other: each names a cluster`, {
-      next: "leave one of them out",
-    });
+  const { cacert: ca, cert, key, insecureSkipTlsVerify } = others;
+  const origin = flagTarget(access)?.flag ?? "";
   const request = {
     kube: kube === true ? "" : kube,
     container,

@@ -7,8 +7,9 @@ import { siteOfCluster } from "../../platforms/of-cluster.js";
 import type { Site } from "../../platforms/site.js";
 import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
-import { clusterOfRun, fileWords, namingFlag } from "./access.js";
+import { clusterOfRun, fileWords } from "./access.js";
 import { wordsOf } from "./from-flags.js";
+import { flagTarget } from "./target.js";
 
 /** Gives the remedies of what a verb has thrown their words. */
 export function adviseOn(thrown: unknown, session: Session, options: VaultOptions): void {
@@ -22,7 +23,7 @@ function siteOfRun(session: Session, { vault = [], signingKey }: VaultOptions): 
   const vaultWords = [...vault.flatMap((url) => ["--vault", url]), ...key];
   const cluster = clusterOfRun(session);
   if (cluster !== undefined) return { ...siteOfCluster(cluster), vaultWords };
-  const usesFile = namingFlag(session.access) === undefined && existsSync(resolve(session.terminal.cwd, session.file));
+  const usesFile = flagTarget(session.access) === undefined && existsSync(resolve(session.terminal.cwd, session.file));
   return {
     access: usesFile ? "cluster-file" : "connection",
     quorateWords: [...(usesFile ? fileWords(session) : []), ...wordsOf(session.access)],

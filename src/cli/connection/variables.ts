@@ -2,13 +2,11 @@
 import { InvalidArgumentError, type Option } from "commander";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Terminal } from "../terminal.js";
-import { accessOptions, workloadOptions, type AccessFlags } from "./flags.js";
+import { accessOptions, placeOptions, type AccessFlags } from "./flags.js";
 
 const variableOf = (option: Option): string | undefined => {
   if (option.name() === "password-file") return "QUORATE_PASSWORD_FILE";
-  return ["preset", "here", "listen-metrics-urls", ...workloadOptions().map((one) => one.name())].includes(
-    option.name(),
-  )
+  return ["preset", "here", "listen-metrics-urls", ...placeOptions().map((one) => one.name())].includes(option.name())
     ? undefined
     : `ETCDCTL_${option.name().toUpperCase().replaceAll("-", "_")}`;
 };
@@ -18,6 +16,12 @@ export const variablesNameCluster = (env: Terminal["env"]): boolean =>
   ["ENDPOINTS", "DISCOVERY_SRV", "CACERT", "CERT", "USER", "AUTH_JWT_TOKEN"].some(
     (name) => (env[`ETCDCTL_${name}`] ?? "") !== "",
   );
+
+/** Variables with a user may be meant for any other cluster, so these give only a password for `--user`. */
+export const passwordVariables = (env: Terminal["env"]): AccessFlags => ({
+  password: env["ETCDCTL_PASSWORD"] || undefined,
+  passwordFile: env["QUORATE_PASSWORD_FILE"] || undefined,
+});
 
 /** @param flags their variables are not read @throws QuorateError E_USAGE */
 export function flagsInVariables(env: Terminal["env"], flags: AccessFlags): AccessFlags {

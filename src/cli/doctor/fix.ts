@@ -1,5 +1,4 @@
 /** `quorate doctor --fix`. */
-import { needsHosts } from "../../engine/diagnosis/repair.js";
 import { hasEnded } from "../../library/change/result.js";
 import type { JobEvent } from "../../library/events.js";
 import { fix, type FixResult } from "../../library/upkeep/fix.js";
@@ -8,7 +7,8 @@ import { planLines } from "../../render/plan-text.js";
 import { noRepairLines, repairJson, repairLines } from "../../render/repair-text.js";
 import { planJson } from "../../render/run-json.js";
 import { fitted } from "../../render/wrap.js";
-import { looksHere } from "../connection/access.js";
+import { changedSession } from "../connection/access.js";
+import { forRepair } from "../connection/for-repair.js";
 import type { ConnectionFlags } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
 import type { OnEvent } from "../follow-job.js";
@@ -29,30 +29,13 @@ export interface FixFlags extends SecretOptions, ConnectionFlags, VaultOptions, 
   readonly sample?: number;
 }
 
-/** The repair needs the host of a member that was found on this machine, and that no file describes yet. */
-class FileNeeded extends Error {}
-
-/** @returns the exit code instead, when the member could not be taken over */
-export async function fixCluster(session: Session, flags: FixFlags): Promise<FixResult | number> {
-  if (!looksHere(session)) return fixIn(session, flags);
-  const { adoptFound, sessionOfFound } = await import("../here/repairs.js");
-  try {
-    return await fixIn(await sessionOfFound(session), flags);
-  } catch (error) {
-    if (!(error instanceof FileNeeded)) throw error;
-  }
-  const adopted = await adoptFound(session, flags);
-  return typeof adopted === "number" ? adopted : fixIn(adopted, flags);
-}
-
-async function fixIn(session: Session, flags: FixFlags): Promise<FixResult> {
+export async function fixCluster(given: Session, flags: FixFlags): Promise<FixResult> {
+  const { ssh, unit, become } = flags;
+  // Without --fix, these flags add hosts to what is examined. With it, they name the cluster.
+  const named = ssh === undefined ? given : changedSession(given, { access: { ...given.access, ssh, unit, become } });
+  const session = await forRepair(named);
   const context = contextOf(session, flags);
-  const { here } = await context.readConnection();
-  const print = fixView(session, flags);
-  function onEvent(event: JobEvent): void {
-    print(event);
-    if (here !== undefined && event.type === "repair-started" && needsHosts(event.repair)) throw new FileNeeded();
-  }
+  const onEvent = fixView(session, flags);
   const { name, acceptDowntime, sample } = flags;
   const following = { ...flags, preview: `${session.command} --dry-run`, onEvent };
   const change = followChange(session, context, following);

@@ -6,14 +6,14 @@ import type { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { fitted } from "../../render/wrap.js";
 import type { LogInput } from "../../use-cases/doctor/read-logs.js";
-import { namingFlag } from "../connection/access.js";
+import { flagTarget } from "../connection/target.js";
 import { variablesNameCluster } from "../connection/variables.js";
 import type { Session } from "../session.js";
 import { hasWriterBeside, isInputOfShell } from "./input-owner.js";
 
 /** Beside files, a cluster is asked only when the command line names it: the default one may be another. */
 export const namesCluster = (session: Session): boolean =>
-  session.fileFrom === "flag" || namingFlag(session.access) !== undefined;
+  session.fileFrom === "flag" || flagTarget(session.access) !== undefined;
 
 /** @param logs true: the flag has no value */
 export function logInputs({ terminal }: Session, logs: readonly string[] | true | undefined): LogInput[] {

@@ -3,12 +3,14 @@ import { existsSync } from "node:fs";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
+import type { WorkloadMember } from "../../cluster-file/workload.js";
 import { memberHere, membersHere, usualEndpoint } from "../../library/here/search.js";
 import { containersHere } from "../../library/workloads/find-workload.js";
+import { isRunByUnit } from "../../use-cases/adopt/containers/in-unit.js";
 import type { FoundHere } from "../../use-cases/here/find-here.js";
+import { rootNote, titleOfFound } from "../../use-cases/here/titles.js";
 import type { AccessFlags } from "../connection/flags.js";
 import type { Session } from "../session.js";
-import { rootNote, titleOfFound } from "./titles.js";
 
 export interface Choice {
   /** In a sentence. */
@@ -23,20 +25,35 @@ export interface Choice {
   readonly notes: readonly string[];
 }
 
-/** A run searches once, whichever of its sessions asks. */
-const choices = new WeakMap<Session["terminal"], Promise<Choice>>();
+export interface Search {
+  readonly choices: readonly Choice[];
+  /** What could not be searched, as clauses. */
+  readonly unread: readonly string[];
+}
 
-/** @throws QuorateError E_NO_FILE when there is none; E_ADOPT_SEVERAL when there are several; E_USAGE, E_ADOPT_NONE */
-export function chooseHere(session: Session): Promise<Choice> {
-  const { here } = session.access;
-  if (session.terminal.findsHere !== true)
+/** A run searches once, whichever of its sessions asks. */
+const searches = new WeakMap<Session["terminal"], Promise<Search>>();
+
+/** With `--here`, only for that one. @throws QuorateError E_USAGE, E_ADOPT_NONE, E_ADOPT_SEVERAL */
+export function searchHere({ access: { here }, terminal }: Session): Promise<Search> {
+  if (terminal.findsHere !== true)
     throw new QuorateError("E_USAGE", "QUORATE_FIND=off keeps quorate from looking for etcd on this machine", {
       next: "unset it, or name the cluster in another way",
     });
-  const choice =
-    choices.get(session.terminal) ?? (here === undefined ? search(session) : memberHere(here).then(ofMember));
-  choices.set(session.terminal, choice);
-  return choice;
+  const named = async (id: string): Promise<Search> => ({ choices: [ofMember(await memberHere(id))], unread: [] });
+  const found = searches.get(terminal) ?? (here === undefined ? search(terminal.env) : named(here));
+  searches.set(terminal, found);
+  return found;
+}
+
+/** @throws QuorateError E_NO_FILE when there is none; E_ADOPT_SEVERAL when there are several; as `searchHere` */
+export async function chooseHere(session: Session): Promise<Choice> {
+  const { choices, unread } = await searchHere(session);
+  if (choices.length > 1) throw several(choices);
+  if (choices[0] !== undefined) return choices[0];
+  const choice = await atUsualPort();
+  if (choice === undefined) throw none(session.file, unread);
+  return { ...choice, notes: unread };
 }
 
 function ofMember(member: FoundHere): Choice {
@@ -56,18 +73,15 @@ function ofContainers(connection: Connection): Choice {
   return { title: workload?.title ?? name, flags: { container }, words, connection, notes: [] };
 }
 
-async function search({ terminal, file }: Session): Promise<Choice> {
-  const [members, { connections, failures }] = await Promise.all([
-    membersHere(),
-    containersHere({ env: terminal.env }),
-  ]);
-  const all = [...members.map(ofMember), ...connections.map(ofContainers)];
-  const unread = failures.map(({ message }) => `containers were not searched: ${message}`);
-  if (all.length > 1) throw several(all);
-  if (all[0] !== undefined) return all[0];
-  const choice = await atUsualPort();
-  if (choice === undefined) throw none(file, unread);
-  return { ...choice, notes: unread };
+async function search(env: NodeJS.ProcessEnv): Promise<Search> {
+  const [members, { connections, failures }] = await Promise.all([membersHere(), containersHere({ env })]);
+  const isOfUnit = ({ place }: WorkloadMember): boolean =>
+    place.kind === "engine" && members.some(({ member }) => isRunByUnit(member, place.container));
+  const withoutUnit = connections.filter(({ workload }) => workload?.members.some(isOfUnit) !== true);
+  return {
+    choices: [...members.map(ofMember), ...withoutUnit.map(ofContainers)],
+    unread: failures.map(({ message }) => `containers were not searched: ${message}`),
+  };
 }
 
 async function atUsualPort(): Promise<Choice | undefined> {

@@ -1,10 +1,10 @@
 /** What was found on this machine → Connection. The flags for a login win over the member's own files. */
-import { QuorateError } from "../../base/errors/errors.js";
 import { connectionTo } from "../../cluster-file/connection-to.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { obstacleToRepair } from "../../library/here/kept-file.js";
+import { withOthers } from "../../library/found/with-others.js";
 import { requestFor } from "../../library/here/search.js";
 import type { FoundHere } from "../../use-cases/here/find-here.js";
+import { obstacleToRepair } from "../../use-cases/here/obstacle.js";
 import { timeoutsOf, wordsOf, type Chosen } from "../connection/from-flags.js";
 import { userLoginOf } from "../connection/user.js";
 import { flagsInVariables } from "../connection/variables.js";
@@ -13,22 +13,17 @@ import { chooseHere } from "./choose.js";
 
 /** @throws as `chooseHere` */
 export async function connectionHere(session: Session): Promise<Chosen> {
-  const { here, endpoints, preset, discoverySrv, kube, container } = session.access;
-  const [rival] = wordsOf({ endpoints, preset, discoverySrv, kube, container });
-  if (rival !== undefined)
-    throw new QuorateError("E_USAGE", `--here and ${rival} exclude each other: each names a cluster`, {
-      next: "leave one of them out",
-    });
+  const { here } = session.access;
   const { title, member, connection, flags, words, notes } = await chooseHere(session);
   const origin = here === undefined ? "a search of this machine" : "--here";
-  if (connection !== undefined) return { connection, origin, notes };
+  if (connection !== undefined) return { connection: await withOthers(connection), origin, notes };
   if (member !== undefined) return { connection: await connectionOfMember(session, member), origin, title, notes };
   return { connection: { ...connectionTo({ endpoints: flags.endpoints ?? [] }), words }, origin, title, notes };
 }
 
 async function connectionOfMember(session: Session, member: FoundHere): Promise<Connection> {
   const { access: flags, terminal } = session;
-  const own = await requestFor(member);
+  const own = await requestFor(member, terminal.env);
   const connection = connectionTo({
     ...own,
     ...(flags.cacert !== undefined && { ca: flags.cacert, insecureSkipTlsVerify: undefined }),
@@ -45,7 +40,7 @@ async function connectionOfMember(session: Session, member: FoundHere): Promise<
     ...connection,
     here: member.id,
     platform: isOwned ? member.runner : undefined,
-    canRepair: obstacleToRepair(member, terminal.env) === undefined,
+    canRepair: obstacleToRepair(member) === undefined,
     words: wordsOf(flags),
   };
 }

@@ -6,7 +6,8 @@ import { userStateFolder } from "../../base/files/user-state-folder.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import { readConfigFile } from "../../serve/web/config-file.js";
 import { resolveConfig, type ServeConfig } from "../../serve/web/config.js";
-import { accessOf, namingFlag } from "../connection/access.js";
+import { accessOf } from "../connection/access.js";
+import { flagTarget } from "../connection/target.js";
 import type { JobOptions } from "../install-job.js";
 import type { SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
@@ -64,7 +65,7 @@ function connectorOf(
   isConfigured: boolean,
   maySearch: boolean,
 ): Configured["connect"] {
-  const flag = namingFlag(session.access);
+  const flag = flagTarget(session.access)?.flag;
   if (flag !== undefined && named.length > 0)
     throw new QuorateError("E_USAGE", `${flag} and ${named[0]} exclude each other: each names what to observe`, {
       next: `to observe both, write a file with \`quorate init -f FILE\` and ${flag}, and name it too`,

@@ -11,8 +11,8 @@ import { doctorLines } from "../../render/doctor-text.js";
 import { idleHealingLines, offerLines, repairJson } from "../../render/repair-text.js";
 import { timelineLines } from "../../render/timeline-text.js";
 import { demandWritable } from "../../use-cases/doctor/output-file.js";
-import { looksHere } from "../connection/access.js";
-import { declareConnection } from "../connection/flags.js";
+import { declareConnection, waysToRoot } from "../connection/flags.js";
+import { forRepair } from "../connection/for-repair.js";
 import type { FixFlags } from "../doctor/fix.js";
 import { isOnlyInputGiven, logInputs, namesCluster } from "../doctor/sources.js";
 import { millisecondsAgo, time } from "../moment-options.js";
@@ -22,8 +22,7 @@ import { exit, type Session } from "../session.js";
 import { declareVault } from "../vault-options.js";
 import { collect, declareChange, examples, notes, seconds, underHeading, type Verb } from "../verb.js";
 
-interface DoctorFlags
-  extends FixFlags, Pick<DoctorOptions, "since" | "bundle" | "maskKeys" | "ssh" | "unit" | "become"> {
+interface DoctorFlags extends FixFlags, Pick<DoctorOptions, "since" | "bundle" | "maskKeys"> {
   readonly logs?: readonly string[] | true;
   readonly dataDir?: readonly string[];
   readonly fix?: boolean;
@@ -53,9 +52,7 @@ function declareSources(command: Command): void {
     .option("--data-dir <directory>", "read the data of a member that does not start; repeatable", collect)
     .option("--ssh <host>", "examine this host, such as root@10.0.0.1; repeatable", collect)
     .option("--unit <unit>", "with --ssh: the systemd unit that runs etcd")
-    .addOption(
-      new Option("--become <how>", "with --ssh: how to become root").choices(["none", "sudo", "sudo-password"]),
-    )
+    .addOption(new Option("--become <how>", "with --ssh: how to become root").choices(waysToRoot))
     .option("--since <time>", "add a timeline of all members, such as 2h", parseSince)
     .option("--sample <seconds>", "time between two readings of the metrics (default: 3.5)", seconds);
 }
@@ -68,7 +65,7 @@ function declareOutputs(command: Command): void {
 }
 
 /** A repair rests on what the members and their hosts show now, and gives no single answer to pass on. */
-const notWithFix = ["logs", "dataDir", "ssh", "unit", "become", "since", "bundle", "html", "maskKeys", "measure"];
+const notWithFix = ["logs", "dataDir", "since", "bundle", "html", "maskKeys", "measure"];
 
 const onlyWithFix: Readonly<Partial<Record<keyof FixFlags, string>>> = {
   dryRun: "--dry-run",
@@ -119,6 +116,7 @@ export const verb: Verb = {
     examples(command, [
       ["quorate doctor", "the cluster of the file, or of this machine"],
       ["quorate doctor --fix", "and repair what is safe to repair"],
+      ["quorate doctor --fix --ssh a --ssh b --ssh c", "on these hosts, without a cluster file"],
       ["quorate doctor --endpoints 127.0.0.1:2379", "any etcd"],
       ["quorate doctor --logs a.log b.log.gz", "logs only; no connection is made"],
       ["quorate doctor --bundle case.json", "save the evidence"],
@@ -140,9 +138,7 @@ export const verb: Verb = {
       return printMeasurement(session, flags, flags.measure === true ? undefined : flags.measure);
     }
     if (flags.fix === true) {
-      const fixed = await (await import("../doctor/fix.js")).fixCluster(session, flags);
-      if (typeof fixed === "number") return fixed;
-      const { diagnosis, repairs } = fixed;
+      const { diagnosis, repairs } = await (await import("../doctor/fix.js")).fixCluster(session, flags);
       return repairs.at(-1)?.result.outcome === "interrupted" ? exit.interrupted : codes[diagnosis.state];
     }
     const html = flags.html === undefined ? undefined : resolve(session.terminal.cwd, flags.html);
@@ -206,6 +202,5 @@ async function examine(session: Session, from: string | undefined, flags: Doctor
     return doctorWithoutCluster({ ...options, from, cwd: session.terminal.cwd, sudoPassword });
   }
   const { contextOf } = await import("../world.js");
-  const found = looksHere(session) ? await (await import("../here/repairs.js")).sessionOfFound(session) : session;
-  return doctor(contextOf(found, flags), { ...options, sampleMs: sample && sample * 1000 });
+  return doctor(contextOf(await forRepair(session), flags), { ...options, sampleMs: sample && sample * 1000 });
 }

@@ -56,7 +56,7 @@ export const verb: Verb = {
         .option("--ca-config <path>", "cfssl's ca-config.json")
         .option("--profile <name>", "profile of that ca-config.json"),
     );
-    declareConnection(command);
+    declareConnection(command, { hosts: false });
     examples(command, [
       ["quorate init", "asks what it needs to know"],
       ["quorate init --hosts local", "three members on this machine"],

@@ -6,7 +6,7 @@ import { hashJson, hashLines } from "../../render/hash-lines.js";
 import { flagsOfRun } from "../connection/access.js";
 import { declareWorkload } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
-import { withHosts } from "../here/with-hosts.js";
+import { forRepair } from "../connection/for-repair.js";
 import { codeOf } from "../print-result.js";
 import { printDiagnosis } from "../recovery-view.js";
 import { exit, type Session } from "../session.js";
@@ -37,8 +37,8 @@ export const verb: Verb = {
     );
   },
 
-  run: (session, [member = ""], options: RebuildOptions) =>
-    withHosts(session, options, (found) => rebuildMember(found, member, options)),
+  run: async (session, [member = ""], options: RebuildOptions) =>
+    rebuildMember(await forRepair(session), member, options),
 };
 
 async function rebuildMember(session: Session, member: string, options: RebuildOptions): Promise<number> {

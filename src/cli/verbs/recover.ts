@@ -6,7 +6,7 @@ import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
 import { declareWorkload } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
-import { withHosts } from "../here/with-hosts.js";
+import { forRepair } from "../connection/for-repair.js";
 import { codeOf, printResult } from "../print-result.js";
 import { printDiagnosis, printSurvivor } from "../recovery-view.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
@@ -42,7 +42,7 @@ export const verb: Verb = {
     ]);
   },
 
-  run: (session, _args, options: Options) => withHosts(session, options, (found) => recoverCluster(found, options)),
+  run: async (session, _args, options: Options) => recoverCluster(await forRepair(session), options),
 };
 
 async function recoverCluster(session: Session, options: Options): Promise<number> {

@@ -5,7 +5,7 @@ import { Option } from "commander";
 import { byHand, onVaults } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { declareConnection } from "../connection/flags.js";
-import { withHosts } from "../here/with-hosts.js";
+import { forRepair } from "../connection/for-repair.js";
 import { restoreCluster } from "../restore/cluster.js";
 import { toDirectories } from "../restore/directories.js";
 import { declareJobs, type RestoreFlags } from "../restore/flags.js";
@@ -49,9 +49,9 @@ export const verb: Verb = {
     const job = jobOf(backup, flags);
     switch (job.kind) {
       case "cluster":
-        return withHosts(session, { ...job.access, ...job.consent }, (found) => restoreCluster(found, job));
+        return restoreCluster(await forRepair(session), job);
       case "undo":
-        return withHosts(session, { ...job.access, ...job.consent }, (found) => undoRestore(found, job));
+        return undoRestore(await forRepair(session), job);
       case "directories":
         return toDirectories(session, job);
       case "keys":

@@ -110,6 +110,7 @@ const variants: Readonly<Record<Plans, typeof podJudges>> = {
   installed: {},
   "static-pods": podJudges,
   containers: podJudges,
+  units: podJudges,
 };
 
 const judgesOf = ({ spec, goal }: Expectation): readonly Check[] =>

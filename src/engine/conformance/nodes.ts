@@ -1,6 +1,7 @@
 /** The nodes of a cluster of kubeadm. Their manifests and certificates are not compared with anything. */
 import { byHand, quorate } from "../../base/errors/advice.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
+import { hasPlace } from "../../cluster-file/target.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
 import { reachableHost, servingIn, type Observation } from "../observe/observation.js";
 import { newNodeFile } from "../observe/new-node.js";
@@ -35,14 +36,17 @@ export function awaitsJoin({ name, peer }: MemberSpec, observation: Observation)
   return reachableHost(observation, name)?.node?.manifest === "absent" && lists.length > 0 && !isListed;
 }
 
-/** Every node has its manifest in place, and the member marker. */
+/** Every member that has a place runs, and has the member marker. A static pod has its manifest in place. */
 export const podDeviations = ({ spec }: Expectation, { observation }: Evidence): Deviation[] =>
-  spec.members.flatMap(({ name }): Deviation[] => {
+  spec.members.flatMap((member): Deviation[] => {
+    const { name } = member;
+    if (!hasPlace(spec, member)) return [];
     const host = reachableHost(observation, name);
-    if (host === undefined) return [notSeen(name, "a static pod", "its node cannot be reached")];
+    if (host === undefined) return [notSeen(name, "a running process", "its host cannot be reached")];
     const { state } = host.service;
+    const { manifest = "placed" } = host.node ?? {};
     return [
-      ...(host.node?.manifest === "placed" ? [] : [deviates(name, "a manifest in kubelet's directory", "none")]),
+      ...(manifest === "placed" ? [] : [deviates(name, "a manifest in kubelet's directory", "none")]),
       ...(state === "running" ? [] : [transient(deviates(name, "a running process", state))]),
       ...(host.marker === undefined ? [deviates(name, "the member marker", "none")] : []),
     ];

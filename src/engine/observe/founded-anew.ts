@@ -16,6 +16,7 @@ import { identityInHistory, identityInStatus, type DataIdentity } from "../../da
 import { adviceFor, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import { identityOnDisk } from "./data-owner.js";
+import { dataAgeOn, isInPlace } from "./in-place.js";
 import { readMarker } from "./member-marker.js";
 import {
   reachableHost,
@@ -34,8 +35,8 @@ export const foundedAnew = "founded-anew";
 
 /** Whether the data has the IDs that etcd derives from a list of this member alone. One that has joined has others. */
 function hasFirstId(host: Reachable, member: MemberSpec): boolean {
-  const { data, node } = host;
-  if (data.kind !== "member" || node === undefined || node.isRestored === true) return false;
+  const { data } = host;
+  if (data.kind !== "member" || !isInPlace(host) || dataAgeOn(host)?.isRestored === true) return false;
   const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
   return data.memberId === memberIdOf([member.peer.url], token) && data.clusterId === clusterIdOf([data.memberId]);
 }
@@ -45,14 +46,16 @@ function hasFirstId(host: Reachable, member: MemberSpec): boolean {
  * keeps no such time, the other's data counts as older.
  */
 function hasYoungData(spec: Spec, observation: Hosts, member: MemberSpec, host: Reachable): boolean {
-  const { dataSince, markedAt = Infinity } = host.node ?? {};
+  const { dataSince, markedAt = Infinity } = dataAgeOn(host) ?? {};
   const recovery =
     host.data.kind === "member" ? readRecovery(host.texts[recoveryPath(member)], host.data.clusterId) : undefined;
   // A recovery makes a cluster of one on purpose, and marks the survivor again.
   if (recovery?.survivor === member.name && recovery.phase !== "done") return false;
   const removed = recovery === undefined ? [] : removedBy(recovery);
-  const isOlder = ({ data, node }: Reachable): boolean =>
-    data.kind === "member" && !removed.includes(data.memberId) && (node?.dataSince ?? 0) < (dataSince ?? Infinity);
+  const isOlder = (other: Reachable): boolean =>
+    other.data.kind === "member" &&
+    !removed.includes(other.data.memberId) &&
+    (dataAgeOn(other)?.dataSince ?? 0) < (dataSince ?? Infinity);
   const others = spec.members.flatMap(({ name }) =>
     name === member.name ? [] : (reachableHost(observation, name) ?? []),
   );
@@ -67,7 +70,7 @@ export function mayBeFoundedAnew(spec: Spec, observation: Hosts, member: MemberS
 
 /** Data that was restored by hand, or copied to a new disk, looks the same from outside. */
 export const beganEmpty = (observation: Hosts, name: string, identity: DataIdentity): boolean =>
-  !wasBroughtIn(identity, reachableHost(observation, name)?.node?.dataSince);
+  !wasBroughtIn(identity, dataAgeOn(reachableHost(observation, name))?.dataSince);
 
 const identityOf = ({ status, evidence }: ServingEndpoint): DataIdentity => ({
   ...identityInStatus(status),
@@ -103,9 +106,8 @@ export function replacedData(
   const marked = { clusterId: marker.clusterId, ...(marker.history && identityInHistory(marker.history)) };
   const { relation, reason } = compareLineage(marked, present);
   if (relation === "continues") return undefined;
-  // On a node of kubeadm, a restore by hand is the usual way, and needs nothing of quorate.
-  const isRestored =
-    host?.node !== undefined && reason?.kind === "cluster-id" && !beganEmpty(observation, name, present);
+  // Where the owner runs the member, a restore by hand is the usual way, and needs nothing of quorate.
+  const isRestored = isInPlace(host) && reason?.kind === "cluster-id" && !beganEmpty(observation, name, present);
   if (reason !== undefined && reason.kind !== "recovered" && !isRestored) return reasonText(reason);
   // The marker of a new cluster has no keys to compare with.
   const madeAt = marker.history?.madeAt;

@@ -1,6 +1,7 @@
 /** What a host has besides the files of one member. */
 import type { BinaryUser, Reachable } from "../../adapters/host/host.js";
 import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import { isInPlace } from "./in-place.js";
 import { readMarker } from "./member-marker.js";
 import { reachableHost, type Observation } from "./observation.js";
 import { dataFolders } from "./question.js";
@@ -50,7 +51,7 @@ export function isOccupied(
   const { data, service, texts } = host;
   const { unit, state } = member.paths;
   const marker = readMarker(host.marker);
-  if (member.host.kind === "local" || host.node !== undefined) return false;
+  if (member.host.kind === "local" || isInPlace(host)) return false;
   if (marker !== undefined) return marker.clusterId !== clusterId;
   if (data.kind === "member" && data.clusterId === clusterId) return false;
   const hasOwnUnit = texts[unit]?.includes(`${state}/`) === true;

@@ -1,9 +1,10 @@
-/** The facts of a member that is kubeadm's static pod. Whatever kubeadm has installed is as desired. */
+/** The facts of a member that is repaired in place. Whatever its owner has installed is as desired. */
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import type { NodeFact, Reachable } from "../../adapters/host/host.js";
-import { podConfig } from "../../adapters/host/supervisors/supervisors.js";
+import { ownersConfig } from "../../adapters/host/supervisors/supervisors.js";
 import { digestOf } from "../../base/files/digest.js";
 import type { MemberFacts } from "./facts.js";
+import { dataAgeOn } from "./in-place.js";
 import { readMarker } from "./member-marker.js";
 
 type NodeFacts = Pick<
@@ -11,22 +12,25 @@ type NodeFacts = Pick<
   "unit" | "config" | "adopted" | "drift" | "occupied" | "marker" | "controlPlane" | "apiServer" | "trust"
 >;
 
-/** They replace the usual facts of these names. Empty for a member of another supervisor. */
-export function nodeFacts({ node, service, marker, data }: Reachable, clusterId: string): Partial<NodeFacts> {
-  if (node === undefined) return {};
-  const { markedAt = 0, dataSince = 0 } = node;
+/** They replace the usual facts of these names. Empty for a member that quorate has installed. */
+export function nodeFacts(host: Reachable, clusterId: string): Partial<NodeFacts> {
+  const { node, service, marker, data } = host;
+  const age = dataAgeOn(host);
+  if (age === undefined) return {};
+  const { markedAt = 0, dataSince = 0 } = age;
   // The first member's marker is kept newer than its data, so that what it founds without data stands out.
   const isFirst = data.kind === "member" && data.clusterId === clusterIdOf([data.memberId]);
   const isMarked = readMarker(marker)?.clusterId === clusterId && (!isFirst || markedAt >= dataSince);
   return {
-    unit: node.manifest === "absent" ? "absent" : digestOf(""),
-    config: service.config === undefined ? "" : podConfig,
+    unit: node?.manifest === "absent" ? "absent" : digestOf(""),
+    config: service.config === undefined ? "" : ownersConfig,
     trust: "ok",
     marker: isMarked ? "yes" : "no",
     adopted: undefined,
     drift: undefined,
     occupied: undefined,
-    ...(node.controlPlane.length > 0 && { controlPlane: controlPlaneOf(node), apiServer: node.apiServer.ready }),
+    ...(node !== undefined &&
+      node.controlPlane.length > 0 && { controlPlane: controlPlaneOf(node), apiServer: node.apiServer.ready }),
   };
 }
 

@@ -1,7 +1,9 @@
 /** Who owns the place of a member on its host, judged by its marker, its process, its unit and static pods. Pure. */
 import { isAnyAddress } from "../../cluster-file/any-address.js";
 import { tidy, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import { placeOf } from "../../cluster-file/target.js";
 import type { DataUser, Reachable } from "../../adapters/host/host.js";
+import { isInPlace } from "./in-place.js";
 import { readMarker } from "./member-marker.js";
 import { dataFolders } from "./question.js";
 import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
@@ -24,12 +26,14 @@ export type Ownership =
 export function ownershipOf(spec: Spec, member: MemberSpec, host: Reachable): Ownership {
   const { service } = host;
   // The main process of a unit may be a script that has started etcd.
-  const user = host.dataUsers?.find(({ controlGroup }) => !supervisorOf(spec).contains(member, controlGroup));
+  const user = host.dataUsers?.find(
+    ({ controlGroup }) => !supervisorOf(spec).contains(member, controlGroup, placeOf(spec, member)),
+  );
   const manifest = otherPodsOn(member, host).find((pod) => usesData(pod, member, host))?.manifest;
   if (manifest !== undefined) return { by: "static-pod", manifest, user };
   if (user !== undefined) return { by: "process", user };
-  // quorate only moves kubeadm's manifest, and the hazards of its goals decide about the data.
-  if (host.node !== undefined) return { by: "quorate" };
+  // quorate leaves the owner's definition as it is, and the hazards of its goals decide about the data.
+  if (isInPlace(host)) return { by: "quorate" };
   // The folders of a local member are below the operator's records.
   if (member.host.kind === "local" || hasOwnUnit(member, host) || hasOwnMarker(host)) return { by: "quorate" };
   // The unit of a package that never ran has nothing to lose: it stays, and quorate's unit overrides it.

@@ -1,6 +1,6 @@
 /** spec → the exact files and facts of one host. */
 import type { OwnedPath, Owner } from "../../adapters/host/host.js";
-import { podConfig, supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
+import { ownersConfig, supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { Observation } from "../observe/observation.js";
 import { presentConfigs } from "../observe/present-configs.js";
@@ -64,7 +64,7 @@ function makeDesired(spec: Spec, member: MemberSpec, version: string, arch: stri
     return {
       directories: dataFolders(member).map((path) => ({ path, mode: "0700", ...own })),
       unit: { path: paths.unit, mode: "0600", text: "" },
-      config: podConfig,
+      config: ownersConfig,
       bootstrap: { path: bootstrapPath(member), text: formingText(spec, member) },
       owner,
     };

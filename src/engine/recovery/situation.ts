@@ -1,5 +1,5 @@
 /** The input of a diagnosis. */
-import { podConfig } from "../../adapters/host/supervisors/supervisors.js";
+import { ownersConfig } from "../../adapters/host/supervisors/supervisors.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import { hasClusterFile } from "../../cluster-file/connection.js";
@@ -58,7 +58,7 @@ export function versionOf({ spec, facts, observation }: Situation, name: string)
 
 /** Digest of the configuration that its unit starts. */
 export const configOf = (situation: Situation, name: string): string | undefined =>
-  (platformKeeps(situation.spec, "settings") ? podConfig : configIn(unitOf(situation, name))) ??
+  (platformKeeps(situation.spec, "settings") ? ownersConfig : configIn(unitOf(situation, name))) ??
   situation.facts.members[name]?.adopted?.config;
 
 /** Containers have no verb for this, so their platform gives the commands. */

@@ -2,6 +2,7 @@
 import { quorateText } from "../../base/errors/instructions.js";
 import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { hasPlace } from "../../cluster-file/target.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { describeDamage, isUsable, type Damage } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
@@ -71,7 +72,8 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
   const suspect = ordered.find((one) => factsAbout(facts, one).corrupt === true);
   if (suspect !== undefined)
     return rebuilding(suspect, { kind: "suspected", detail: "a CORRUPT alarm names it, so all writes are rejected" });
-  const away = spec.members.filter((member) => !reachable.includes(member)).map(({ name }) => name);
+  const isMissed = (member: MemberSpec): boolean => hasPlace(spec, member) || silent.includes(member.name);
+  const away = spec.members.filter((member) => !reachable.includes(member) && isMissed(member)).map(({ name }) => name);
   const recover = quorateText(connectionFlags(spec), "recover");
   const advice = `Bring back the host of ${away.join(", ")}, or ${toDoWithout(spec)}, and run ${recover} again.`;
   const rest = `No damage was found${repairable.length < reachable.length ? " on the nodes that have a manifest" : ""}.`;

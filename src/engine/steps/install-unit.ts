@@ -1,5 +1,5 @@
 import { digestOf } from "../../base/files/digest.js";
-import { withMember, type Facts } from "../observe/facts.js";
+import { withMember, type Facts, type MemberFacts } from "../observe/facts.js";
 import type { HostAction } from "../../adapters/host/host.js";
 import { setAside } from "./drop-ins.js";
 import { putText, type TextFile } from "./put-text.js";
@@ -8,7 +8,15 @@ import type { StepBase, StepKind } from "./step.js";
 export interface UnitFile extends TextFile {
   /** Drop-ins of the unit that this file replaces; they are set aside. */
   readonly dropIns?: readonly string[] | undefined;
+  /** The unit that it replaces may be the owner's, so a copy is kept beside it. */
+  readonly keepsCopy?: true | undefined;
 }
+
+/** What a unit must do to the one that the member had at its adoption. */
+export const inPlaceOf = (adopted: MemberFacts["adopted"]): Pick<UnitFile, "dropIns" | "keepsCopy"> => ({
+  dropIns: adopted?.dropIns,
+  ...(adopted !== undefined && { keepsCopy: true }),
+});
 
 /** Write the systemd unit (or run script) of a member that does not run, or that runs with the same configuration. */
 export interface InstallUnit extends UnitFile, StepBase<"install-unit"> {
@@ -37,6 +45,9 @@ const digests = new WeakMap<UnitFile, string>();
 
 /** Actions that write the unit and make the supervisor read it. */
 export const installing = (unit: string, file: UnitFile): HostAction[] => [
+  ...(file.keepsCopy === true
+    ? [{ do: "keep-unit", path: file.path, to: `${file.path}.before-quorate` } as const]
+    : []),
   ...setAside(file.path, file.dropIns ?? []),
   putText(file),
   { do: "reload-units" },

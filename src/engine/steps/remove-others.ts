@@ -4,6 +4,7 @@ import { markerPath, type HostAction, type HostObservation } from "../../adapter
 import { withMember } from "../observe/facts.js";
 import { logEndOn } from "../recovery/host-log.js";
 import { noteRecovery, type NoteRecovery } from "./note-recovery.js";
+import { isInPlace } from "../observe/in-place.js";
 import { putText } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 
@@ -63,8 +64,8 @@ export const removeOthers: StepKind<RemoveOthers> = {
   },
 };
 
-/** On a node of kubeadm, a cluster of one whose data is younger than the marker counts as founded by accident. */
+/** Where the owner runs the member, a cluster of one whose data is younger than the marker counts as founded by accident. */
 function markerAnew({ path, owner, group }: NoteRecovery, host: HostObservation | undefined): HostAction[] {
-  if (host?.reach !== "reachable" || host.node === undefined || host.marker === undefined) return [];
+  if (host?.reach !== "reachable" || !isInPlace(host) || host.marker === undefined) return [];
   return [putText({ path: markerPath(dirname(path)), mode: "0644", text: host.marker, owner, group })];
 }

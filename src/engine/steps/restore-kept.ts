@@ -2,6 +2,7 @@
 import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import { recordText } from "../../base/files/record-format.js";
 import { markerPath, type HostAction, type Owner, type Reachable } from "../../adapters/host/host.js";
+import { isInPlace } from "../observe/in-place.js";
 import { readMarker } from "../observe/member-marker.js";
 import { dataFolders, questionFor, trustPaths } from "../observe/question.js";
 import { recoveryPath } from "../observe/recovery-record.js";
@@ -74,9 +75,9 @@ function presentState(
       const stat = host.stats[path];
       return stat?.kind === "dir" ? [{ path, mode: stat.mode, owner: stat.owner, group: stat.group }] : [];
     }),
-    // A manifest is not changed, and writing it would start the pod.
+    // The owner's definition is not changed, and writing a manifest would start the pod.
     files: [
-      ...(host.node === undefined ? [fileAt(unit)] : []),
+      ...(isInPlace(host) ? [] : [fileAt(unit)]),
       fileAt(markerPath(state), host.marker),
       fileAt(recoveryPath(member)),
       ...certificates,

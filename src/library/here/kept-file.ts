@@ -1,4 +1,4 @@
-/** The cluster file that a repair writes for a member of this machine, so that nobody has to write one first. */
+/** The cluster file that a repair of an earlier release has written when it took a member of this machine over. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { openLedger } from "../../adapters/records/folder-ledger.js";
@@ -6,19 +6,8 @@ import { userStateFolder } from "../../base/files/user-state-folder.js";
 import { defaultName } from "../../cluster-file/connection-to.js";
 import { parseJournal } from "../../engine/apply/journal.js";
 import { valueOf } from "../../use-cases/adopt/discovered-member.js";
+import { hasOwnUnit } from "../../use-cases/found/on-machine.js";
 import type { FoundHere } from "../../use-cases/here/find-here.js";
-
-/** supervisor: quorate cannot stop and start it. managed: quorate has written its unit, from another cluster file. */
-export function obstacleToRepair(
-  found: FoundHere,
-  env: NodeJS.ProcessEnv,
-): "supervisor" | "managed" | "root" | undefined {
-  if (found.runner !== "unit" && found.runner !== "kubeadm") return "supervisor";
-  if (!found.observed.root) return "root";
-  return hasOwnUnit(found) && !existsSync(keptFileOf(found, env)) ? "managed" : undefined;
-}
-
-const hasOwnUnit = ({ member }: FoundHere): boolean => "QUORATE_CONFIG" in member.variables;
 
 /** It may not exist. */
 export function keptFileOf({ id, member }: FoundHere, env: NodeJS.ProcessEnv): string {
@@ -32,7 +21,7 @@ export function keptFileOf({ id, member }: FoundHere, env: NodeJS.ProcessEnv): s
  */
 export async function isInForce(file: string, found: FoundHere): Promise<boolean> {
   if (!existsSync(file)) return false;
-  if (hasOwnUnit(found)) return true;
+  if (hasOwnUnit(found.member)) return true;
   const ledger = openLedger(join(dirname(file), ".quorate", defaultName));
   const run = (await ledger.runs()).at(-1);
   if (run === undefined) return false;

@@ -7,9 +7,11 @@ import type { ConnectionRequest } from "../../cluster-file/connection-to.js";
 import { inspectFile } from "../../cluster-file/file-context.js";
 import type { Target } from "../../use-cases/adopt/target.js";
 import { hostWithDeadline } from "../../use-cases/doctor/hosts/deadline.js";
+import { placementOf } from "../../use-cases/found/on-machine.js";
 import { endpointsOf, type OwnEndpoints } from "../../use-cases/here/endpoints.js";
 import { findAllHere, findHere, type FoundHere } from "../../use-cases/here/find-here.js";
 import { openBareHost } from "../../world/open-hosts.js";
+import { recordedMembers, recordsOf } from "../found/records.js";
 import { findPreset, rancherData } from "./presets.js";
 
 export const thisMachine = (): Target => ({
@@ -43,16 +45,24 @@ export function memberHere(id: string): Promise<FoundHere> {
 }
 
 /** @throws QuorateError E_DISCOVERY */
-export async function requestFor(found: FoundHere): Promise<OwnEndpoints> {
+export async function requestFor(found: FoundHere, env: NodeJS.ProcessEnv): Promise<OwnEndpoints> {
   if (found.runner === "k3s" || found.runner === "rke2") {
     const { endpoints, cacert: ca, cert, key, listenMetricsUrls } = findPreset(found.runner);
     return { endpoints, ca, cert, key, metricsUrls: listenMetricsUrls?.split(",") };
   }
-  const request = endpointsOf(found, (path) => inspectFile(path).kind === "file");
+  const request = endpointsOf(found, (path) => inspectFile(path).kind === "file", await recordedUrls(found, env));
   if (request.endpoints.length > 0) return request;
   throw new QuorateError("E_DISCOVERY", "the etcd of this machine listens on no TCP port for clients", {
     next: "add one to its --listen-client-urls; Unix sockets are not supported",
   });
+}
+
+/** The client URLs of the other members at the beginning of its last repair. */
+async function recordedUrls(found: FoundHere, env: NodeJS.ProcessEnv): Promise<string[]> {
+  const placement = placementOf(found, { kind: "local" });
+  if (placement.kind !== "placed") return [];
+  const recorded = await recordedMembers(recordsOf(placement.member, env));
+  return recorded.flatMap(({ name, clientUrls = [] }) => (name === placement.member.name ? [] : clientUrls));
 }
 
 const usualPort = 2379;

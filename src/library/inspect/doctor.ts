@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import { clusterTargetOf, type ClusterTarget } from "../../cluster-file/target.js";
 import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import { accessToFiles } from "../../engine/diagnosis/evidence/access.js";
@@ -57,19 +58,22 @@ export async function doctor(context: Context, options: DoctorOptions = {}): Pro
   const since = timeOf(options.since, Date.now());
   // A password is asked for before any deadline begins.
   const asking = context.readConnection();
-  const here = (await asking.catch(() => undefined))?.here;
-  const mayGoOn = here !== undefined || hasOtherSources(options);
-  const [{ evidence: ofCluster, healing }, ofHosts, ofMachine] = await Promise.all([
+  const target = await asking.then(clusterTargetOf, () => undefined);
+  const mayGoOn = target?.kind === "this-machine" || hasOtherSources(options);
+  const [{ evidence: ofCluster, healing }, ofHosts, ofPlaces] = await Promise.all([
     asking
       .then((connection) => askCluster(context, connection, options, since))
       .catch((error: unknown) => (mayGoOn ? withoutCluster(error) : Promise.reject(error))),
     askHosts(context, options, since),
-    askThisMachine(here, since),
+    askPlaces(context, target, since),
   ]);
-  const known = { ...ofCluster, at: Date.now() };
+  const known = { ...ofCluster, ...(ofPlaces?.unfinished && { unfinished: ofPlaces.unfinished }), at: Date.now() };
   // Reading a large file would delay the timed requests.
   const ofFiles = await examineFiles(options, context.cwd, since);
-  const collected = [...ofMachine, ...ofHosts, ...ofFiles].reduce(withCollected, known);
+  const collected = [...(ofPlaces ? await collectedIn(ofPlaces) : []), ...ofHosts, ...ofFiles].reduce(
+    withCollected,
+    known,
+  );
   return { ...(await conclude(collected, context.cwd, options)), ...(healing && { healing }) };
 }
 
@@ -156,10 +160,17 @@ async function askHosts(
   return collectedIn(await examineSsh(context, { ssh, unit, become, sinceMs: reachMs(since) }));
 }
 
-async function askThisMachine(here: string | undefined, since: number | undefined): Promise<Collected[]> {
-  if (here === undefined) return [];
-  const { examineHere } = await import("../here/examine-here.js");
-  return collectedIn(await examineHere(here, { sinceMs: reachMs(since) }));
+/** The machines on which the members were found. */
+async function askPlaces(
+  context: Context,
+  target: ClusterTarget | undefined,
+  since: number | undefined,
+): Promise<ExaminedTargets | undefined> {
+  const sinceMs = reachMs(since);
+  if (target?.kind === "this-machine")
+    return (await import("../here/examine-here.js")).examineHere(target.id, { sinceMs });
+  if (target?.kind !== "machines" || target.machines.request === undefined) return undefined;
+  return (await import("./examine-ssh.js")).examineSsh(context, { ...target.machines.request, sinceMs });
 }
 
 async function collectedIn({ hosts, sources }: ExaminedTargets): Promise<Collected[]> {

@@ -22,8 +22,10 @@ import type { BackupChoice } from "./source.js";
 export async function inheritRecords(context: Context, options: BackupChoice & JobOptions): Promise<void> {
   const { cwd, file } = context;
   // Members that were found need no file, and keep their own certificates.
-  if ((await context.readSpec().catch(() => undefined))?.workload !== undefined) return;
-  const own = existsSync(resolve(cwd, file)) ? await specWithoutFiles(context) : undefined;
+  const hasFile = existsSync(resolve(cwd, file));
+  if (context.namedBy === "caller") return;
+  if (hasFile && (await context.readSpec().catch(() => undefined))?.workload !== undefined) return;
+  const own = hasFile ? await specWithoutFiles(context) : undefined;
   if (own !== undefined && existsSync(pkiFolder(own))) return;
   const keys = { cwd, ...context.options.vaults };
   const vaults = openBackups(keys, own);
@@ -32,6 +34,7 @@ export async function inheritRecords(context: Context, options: BackupChoice & J
     const backup = chooseBackup(await readCatalogue(store), options.backup);
     if (own === undefined) {
       const { clusterFile } = await readContext(store, backup);
+      if (clusterFile === "" && context.namedBy === "search") return;
       if (clusterFile === "")
         throw new QuorateError("E_NO_FILE", `backup ${backup.name} has no cluster file`, {
           where: file,

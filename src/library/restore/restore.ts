@@ -1,6 +1,7 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { wasFound } from "../../cluster-file/target.js";
 import type { RestoreRecord } from "../../engine/observe/restore-record.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
 import { settledPlanFrom } from "../../use-cases/change/settled-plan.js";
@@ -47,10 +48,18 @@ export async function restore(context: Context, options: RestoreOptions = {}): P
       next: "use `restoreKeys` or `restoreNamespace`",
     });
   if (context.options.vaults?.from !== undefined) await inheritRecords(context, options);
-  if (options.fence === true && (await context.readSpec()).workload !== undefined)
-    throw new QuorateError("E_USAGE", "members in containers have no fence, since their settings are not changed", {
-      next: "leave out --fence",
-    });
+  if (
+    options.fence === true &&
+    platformOfCluster(await context.readSpec()).hasControlPlane !== true &&
+    wasFound(await context.readSpec())
+  )
+    throw new QuorateError(
+      "E_USAGE",
+      "members in containers or their owner's units have no fence, since their settings are not changed",
+      {
+        next: "leave out --fence",
+      },
+    );
   const hasNodes = platformOfCluster(await context.readSpec()).hasControlPlane === true;
   const nodes = hasNodes ? await (await import("./lost-nodes.js")).lostNodes(context, options) : undefined;
   return behindFenceIfAsked<RestoreResult>((isAsked) => {

@@ -9,6 +9,7 @@ import { clustersOf, containerName, type ContainerCluster } from "../../use-case
 import { connectionOf, selectionOf, titleOf } from "../../use-cases/workload/connection.js";
 import { readStart, type ContainerStart } from "../../use-cases/workload/read-start.js";
 import { searchEngines, searchPods } from "../../world/open-workload.js";
+import { withOthers } from "../found/with-others.js";
 
 export interface SearchOptions {
   /** For kubectl, docker and ssh. */
@@ -26,7 +27,7 @@ export async function findWorkload(request: WorkloadRequest, options: SearchOpti
   if (kube !== undefined) return findPods(kube, request, options);
   if ((context ?? kubeconfig) !== undefined || container.length === 0)
     throw new QuorateError("E_USAGE", "--context and --kubeconfig are for --kube", { next: "add --kube" });
-  return findContainers(container.flatMap((text) => text.split(",")).map(choiceOf), request, options);
+  return withOthers(await findContainers(container.flatMap((text) => text.split(",")).map(choiceOf), request, options));
 }
 
 export interface ContainersHere {

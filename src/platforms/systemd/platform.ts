@@ -10,6 +10,9 @@ import { everyOf, inTurn, known, line, membersText, say, type Word } from "../wo
 export const systemd: Platform = {
   id: "systemd",
   name: "systemd",
+  keeps: ["versions", "settings", "certificates", "nodes"],
+  plans: "units",
+  restartsWithoutData: true,
   // A unit that starts a container has other paths than its etcd.
   recognizes: ({ members }) =>
     members.some((member) => isWrappedBy(member, "systemd") && member.origin?.unit !== undefined) &&

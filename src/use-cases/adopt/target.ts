@@ -1,6 +1,8 @@
 /** A host as written on the command line: `HOST`, `USER@HOST`, `HOST:PORT`, `[fd00::7]:22`. */
+import type { HostsRequest } from "../../cluster-file/machines.js";
 import type { HostSpec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { userName } from "../../base/files/user-name.js";
 
 export type Target = Pick<Extract<HostSpec, { kind: "ssh" }>, "host" | "user" | "port" | "machine">;
 
@@ -33,3 +35,15 @@ export function targetsOf(texts: readonly string[]): Target[] {
   });
   return targets;
 }
+
+/** In messages. */
+export const hostName = ({ host, port }: Target): string => (port === undefined ? host : `${host}:${port}`);
+
+export const machineAt = (target: Target, { become }: Pick<HostsRequest, "become">): HostSpec => ({
+  ...target,
+  kind: "ssh",
+  identity: undefined,
+  jump: undefined,
+  become: become ?? ((target.user ?? userName()) === "root" ? "none" : "sudo"),
+  ports: "tunnel",
+});

@@ -1,8 +1,10 @@
 /** What the manifests say in place of the cluster file. */
 import type { Formed } from "../../adapters/records/ledger.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { hasPlace } from "../../cluster-file/target.js";
 import { oldestFirst } from "../../base/versions/versions.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { dataAgeOn } from "../../engine/observe/in-place.js";
 import { reachableHost, servingIn, type Observation } from "../../engine/observe/observation.js";
 import { settingsIn } from "../../engine/observe/settings-in-force.js";
 import type { World } from "../../world/world.js";
@@ -48,7 +50,7 @@ export async function formedOnVolumes(
 ): Promise<Formed | undefined> {
   const ids = Object.keys(observation.hosts)
     .flatMap((name) => reachableHost(observation, name) ?? [])
-    .toSorted((a, b) => (a.node?.dataSince ?? 0) - (b.node?.dataSince ?? 0))
+    .toSorted((a, b) => (dataAgeOn(a)?.dataSince ?? 0) - (dataAgeOn(b)?.dataSince ?? 0))
     .flatMap(({ data }) => (data.kind === "member" ? [data.clusterId] : []));
   const [clusterId] = ids;
   if (clusterId === undefined || ids.includes(recorded?.clusterId ?? "")) return recorded;
@@ -57,13 +59,23 @@ export async function formedOnVolumes(
   return formed;
 }
 
-function withoutVersion({ workload }: Spec, { hosts }: Observation): QuorateError {
-  const failures = Object.values(hosts).flatMap((host) => (host.reach === "unreachable" ? [host.error] : []));
+function withoutVersion(spec: Spec, { hosts }: Observation): QuorateError {
+  const { workload, service } = spec;
+  const placed = spec.members.filter((member) => hasPlace(spec, member)).flatMap(({ name }) => hosts[name] ?? []);
+  const failures = placed.flatMap((host) => (host.reach === "unreachable" ? [host.error] : []));
   if (failures[0] !== undefined) return failures[0];
   if (workload !== undefined)
     return new QuorateError("E_CONTAINER", "no member serves, and no image's tag and no log names a version of etcd", {
       next: "give the image a tag with its whole version, such as 3.5.21, and run the same command again",
     });
+  if (service.kind === "unit")
+    return new QuorateError(
+      "E_ADOPT_LAYOUT",
+      "no member serves, and no program or image's tag names a version of etcd",
+      {
+        next: "put the etcd that the cluster ran back, or name its whole version in the image's tag; then run the same command again",
+      },
+    );
   return new QuorateError("E_STATIC_POD", "no member serves, and no manifest names a version of etcd", {
     next: "check the nodes and `paths.unit` in the cluster file",
   });

@@ -7,6 +7,7 @@
 import type { Connection } from "../../cluster-file/connection.js";
 import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import type { Formed } from "../../adapters/records/ledger.js";
+import { wasFound } from "../../cluster-file/target.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { laterRun, laterRunProblem, type LaterRun } from "./later-run.js";
@@ -27,6 +28,7 @@ import { disconnectedMembers } from "../../engine/plan/disconnected.js";
 import { hazards } from "../../engine/plan/hazards.js";
 import { closedPortHazards } from "../../engine/plan/hazards/closed-ports.js";
 import { differingSourceHazards } from "../../engine/plan/hazards/differing-sources.js";
+import { stopHazards } from "../../engine/plan/hazards/stop-effects.js";
 import { loggedInputHazards } from "../../engine/plan/hazards/logged-input.js";
 import { installHazards } from "../../engine/plan/hazards/machine.js";
 import { isEmpty, refused, type Goal, type Plan, type Problem } from "../../engine/plan/plan.js";
@@ -124,7 +126,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const first = [fileSpec.etcd.version ?? remembered].filter((one) => one !== undefined);
   const observation = await observe(spec, world, first);
   await rememberTrust(spec, world, observation);
-  const formed = spec.workload === undefined ? recorded : await formedOnVolumes(world, observation, recorded);
+  const formed = wasFound(spec) ? await formedOnVolumes(world, observation, recorded) : recorded;
   const statuses = servingIn(observation.etcd).map(({ status }) => status);
   const running = oldestFirst(statuses.map((status) => status.version));
   const inUnits = running.length > 0 ? undefined : versionInUnits(fileSpec, observation, formed);
@@ -264,7 +266,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...differingSourceHazards(context, surveyed.sources),
   ];
   const free = converge(request, facts, found);
-  const unfit = [...installHazards(context, free), ...loggedInputHazards(context, free)];
+  const unfit = [...installHazards(context, free), ...loggedInputHazards(context, free), ...stopHazards(context, free)];
   const planned = unfit.length === 0 ? free : converge(request, facts, [...found, ...unfit]);
   const later =
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);

@@ -15,15 +15,24 @@ export type OwnLogin = Pick<ConnectionRequest, "ca" | "cert" | "key">;
 
 export type OwnEndpoints = OwnLogin & Pick<ConnectionRequest, "endpoints" | "insecureSkipTlsVerify" | "metricsUrls">;
 
-/** @param canRead whether this user can read a file */
-export function endpointsOf(found: FoundMember, canRead: (path: string) => boolean): OwnEndpoints {
+/**
+ * @param canRead whether this user can read a file
+ * @param recorded the client URLs of the other members, where a repair has recorded them
+ */
+export function endpointsOf(
+  found: FoundMember,
+  canRead: (path: string) => boolean,
+  recorded: readonly string[] = [],
+): OwnEndpoints {
   const { member } = found;
   const login = loginOf(member);
   const isReadable = Object.values(login).every((path) => path === undefined || canRead(path));
-  const urls = member.container?.ownNetwork === undefined ? clientUrlsOf(member) : urlsOfContainer(found);
+  const urls = clientUrlsOf(found);
   const own = urls.find(({ scheme }) => isReadable || scheme === "http") ?? urls[0];
   if (own === undefined) return { endpoints: [] };
-  const endpoints = [own, ...(isListening(found, own) ? [] : othersOf(member, own))].map(urlText);
+  const ofRecords = urlsIn(recorded.join(",")).filter(({ scheme }) => scheme === own.scheme);
+  const others = isListening(found, own) ? [] : [...ofRecords, ...othersOf(member, own)];
+  const endpoints = [...new Set([own, ...others].map(urlText))];
   const hasOnlyGrpc = valueOf(member.flags, "listen-client-http-urls") !== undefined;
   const metricsUrls = hasOnlyGrpc ? metricsUrlsOf(member.flags) : undefined;
   if (own.scheme !== "https") return { endpoints, metricsUrls };
@@ -32,8 +41,12 @@ export function endpointsOf(found: FoundMember, canRead: (path: string) => boole
   return { endpoints, metricsUrls, ...login, ...(isUnverified && { insecureSkipTlsVerify: true }) };
 }
 
-/** Best first. An advertised URL is in the certificate, but may also be that of a balancer or another machine. */
-function clientUrlsOf({ flags }: DiscoveredMember): Url[] {
+/** Where the member's own machine reaches it, best first. */
+export const clientUrlsOf = (found: FoundMember): Url[] =>
+  found.member.container?.ownNetwork === undefined ? urlsOfProcess(found.member) : urlsOfContainer(found);
+
+/** An advertised URL is in the certificate, but may also be that of a balancer or another machine. */
+function urlsOfProcess({ flags }: DiscoveredMember): Url[] {
   const bound = urlsIn(valueOf(flags, "listen-client-urls") ?? usualUrls["listen-client-urls"]);
   const isBound = (url: Url): boolean =>
     bound.some(({ scheme, host, port }) => {

@@ -2,14 +2,12 @@
 import { digestOf } from "../../base/files/digest.js";
 import { clusterFolder } from "../../base/files/user-state-folder.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { isRepairable } from "../../cluster-file/workload-spec.js";
+import { isRepairable, usualHelperImage } from "../../cluster-file/workload-spec.js";
 import type { Workload, WorkloadRequest } from "../../cluster-file/workload.js";
 import { containerName, type ContainerCluster } from "./clusters.js";
 import { membersOf } from "./members.js";
 import { readTrust, readUser } from "./read-login.js";
 import type { ContainerStart } from "./read-start.js";
-
-export const usualHelperImage = "busybox:1.37";
 
 /** @throws QuorateError E_CONTAINER */
 export async function connectionOf(

@@ -2,8 +2,8 @@
 import { posix } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { isAnyAddress } from "../../cluster-file/any-address.js";
+import { addressIn } from "../../cluster-file/found-spec.js";
 import { tidy } from "../../cluster-file/spec.js";
-import { addressIn } from "../../cluster-file/workload-spec.js";
 import type { ContainerListener, ContainerStorage, WorkloadMember } from "../../cluster-file/workload.js";
 import { containerName } from "./clusters.js";
 import type { ContainerStart } from "./read-start.js";

@@ -73,8 +73,7 @@ class Scene {
 
 async function diagnoseAndRepair(shell: Shell, { fault, repair }: Case): Promise<number> {
   const examined = await shell.quorate("doctor", ...sample, "--json");
-  const { cluster, diagnosis } = JSON.parse(examined.stdout || "{}") as {
-    cluster?: string;
+  const { diagnosis } = JSON.parse(examined.stdout || "{}") as {
     diagnosis?: { findings: { id: string }[] };
   };
   const causes = faults[fault].causes.map((id) => expect.arrayContaining([id]));
@@ -84,15 +83,10 @@ async function diagnoseAndRepair(shell: Shell, { fault, repair }: Case): Promise
       "doctor's findings",
     )
     .toBeOneOf(causes);
-  const named = (): string[] => {
-    if (cluster === undefined) throw new Error("the repair needs the cluster's name, and doctor's JSON has none");
-    return ["--name", cluster];
-  };
-  if (repair === "recover") return (await shell.quorate("recover", "--yes", ...named())).code;
-  const fix = ["doctor", ...sample, "--fix", "--yes"];
-  const { code, stdout, stderr } = await shell.quorate(...fix);
-  const asksForName = code !== 0 && `${stdout}${stderr}`.includes("--name");
-  return asksForName ? (await shell.quorate(...fix, ...named())).code : code;
+  const words = repair === "recover" ? ["recover", "--yes"] : ["doctor", ...sample, "--fix", "--yes"];
+  const { code, stdout, stderr } = await shell.quorate(...words);
+  const name = code === 0 ? undefined : /give --yes --name (\S+)/.exec(`${stdout}${stderr}`)?.[1];
+  return name === undefined ? code : (await shell.quorate(...words, "--name", name)).code;
 }
 
 /** Declares the tests. They share one cluster, which is set up again after a failure. */

@@ -1,10 +1,11 @@
 /** Turns host actions into commands. Pure; values reach a script only through quote.ts. */
 import { posix } from "node:path";
 import type { Command } from "./command.js";
-import { copyFolder, listFiles, readPart, replaceEnd } from "./data-commands.js";
+import { copyFolder, listFiles, readPart, replaceEnd, unpackPrograms } from "./data-commands.js";
 import type { HostAction } from "../host.js";
 import {
   appendText,
+  keepUnit,
   linkTo,
   copyProgram,
   makeDirectories,
@@ -94,12 +95,16 @@ function commandFor(
       return swapLink(action);
     case "move-aside":
       return moveAside(action);
+    case "keep-unit":
+      return keepUnit(action);
     case "remove":
       return removePath(action);
     case "list-files":
       return listFiles(action);
     case "read-part":
       return readPart(action);
+    case "unpack-programs":
+      return unpackPrograms(action);
     case "copy-folder":
       return copyFolder(action);
     case "receive-file":

@@ -1,7 +1,7 @@
 /** Commands that read, copy and change a member's data. The service user owns it, so no link in it is followed. */
 import type { Command } from "./command.js";
 import type { HostAction } from "../host.js";
-import { quotePath } from "../quote.js";
+import { quote, quotePath } from "../quote.js";
 import { shellScript } from "../shell-script.js";
 
 type Action<K extends HostAction["do"]> = Extract<HostAction, { do: K }>;
@@ -17,6 +17,15 @@ export const readPart = ({ path, offset, length, answer }: Action<"read-part">):
   intent: `read ${path}`,
   script: shellScript("host/scripts/read-part.sh", [quotePath(path), offset, length]),
   answerBytes: answer,
+});
+
+export const unpackPrograms = ({ program, image, answer }: Action<"unpack-programs">): Command => ({
+  intent: `copy etcd out of ${image}`,
+  script: shellScript("host/scripts/unpack-programs.sh", [quote(program), quote(image)]),
+  answer(text) {
+    const directory = /^\/var\/tmp\/quorate-programs-\w+$/m.exec(text)?.[0];
+    if (directory !== undefined) answer(directory);
+  },
 });
 
 export const copyFolder = ({ path, to }: Action<"copy-folder">): Command => ({

@@ -110,6 +110,11 @@ export function removePath({ path, data = false }: Action<"remove">): Command {
   return { intent: `remove ${path}`, script: shellScript("host/scripts/remove.sh", args) };
 }
 
+export const keepUnit = ({ path, to }: Action<"keep-unit">): Command => ({
+  intent: `copy ${path} to ${to}`,
+  script: shellScript("host/scripts/keep-unit.sh", [quotePath(path), quotePath(to)]),
+});
+
 export const appendText = (path: string, text: string): Command => ({
   intent: `append to ${path}`,
   script: shellScript("host/scripts/append.sh", [quotePath(path), quote(text)]),

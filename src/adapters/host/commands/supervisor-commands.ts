@@ -7,7 +7,7 @@ import type { Command } from "./command.js";
 
 /** The member of a host, as far as its supervisor needs to know it. */
 export interface SupervisedMember {
-  readonly service: Pick<HostQuestion["service"], "kind" | "unitPath">;
+  readonly service: Pick<HostQuestion["service"], "kind" | "unitPath" | "place">;
   /** quorate's own folder on the host. */
   readonly state: string;
 }
@@ -34,7 +34,7 @@ export function supervisorCommand(
   later: readonly HostAction[],
 ): Command | undefined {
   const { controls } = supervisorOf(member);
-  const context = { unitPath: member.service.unitPath, state: member.state, later };
+  const context = { unitPath: member.service.unitPath, place: member.service.place, state: member.state, later };
   switch (action.do) {
     case "reload-units":
       return commandOf(controls.reload(context));

@@ -4,7 +4,7 @@ import { QuorateError } from "../../../base/errors/errors.js";
 import type { ContainerStorage, WorkloadMember } from "../../../cluster-file/workload.js";
 import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "../host.js";
 import { ShellHost, type ShellHostOptions } from "../shell-host.js";
-import { podConfig } from "../supervisors/supervisors.js";
+import { ownersConfig } from "../supervisors/supervisors.js";
 import { CallOrder } from "./call-order.js";
 import type { ContainerState } from "./container.js";
 import { HelperShell } from "./volume-shell.js";
@@ -118,8 +118,9 @@ export class ContainerHost implements Host {
     const pid = state === "running" ? 1 : undefined;
     return {
       ...files,
-      service: { ...files.service, state, invocation, restarts, pid, config: isUp ? podConfig : undefined, logTail },
+      service: { ...files.service, state, invocation, restarts, pid, config: isUp ? ownersConfig : undefined, logTail },
       ...(streams && { streamLog: streams.filter((line) => line.includes("TCP streaming connection")).slice(-200) }),
+      stopEffects: now.stopEffects ?? [],
       definition: definitionOf(this.#member),
     };
   }

@@ -1,6 +1,6 @@
 /** The container of one member, in a pod or of Docker or Podman. Types only. */
 import type { ContainerPlace } from "../../../cluster-file/workload.js";
-import type { HostLine, ServiceFact } from "../host.js";
+import type { HostLine, ServiceFact, StopEffect } from "../host.js";
 
 /** A container that runs etcd, or would if it were started. All of it is outside text. */
 export interface FoundContainer {
@@ -33,6 +33,7 @@ export interface ContainerState extends Pick<ServiceFact, "state" | "invocation"
   /** How it last ended, and what keeps it from starting. */
   readonly notes: readonly HostLine[];
   readonly memoryLimitBytes: number | undefined;
+  readonly stopEffects?: readonly StopEffect[];
 }
 
 /** The StatefulSet that creates a pod. */

@@ -6,6 +6,7 @@ import { runsEtcd } from "../../../cluster-file/runs-etcd.js";
 import {
   hasHostNetwork,
   isComplete,
+  isHelper,
   nameOf,
   ownAddressOf,
   publishedPorts,
@@ -78,7 +79,8 @@ function containerOf(inspected: unknown): ContainerFact[] {
     memoryLimitBytes: Number(fieldOf(inspected, "HostConfig", "Memory")) || undefined,
   };
   const whole = inspected as Partial<Inspected>;
-  return [isComplete(whole) ? { ...container, ...placeOf(whole) } : container];
+  if (!isComplete(whole)) return [container];
+  return isHelper(whole) ? [] : [{ ...container, ...placeOf(whole) }];
 }
 
 const placeOf = (inspected: Inspected): Partial<ContainerFact> => ({

@@ -1,4 +1,5 @@
 /** How a supervisor does the host actions that concern it. action.ts says what each must achieve. */
+import type { UnitPlace } from "../../../cluster-file/place.js";
 import type { HostAction } from "../host.js";
 
 /** A `.sh` file with its arguments. */
@@ -20,6 +21,8 @@ export interface ControlContext {
   readonly unitPath: string;
   /** quorate's own folder on the host. */
   readonly state: string;
+  /** Only for somebody else's unit. */
+  readonly place?: UnitPlace | undefined;
   /** The actions after this one. They can make a part of its work unnecessary. */
   readonly later: readonly HostAction[];
 }

@@ -3,6 +3,7 @@
  * host and parses their output, and the host runs them. Each kind is a folder here and a line in supervisors.ts.
  */
 import type { ErrorCode } from "../../../base/errors/errors.js";
+import type { Place } from "../../../cluster-file/place.js";
 import type { MemberSpec, ServiceSpec, Spec } from "../../../cluster-file/spec.js";
 import type { HostQuestion, LogSource, PathStat, Reachable, UnitFact } from "../host.js";
 import type { Sections } from "../observe/observe-sections.js";
@@ -13,7 +14,7 @@ export type SupervisorKind = ServiceSpec["kind"];
 export interface Supervisor {
   /** It runs as root and starts etcd as `service.user`. Otherwise etcd and all files belong to the user who logs in. */
   readonly switchesUser: boolean;
-  /** It starts an enabled member at boot, so a member stays stopped only if it is disabled too. */
+  /** It starts an enabled member at boot, and quorate may disable the member so that it stays stopped. */
   readonly startsAtBoot: boolean;
   /** It learns when etcd is ready. Otherwise only etcd's log shows that. */
   readonly knowsReadiness: boolean;
@@ -22,7 +23,7 @@ export interface Supervisor {
   /** Why the host cannot run a member in this way; empty when it can. */
   unmetNeeds(member: MemberSpec, host: Reachable): readonly UnmetNeed[];
   /** Whether a process in this control group is a part of the member. */
-  contains(member: MemberSpec, controlGroup: string): boolean;
+  contains(member: MemberSpec, controlGroup: string, place: Place): boolean;
   /** The settings that it has loaded for the member, if it has any and the question named a program. */
   loadedSettings(member: MemberSpec, host: Reachable): UnitFact | undefined;
   /**
@@ -57,6 +58,7 @@ export interface UnmetNeed {
 }
 
 export type SupervisorFacts = Pick<Reachable, "service" | "foreignStart" | "streamLog" | "node"> &
+  Pick<Reachable, "dataAge" | "stopEffects" | "definition"> &
   Partial<Pick<Reachable, "texts">>;
 
 /** Commands for messages, which an operator runs on the member's host. */

@@ -4,15 +4,17 @@ import { plainProcess } from "./process/process.js";
 import { staticPod } from "./static-pod/static-pod.js";
 import type { Supervisor, SupervisorKind } from "./supervisor.js";
 import { systemd } from "./systemd/systemd.js";
+import { ownersUnit } from "./unit/unit.js";
 
 export { stoppedManifest } from "./static-pod/manifests.js";
-export { podConfig } from "./static-pod/observe.js";
+export { ownersConfig } from "./in-place.js";
 
 export const supervisors: Readonly<Record<SupervisorKind, Supervisor>> = {
   container,
   process: plainProcess,
   "static-pod": staticPod,
   systemd,
+  unit: ownersUnit,
 };
 
 /** @param holder a spec or a question to a host */

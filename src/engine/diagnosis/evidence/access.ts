@@ -2,6 +2,7 @@
 import { adviceWord } from "../../../base/errors/advice.js";
 import { connectionFlags, hasClusterFile, type Connection } from "../../../cluster-file/connection.js";
 import type { Login } from "../../../cluster-file/login.js";
+import { wasFound } from "../../../cluster-file/target.js";
 import { releasedKeysOf } from "../../../platforms/kubeadm/released.js";
 import { issuerOf } from "../../../platforms/of-cluster.js";
 import type { Access } from "./cluster-evidence.js";
@@ -13,7 +14,6 @@ export const hasRepairs = ({ kind, canRepair }: Access): boolean => kind === "cl
 
 /** @param files the paths of quorate's own certificates, which a cluster file does not name */
 export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cert" | "key">): Access {
-  const { workload } = connection;
   const login: Login = { ...connection.login, ...files };
   const urls = connection.members.map(({ client }) => client.url).filter((url) => url !== "");
   const values = {
@@ -29,8 +29,8 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
     kind: hasClusterFile(connection) ? "cluster-file" : "connection",
     ...(connection.canRepair === true && { canRepair: true }),
     flags: connectionFlags(connection),
-    // The URLs of containers and pods lead nowhere from this machine.
-    ...(workload === undefined ? { etcdctlFlags: flags.join("") } : { owner: workload.owner }),
+    // The URLs and certificates of members that were found may lead nowhere from this machine.
+    ...(wasFound(connection) ? { owner: connection.workload?.owner } : { etcdctlFlags: flags.join("") }),
     platform: connection.platform,
     issuer: issuerOf(connection),
     ...releasedKeysOf(connection.platform),

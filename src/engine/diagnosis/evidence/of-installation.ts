@@ -3,13 +3,15 @@ import type { X509Certificate } from "node:crypto";
 import type { HostObservation, Reachable } from "../../../adapters/host/host.js";
 import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 import { syntaxErrorIn } from "../../../base/files/yaml.js";
+import type { Place } from "../../../cluster-file/place.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { placeOf } from "../../../cluster-file/target.js";
 import { runsNoProcess } from "../../observe/observation.js";
 import { dataFolders, trustPaths } from "../../observe/question.js";
 import { manifestCopies } from "../../observe/static-pod.js";
 import { certificatesInPem, described } from "./certificates.js";
 import type { MemberEvidence } from "./cluster-evidence.js";
-import type { ReachedHost } from "./host-evidence.js";
+import type { ReachedHost, SupervisorEvidence } from "./host-evidence.js";
 import type { NodeEvidence, ServiceEvidence } from "./installation-evidence.js";
 import { digestLines } from "./log/digest/digest-lines.js";
 import { startOf } from "../../observe/member-start.js";
@@ -49,7 +51,7 @@ export function evidenceOn(spec: Spec, member: MemberSpec, host: HostObservation
       certificates: leavesOn(spec, member, host).map(described),
       node: nodeOf(member, host),
     },
-    host: hostOf(spec, host),
+    host: hostOf(spec, member, host),
     data: {
       path: member.paths.data,
       content: data.kind === "denied" ? "unreadable" : data.kind,
@@ -61,14 +63,25 @@ export function evidenceOn(spec: Spec, member: MemberSpec, host: HostObservation
   };
 }
 
-function hostOf(spec: Spec, host: Reachable): ReachedHost {
-  const { service, node, listeners } = host;
+/** What restarts the member in each kind of place. */
+export const supervisorNames: Readonly<Record<Place["kind"], SupervisorEvidence["kind"]>> = {
+  process: "process",
+  "own-unit": "systemd",
+  unit: "systemd",
+  "static-pod": "kubelet",
+  pod: "kubelet",
+  engine: "container",
+  none: "process",
+};
+
+function hostOf(spec: Spec, member: MemberSpec, host: Reachable): ReachedHost {
+  const { service, listeners } = host;
   return {
     state: "reached",
     clockSkewMs: host.clockSkew,
     // An observation does not tell a process that runs from one that is paused.
     process: { state: runsNoProcess(host) ? "absent" : "unknown" },
-    supervisor: { kind: node === undefined ? spec.service.kind : "kubelet", state: service.state, log: [] },
+    supervisor: { kind: supervisorNames[placeOf(spec, member).kind], state: service.state, log: [] },
     listeners: listeners.map(({ port, pid, command }) => ({
       port,
       ...(pid !== undefined && { pid }),

@@ -3,7 +3,7 @@ import { byHand, quorate } from "../../../base/errors/advice.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { adviceFor, platformOfCluster } from "../../../platforms/of-cluster.js";
 import type { Plans } from "../../../platforms/platform.js";
-import { forContainers } from "../containers.js";
+import { forContainers, forUnits } from "../found.js";
 import { refuse } from "../plan.js";
 import { forKubeadm } from "../kubeadm/goals.js";
 import * as everyGoal from "./every-goal.js";
@@ -21,6 +21,7 @@ const variants: Readonly<Record<Plans, (usual: GoalKind) => GoalKind | undefined
   installed: (usual) => usual,
   "static-pods": forKubeadm,
   containers: forContainers,
+  units: forUnits,
 };
 
 /** The goal with the rules and hazards for the cluster's platform. */

@@ -4,6 +4,7 @@ import type { DataFact } from "../../../adapters/host/host.js";
 import { adviceWord, byHand, command, joined, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout, type MemberFacts } from "../../observe/facts.js";
+import { isInPlace } from "../../observe/in-place.js";
 import { reachableHost } from "../../observe/observation.js";
 import { dataFolders, trustPaths, trustRoot } from "../../observe/question.js";
 import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
@@ -90,7 +91,7 @@ export function elsewhere(context: HazardContext, member: MemberSpec, now: Membe
   const { name, paths } = member;
   const host = reachableHost(observation, name);
   // The paths of a manifest are those of its container, and have their own check.
-  if (host?.node !== undefined) return [];
+  if (isInPlace(host)) return [];
   // What lies where the file says may be a copy of the data that the process uses.
   const open = host?.data.kind === "denied" ? undefined : host?.service.elsewhere;
   const flags = open ? [open.data ?? paths.data, open.wal] : foldersOf(member, host);

@@ -1,5 +1,6 @@
 import type { Observation } from "../../observe/observation.js";
 import { everyone, everyPlace, type MemberSpec } from "../../../cluster-file/spec.js";
+import { hasPlace } from "../../../cluster-file/target.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
 import { adviceWord } from "../../../base/errors/advice.js";
 import { quorumOf } from "../../observe/quorum.js";
@@ -18,8 +19,19 @@ const down = new Set<ErrorCode>([
 
 export const isHostDown = (code: ErrorCode): boolean => down.has(code);
 
-/** Unreachable hosts of desired members; the plan leaves these members out. */
-export const reachHazards: HazardCheck = ({ spec, observation }) => away(spec.members, observation);
+/** Unreachable hosts of desired members; the plan leaves these members out. That one has no place is no fault. */
+export const reachHazards: HazardCheck = ({ spec, observation }) =>
+  away(
+    spec.members.filter((member) => hasPlace(spec, member)),
+    observation,
+  );
+
+/** For a goal that works on the files of every member. */
+export const placelessHazards: HazardCheck = ({ spec, observation }) =>
+  away(
+    spec.members.filter((member) => !hasPlace(spec, member)),
+    observation,
+  ).map((problem) => ({ ...problem, code: "E_NEEDS_HOSTS", severity: "refuse" }));
 
 /** The same for every member, including former ones. */
 export const reachEveryone: HazardCheck = ({ spec, observation }) => away(everyone(spec), observation);

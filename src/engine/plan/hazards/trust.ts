@@ -1,6 +1,7 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { reachableHost, servingIn } from "../../observe/observation.js";
+import { wasFound } from "../../../cluster-file/target.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
 import { factsAbout, type MemberFacts } from "../../observe/facts.js";
 import { loadedCas } from "../../observe/trusted-cas.js";
@@ -16,8 +17,8 @@ const servesBoth = "3.5.0";
 
 /** Members that use TLS between each other never get a unit without TLS: they could not connect with the others. */
 export const tlsOffHazards: HazardCheck = (context) => {
-  const { tls, workload } = context.spec;
-  if ((tls ?? workload) !== undefined || !peerSchemes(context).includes("https")) return [];
+  const { spec } = context;
+  if (spec.tls !== undefined || wasFound(spec) || !peerSchemes(context).includes("https")) return [];
   const message =
     "the members reach each other with TLS, and the file says `tls: off`: one that is started without TLS cannot join the others";
   const next = "put back the `tls` that the file had; quorate cannot change a cluster with data from TLS to plaintext";

@@ -27,7 +27,7 @@ import { noUpkeep } from "../upkeep.js";
 import { deniedHazards } from "./auth.js";
 import { isDiskMounted } from "./data.js";
 import { nameEachMember, unseenHazards } from "./endpoints.js";
-import { reachHazards } from "./reach.js";
+import { placelessHazards, reachHazards } from "./reach.js";
 import { tlsOffHazards } from "./trust.js";
 
 const nobodyFit = "no voter in the cluster file serves and is known to have caught up with the others";
@@ -176,6 +176,8 @@ export const rebuildHazards: HazardCheck = (context) => {
   const learner = others.find(([, member]) => member.learner);
   if (learner !== undefined)
     return [refuse("E_LEARNER_WAITS", learner[0], `${learner[0]} is a learner; etcd allows one at a time`)];
+  const placeless = placelessHazards(context).filter(({ member }) => member === rebuild);
+  if (placeless.length > 0) return placeless;
   if (now.reachable !== "yes")
     return [
       refuse("E_HOST_UNREACHABLE", rebuild, `the host of ${rebuild} cannot be reached, so it cannot be rebuilt there`),

@@ -13,7 +13,7 @@ import type { HazardCheck, HazardContext } from "../hazards.js";
 import { deniedHazards } from "../hazards/auth.js";
 import { membershipHazards, unexpectedMemberHazards } from "../hazards/membership.js";
 import { misplacedHazards } from "../hazards/misplaced.js";
-import { reachEveryone, reachEveryPlace } from "../hazards/reach.js";
+import { placelessHazards, reachEveryone, reachEveryPlace } from "../hazards/reach.js";
 import { hazardsOfDiagnosis } from "../hazards/recovery.js";
 import { continuationHazards, everyHostHazards, roomHazards } from "../hazards/restore.js";
 import { oldClusterHazards } from "../hazards/restore-old.js";
@@ -144,6 +144,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
   restored: {
     rules: restoreRules,
     hazards: [
+      placelessHazards,
       everyHostHazards,
       kubeletHazards(({ request }, member) => request.restoration?.isChecked !== true && !isNewNode(request, member)),
       newNodeHazards,

@@ -139,13 +139,14 @@ export const staleHazards: HazardCheck = (context) => {
   ];
 };
 
-/** The usual checks of data, for nodes that are to run a member. */
+/** The usual checks of data, for the places that are to run a member. */
 export const nodeDataHazards: HazardCheck = (context) => {
   const { request, observation, facts } = context;
-  const pods = nodesIn(context).filter(
-    ({ member, node }) => node.manifest !== "absent" && !request.remove.includes(member.name),
-  );
-  return pods.flatMap(({ member }): Problem[] => {
+  const staying = context.spec.members.filter(({ name }) => {
+    const host = reachableHost(observation, name);
+    return host !== undefined && host.node?.manifest !== "absent" && !request.remove.includes(name);
+  });
+  return staying.flatMap((member): Problem[] => {
     const endpoint = observation.etcd[member.name];
     if (isGivenUp(request, member.name) && factsAbout(facts, member).data === "foreign") return [];
     if (endpoint?.state === "silent" && isFounder(endpoint))

@@ -1,6 +1,7 @@
 import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
 import { currentLink, releasePath } from "../../observe/question.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
+import { inPlaceOf } from "../../steps/install-unit.js";
 import type { Step } from "../../steps/kinds.js";
 import type { OwnedPath } from "../../../adapters/host/host.js";
 import type { Desired } from "../desired.js";
@@ -61,7 +62,7 @@ function prepareMember(request: PlanRequest, now: Facts, member: MemberSpec, fac
       unit: member.unit,
       ...desired.unit,
       ...desired.owner,
-      dropIns: facts.adopted?.dropIns,
+      ...inPlaceOf(facts.adopted),
     });
   }
   return steps;

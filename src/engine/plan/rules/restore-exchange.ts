@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { everyone, memberNamed } from "../../../cluster-file/spec.js";
 import { factsAbout, withMember } from "../../observe/facts.js";
 import { bootstrapPath, keptUnitPath } from "../../observe/question.js";
+import { inPlaceOf } from "../../steps/install-unit.js";
 import type { Step } from "../../steps/kinds.js";
 import { desiredOf } from "../desired.js";
 import type { Rule } from "../request.js";
@@ -90,7 +91,7 @@ export const exchangeEverywhere: Rule = (request, now) => {
     return {
       ...{ kind: "exchange-data", member: name, ...recordFile(request, member, "replaced") },
       folders: (folders[name] ?? []).map((folder) => ({ ...folder, owner: user, group })),
-      ...{ unit: member.unit, file: { ...unit, ...owner, dropIns: adopted?.dropIns } },
+      ...{ unit: member.unit, file: { ...unit, ...owner, ...inPlaceOf(adopted) } },
       ...{ state: paths.state, mount, hasData: data !== "absent" },
       remove: [bootstrapPath(member), keptUnitPath(member), join(paths.state, "recovery.json")],
     };

@@ -3,6 +3,7 @@ import { drifted } from "../../observe/drift.js";
 import { canSpare, isHealthy, isVoter, without } from "../../observe/quorum.js";
 import { keptUnitPath } from "../../observe/question.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { inPlaceOf } from "../../steps/install-unit.js";
 import type { RestartMember } from "../../steps/restart-member.js";
 import { desiredOf, servesBothWays } from "../desired.js";
 import { isComplete, desiredNext } from "../goal-version.js";
@@ -48,7 +49,7 @@ export function restartOf(request: PlanRequest, now: Facts, member: MemberSpec, 
     kind: "restart-member",
     member: member.name,
     unit: member.unit,
-    file: { ...unit, ...owner, dropIns: adopted?.dropIns },
+    file: { ...unit, ...owner, ...inPlaceOf(adopted) },
     config,
     version,
     why,

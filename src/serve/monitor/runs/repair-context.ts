@@ -1,10 +1,9 @@
 /** The context for a repair. Each piece of work has its own world, so a job may ask for other members. */
 import { dirname } from "node:path";
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { needsHosts } from "../../../cluster-file/needs-hosts.js";
 import type { Spec } from "../../../cluster-file/spec.js";
-import { specOfWorkload } from "../../../cluster-file/workload-spec.js";
 import type { Context } from "../../../library/context.js";
+import { repairSpecOf } from "../../../library/found/repair-spec.js";
 import { withMembersFound } from "../../../library/workloads/of-file.js";
 import type { Watched } from "../watched.js";
 import { inOwnWorld } from "./task.js";
@@ -17,14 +16,9 @@ export function repairContext(
 ): Context {
   let finding: Promise<Connection> | undefined;
   const readConnection = (): Promise<Connection> => (finding ??= withMembersFound(connection, watched.shared));
-  async function readSpec(): Promise<Spec> {
-    const found = await readConnection();
-    const { workload, records, file } = found;
-    if (workload !== undefined && records !== undefined) return specOfWorkload(found, workload, records);
-    const spec = specBehind(found);
-    if (spec === undefined) throw needsHosts(file);
-    return spec;
-  }
+  let specifying: Promise<Spec> | undefined;
+  const readSpec = (): Promise<Spec> =>
+    (specifying ??= readConnection().then((found) => repairSpecOf(found, watched.shared.env)));
   const inWorld: Context["inWorld"] = async ({ spec: other, observing = false, behindFence }, work) => {
     const spec = other ?? (await readSpec());
     const world = await watched.shared.open(spec, { observing, behindFence });

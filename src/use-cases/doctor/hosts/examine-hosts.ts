@@ -2,6 +2,8 @@
 import type { Reachable } from "../../../adapters/host/host.js";
 import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { placeOf } from "../../../cluster-file/target.js";
+import { supervisorNames } from "../../../engine/diagnosis/evidence/of-installation.js";
 import { questionFor } from "../../../engine/observe/question.js";
 import type { World } from "../../../world/world.js";
 import { withHostDeadline } from "./deadline.js";
@@ -35,7 +37,7 @@ function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSub
     observed,
     pid,
     supervisor: {
-      kind: observed.node === undefined ? spec.service.kind : "kubelet",
+      kind: supervisorNames[placeOf(spec, member).kind],
       unit: logSource.kind === "unit" ? member.unit : undefined,
       state,
       restarts,

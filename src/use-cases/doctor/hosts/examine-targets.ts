@@ -3,7 +3,7 @@ import type { Host } from "../../../adapters/host/host.js";
 import { QuorateError } from "../../../base/errors/errors.js";
 import type { Clock } from "../../../base/time/clock.js";
 import { within } from "../../../base/time/within.js";
-import type { SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
+import type { ClusterEvidence, SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
 import type { Peer } from "../../../engine/observe/peer-routes.js";
 import type { DiscoveredMember } from "../../adopt/discovered-member.js";
 import type { Target } from "../../adopt/target.js";
@@ -11,6 +11,7 @@ import { examineHost, unreachedHost, type ExaminedHost, type HostOptions } from 
 import { findMember, type FoundMember } from "./find-member.js";
 import { certificatesOfFound, subjectOfFound } from "./found-subject.js";
 import { peersAmong } from "./peers.js";
+import { readUnfinished } from "./unfinished.js";
 import { whyOf } from "./why.js";
 
 export interface TargetHost {
@@ -24,6 +25,7 @@ export interface ExaminedTargets {
   readonly hosts: readonly ExaminedHost[];
   /** About the other targets. */
   readonly sources: readonly SourceReport[];
+  readonly unfinished?: ClusterEvidence["unfinished"];
 }
 
 export interface TargetOptions extends HostOptions {
@@ -42,10 +44,12 @@ export async function examineTargets(
   options: TargetOptions,
 ): Promise<ExaminedTargets> {
   const known: DiscoveredMember[] = [];
+  const reached: { host: Host; found: FoundMember }[] = [];
   async function search({ host, target }: TargetHost): Promise<FoundMember | QuorateError> {
     try {
       const found = await (options.find ?? findMember)(host, target, options.unit);
       known.push(found.member);
+      reached.push({ host, found });
       return found;
     } catch (error) {
       if (error instanceof QuorateError) return error;
@@ -68,6 +72,7 @@ export async function examineTargets(
   return {
     hosts: results.filter((result) => "host" in result),
     sources: results.filter((result) => "kind" in result),
+    unfinished: await readUnfinished(reached, clock.now()),
   };
 }
 

@@ -61,9 +61,11 @@ export async function findMember(host: Host, target: Target, unit: string | unde
 /** A host that has more is no operator's machine to guess on. */
 const mostUnits = 16;
 
-/** The processes of etcd, without proxies. */
+/** The processes of etcd, without proxies, and without scripts that are named etcd and only start it. */
 export const membersIn = ({ processes = [] }: Reachable): ProcessFact[] =>
-  processes.filter((process) => !isProxy(process.arguments));
+  processes.filter((process) => !isProxy(process.arguments) && !isScript(process));
+
+const isScript = ({ arguments: [program = ""] }: ProcessFact): boolean => /(?:^|\/)(?:a|ba|da|k|z)?sh$/.test(program);
 
 const unitsOf = (found: readonly FoundMember[]): string[] =>
   found.flatMap(({ member: { supervisor } }) => (supervisor.kind === "unit" ? [supervisor.name] : []));
@@ -118,7 +120,9 @@ function chooseAny(
   const manifest = manifestOn(observed);
   if (unit === undefined && processes.length > 1) {
     const places = processes.map((process) => process.unit ?? `pid ${process.pid}`).join(", ");
-    throw new QuorateError("E_ADOPT_SEVERAL", `several etcd run there (${places}); name one with --unit`);
+    throw new QuorateError("E_ADOPT_SEVERAL", `several etcd run there (${places}); name one with --unit`, {
+      where: host,
+    });
   }
   if (unit === undefined && processes.length === 0) {
     if (manifest !== undefined) return { supervisor: { kind: "static-pod", path: manifest }, process: undefined };

@@ -7,7 +7,7 @@ import type { FoundContainer } from "../container.js";
 import { missing, type Ended } from "../program.js";
 import { linesIn } from "../runtime.js";
 import { Engine } from "./engine.js";
-import { commandOf, inspectedIn, isRunning, nameOf, type Inspected } from "./inspected.js";
+import { commandOf, inspectedIn, isHelper, isRunning, nameOf, type Inspected } from "./inspected.js";
 import { runsEtcd } from "../../../../cluster-file/runs-etcd.js";
 
 export interface EngineSearch {
@@ -62,7 +62,12 @@ function isMember(inspected: Inspected): boolean {
   const isOfOthers = "io.kubernetes.pod.name" in labels || labels["com.docker.compose.oneoff"] === "True";
   const environment = fieldsOf(inspected.Config.Env ?? [], "=");
   const hasPlainName = /^\w[\w.-]*$/.test(nameOf(inspected));
-  return !isOfOthers && hasPlainName && runsEtcd(inspected.Config.Image, commandOf(inspected), environment);
+  return (
+    !isOfOthers &&
+    !isHelper(inspected) &&
+    hasPlainName &&
+    runsEtcd(inspected.Config.Image, commandOf(inspected), environment)
+  );
 }
 
 function foundOf(engine: Engine, inspected: Inspected): FoundContainer {

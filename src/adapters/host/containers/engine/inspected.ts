@@ -28,6 +28,7 @@ export interface Inspected {
   };
   readonly HostConfig?: {
     readonly Memory?: number;
+    readonly AutoRemove?: boolean;
     readonly NetworkMode?: string;
     readonly PortBindings?: Ports;
   };
@@ -61,6 +62,9 @@ export function commandOf({ Path, Args }: Inspected): string[] {
   return Path === undefined || args[0] === Path ? args : [Path, ...args];
 }
 
+/** One may have etcd's image. */
+export const isHelper = ({ Config }: Inspected): boolean => Config.Labels?.["quorate"] === "helper";
+
 export const isRunning = ({ State }: Inspected): boolean => State.Status === "running" || State.Status === "paused";
 
 /** @param isMeantToRun nobody has stopped it since it was started, so that an end is a failure */
@@ -76,6 +80,7 @@ export function stateOf(inspected: Inspected, now: number, isMeantToRun: boolean
     restarts: hasLasted || state === "stopped" ? 0 : RestartCount,
     notes: notesOf(inspected),
     memoryLimitBytes: HostConfig?.Memory || undefined,
+    ...(HostConfig?.AutoRemove === true && { stopEffects: [{ kind: "removal" }] }),
   };
 }
 

@@ -8,9 +8,11 @@ import { helperCommand, helperName } from "../volume-shell.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
 import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
 import { Engine } from "./engine.js";
+import { helperWays } from "./helper-ways.js";
 import {
   addressOf,
   inspectedIn,
+  isHelper,
   isRunning,
   nameOf,
   stateOf,
@@ -136,17 +138,22 @@ class EngineContainer implements OpenedContainer {
   }
 
   async #startHelper(name: string, image: string, given: string | undefined): Promise<void> {
-    const ofMember = (await this.#inspect(maxAge.route)).Config.User ?? "";
+    const { User: ofMember = "", Image: ownImage } = (await this.#inspect(maxAge.route)).Config;
     // The helper's image does not know the names of the member's users.
     const user = given ?? (/^\d+(?::\d+)?$/.test(ofMember) ? ofMember : "0");
     const [entrypoint = "", ...args] = helperCommand();
     const options = ["--detach", "--rm", "--network=none", "--label=quorate=helper", `--name=${name}`];
     const sharing = [`--volumes-from=${this.#name}`, `--user=${user}`, `--entrypoint=${entrypoint}`];
-    const { status, stderr } = await this.#engine.attempt("run", ...options, ...sharing, "--", image, ...args);
-    if (status === 0) return;
-    const [existing] = await inspect(this.#engine, [name]);
-    if (existing?.Config.Labels?.["quorate"] === "helper" && isRunning(existing)) return;
-    const failure = this.#engine.failure("run", stderr);
+    const complaints: string[] = [];
+    for (const way of helperWays(image, ownImage)) {
+      const words = [...options, ...sharing, ...way.options, "--", way.image, ...args];
+      const { status, stderr } = await this.#engine.attempt("run", ...words);
+      if (status === 0) return;
+      const [existing] = await inspect(this.#engine, [name]);
+      if (existing !== undefined && isHelper(existing) && isRunning(existing)) return;
+      complaints.push(stderr);
+    }
+    const failure = this.#engine.failure("run", complaints[0] ?? "");
     throw failure.changed(`the helper for ${this.#name} could not be started`, {
       next: `if ${image} cannot be pulled there, name an image with BusyBox with --helper-image`,
     });

@@ -50,6 +50,7 @@ export interface PodContainer {
   readonly envFrom?: readonly { readonly prefix?: string; readonly configMapRef?: Named; readonly secretRef?: Named }[];
   readonly volumeMounts?: readonly VolumeMount[];
   readonly resources?: { readonly limits?: { readonly memory?: string } };
+  readonly lifecycle?: { readonly preStop?: object };
   readonly securityContext?: SecurityContext;
 }
 

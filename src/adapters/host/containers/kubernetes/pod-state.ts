@@ -52,6 +52,7 @@ export function stateOf(pod: Pod, container: PodContainer, now: number): Contain
     restarts: hasLasted || state === "stopped" ? 0 : failures,
     notes: state === "stopped" ? [{ at: undefined, text: "a repair by quorate has stopped it" }] : notesOf(pod, status),
     memoryLimitBytes: bytesIn(container.resources?.limits?.memory ?? ""),
+    ...(container.lifecycle?.preStop !== undefined && { stopEffects: [{ kind: "hook" }] }),
   };
 }
 

@@ -3,10 +3,7 @@
  * state of its process, its start and its stop are the runtime's, and containers/container-host.ts adds them.
  */
 import { invariant } from "../../../../base/errors/errors.js";
-import { markerPath } from "../../host.js";
-import { fieldsOf } from "../../observe/observe-sections.js";
-import { quotePath } from "../../quote.js";
-import { dataAgeIn } from "../static-pod/observe.js";
+import { dataAgeScript, observedDataAge } from "../in-place.js";
 import type { Supervisor } from "../supervisor.js";
 
 function byRuntime(): never {
@@ -21,9 +18,7 @@ export const container: Supervisor = {
   unmetNeeds: () => [],
   contains: () => true,
   loadedSettings: () => undefined,
-  observationScripts: ({ state, data }) => [
-    { file: "host/supervisors/container/observe.sh", args: [markerPath(state), data].map(quotePath) },
-  ],
+  observationScripts: (question) => [dataAgeScript(question)],
   factsIn: (sections) => ({
     service: {
       installed: true,
@@ -36,15 +31,7 @@ export const container: Supervisor = {
       restarts: 0,
       logTail: [],
     },
-    // As with a static pod, something else keeps its settings and starts it again, also without its data.
-    node: {
-      manifest: "placed",
-      hasKubelet: true,
-      ...dataAgeIn(fieldsOf(sections.lines("pod"), " ")),
-      controlPlane: [],
-      manifestCopies: [],
-      apiServer: { ready: "unknown", why: "there is none" },
-    },
+    dataAge: observedDataAge(sections),
   }),
   logSource: ({ name }) => ({ kind: "container", id: name }),
   controls: {

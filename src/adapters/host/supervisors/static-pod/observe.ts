@@ -6,13 +6,11 @@ import { logTailIn, processArguments, processIn } from "../../observe/observe-pr
 import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
 import { quotePath } from "../../quote.js";
 import type { ScriptCall } from "../controls.js";
+import { dataAgeIn, ownersConfig } from "../in-place.js";
 import type { SupervisorFacts } from "../supervisor.js";
 import { controlPlaneArguments, stoppedManifest } from "./manifests.js";
 
 const folder = "host/supervisors/static-pod";
-
-/** The configuration of every static pod that runs: whatever kubeadm has written is right. */
-export const podConfig = "kubeadm";
 
 export function observationScripts(question: HostQuestion): ScriptCall[] {
   const { service, state, streams = false } = question;
@@ -45,7 +43,7 @@ export function factsIn(sections: Sections, { service, texts: paths }: HostQuest
       state,
       invocation: pod["placed"],
       ...processIn(sections),
-      config: state === "running" || state === "starting" ? podConfig : undefined,
+      config: state === "running" || state === "starting" ? ownersConfig : undefined,
       restarts: Number.parseInt(pod["restarts"] ?? "0", 10) || 0,
       logTail: logTailIn(sections),
     },
@@ -56,19 +54,8 @@ export function factsIn(sections: Sections, { service, texts: paths }: HostQuest
   };
 }
 
-/** @param fields as observe/scripts/lib/data-age.sh prints them */
-export const dataAgeIn = (fields: Record<string, string>): Pick<NodeFact, "dataSince" | "isRestored" | "markedAt"> => ({
-  dataSince: millisecondsIn(fields["data-since"]),
-  isRestored: fields["restored"] === "yes",
-  markedAt: millisecondsIn(fields["marked-at"]),
-});
-
 const stateOf = (word: string | undefined): ServiceFact["state"] =>
   word === "running" || word === "starting" || word === "failed" ? word : "stopped";
-
-/** `stat` prints 0 for a time that it does not know. */
-const millisecondsIn = (seconds: string | undefined): number | undefined =>
-  /^[1-9]\d{0,11}$/.test(seconds ?? "") ? Number(seconds) * 1_000 : undefined;
 
 function controlPlaneIn(sections: Sections): ControlPlaneFact[] {
   return sections.lines("control-plane").flatMap((line): ControlPlaneFact[] => {

@@ -1,6 +1,6 @@
 /** What was found on the machine on which quorate runs. */
-import { valueOf } from "../../use-cases/adopt/discovered-member.js";
-import type { FoundHere } from "../../use-cases/here/find-here.js";
+import { valueOf } from "../adopt/discovered-member.js";
+import type { FoundHere } from "./find-here.js";
 
 /** In a sentence, such as "the unit etcd (member a, not running)". */
 export function titleOfFound(found: FoundHere): string {

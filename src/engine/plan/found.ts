@@ -1,6 +1,6 @@
 /**
- * The goals for members in containers or pods. As with kubeadm's, something else keeps their settings and restarts them,
- * so they have the same rules. Only the way in which a member joins differs, and what must hold before a repair.
+ * The goals for members in containers, pods or somebody else's units. As with kubeadm's, their owner keeps their settings
+ * and restarts them, so they have the same rules. Only the way in which a member joins differs, and what must hold before.
  */
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
@@ -15,27 +15,32 @@ import type { Rule } from "./request.js";
 /** `recover` corrects the member list with the goal "running". */
 const repairs: ReadonlySet<string> = new Set(["rebuilt", "recovered", "restored", "restore-undone", "running"]);
 
-/** @returns undefined for a goal that is not for containers */
-export function forContainers(usual: GoalKind): GoalKind | undefined {
+/** @returns undefined for a goal that is no repair */
+function inPlace(usual: GoalKind, preconditions: readonly HazardCheck[]): GoalKind | undefined {
   if (usual.changesNoHost === true) return usual;
   if (!repairs.has(usual.goal)) return undefined;
   const ofPods = forKubeadm(usual);
   return {
     ...ofPods,
-    rules: ofPods.rules.map(inContainers),
-    preconditions: [unseenData, rivalRestore],
+    rules: ofPods.rules.map(joiningByLog),
+    preconditions,
     hazards: ofPods.hazards.map(withMountedVolumes),
   };
 }
 
-const inContainers =
+export const forContainers = (usual: GoalKind): GoalKind | undefined =>
+  inPlace(usual, [unseenData("restart its container"), rivalRestore]);
+
+export const forUnits = (usual: GoalKind): GoalKind | undefined => inPlace(usual, [unseenData("restart its unit")]);
+
+const joiningByLog =
   (rule: Rule): Rule =>
   (request, now) => {
     const stage = rule(request, now);
-    return stage && { ...stage, steps: stage.steps.flatMap(inContainer) };
+    return stage && { ...stage, steps: stage.steps.flatMap(withFirstLog) };
   };
 
-function inContainer(step: Step): Step[] {
+function withFirstLog(step: Step): Step[] {
   // A member's first log brings its directory.
   if (step.kind === "prepare-host") return [];
   return [step.kind === "start-member" && step.bootstrap !== undefined ? { ...step, joinsByLog: true } : step];
@@ -61,12 +66,14 @@ const rivalRestore: HazardCheck = ({ spec, goal, request }) => {
 };
 
 /** A script may start etcd on another directory than its settings show. */
-const unseenData: HazardCheck = ({ spec, observation }) =>
-  spec.members.flatMap(({ name, paths }): Problem[] => {
-    const host = reachableHost(observation, name);
-    const isEmpty = host?.data.kind === "absent" || host?.data.kind === "empty";
-    if (!isEmpty || observation.etcd[name]?.state !== "serving") return [];
-    const message = `${name} serves, and ${paths.data} on its volume has no data`;
-    const next = byHand`if its files were deleted, run ${quorate("backup")} and restart its container; otherwise set ETCD_DATA_DIR to the directory that it uses`;
-    return [refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, next))];
-  });
+const unseenData =
+  (restart: string): HazardCheck =>
+  ({ spec, observation }) =>
+    spec.members.flatMap(({ name, paths }): Problem[] => {
+      const host = reachableHost(observation, name);
+      const isEmpty = host?.data.kind === "absent" || host?.data.kind === "empty";
+      if (!isEmpty || observation.etcd[name]?.state !== "serving") return [];
+      const message = `${name} serves, and its ${paths.data} has no data`;
+      const next = byHand`if its files were deleted, run ${quorate("backup")} and ${restart}; otherwise set ETCD_DATA_DIR to the directory that it uses`;
+      return [refuse("E_DATA_ELSEWHERE", name, message, adviceFor(spec, next))];
+    });

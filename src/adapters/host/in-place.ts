@@ -1,0 +1,18 @@
+/** What is observed of a member whose definition is its owner's, so that quorate repairs it in place. Types only. */
+
+/** The owner starts the member also without its data. These show whether it has bootstrapped an empty cluster. */
+export interface DataAge {
+  /** When the member's data was created, and its marker written: milliseconds since the epoch, by the host's clock. */
+  readonly dataSince: number | undefined;
+  readonly markedAt: number | undefined;
+  /** Its data is known to come from a snapshot. */
+  readonly isRestored?: boolean;
+}
+
+export type StopEffect =
+  /** These units run, and systemd stops them too. The member's next start by quorate starts them again. */
+  | { readonly kind: "dependents"; readonly units: readonly string[] }
+  /** The engine removes the container, and nothing creates another. */
+  | { readonly kind: "removal" }
+  /** The pod's preStop hook runs. */
+  | { readonly kind: "hook" };

@@ -1,0 +1,24 @@
+/** `--ssh` → Connection. The flags for a login win over the members' own files. */
+import { loginOf } from "../../cluster-file/connection-to.js";
+import type { ClusterOptions } from "../../library/context.js";
+import { findOnHosts } from "../../library/found/on-hosts.js";
+import type { Session } from "../session.js";
+import { timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
+import { userLoginOf } from "./user.js";
+import { passwordVariables } from "./variables.js";
+
+/** @throws QuorateError E_USAGE, E_NO_TERMINAL, and those of `findOnHosts` */
+export async function connectionOfHosts(
+  session: Session,
+  { sudoPassword }: Pick<ClusterOptions, "sudoPassword">,
+): Promise<Chosen> {
+  const { cwd, env } = session.terminal;
+  const { ssh = [], unit, become, helperImage, ...others } = session.access;
+  const { cacert: ca, cert, key, insecureSkipTlsVerify } = others;
+  const user = await userLoginOf(session, others, passwordVariables(env));
+  const login = { ...loginOf({ ca, cert, key, insecureSkipTlsVerify, cwd }), user };
+  const warn = (line: string): void => session.warn(`! ${line}`);
+  const found = await findOnHosts({ ssh, unit, become }, { env, login, helperImage, sudoPassword, warn });
+  const words = [...(found.words ?? []), ...wordsOf(others)];
+  return { connection: { ...found, timeouts: timeoutsOf(others), words }, origin: "--ssh" };
+}

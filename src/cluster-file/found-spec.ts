@@ -1,0 +1,92 @@
+/** The spec of members that were found, for the plans that repair them. */
+import { posix } from "node:path";
+import type { Connection } from "./connection.js";
+import type { MemberAddresses } from "./machines.js";
+import { resolveConsumers, usualRelease } from "./resolve/resolve.js";
+import type { Endpoint, HostSpec, MemberSpec, ServiceSpec, Spec } from "./spec.js";
+
+export interface FoundParts {
+  /** Those that have a place. */
+  readonly members: readonly MemberSpec[];
+  readonly service: ServiceSpec;
+  /** The flags of any of them, without dashes. */
+  readonly settings: Readonly<Record<string, string>> | undefined;
+  /** The directory of the operator's records. */
+  readonly records: string;
+}
+
+export function specOfFound(connection: Connection, { members, service, settings, records }: FoundParts): Spec {
+  const others = (connection.others ?? []).map((other) => foundMember(other, nowhere));
+  return {
+    ...connection,
+    token: settings?.["initial-cluster-token"] ?? "etcd-cluster",
+    file: connection.file ?? "",
+    stateDir: records,
+    etcd: { version: undefined, settings: {}, accept: [] },
+    members: others.length === 0 ? members : [...members, ...others].toSorted(byName),
+    former: [],
+    // The certificates are the owner's, so no plan judges or changes them.
+    tls: undefined,
+    service,
+    release: connection.release ?? usualRelease,
+    consumers: resolveConsumers(undefined),
+  };
+}
+
+const byName = (a: MemberSpec, b: MemberSpec): number => a.name.localeCompare(b.name, "en", { numeric: true });
+
+export interface FoundPaths {
+  readonly data: string;
+  readonly walDir: string | undefined;
+  readonly state: string;
+  /** Only a static pod's, which a repair moves. No step can name another definition of the owner. */
+  readonly manifest?: string | undefined;
+}
+
+/** No script ever gets these. */
+const nowhere: FoundPaths = { data: "/nonexistent/data", walDir: undefined, state: "/nonexistent/state" };
+
+/** Released programs take every host that is not local for one of ssh. `placeOf` says where the member is. */
+const releasedHost: HostSpec = {
+  kind: "ssh",
+  host: "",
+  user: undefined,
+  port: undefined,
+  identity: undefined,
+  jump: undefined,
+  become: "none",
+  ports: "direct",
+};
+
+export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths: FoundPaths): MemberSpec {
+  const { data, walDir, state, manifest } = paths;
+  const peer = endpointAt(peerUrl);
+  return {
+    name,
+    address: peer.address,
+    client: endpointAt(clientUrl),
+    peer,
+    host: releasedHost,
+    unit: "etcd",
+    paths: {
+      data,
+      wal: walDir,
+      walDir,
+      certificates: posix.join(state, "certificates"),
+      binaries: posix.join(state, "bin"),
+      unit: manifest ?? posix.join(state, "etcd.yaml"),
+      state,
+    },
+  };
+}
+
+function endpointAt(url: string): Endpoint {
+  const { host, port } = addressIn(url);
+  return { address: host, port, url, listen: [] };
+}
+
+/** @returns the host without brackets */
+export function addressIn(url: string): { host: string; port: number } {
+  const { hostname, port, protocol } = new URL(url);
+  return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) || (protocol === "https:" ? 443 : 80) };
+}

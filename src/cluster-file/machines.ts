@@ -1,0 +1,43 @@
+/** Members that were found on this machine, or on hosts that were named. No file describes them. Types only. */
+import type { StaticPodPlace, UnitPlace } from "./place.js";
+import type { FoundTrust } from "./workload.js";
+
+/** What names the hosts. */
+export interface HostsRequest {
+  /** HOST, USER@HOST or USER@HOST:PORT, as for ssh. */
+  readonly ssh: readonly string[];
+  /** The systemd unit that runs etcd. Default: whatever runs it. */
+  readonly unit?: string | undefined;
+  /** How to become root. Default: none for the login root, and otherwise sudo. */
+  readonly become?: "none" | "sudo" | "sudo-password" | undefined;
+}
+
+export interface Machines {
+  /** In a sentence, such as "the unit etcd on 3 hosts". */
+  readonly title: string;
+  /** Absent for this machine. */
+  readonly request?: HostsRequest | undefined;
+  readonly members: readonly [MachineMember, ...MachineMember[]];
+  /** What the members have for clients, and for each other. A `Login` with files wins over the former. */
+  readonly clientTrust?: FoundTrust | undefined;
+  readonly peerTrust?: FoundTrust | undefined;
+}
+
+export interface MemberAddresses {
+  /** Its --name. */
+  readonly name: string;
+  readonly clientUrl: string;
+  readonly peerUrl: string;
+}
+
+export interface MachineMember extends MemberAddresses {
+  readonly place: UnitPlace | StaticPodPlace;
+  /** Paths on its machine. */
+  readonly data: string;
+  readonly walDir: string | undefined;
+  /** quorate's own directory there, with the lock and the records of repairs. */
+  readonly state: string;
+  /** Who must own its data. */
+  readonly user: string;
+  readonly group: string;
+}

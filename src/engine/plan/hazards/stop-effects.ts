@@ -1,0 +1,44 @@
+/** What the stops of a plan would set off, as the members' places tell it. */
+import type { StopEffect } from "../../../adapters/host/host.js";
+import { namesText } from "../../../base/errors/advice.js";
+import { reachableHost } from "../../observe/observation.js";
+import { kindOf, type Step } from "../../steps/kinds.js";
+import type { HazardContext } from "../hazards.js";
+import { refuse, type Plan, type Problem } from "../plan.js";
+
+export function stopHazards({ observation }: HazardContext, { stages }: Plan): Problem[] {
+  const stops = stages.flatMap(({ steps }) => steps).filter(stopsMember);
+  return [...new Set(stops.map(({ member }) => member))].flatMap((name) =>
+    (reachableHost(observation, name)?.stopEffects ?? []).map((effect) => problemOf(name, effect)),
+  );
+}
+
+function stopsMember(step: Step): boolean {
+  if (step.kind === "start-member") return step.joinsByLog === true;
+  return kindOf(step).process === "stops" || kindOf(step).process === "restarts";
+}
+
+function problemOf(member: string, effect: StopEffect): Problem {
+  const warning = { code: "E_STOP_EFFECT", member, severity: "warn" } as const;
+  switch (effect.kind) {
+    case "dependents":
+      return {
+        ...warning,
+        message: `systemd stops ${namesText(effect.units)} together with ${member}`,
+        next: `quorate starts ${effect.units.length === 1 ? "it" : "them"} again with ${member}`,
+      };
+    case "hook":
+      return {
+        ...warning,
+        message: `a stop of ${member} runs the preStop hook of its pod`,
+        next: "check that the hook does not change the data or the member list",
+      };
+    case "removal":
+      return refuse(
+        "E_STOP_EFFECT",
+        member,
+        `the container of ${member} was started with --rm, so a stop would delete it`,
+        "run it again without --rm, on the same volumes, and then the same command",
+      );
+  }
+}

@@ -1,0 +1,97 @@
+/** A member that was found on a machine → its place, its addresses and its data. Pure. */
+import { isAnyAddress } from "../../cluster-file/any-address.js";
+import type { MachineMember } from "../../cluster-file/machines.js";
+import type { HostSpec } from "../../cluster-file/spec.js";
+import { dataFolderOf, realFolder, valueOf, walFolderOf, type DiscoveredMember } from "../adopt/discovered-member.js";
+import { kubeadmCertificates } from "../adopt/pods.js";
+import { dialable, urlsIn, urlText, usualUrls } from "../adopt/urls.js";
+import type { FoundMember } from "../doctor/hosts/find-member.js";
+import { settingsOf } from "../doctor/hosts/settings.js";
+import { clientUrlsOf } from "../here/endpoints.js";
+
+/**
+ * Why a member has no place. supervisor: quorate cannot stop and start what runs it. managed: quorate has written its
+ * unit, from a cluster file. settings: nothing shows where its data is, or its port for clients.
+ */
+export type Obstacle = "supervisor" | "managed" | "settings";
+
+export type Placement =
+  | { readonly kind: "placed"; readonly member: MachineMember }
+  | { readonly kind: "obstacle"; readonly obstacle: Obstacle };
+
+/** @param version of its program or image, where that was read */
+export function placementOf(search: FoundMember, machine: HostSpec, version?: string): Placement {
+  const { member: found } = search;
+  const obstacle = (why: Obstacle): Placement => ({ kind: "obstacle", obstacle: why });
+  if (hasOwnUnit(found)) return obstacle("managed");
+  const place = placeOn(machine, found, version);
+  if (place === undefined) return obstacle("supervisor");
+  const data = realFolder(found, dataFolderOf(found.flags));
+  const clientUrl = clientUrlOf(search);
+  if (data === undefined || clientUrl === undefined) return obstacle("settings");
+  const walDir = realFolder(found, walFolderOf(found.flags));
+  const member: MachineMember = {
+    name: valueOf(found.flags, "name") ?? "default",
+    clientUrl,
+    peerUrl: writtenPeerUrl(found) ?? usualUrls["initial-advertise-peer-urls"],
+    place,
+    data,
+    walDir: walDir === `${data}/member/wal` ? undefined : walDir,
+    state: `/var/lib/quorate/repairs@${place.kind === "unit" ? place.unit : "static-pod"}`,
+    ...ownerOf(found),
+  };
+  return { kind: "placed", member };
+}
+
+export const hasOwnUnit = ({ variables }: DiscoveredMember): boolean => "QUORATE_CONFIG" in variables;
+
+/** People remove this flag after the first start. The member list has the URL then. */
+export const writtenPeerUrl = ({ flags }: DiscoveredMember): string | undefined =>
+  urlsIn(valueOf(flags, "initial-advertise-peer-urls")).map(urlText)[0];
+
+function placeOn(
+  machine: HostSpec,
+  found: DiscoveredMember,
+  version: string | undefined,
+): MachineMember["place"] | undefined {
+  const { supervisor, flags, binary, container } = found;
+  if (supervisor.kind === "static-pod" && kubeadmCertificates(found) !== undefined)
+    return { kind: "static-pod", machine, manifest: supervisor.path };
+  if (supervisor.kind !== "unit") return undefined;
+  return {
+    kind: "unit",
+    machine,
+    unit: supervisor.name,
+    settings: settingsOf(flags),
+    version,
+    program: binary?.startsWith("/") === true ? binary : undefined,
+    container: container && { program: container.program, name: container.name, image: container.image },
+  };
+}
+
+/** Several members must not have the same URL, so one on loopback comes last. */
+function clientUrlOf(found: FoundMember): string | undefined {
+  const { member } = found;
+  const { ownNetwork, published = {} } = member.container ?? {};
+  // A container may get another address at each start.
+  const reached = clientUrlsOf(found).filter(({ host }) => host !== ownNetwork?.address);
+  const [peer] = dialable(urlsIn(writtenPeerUrl(member)));
+  const atPeerAddress = urlsIn(valueOf(member.flags, "listen-client-urls")).flatMap((url) => {
+    const port = ownNetwork === undefined ? url.port : published[url.port]?.port;
+    return peer === undefined || port === undefined || !isAnyAddress(url.host)
+      ? []
+      : [{ ...url, host: peer.host, port }];
+  });
+  return [...dialable(reached), ...atPeerAddress, ...reached].map(urlText)[0];
+}
+
+/** The user in a container is not the unit's, and shows only by the data. */
+function ownerOf(found: DiscoveredMember): Pick<MachineMember, "user" | "group"> {
+  const { supervisor, container, stats, flags } = found;
+  const ofData = stats[dataFolderOf(flags) ?? ""];
+  const isNamed = ofData?.kind === "dir" && ![ofData.owner, ofData.group].includes("UNKNOWN");
+  if (supervisor.kind !== "unit" || container !== undefined)
+    return isNamed ? { user: ofData.owner, group: ofData.group } : { user: "root", group: "root" };
+  const user = supervisor.fact.user || "root";
+  return { user, group: supervisor.fact.group || (isNamed && ofData.owner === user ? ofData.group : user) };
+}

@@ -1,0 +1,45 @@
+/** Opens the ways to the ports of members that were found on machines, and their login. */
+import type { Through } from "../adapters/etcd/cluster.js";
+import { openTunnel, type Port, type Tunnel } from "../adapters/host/ssh/tunnel.js";
+import { within } from "../base/time/within.js";
+import type { Connection } from "../cluster-file/connection.js";
+import { addressIn } from "../cluster-file/found-spec.js";
+import type { Machines, MemberAddresses } from "../cluster-file/machines.js";
+import type { HostSpec } from "../cluster-file/spec.js";
+import { openFoundLogin, type FoundLogin } from "./found-trust.js";
+
+export interface OpenedMachines extends FoundLogin {
+  close(): Promise<void>;
+}
+
+/** Milliseconds to wait for the tunnels. Requests have shorter deadlines, which these would use up. */
+const openingMs = 15_000;
+
+/**
+ * A member is dialled from its own machine, so no other etcd answers for it, and a firewall does not matter. The others
+ * are dialled from the first machine, as that member does.
+ */
+export async function openMachines(machines: Machines, { login, others = [] }: Connection): Promise<OpenedMachines> {
+  const { options, authority } = await openFoundLogin(machines, login);
+  const [{ place: first }] = machines.members;
+  if (first.machine.kind === "local") return { options, authority, close: async () => undefined };
+  const tunnels = new Map<string, Tunnel>();
+  function open(machine: HostSpec, ports: readonly Port[]): Tunnel | undefined {
+    if (machine.kind === "local") return undefined;
+    const tunnel = openTunnel(machine.host, machine, ports);
+    for (const port of ports) tunnels.set(keyOf(port), tunnel);
+    return tunnel;
+  }
+  const opened = [
+    ...(others.length === 0 ? [] : [open(first.machine, others.flatMap(portsOf))]),
+    ...machines.members.map((member) => open(member.place.machine, portsOf(member))),
+  ].filter((tunnel) => tunnel !== undefined);
+  await within(openingMs, Promise.allSettled(opened.map((tunnel) => tunnel.begin())), []);
+  const through: Through = async (port) => (tunnels.get(keyOf(port)) ?? open(first.machine, [port]))?.pathTo(port);
+  const close = async (): Promise<void> => new Set([...opened, ...tunnels.values()]).forEach((one) => one.close());
+  return { options: { ...options, through }, authority, close };
+}
+
+const portsOf = ({ clientUrl, peerUrl }: MemberAddresses): Port[] => [clientUrl, peerUrl].map(addressIn);
+
+const keyOf = ({ host, port }: Port): string => `${host} ${port}`;

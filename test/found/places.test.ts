@@ -1,0 +1,102 @@
+/** Members that are found on fake hosts, their places, and the spec that repairs them. */
+import { afterAll, describe, expect, test } from "vitest";
+import type { Host } from "../../src/adapters/host/host.js";
+import { hasClusterFile } from "../../src/cluster-file/connection.js";
+import { specOfMachines } from "../../src/cluster-file/machines-spec.js";
+import type { MachineMember } from "../../src/cluster-file/machines.js";
+import type { Spec } from "../../src/cluster-file/spec.js";
+import { clusterTargetOf, placeOf } from "../../src/cluster-file/target.js";
+import { placelessHazards, reachHazards } from "../../src/engine/plan/hazards/reach.js";
+import type { HazardContext } from "../../src/engine/plan/hazards.js";
+import { findMember } from "../../src/use-cases/doctor/hosts/find-member.js";
+import { placementOf, type Placement } from "../../src/use-cases/found/on-machine.js";
+import { openPlace } from "../../src/world/open-place.js";
+import { setUpAdopt } from "../adopt/adopting.js";
+import { foreignWorld, processIn, type ForeignHost } from "../adopt/foreign-world.js";
+import { addresses, debian, kubeadmPod, kubespray } from "../adopt/layouts.js";
+
+const setup = setUpAdopt();
+afterAll(() => setup.remove());
+
+const [address] = addresses;
+const first = (layout: typeof debian): ForeignHost => layout(setup.certificates)[0]!;
+
+async function placementOn(machine: ForeignHost): Promise<Placement> {
+  const fake = foreignWorld([machine]).world.host(address);
+  const host: Host = {
+    ...fake,
+    async act([action]) {
+      if (action?.do === "find-etcd") action.answer({ units: Object.keys(machine.units ?? {}), containers: [] });
+    },
+  };
+  const found = await findMember(host, { host: address, user: undefined, port: undefined }, undefined);
+  return placementOf(found, { kind: "local" }, "3.5.30");
+}
+
+async function memberOn(machine: ForeignHost): Promise<MachineMember> {
+  const placement = await placementOn(machine);
+  if (placement.kind !== "placed") throw new Error(placement.obstacle);
+  return placement.member;
+}
+
+describe("the place of a member", () => {
+  test("is its owner's unit, with the same settings whether it runs or not", async () => {
+    const running = await memberOn(first(kubespray));
+    expect(running).toMatchObject({
+      clientUrl: `https://${address}:2379`,
+      peerUrl: `https://${address}:2380`,
+      data: "/var/lib/etcd",
+      state: "/var/lib/quorate/repairs@etcd",
+      place: { kind: "unit", unit: "etcd", program: "/usr/local/bin/etcd" },
+    });
+    expect(await memberOn({ ...first(kubespray), processes: [] })).toEqual(running);
+  });
+
+  test("is the static pod on a node of kubeadm", async () => {
+    expect((await memberOn(first(kubeadmPod))).place).toEqual({
+      kind: "static-pod",
+      machine: { kind: "local" },
+      manifest: "/etc/kubernetes/manifests/etcd.yaml",
+    });
+  });
+
+  test("is none for a process that nothing would start again", async () => {
+    const processes = [processIn(undefined, ["etcd", "--data-dir=/srv/etcd"])];
+    const machine = { name: "a", address, files: {}, processes };
+    expect(await placementOn(machine)).toEqual({ kind: "obstacle", obstacle: "supervisor" });
+  });
+});
+
+describe("the spec of one member of three", () => {
+  async function specOfOne(): Promise<Spec> {
+    const machines = { title: "", members: [await memberOn(first(debian))] } as const;
+    const others = ["y", "z"].map((name) => ({
+      name,
+      clientUrl: `http://${name}:2379`,
+      peerUrl: `http://${name}:2380`,
+    }));
+    return specOfMachines({ name: "etcd", members: [], others }, machines, "/records");
+  }
+
+  test("is of no cluster file, and names no file of the owner that a step could write", async () => {
+    const spec = await specOfOne();
+    expect([clusterTargetOf(spec).kind, hasClusterFile(spec), spec.tls]).toEqual(["machines", false, undefined]);
+    expect(spec.members.map((member) => placeOf(spec, member).kind)).toEqual(["unit", "none", "none"]);
+    const { data: _data, wal: _wal, walDir: _walDir, ...written } = spec.members[0]!.paths;
+    expect(Object.values(written).filter((path) => !JSON.stringify(path).startsWith('"/var/lib/quorate/'))).toEqual([]);
+  });
+
+  test("misses the hosts of the others only for a goal that needs them", async () => {
+    const spec = await specOfOne();
+    const observing = spec.members.slice(1).map(async (member) => {
+      const host = openPlace(placeOf(spec, member), member, {});
+      return [member.name, await host.observe(undefined as never)] as const;
+    });
+    const context = { spec, observation: { hosts: Object.fromEntries(await Promise.all(observing)) } } as HazardContext;
+    expect(reachHazards(context)).toEqual([]);
+    expect(placelessHazards(context).map(({ code, member, severity }) => [code, member, severity])).toEqual([
+      ["E_NEEDS_HOSTS", "y", "refuse"],
+      ["E_NEEDS_HOSTS", "z", "refuse"],
+    ]);
+  });
+});

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import type { StopEffect } from "../../src/adapters/host/host.js";
+import { stopHazards } from "../../src/engine/plan/hazards/stop-effects.js";
+import type { HazardContext } from "../../src/engine/plan/hazards.js";
+import type { Plan } from "../../src/engine/plan/plan.js";
+
+function problemsOf(effect: StopEffect, ...steps: readonly object[]): string[] {
+  const hosts = { a: { reach: "reachable", stopEffects: [effect] } };
+  const problems = stopHazards(
+    { observation: { hosts } } as never as HazardContext,
+    { stages: [{ steps }] } as never as Plan,
+  );
+  return problems.map(({ code, severity, message }) => `${severity} ${code}: ${message}`);
+}
+
+const stop = { kind: "stop-member", member: "a" };
+const start = { kind: "start-member", member: "a" };
+
+test("a plan that stops a member names the units that go down with it, once", () => {
+  expect(problemsOf({ kind: "dependents", units: ["patroni.service", "flanneld.service"] }, stop, start, stop)).toEqual(
+    ["warn E_STOP_EFFECT: systemd stops patroni.service and flanneld.service together with a"],
+  );
+});
+
+test("a container that its stop would delete is not stopped, also not for a join", () => {
+  const refusal = ["refuse E_STOP_EFFECT: the container of a was started with --rm, so a stop would delete it"];
+  expect(problemsOf({ kind: "removal" }, stop)).toEqual(refusal);
+  expect(problemsOf({ kind: "removal" }, { ...start, joinsByLog: true })).toEqual(refusal);
+});
+
+test("a plan that only starts the member, or stops another, says nothing", () => {
+  expect(problemsOf({ kind: "hook" }, start, { ...stop, member: "b" })).toEqual([]);
+});
