@@ -39,6 +39,7 @@ export interface FoundPaths {
   readonly data: string;
   readonly walDir: string | undefined;
   readonly state: string;
+  readonly unit?: string | undefined;
   /** Only a static pod's, which a repair moves. No step can name another definition of the owner. */
   readonly manifest?: string | undefined;
 }
@@ -59,7 +60,7 @@ const releasedHost: HostSpec = {
 };
 
 export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths: FoundPaths): MemberSpec {
-  const { data, walDir, state, manifest } = paths;
+  const { data, walDir, state, unit = "etcd", manifest } = paths;
   const peer = endpointAt(peerUrl);
   return {
     name,
@@ -67,7 +68,7 @@ export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths
     client: endpointAt(clientUrl),
     peer,
     host: releasedHost,
-    unit: "etcd",
+    unit,
     paths: {
       data,
       wal: walDir,

@@ -6,10 +6,9 @@ import type { MemberSpec, ServiceSpec, Spec } from "./spec.js";
 
 export function specOfMachines(connection: Connection, machines: Machines, records: string): Spec {
   const [first] = machines.members;
-  const settings = first.place.kind === "unit" ? first.place.settings : undefined;
-  const platform = first.place.kind === "unit" ? "systemd" : "kubeadm";
+  const settings = first.place.definition?.settings;
   const parts = { members: machines.members.map(memberOnMachine), service: serviceOf(first), settings, records };
-  return specOfFound({ ...connection, machines, platform }, parts);
+  return specOfFound({ ...connection, machines, platform: first.platform }, parts);
 }
 
 export const serviceOf = ({ place, user, group }: Pick<MachineMember, "place" | "user" | "group">): ServiceSpec => ({
@@ -20,8 +19,4 @@ export const serviceOf = ({ place, user, group }: Pick<MachineMember, "place" | 
   memoryMax: undefined,
 });
 
-export function memberOnMachine(member: MachineMember): MemberSpec {
-  const { place } = member;
-  if (place.kind === "static-pod") return foundMember(member, { ...member, manifest: place.manifest });
-  return { ...foundMember(member, member), unit: place.unit };
-}
+export const memberOnMachine = (member: MachineMember): MemberSpec => foundMember(member, member);

@@ -1,5 +1,5 @@
 /** Members that were found on this machine, or on hosts that were named. No file describes them. Types only. */
-import type { StaticPodPlace, UnitPlace } from "./place.js";
+import type { MachinePlace } from "./place.js";
 import type { FoundTrust } from "./workload.js";
 
 /** What names the hosts. */
@@ -31,7 +31,14 @@ export interface MemberAddresses {
 }
 
 export interface MachineMember extends MemberAddresses {
-  readonly place: UnitPlace | StaticPodPlace;
+  readonly place: MachinePlace;
+  /** The ID of the platform that has its definition. */
+  readonly platform: string;
+  /** What runs it, in a sentence, such as "the unit etcd". */
+  readonly title: string;
+  /** Without .service. */
+  readonly unit?: string | undefined;
+  readonly manifest?: string | undefined;
   /** Paths on its machine. */
   readonly data: string;
   readonly walDir: string | undefined;

@@ -255,8 +255,8 @@ export interface TrustPhase {
 }
 
 export interface ServiceSpec {
-  /** systemd: a unit of quorate. unit: one that somebody else has written. */
-  readonly kind: "systemd" | "process" | "static-pod" | "container" | "unit";
+  /** systemd: a unit of quorate. owners-unit: one that somebody else has written. */
+  readonly kind: "systemd" | "process" | "static-pod" | "container" | "owners-unit";
   readonly user: string;
   readonly group: string;
   /** LimitNOFILE. */

@@ -1,8 +1,8 @@
 /** What a connection leads to, as one tagged value, and the place of each member in it. Pure. */
 import { specBehind, type Connection } from "./connection.js";
 import type { Machines } from "./machines.js";
-import type { Place } from "./place.js";
-import type { MemberSpec, ServiceSpec, Spec } from "./spec.js";
+import type { MachinePlace, Place } from "./place.js";
+import type { MemberSpec, Spec } from "./spec.js";
 import type { Workload } from "./workload.js";
 
 export type ClusterTarget =
@@ -27,13 +27,13 @@ export const wasFound = ({ workload, machines }: Connection): boolean => (worklo
 
 export function placeOf(spec: Spec, member: MemberSpec): Place {
   const found = spec.workload?.members ?? spec.machines?.members;
-  if (found === undefined) return placeInFile(spec.service, member);
+  if (found === undefined) return { kind: spec.service.kind, machine: member.host };
   return found.find(({ name }) => name === member.name)?.place ?? { kind: "none" };
 }
 
-export const hasPlace = (spec: Spec, member: MemberSpec): boolean => placeOf(spec, member).kind !== "none";
-
-function placeInFile({ kind }: ServiceSpec, { host, paths }: MemberSpec): Place {
-  if (kind === "static-pod") return { kind, machine: host, manifest: paths.unit };
-  return host.kind === "local" ? { kind: "process" } : { kind: "own-unit", machine: host };
+export function machinePlaceOf(spec: Spec, member: MemberSpec): MachinePlace | undefined {
+  const place = placeOf(spec, member);
+  return "machine" in place ? place : undefined;
 }
+
+export const hasPlace = (spec: Spec, member: MemberSpec): boolean => placeOf(spec, member).kind !== "none";

@@ -52,7 +52,6 @@ export function openMemberPrograms(
 
 function sourcesOf({ machines, workload }: Connection): Source[] {
   const ofUnits = (machines?.members ?? []).flatMap(({ place }): Source[] => {
-    if (place.kind !== "unit") return [];
     const { machine, container, program } = place;
     if (container !== undefined) return [{ machine, program: container.program, image: container.image }];
     return program === undefined ? [] : [{ machine, directory: posix.dirname(program) }];

@@ -2,8 +2,8 @@
 import type { Through } from "../adapters/etcd/cluster.js";
 import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
 import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
-import { ContainerHost } from "../adapters/host/containers/container-host.js";
-import { openContainers } from "../adapters/host/containers/open-containers.js";
+import { ContainerHost } from "../adapters/host/places/container/container-host.js";
+import { openContainers } from "../adapters/host/places/container/open-containers.js";
 import { invariant } from "../base/errors/errors.js";
 import { within } from "../base/time/within.js";
 import { isAnyAddress } from "../cluster-file/any-address.js";
@@ -15,8 +15,8 @@ import { openFoundLogin } from "./found-trust.js";
 import { withoutStrangers } from "./strangers.js";
 import type { ClientTrust, Containers } from "./world.js";
 
-export { searchEngines } from "../adapters/host/containers/engine/find.js";
-export { searchPods } from "../adapters/host/containers/kubernetes/find.js";
+export { searchEngines } from "../adapters/host/places/container/engine/find.js";
+export { searchPods } from "../adapters/host/places/container/pod/find.js";
 
 export interface OpenedWorkload {
   readonly options: ClusterOptions & { readonly through: Through };

@@ -6,7 +6,7 @@ import {
   startedBy,
   expanded,
   splitWords,
-} from "../../src/adapters/host/supervisors/systemd/unit-file.js";
+} from "../../src/adapters/host/places/systemd/unit-file.js";
 
 const unit = (...texts: string[]): string[] => texts;
 const nothing = (): undefined => undefined;

@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { ContainerHost } from "../../src/adapters/host/containers/container-host.js";
-import type { OpenedContainer } from "../../src/adapters/host/containers/runtime.js";
+import { ContainerHost } from "../../src/adapters/host/places/container/container-host.js";
+import type { OpenedContainer } from "../../src/adapters/host/places/container/runtime.js";
 import { openLocalShell } from "../../src/adapters/host/local-host.js";
 import type { WorkloadMember } from "../../src/cluster-file/workload.js";
 

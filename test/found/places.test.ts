@@ -47,15 +47,15 @@ describe("the place of a member", () => {
       peerUrl: `https://${address}:2380`,
       data: "/var/lib/etcd",
       state: "/var/lib/quorate/repairs@etcd",
-      place: { kind: "unit", unit: "etcd", program: "/usr/local/bin/etcd" },
+      unit: "etcd",
+      place: { kind: "owners-unit", program: "/usr/local/bin/etcd" },
     });
     expect(await memberOn({ ...first(kubespray), processes: [] })).toEqual(running);
   });
 
   test("is the static pod on a node of kubeadm", async () => {
-    expect((await memberOn(first(kubeadmPod))).place).toEqual({
-      kind: "static-pod",
-      machine: { kind: "local" },
+    expect(await memberOn(first(kubeadmPod))).toMatchObject({
+      place: { kind: "static-pod" },
       manifest: "/etc/kubernetes/manifests/etcd.yaml",
     });
   });
@@ -81,7 +81,7 @@ describe("the spec of one member of three", () => {
   test("is of no cluster file, and names no file of the owner that a step could write", async () => {
     const spec = await specOfOne();
     expect([clusterTargetOf(spec).kind, hasClusterFile(spec), spec.tls]).toEqual(["machines", false, undefined]);
-    expect(spec.members.map((member) => placeOf(spec, member).kind)).toEqual(["unit", "none", "none"]);
+    expect(spec.members.map((member) => placeOf(spec, member).kind)).toEqual(["owners-unit", "none", "none"]);
     const { data: _data, wal: _wal, walDir: _walDir, ...written } = spec.members[0]!.paths;
     expect(Object.values(written).filter((path) => !JSON.stringify(path).startsWith('"/var/lib/quorate/'))).toEqual([]);
   });

@@ -5,7 +5,7 @@ import { scriptText } from "../../src/adapters/host/shell-script.js";
 
 /** @param pod sets `pod_state` and `pod_log` for the program `$1` at the second `$now` */
 function run(pod: string, systemctl = 'echo "$* at $now"') {
-  const script = `${scriptText("host/supervisors/static-pod/end-back-off.sh")}
+  const script = `${scriptText("host/places/static-pod/end-back-off.sh")}
     now=0
     sleep() { now=$((now + 1)); }
     read_tenths() { tenths=$((now * 10)); }

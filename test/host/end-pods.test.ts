@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { scriptText } from "../../src/adapters/host/shell-script.js";
 
 function run(lines: string): { status: number | null; stdout: string; stderr: string } {
-  const script = `${scriptText("host/supervisors/static-pod/end-pods.sh")}\nprint_pids() { :; }\n${lines}`;
+  const script = `${scriptText("host/places/static-pod/end-pods.sh")}\nprint_pids() { :; }\n${lines}`;
   const { status, stdout, stderr } = spawnSync("sh", ["-c", script], { encoding: "utf8" });
   return { status, stdout, stderr };
 }

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { commandsFor } from "../../src/adapters/host/commands/commands.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
-import type { UnitPlace } from "../../src/cluster-file/place.js";
+import type { MachinePlace } from "../../src/cluster-file/place.js";
 
 let folder: string;
 beforeEach(() => {
@@ -14,12 +14,12 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-const place: UnitPlace = { kind: "unit", machine: { kind: "local" }, unit: "etcd", settings: {}, version: undefined };
+const place: MachinePlace = { kind: "owners-unit", machine: { kind: "local" } };
 const stop: HostAction = { do: "stop", unit: "etcd", graceSeconds: 15 };
 const start: HostAction = { do: "start", unit: "etcd" };
 
 /** @param answers branches of a `case` over the arguments of systemctl. @returns the calls that change something */
-function run(actions: readonly HostAction[], answers = "", container?: UnitPlace["container"]): string[] {
+function run(actions: readonly HostAction[], answers = "", container?: MachinePlace["container"]): string[] {
   const log = join(folder, "calls");
   writeFileSync(log, "");
   writeFileSync(join(folder, "systemctl"), `#!/bin/sh\necho "$*" >>"$CALLS"; case $* in ${answers} esac\n`, {
@@ -27,7 +27,7 @@ function run(actions: readonly HostAction[], answers = "", container?: UnitPlace
   });
   writeFileSync(join(folder, "docker"), '#!/bin/sh\necho "docker $*" >>"$CALLS"; exit 1\n', { mode: 0o755 });
   const env = { PATH: `${folder}:${process.env["PATH"]}`, CALLS: log, user_id: String(process.geteuid?.()) };
-  const service = { kind: "unit", unitPath: "/none", place: { ...place, container } } as const;
+  const service = { kind: "owners-unit", unitPath: "/none", place: { ...place, container } } as const;
   for (const { script } of commandsFor(actions, { service, state: join(folder, "state") }))
     expect(spawnSync("sh", ["-c", script], { env, encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
   const calls = readFileSync(log, "utf8").split("\n");

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
-import { renderRunScript } from "../../src/adapters/host/supervisors/process/run-script.js";
+import { renderRunScript } from "../../src/adapters/host/places/process/run-script.js";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-run-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Sections } from "../../src/adapters/host/observe/observe-sections.js";
-import { factsIn } from "../../src/adapters/host/supervisors/static-pod/observe.js";
+import { factsIn } from "../../src/adapters/host/places/static-pod/observe.js";
 import { questionFor } from "../../src/engine/observe/question.js";
 import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.js";
 

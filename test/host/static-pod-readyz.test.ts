@@ -13,7 +13,7 @@ import { needProgram } from "../support/programs.js";
 import { testAuthority, type PemPair } from "../support/test-certificates.js";
 
 const run = promisify(execFile);
-const script = `${scriptText("host/supervisors/static-pod/readyz.sh")}\nprint_readyz "$1" 2>/dev/null`;
+const script = `${scriptText("host/places/static-pod/readyz.sh")}\nprint_readyz "$1" 2>/dev/null`;
 
 needProgram("curl");
 

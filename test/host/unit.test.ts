@@ -5,7 +5,7 @@ import {
   unitArgument,
   unitAssignment,
   unitLine,
-} from "../../src/adapters/host/supervisors/systemd/unit.js";
+} from "../../src/adapters/host/places/systemd/unit.js";
 
 const value: UnitValue = {
   description: "etcd member a of demo",

@@ -6,7 +6,7 @@ import type { QuorateError } from "../../src/base/errors/errors.js";
 import type { Host, HostAction, HostQuestion, Reachable } from "../../src/adapters/host/host.js";
 import { openSshHost } from "../../src/adapters/host/ssh/ssh-host.js";
 import type { SshOptions, SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
-import { renderUnit, type UnitValue } from "../../src/adapters/host/supervisors/systemd/unit.js";
+import { renderUnit, type UnitValue } from "../../src/adapters/host/places/systemd/unit.js";
 import { holder, hostContract } from "../host/host-contract.js";
 import { fillDisk, heal, mendDisk, noExec, partition, readOnly } from "./faults.js";
 import { inside } from "./network.js";

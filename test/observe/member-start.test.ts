@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { renderRunScript } from "../../src/adapters/host/supervisors/process/run-script.js";
-import { unitArgument } from "../../src/adapters/host/supervisors/systemd/unit.js";
+import { renderRunScript } from "../../src/adapters/host/places/process/run-script.js";
+import { unitArgument } from "../../src/adapters/host/places/systemd/unit.js";
 import { versionOfImage } from "../../src/base/versions/image.js";
 import { initialMembers } from "../../src/cluster-file/flags/initial-cluster.js";
 import { foldersOf, settingOf, startIn, startOf, type MemberStart } from "../../src/engine/observe/member-start.js";

@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { supervisors } from "../../src/adapters/host/supervisors/supervisors.js";
+import { supervisors } from "../../src/adapters/host/places/supervisors.js";
 
 const source = fileURLToPath(new URL("../../src/", import.meta.url));
-const folder = "adapters/host/supervisors/";
+const folder = "adapters/host/places/";
 const kinds = Object.keys(supervisors);
 const kind = `"(?:${kinds.join("|")})"`;
 

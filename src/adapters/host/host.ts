@@ -4,7 +4,7 @@
  * contract tests.
  */
 import type { QuorateError } from "../../base/errors/errors.js";
-import type { UnitPlace } from "../../cluster-file/place.js";
+import type { MachinePlace } from "../../cluster-file/place.js";
 import type { ServiceSpec } from "../../cluster-file/spec.js";
 import type { HostAction, Route } from "./action.js";
 import type { DataAge, StopEffect } from "./in-place.js";
@@ -12,7 +12,7 @@ import type { NodeFact } from "./node.js";
 
 export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
 export type { HostAction, Route };
-export type * from "./containers/container.js";
+export type * from "./places/container/container.js";
 export type * from "./examine/examination.js";
 export type * from "./in-place.js";
 export type * from "./node.js";
@@ -53,8 +53,8 @@ export interface HostQuestion {
     readonly kind: ServiceSpec["kind"];
     readonly unit: string;
     readonly unitPath: string;
-    /** Only for somebody else's unit. */
-    readonly place?: UnitPlace | undefined;
+    /** For a member that was found. */
+    readonly place?: MachinePlace | undefined;
   };
   readonly user: string;
   /** Group that the user's programs run with, besides the user's own groups. */

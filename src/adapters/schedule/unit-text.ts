@@ -1,5 +1,5 @@
 /** systemd units that run quorate itself on the operator's machine. Pure. */
-import { unitArgument, unitAssignment, unitLine } from "../host/supervisors/systemd/unit.js";
+import { unitArgument, unitAssignment, unitLine } from "../host/places/systemd/unit.js";
 
 export interface Job {
   /** Without `.service`, such as quorate-backup-prod. */

@@ -1,7 +1,7 @@
 /** The facts of a member that is repaired in place. Whatever its owner has installed is as desired. */
 import { clusterIdOf } from "../../adapters/etcd/identity.js";
 import type { NodeFact, Reachable } from "../../adapters/host/host.js";
-import { ownersConfig } from "../../adapters/host/supervisors/supervisors.js";
+import { ownersConfig } from "../../adapters/host/places/supervisors.js";
 import { digestOf } from "../../base/files/digest.js";
 import type { MemberFacts } from "./facts.js";
 import { dataAgeOn } from "./in-place.js";

@@ -1,12 +1,12 @@
 /** Who owns the place of a member on its host, judged by its marker, its process, its unit and static pods. Pure. */
 import { isAnyAddress } from "../../cluster-file/any-address.js";
 import { tidy, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { placeOf } from "../../cluster-file/target.js";
+import { machinePlaceOf } from "../../cluster-file/target.js";
 import type { DataUser, Reachable } from "../../adapters/host/host.js";
 import { isInPlace } from "./in-place.js";
 import { readMarker } from "./member-marker.js";
 import { dataFolders } from "./question.js";
-import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { isDefined, startIn } from "./member-start.js";
 
 /** The strongest evidence on the host. */
@@ -27,7 +27,7 @@ export function ownershipOf(spec: Spec, member: MemberSpec, host: Reachable): Ow
   const { service } = host;
   // The main process of a unit may be a script that has started etcd.
   const user = host.dataUsers?.find(
-    ({ controlGroup }) => !supervisorOf(spec).contains(member, controlGroup, placeOf(spec, member)),
+    ({ controlGroup }) => !supervisorOf(spec).contains(member, controlGroup, machinePlaceOf(spec, member)),
   );
   const manifest = otherPodsOn(member, host).find((pod) => usesData(pod, member, host))?.manifest;
   if (manifest !== undefined) return { by: "static-pod", manifest, user };

@@ -1,10 +1,10 @@
 /** Derives from the spec what to observe on one host. */
 import { dirname, join } from "node:path";
 import type { HostObservation, HostQuestion } from "../../adapters/host/host.js";
-import type { Place } from "../../cluster-file/place.js";
+import type { MachinePlace } from "../../cluster-file/place.js";
 import { sharedPathsToObserve } from "../../cluster-file/shared-paths.js";
 import type { MemberSpec, ServiceSpec, Spec } from "../../cluster-file/spec.js";
-import { placeOf } from "../../cluster-file/target.js";
+import { machinePlaceOf } from "../../cluster-file/target.js";
 import { platformOfCluster } from "../../platforms/of-cluster.js";
 import { newNodeFile } from "./new-node.js";
 import { restoreRecordPath, stagedPath } from "./restore-record.js";
@@ -88,12 +88,12 @@ export function otherClientUrls(member: MemberSpec, host: HostObservation | unde
 export function questionAbout(
   member: MemberSpec,
   service: Pick<ServiceSpec, "kind" | "user" | "group">,
-  place?: Place,
+  place?: MachinePlace,
 ): HostQuestion {
   const { paths } = member;
   const metricsPorts = (member.metrics ?? []).map((url) => Number(new URL(url).port));
   return {
-    service: { kind: service.kind, unit: member.unit, unitPath: paths.unit, ...(place?.kind === "unit" && { place }) },
+    service: { kind: service.kind, unit: member.unit, unitPath: paths.unit, ...(place?.definition && { place }) },
     user: service.user,
     group: service.group,
     texts: [],
@@ -112,7 +112,7 @@ export function questionFor(spec: Spec, member: MemberSpec, versions: readonly s
   const { paths } = member;
   const trust = trustPaths(spec, member);
   return {
-    ...questionAbout(member, spec.service, placeOf(spec, member)),
+    ...questionAbout(member, spec.service, machinePlaceOf(spec, member)),
     texts: [
       paths.unit,
       restoreRecordPath(member),

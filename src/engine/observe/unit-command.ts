@@ -1,6 +1,6 @@
 /** A systemd unit or a run script → the command line and the variables that it gives etcd. Pure. */
 import { posix } from "node:path";
-import { expanded, serviceSection, splitWords, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
+import { expanded, serviceSection, splitWords, startedBy } from "../../adapters/host/places/systemd/unit-file.js";
 import { unknown, type Command } from "./flags.js";
 
 /** QUORATE_CONFIG in a unit or run script; undefined in one that quorate did not write. */

@@ -1,6 +1,6 @@
 /** spec → the exact files and facts of one host. */
 import type { OwnedPath, Owner } from "../../adapters/host/host.js";
-import { ownersConfig, supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
+import { ownersConfig, supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { Observation } from "../observe/observation.js";
 import { presentConfigs } from "../observe/present-configs.js";

@@ -1,5 +1,5 @@
 /** The input of a diagnosis. */
-import { ownersConfig } from "../../adapters/host/supervisors/supervisors.js";
+import { ownersConfig } from "../../adapters/host/places/supervisors.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import { hasClusterFile } from "../../cluster-file/connection.js";

@@ -91,8 +91,7 @@ export function obstacleError(obstacle: Obstacle, title: string): QuorateError {
 /** One plan has one kind of place and one owner of the data. */
 function demandAlike(first: Placed, rest: readonly Placed[]): void {
   const all = [first, ...rest];
-  const describe = ({ member: { place: where, user, group } }: Placed): string =>
-    `${where.kind === "unit" ? "a unit" : "a static pod"} as ${user}:${group}`;
+  const describe = ({ member }: Placed): string => `${member.platform} as ${member.user}:${member.group}`;
   if (rest.some((other) => describe(other) !== describe(first)))
     throw new QuorateError("E_ADOPT_DIFFERS", "these hosts run etcd in different ways", {
       found: all.map((one) => `${one.host.name}: ${describe(one)}`).join(", "),
@@ -107,9 +106,8 @@ function demandAlike(first: Placed, rest: readonly Placed[]): void {
 }
 
 function titleOf(members: Machines["members"]): string {
-  const [{ place: first }] = members;
-  const what = first.kind === "unit" ? `the unit ${first.unit}` : "the static pod of kubeadm";
-  return `${what} (${members.length === 1 ? "member" : "members"} ${members.map(({ name }) => name).join(", ")})`;
+  const names = members.map(({ name }) => name).join(", ");
+  return `${members[0].title} (${members.length === 1 ? "member" : "members"} ${names})`;
 }
 
 async function readMemberList(

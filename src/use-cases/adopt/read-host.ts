@@ -15,7 +15,7 @@ import { readingOf } from "./reading.js";
 import { specifierFiles } from "./stopped-unit.js";
 import type { Target } from "./target.js";
 import { manifestCopies } from "../../engine/observe/static-pod.js";
-import { stoppedManifest } from "../../adapters/host/supervisors/supervisors.js";
+import { stoppedManifest } from "../../adapters/host/places/supervisors.js";
 import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
 import { isStaticPod, k3sData, kubeadmCertificates, manifestOn, stillWorks } from "./pods.js";
 import { startIn } from "../../engine/observe/member-start.js";

@@ -1,6 +1,6 @@
 /** The flags with which a member runs, and those that its unit or manifest would start it with. Pure. */
 import { posix } from "node:path";
-import { environmentFilesOf, startedBy } from "../../adapters/host/supervisors/systemd/unit-file.js";
+import { environmentFilesOf, startedBy } from "../../adapters/host/places/systemd/unit-file.js";
 import { configurationFault, configurationFlags } from "../../engine/observe/configuration-file.js";
 import { type Command, type Flags, configurationFileOf, flagsInForce, knownFlags } from "../../engine/observe/flags.js";
 import { staticPodOf, withHostPaths, type StaticPod } from "../../engine/observe/static-pod.js";

@@ -1,5 +1,5 @@
 /** What systemd would make of a unit's specifiers, for a member that has no process to show it. Pure. */
-import { serviceSection } from "../../adapters/host/supervisors/systemd/unit-file.js";
+import { serviceSection } from "../../adapters/host/places/systemd/unit-file.js";
 import type { Supervisor } from "./discovered-member.js";
 
 /** The files that have the values of `%m` and `%H` (systemd.unit(5), "Specifiers"). */

@@ -60,7 +60,7 @@ export async function formedOnVolumes(
 }
 
 function withoutVersion(spec: Spec, { hosts }: Observation): QuorateError {
-  const { workload, service } = spec;
+  const { workload, machines } = spec;
   const placed = spec.members.filter((member) => hasPlace(spec, member)).flatMap(({ name }) => hosts[name] ?? []);
   const failures = placed.flatMap((host) => (host.reach === "unreachable" ? [host.error] : []));
   if (failures[0] !== undefined) return failures[0];
@@ -68,7 +68,7 @@ function withoutVersion(spec: Spec, { hosts }: Observation): QuorateError {
     return new QuorateError("E_CONTAINER", "no member serves, and no image's tag and no log names a version of etcd", {
       next: "give the image a tag with its whole version, such as 3.5.21, and run the same command again",
     });
-  if (service.kind === "unit")
+  if (machines?.members[0].place.definition !== undefined)
     return new QuorateError(
       "E_ADOPT_LAYOUT",
       "no member serves, and no program or image's tag names a version of etcd",

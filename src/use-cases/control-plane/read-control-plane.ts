@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import type { Host } from "../../adapters/host/host.js";
-import { stoppedManifest } from "../../adapters/host/supervisors/supervisors.js";
+import { stoppedManifest } from "../../adapters/host/places/supervisors.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { ControlPlanePart, ControlPlaneReading } from "../../data/backup/control-plane-part.js";

@@ -1,6 +1,7 @@
 /** A member that was found on a machine → its place, its addresses and its data. Pure. */
 import { isAnyAddress } from "../../cluster-file/any-address.js";
 import type { MachineMember } from "../../cluster-file/machines.js";
+import type { MachinePlace } from "../../cluster-file/place.js";
 import type { HostSpec } from "../../cluster-file/spec.js";
 import { dataFolderOf, realFolder, valueOf, walFolderOf, type DiscoveredMember } from "../adopt/discovered-member.js";
 import { kubeadmCertificates } from "../adopt/pods.js";
@@ -24,8 +25,8 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
   const { member: found } = search;
   const obstacle = (why: Obstacle): Placement => ({ kind: "obstacle", obstacle: why });
   if (hasOwnUnit(found)) return obstacle("managed");
-  const place = placeOn(machine, found, version);
-  if (place === undefined) return obstacle("supervisor");
+  const runner = runnerOf(machine, found, version);
+  if (runner === undefined) return obstacle("supervisor");
   const data = realFolder(found, dataFolderOf(found.flags));
   const clientUrl = clientUrlOf(search);
   if (data === undefined || clientUrl === undefined) return obstacle("settings");
@@ -34,10 +35,10 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
     name: valueOf(found.flags, "name") ?? "default",
     clientUrl,
     peerUrl: writtenPeerUrl(found) ?? usualUrls["initial-advertise-peer-urls"],
-    place,
+    ...runner,
     data,
     walDir: walDir === `${data}/member/wal` ? undefined : walDir,
-    state: `/var/lib/quorate/repairs@${place.kind === "unit" ? place.unit : "static-pod"}`,
+    state: `/var/lib/quorate/repairs@${runner.unit ?? runner.platform}`,
     ...ownerOf(found),
   };
   return { kind: "placed", member };
@@ -49,24 +50,23 @@ export const hasOwnUnit = ({ variables }: DiscoveredMember): boolean => "QUORATE
 export const writtenPeerUrl = ({ flags }: DiscoveredMember): string | undefined =>
   urlsIn(valueOf(flags, "initial-advertise-peer-urls")).map(urlText)[0];
 
-function placeOn(
-  machine: HostSpec,
-  found: DiscoveredMember,
-  version: string | undefined,
-): MachineMember["place"] | undefined {
+type Runner = Pick<MachineMember, "place" | "platform" | "title" | "unit" | "manifest">;
+
+function runnerOf(machine: HostSpec, found: DiscoveredMember, version: string | undefined): Runner | undefined {
   const { supervisor, flags, binary, container } = found;
-  if (supervisor.kind === "static-pod" && kubeadmCertificates(found) !== undefined)
-    return { kind: "static-pod", machine, manifest: supervisor.path };
+  if (supervisor.kind === "static-pod" && kubeadmCertificates(found) !== undefined) {
+    const place = { kind: "static-pod", machine } as const;
+    return { place, platform: "kubeadm", title: "the static pod of kubeadm", manifest: supervisor.path };
+  }
   if (supervisor.kind !== "unit") return undefined;
-  return {
-    kind: "unit",
+  const place: MachinePlace = {
+    kind: "owners-unit",
     machine,
-    unit: supervisor.name,
-    settings: settingsOf(flags),
-    version,
+    definition: { settings: settingsOf(flags), version },
     program: binary?.startsWith("/") === true ? binary : undefined,
     container: container && { program: container.program, name: container.name, image: container.image },
   };
+  return { place, platform: "systemd", title: `the unit ${supervisor.name}`, unit: supervisor.name };
 }
 
 /** Several members must not have the same URL, so one on loopback comes last. */

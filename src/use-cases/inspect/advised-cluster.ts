@@ -9,7 +9,7 @@ import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { AdvisedCluster, AdvisedMember, AdvisedUnit } from "../../engine/diagnosis/advice/input.js";
 import { advisedFiles, advisedListing, apiPart } from "../../engine/diagnosis/advice/of-members.js";
 import { freshest } from "../../engine/observe/member-list.js";
-import { supervisorOf } from "../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { siteOfCluster } from "../../platforms/of-cluster.js";
 
 const isStartCheck = /initial-corrupt-check$|^feature-gates$/;

@@ -28,7 +28,7 @@ import { makeKey } from "./key-command.js";
 import { makeUser } from "./user-command.js";
 import { checkV2Store, replaceRaftSnapshot } from "./v2-commands.js";
 import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.js";
-import { supervisorOf } from "../supervisors/supervisors.js";
+import { supervisorOf } from "../places/supervisors.js";
 import { invariant } from "../../../base/errors/errors.js";
 
 /** The host that the commands are for. */

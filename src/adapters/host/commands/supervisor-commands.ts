@@ -1,8 +1,8 @@
 /** Turns the actions that concern a member's supervisor into commands. */
 import type { HostAction, HostQuestion } from "../host.js";
 import { textOfCall } from "../script-call.js";
-import { timeoutAfter, type ActionOf, type Control, type TrialLimits } from "../supervisors/controls.js";
-import { supervisorOf } from "../supervisors/supervisors.js";
+import { timeoutAfter, type ActionOf, type Control, type TrialLimits } from "../places/controls.js";
+import { supervisorOf } from "../places/supervisors.js";
 import type { Command } from "./command.js";
 
 /** The member of a host, as far as its supervisor needs to know it. */

@@ -4,7 +4,7 @@ import type { Command } from "../commands/command.js";
 import { Sections, sectionsOf } from "../observe/observe-sections.js";
 import { quote, quoteOptionalPath, quotePath, quoteUnit } from "../quote.js";
 import { shellScript, type Argument } from "../shell-script.js";
-import type { ActionOf } from "../supervisors/controls.js";
+import type { ActionOf } from "../places/controls.js";
 import type { LogSource } from "./examination.js";
 import { logBytes, logsIn } from "./parse-logs.js";
 import { runnersIn } from "./parse-runners.js";

@@ -2,7 +2,7 @@
 import type { Command } from "../commands/command.js";
 import type { Sections } from "../observe/observe-sections.js";
 import { quote, quotePath } from "../quote.js";
-import type { ActionOf } from "../supervisors/controls.js";
+import type { ActionOf } from "../places/controls.js";
 import type { DiskTimes, RoundTrips } from "./examination.js";
 import { inSections } from "./examine-commands.js";
 

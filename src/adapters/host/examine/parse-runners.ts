@@ -11,7 +11,7 @@ import {
   ownAddressOf,
   publishedPorts,
   type Inspected,
-} from "../containers/engine/inspected.js";
+} from "../places/container/engine/inspected.js";
 
 export function runnersIn(sections: Sections): EtcdRunners {
   const listed = (name: string): unknown[] => sections.all(name).flatMap(({ body }) => listIn(body));

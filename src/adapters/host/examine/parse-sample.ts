@@ -1,7 +1,7 @@
 /** Parses the output of sample.sh; proc(5) describes the fields. Pure; accepts any input. */
 import { posix } from "node:path";
 import type { Sections } from "../observe/observe-sections.js";
-import { runningStart } from "../supervisors/systemd/foreign-start.js";
+import { runningStart } from "../places/systemd/foreign-start.js";
 import type { CpuSample, DeviceSample, FileChange, HostSample, ProcessSample } from "./examination.js";
 import { kernelFilesIn, numberAfter, numberIn, type KernelFiles } from "./kernel-files.js";
 import { groupsIn } from "./parse-groups.js";

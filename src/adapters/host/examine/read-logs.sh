@@ -11,7 +11,7 @@
 # Exit codes: 0
 
 . ./runtimes.sh
-. ../supervisors/static-pod/pod-logs.sh
+. ../places/static-pod/pod-logs.sh
 
 lines=$1
 bytes=$2

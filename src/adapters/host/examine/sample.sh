@@ -9,7 +9,7 @@
 #   sections start-*
 # Exit codes: 0
 
-. ../supervisors/systemd/foreign-start.sh
+. ../places/systemd/foreign-start.sh
 
 pid=$1
 shift

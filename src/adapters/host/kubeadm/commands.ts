@@ -4,7 +4,7 @@ import { sha256Of } from "../../../base/files/digest.js";
 import type { Command } from "../commands/command.js";
 import { quote, quoteMode, quoteOwnPath, quotePath } from "../quote.js";
 import { shellScript, type Argument } from "../shell-script.js";
-import { stoppedManifest } from "../supervisors/static-pod/manifests.js";
+import { stoppedManifest } from "../places/static-pod/manifests.js";
 import type { FoundFile, KubeadmAction, NodePrograms } from "./actions.js";
 
 const script = (name: string, ...args: readonly Argument[]): string => shellScript(`host/kubeadm/${name}.sh`, args);

@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import type { DataUser, HostQuestion, Reachable } from "../host.js";
 import type { Sections } from "./observe-sections.js";
 import { quotePath } from "../quote.js";
-import type { ScriptCall } from "../supervisors/controls.js";
+import type { ScriptCall } from "../places/controls.js";
 
 export const dataUsersScript = ({ data }: HostQuestion): ScriptCall => ({
   file: "host/observe/scripts/data-users.sh",

@@ -10,7 +10,7 @@ import { addressesOf, listenersOf } from "./observe-network.js";
 import { diskPaths, statPaths } from "./observe-script.js";
 import { fieldsOf, Sections, sectionsOf } from "./observe-sections.js";
 import { binaryVersionIn, processesIn, unitsOf } from "./observe-other-etcds.js";
-import { supervisorOf } from "../supervisors/supervisors.js";
+import { supervisorOf } from "../places/supervisors.js";
 
 /** Reads cluster and member ID from the first bytes of a write-ahead log; undefined when the bytes are not from one. */
 export type ReadIdentity = (bytes: Uint8Array) => { readonly clusterId: string; readonly memberId: string } | undefined;

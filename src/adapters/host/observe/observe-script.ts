@@ -9,7 +9,7 @@ import { lockSight } from "../lock-script.js";
 import { quote, quoteAccount, quotePath, quoteProtectedFolders } from "../quote.js";
 import { textOfCall } from "../script-call.js";
 import { shellScript, type Argument } from "../shell-script.js";
-import { supervisorOf } from "../supervisors/supervisors.js";
+import { supervisorOf } from "../places/supervisors.js";
 import { dataUsersScript } from "./observe-claims.js";
 import { leftoversScript } from "./observe-leftovers.js";
 import { binaryVersionScript, certificatesScript, processesScript } from "./observe-other-etcds.js";

@@ -9,7 +9,7 @@ import type { Site } from "../../../platforms/site.js";
 import type { Unseen } from "../../observe/observation.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
 import type { CertificateCheck } from "../../../adapters/pki/authority.js";
-import type { SupervisorKind } from "../../../adapters/host/supervisors/supervisor.js";
+import type { SupervisorKind } from "../../../adapters/host/places/supervisor.js";
 
 export interface AdvisedCluster {
   /** Milliseconds since the epoch. */

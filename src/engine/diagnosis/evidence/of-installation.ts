@@ -1,9 +1,8 @@
 /** The evidence in the observation of a host of the cluster file. Pure. */
 import type { X509Certificate } from "node:crypto";
 import type { HostObservation, Reachable } from "../../../adapters/host/host.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { restarters, supervisorOf } from "../../../adapters/host/places/supervisors.js";
 import { syntaxErrorIn } from "../../../base/files/yaml.js";
-import type { Place } from "../../../cluster-file/place.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { placeOf } from "../../../cluster-file/target.js";
 import { runsNoProcess } from "../../observe/observation.js";
@@ -11,7 +10,7 @@ import { dataFolders, trustPaths } from "../../observe/question.js";
 import { manifestCopies } from "../../observe/static-pod.js";
 import { certificatesInPem, described } from "./certificates.js";
 import type { MemberEvidence } from "./cluster-evidence.js";
-import type { ReachedHost, SupervisorEvidence } from "./host-evidence.js";
+import type { ReachedHost } from "./host-evidence.js";
 import type { NodeEvidence, ServiceEvidence } from "./installation-evidence.js";
 import { digestLines } from "./log/digest/digest-lines.js";
 import { startOf } from "../../observe/member-start.js";
@@ -63,17 +62,6 @@ export function evidenceOn(spec: Spec, member: MemberSpec, host: HostObservation
   };
 }
 
-/** What restarts the member in each kind of place. */
-export const supervisorNames: Readonly<Record<Place["kind"], SupervisorEvidence["kind"]>> = {
-  process: "process",
-  "own-unit": "systemd",
-  unit: "systemd",
-  "static-pod": "kubelet",
-  pod: "kubelet",
-  engine: "container",
-  none: "process",
-};
-
 function hostOf(spec: Spec, member: MemberSpec, host: Reachable): ReachedHost {
   const { service, listeners } = host;
   return {
@@ -81,7 +69,7 @@ function hostOf(spec: Spec, member: MemberSpec, host: Reachable): ReachedHost {
     clockSkewMs: host.clockSkew,
     // An observation does not tell a process that runs from one that is paused.
     process: { state: runsNoProcess(host) ? "absent" : "unknown" },
-    supervisor: { kind: supervisorNames[placeOf(spec, member).kind], state: service.state, log: [] },
+    supervisor: { kind: restarters[placeOf(spec, member).kind], state: service.state, log: [] },
     listeners: listeners.map(({ port, pid, command }) => ({
       port,
       ...(pid !== undefined && { pid }),

@@ -3,9 +3,8 @@ import { byHand, quorate } from "../../../base/errors/advice.js";
 import type { Spec } from "../../../cluster-file/spec.js";
 import { adviceFor, platformOfCluster } from "../../../platforms/of-cluster.js";
 import type { Plans } from "../../../platforms/platform.js";
-import { forContainers, forUnits } from "../found.js";
+import { forContainers, forStaticPods, forUnits } from "../in-place/variants.js";
 import { refuse } from "../plan.js";
-import { forKubeadm } from "../kubeadm/goals.js";
 import * as everyGoal from "./every-goal.js";
 import type { GoalKind } from "./goal.js";
 
@@ -19,7 +18,7 @@ export const goals: Readonly<Record<Goal, GoalKind>> = Object.fromEntries(
 
 const variants: Readonly<Record<Plans, (usual: GoalKind) => GoalKind | undefined>> = {
   installed: (usual) => usual,
-  "static-pods": forKubeadm,
+  "static-pods": forStaticPods,
   containers: forContainers,
   units: forUnits,
 };

@@ -16,7 +16,7 @@ import { isGivenUp } from "../rules/remove-members.js";
 import { misplacedData } from "./misplaced.js";
 import { markerAdvice } from "./ownership.js";
 import { elsewhere } from "./places.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 
 /** A member is never started on data that is not its own, and never without data that it had before. */
 export const dataHazards: HazardCheck = (context) =>

@@ -8,7 +8,7 @@ import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { refuse, type Plan, type Problem } from "../plan.js";
 import { refusalOf } from "../../../base/versions/hazards.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 import { isLocalCluster } from "../../../cluster-file/local-cluster.js";
 
 const supportedArchs = ["amd64", "arm64", "ppc64le", "s390x"];

@@ -13,7 +13,7 @@ import type { GoalKind } from "../goals/goal.js";
 import type { HazardContext } from "../hazards.js";
 import { refuse, type Problem } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 
 /** One member on its host, and the goal that is to change it. */
 interface Place {

@@ -11,7 +11,7 @@ import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import type { Problem } from "../plan.js";
 import { isBehind } from "../rules/roll.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 import { foldersOf } from "../../observe/member-start.js";
 
 export const placeHazards: HazardCheck = (context) =>

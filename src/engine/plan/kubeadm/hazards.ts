@@ -17,7 +17,7 @@ import { reachHazards } from "../hazards/reach.js";
 import { otherDataHazards } from "../hazards/restore-old.js";
 import { refuse, type Problem } from "../plan.js";
 import { isGivenUp } from "../rules/remove-members.js";
-import { staleMember } from "./unmet-goals.js";
+import { staleMember } from "../in-place/unmet-goals.js";
 import { startOf } from "../../observe/member-start.js";
 
 interface Node {

@@ -12,7 +12,7 @@ import { noting, reachable, type RecoveryRule } from "../recovery.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { prepare } from "./prepare.js";
 import { runAs } from "./restore-open.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 
 /** Steps for those of the members that run, or that a reboot would start. */
 export function disabling({ spec }: PlanRequest, now: Facts, members: readonly MemberSpec[]): Step[] {

@@ -10,7 +10,7 @@ import type { Rule } from "../request.js";
 import { behindFence, forStartTogether, membersAt, recordFile, restorationOf } from "../restoration.js";
 import { retire } from "./remove-members.js";
 import { preparations } from "./restore-stage.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 
 export const beginRestore: Rule = (request, now) => ({
   title: "begin: from here on, the restore has to be finished or undone",

@@ -10,7 +10,7 @@ import { desiredOf } from "../desired.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { membersAt, restorationOf } from "../restoration.js";
 import { preparations } from "./restore-stage.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 
 export const tryHosts: Rule = (request, now) => {
   const { snapshot, skipHostChecks } = restorationOf(request);

@@ -4,7 +4,7 @@ import { factsAbout, type Facts } from "../../observe/facts.js";
 import type { PlanRequest, Rule } from "../request.js";
 import { recordFile, restorationOf, type Undoing } from "../restoration.js";
 import { shortGraceSeconds } from "./restore-exchange.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
 
 /** The members on whose hosts the restore is not undone yet. */
 const pending = (request: PlanRequest, now: Facts): (Undoing & { readonly member: MemberSpec })[] =>

@@ -1,5 +1,5 @@
 /** The commands of docker and podman that a unit runs: itself, in `sh -c`, or in a script. Pure. */
-import { startedBy, type serviceSection } from "../../../adapters/host/supervisors/systemd/unit-file.js";
+import { startedBy, type serviceSection } from "../../../adapters/host/places/systemd/unit-file.js";
 import type { Command } from "../../../engine/observe/flags.js";
 import { commandsInScript } from "../../../engine/observe/start-script.js";
 import { engineCommandIn, type EngineCommand } from "./run-command.js";

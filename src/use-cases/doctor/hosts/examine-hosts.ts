@@ -1,9 +1,8 @@
 /** Examines the hosts of a cluster file. */
 import type { Reachable } from "../../../adapters/host/host.js";
-import { supervisorOf } from "../../../adapters/host/supervisors/supervisors.js";
+import { restarters, supervisorOf } from "../../../adapters/host/places/supervisors.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { placeOf } from "../../../cluster-file/target.js";
-import { supervisorNames } from "../../../engine/diagnosis/evidence/of-installation.js";
 import { questionFor } from "../../../engine/observe/question.js";
 import type { World } from "../../../world/world.js";
 import { withHostDeadline } from "./deadline.js";
@@ -37,7 +36,7 @@ function subjectOf(spec: Spec, member: MemberSpec, observed: Reachable): HostSub
     observed,
     pid,
     supervisor: {
-      kind: supervisorNames[placeOf(spec, member).kind],
+      kind: restarters[placeOf(spec, member).kind],
       unit: logSource.kind === "unit" ? member.unit : undefined,
       state,
       restarts,

@@ -1,0 +1,144 @@
+/** A member's container as a host: its runtime starts and stops it, and a helper has its files. */
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "../../../../base/errors/errors.js";
+import type { ContainerStorage, WorkloadMember } from "../../../../cluster-file/workload.js";
+import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "../../host.js";
+import { ShellHost, type ShellHostOptions } from "../../shell-host.js";
+import { ownersConfig } from "../supervisors.js";
+import { CallOrder } from "./call-order.js";
+import type { ContainerState } from "./container.js";
+import { HelperShell } from "./volume-shell.js";
+import type { OpenedContainer } from "./runtime.js";
+import { versionOfImage } from "../../../../base/versions/image.js";
+
+export interface ContainerHostOptions extends ShellHostOptions {
+  readonly helperImage: string;
+  readonly storage: ContainerStorage;
+}
+
+const logLines = { failure: 40, requested: 200, streams: 5_000 } as const;
+
+/** A pod may take as long as its own grace period and its hooks. */
+const stopTimeoutMs = 180_000;
+/** After repeated crashes, kubelet holds a container back for up to five minutes. */
+const startTimeoutMs = 300_000;
+
+export class ContainerHost implements Host {
+  readonly name: string;
+  readonly #member: WorkloadMember;
+  readonly #container: OpenedContainer;
+  readonly #helper: HelperShell;
+  readonly #files: ShellHost;
+  readonly #order = new CallOrder();
+
+  constructor(member: WorkloadMember, container: OpenedContainer, options: ContainerHostOptions) {
+    const { helperImage: image, storage } = options;
+    this.name = member.name;
+    this.#member = member;
+    this.#container = container;
+    this.#helper = new HelperShell(container.helper({ image, volumes: storage.volumes }), storage.data);
+    this.#files = new ShellHost(member.name, () => this.#helper.shell(), options);
+  }
+
+  get roundTrips(): number {
+    return this.#files.roundTrips;
+  }
+
+  async observe(question: HostQuestion): Promise<HostObservation> {
+    try {
+      await this.#order.afterAlone();
+      await this.#helper.ready();
+      const [files, state] = await Promise.all([this.#files.observe(question), this.#container.state()]);
+      return files.reach === "reachable" ? await this.#withContainer(files, state, question) : files;
+    } catch (error) {
+      if (error instanceof QuorateError) return { reach: "unreachable", error };
+      throw error;
+    }
+  }
+
+  act(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void> {
+    const call = (): Promise<void> => this.#act(actions, progress);
+    const needsRuntime = actions.some((action) => action.do === "start" || action.do === "stop");
+    return needsRuntime ? this.#order.alone(call) : this.#order.inShell(call);
+  }
+
+  async #act(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void> {
+    await this.#helper.ready();
+    let onFiles: HostAction[] = [];
+    for (const action of actions) {
+      if (action.do !== "start" && action.do !== "stop") {
+        onFiles.push(action);
+        continue;
+      }
+      await this.#files.act(onFiles, progress);
+      onFiles = [];
+      this.#files.mayChange();
+      await (action.do === "start" ? this.#start() : this.#stop(action.graceSeconds));
+    }
+    await this.#files.act(onFiles, progress);
+  }
+
+  async lock(holder: LockHolder, steal?: boolean): Promise<LockHolder | undefined> {
+    await this.#helper.ready();
+    return this.#files.lock(holder, steal);
+  }
+
+  unlock(): Promise<void> {
+    return this.#files.unlock();
+  }
+
+  close(): Promise<void> {
+    return this.#helper.close();
+  }
+
+  /** Waits until its process has begun. If it has not by then, the step that follows reports that. */
+  async #start(): Promise<void> {
+    await this.#container.start();
+    const until = performance.now() + startTimeoutMs;
+    while ((await this.#container.state()).state === "starting" && performance.now() < until) await pause(400);
+  }
+
+  async #stop(graceSeconds: number): Promise<void> {
+    await this.#container.stop(graceSeconds);
+    const until = performance.now() + stopTimeoutMs;
+    while ((await this.#container.state()).state !== "stopped") {
+      if (performance.now() > until)
+        throw new QuorateError("E_CONTAINER", `${this.name} still runs, although it was stopped`, { where: this.name });
+      await pause(400);
+    }
+  }
+
+  async #withContainer(files: Reachable, now: ContainerState, question: HostQuestion): Promise<Reachable> {
+    const { state, invocation, restarts } = now;
+    const isUp = state === "running" || state === "starting";
+    const isFailing = state === "failed" || restarts > 0;
+    const wanted = question.log === true ? logLines.requested : Number(isFailing) * logLines.failure;
+    const logTail = wanted === 0 ? [] : await this.#readLog(wanted);
+    const streams = question.streams === true && isUp ? await this.#readLog(logLines.streams) : undefined;
+    const pid = state === "running" ? 1 : undefined;
+    return {
+      ...files,
+      service: { ...files.service, state, invocation, restarts, pid, config: isUp ? ownersConfig : undefined, logTail },
+      ...(streams && { streamLog: streams.filter((line) => line.includes("TCP streaming connection")).slice(-200) }),
+      stopEffects: now.stopEffects ?? [],
+      definition: definitionOf(this.#member),
+    };
+  }
+
+  /** A container that has not begun has none. */
+  #readLog(lines: number): Promise<readonly string[]> {
+    return this.#container.readLog(lines).catch(() => []);
+  }
+}
+
+/** A helper has the member's volumes at the same paths, but not its working directory. */
+function definitionOf({
+  image,
+  loggedVersion,
+  settings,
+  storage,
+}: WorkloadMember): NonNullable<Reachable["definition"]> {
+  const data = storage && { "data-dir": storage.data };
+  const wal = storage?.walDir === undefined ? undefined : { "wal-dir": storage.walDir };
+  return { settings: { ...settings, ...data, ...wal }, version: versionOfImage(image) ?? loggedVersion };
+}

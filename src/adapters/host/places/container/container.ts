@@ -1,0 +1,67 @@
+/** The container of one member, in a pod or of Docker or Podman. Types only. */
+import type { ContainerPlace } from "../../../../cluster-file/workload.js";
+import type { HostLine, ServiceFact, StopEffect } from "../../host.js";
+
+/** A container that runs etcd, or would if it were started. All of it is outside text. */
+export interface FoundContainer {
+  readonly place: ContainerPlace;
+  /** Its StatefulSet, other owner or project of Compose. */
+  readonly group: string | undefined;
+  /** Tells this group from those with the same name on other machines or clusters. */
+  readonly scope: string;
+  /** As in `Workload`. */
+  readonly owner?: string | undefined;
+  readonly isRunning: boolean;
+  readonly hostname: string;
+  readonly image: string;
+  /** Empty when only the image knows it. */
+  readonly command: readonly string[];
+  readonly workingDirectory: string;
+  /** Mount points whose content outlives it, and that a helper can share. */
+  readonly volumes: readonly string[];
+  /** It may have passwords. */
+  readEnvironment(): Promise<Readonly<Record<string, string>>>;
+  /** @returns undefined when there is no such file, or no way to it */
+  readFile(path: string): Promise<string | undefined>;
+  /** The first lines of its last start, as far as they are kept. */
+  readLogStart(): Promise<readonly string[]>;
+}
+
+export interface ContainerState extends Pick<ServiceFact, "state" | "invocation"> {
+  /** Failures right before this start; 0 once a start has lasted. */
+  readonly restarts: number;
+  /** How it last ended, and what keeps it from starting. */
+  readonly notes: readonly HostLine[];
+  readonly memoryLimitBytes: number | undefined;
+  readonly stopEffects?: readonly StopEffect[];
+}
+
+/** The StatefulSet that creates a pod. */
+export interface SetState {
+  readonly name: string;
+  readonly namespace: string;
+  readonly replicas: number;
+  /** The number in the name of its first pod. */
+  readonly firstOrdinal: number;
+  /** Its last warning that it could not create a pod. Events outlast their cause. */
+  readonly refusal?: string | undefined;
+}
+
+/** All methods throw QuorateError E_CONTAINER or E_CONTAINER_DENIED. */
+export interface Container {
+  state(): Promise<ContainerState>;
+  /** The last lines of its last runs, oldest first. */
+  readLog(lines: number): Promise<readonly string[]>;
+  /** What its runtime has reported about it and its volumes. */
+  readEvents(): Promise<readonly HostLine[]>;
+  /** It needs no pod. @returns undefined when there is no StatefulSet for it */
+  readSet?(): Promise<SetState | undefined>;
+  /** It stays stopped until `start`. May return before its process has ended. */
+  stop(graceSeconds: number): Promise<void>;
+  start(): Promise<void>;
+  /**
+   * What to dial for one of its ports, as `Through` gives it.
+   * @throws also an Error with the code ECONNREFUSED while it does not run
+   */
+  routeTo(port: number, isLasting?: boolean): Promise<string>;
+}

@@ -1,0 +1,57 @@
+/** docker or podman, on this machine or through ssh. Both have the same commands. */
+import { QuorateError } from "../../../../../base/errors/errors.js";
+import type { EngineAccess } from "../../../../../cluster-file/workload.js";
+import { quote } from "../../../quote.js";
+import type { Shell } from "../../../shell.js";
+import { openSshShell } from "../../../ssh/ssh-host.js";
+import { missing, openShellBy, programTimeoutMs, runProgram, type Ended } from "../program.js";
+
+export class Engine {
+  readonly access: EngineAccess;
+  readonly #env: NodeJS.ProcessEnv;
+  #shell: Shell | undefined;
+
+  constructor(access: EngineAccess, env: NodeJS.ProcessEnv) {
+    this.access = access;
+    this.#env = env;
+  }
+
+  /** @throws QuorateError E_SSH_* */
+  async attempt(...args: readonly string[]): Promise<Ended> {
+    const { program, ssh } = this.access;
+    if (ssh === undefined) return runProgram([program, ...args], this.#env);
+    if (this.#shell === undefined || this.#shell.ended !== undefined)
+      this.#shell = openSshShell(ssh.host, ssh, { environment: this.#env });
+    const script = [program, ...args].map(quote).join(" ");
+    return this.#shell.run({ script, timeoutMs: programTimeoutMs });
+  }
+
+  /** @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED, E_SSH_* */
+  async run(...args: readonly string[]): Promise<Ended> {
+    const ended = await this.attempt(...args);
+    if (ended.status === 0) return ended;
+    throw this.failure(args[0] ?? "", ended.status === missing ? "there is no such program" : ended.stderr);
+  }
+
+  openShellIn(container: string): Shell {
+    const { program, ssh } = this.access;
+    const enter = [program, "exec", "-i", container];
+    if (ssh !== undefined) return openSshShell(ssh.host, ssh, { environment: this.#env }, enter);
+    return openShellBy(container, enter, this.#env, (stderr) => this.failure("exec", stderr));
+  }
+
+  failure(verb: string, stderr: string): QuorateError {
+    const { program, ssh } = this.access;
+    const details = { where: ssh?.host, found: stderr.trim().slice(-2_000) };
+    if (/permission denied.*(?:socket|\.sock)/i.test(stderr))
+      return new QuorateError("E_CONTAINER_DENIED", `this user may not use ${program}`, {
+        ...details,
+        next: `run the same command with sudo, or add the user to the group ${program}`,
+      });
+    return new QuorateError("E_CONTAINER", `\`${program} ${verb}\` has failed`, details);
+  }
+
+  async close(): Promise<void> {
+    await this.#shell?.close();
+  }
+}

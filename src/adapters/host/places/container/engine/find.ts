@@ -1,0 +1,121 @@
+/** Finds the containers of Docker and Podman that run etcd, also those that are stopped. */
+import { hostname } from "node:os";
+import { QuorateError } from "../../../../../base/errors/errors.js";
+import type { EngineAccess } from "../../../../../cluster-file/workload.js";
+import { fieldsOf } from "../../../observe/observe-sections.js";
+import type { FoundContainer } from "../container.js";
+import { missing, type Ended } from "../program.js";
+import { linesIn } from "../runtime.js";
+import { Engine } from "./engine.js";
+import { commandOf, inspectedIn, isHelper, isRunning, nameOf, type Inspected } from "./inspected.js";
+import { runsEtcd } from "../../../../../cluster-file/runs-etcd.js";
+
+export interface EngineSearch {
+  /** The newest first. */
+  readonly containers: readonly FoundContainer[];
+  /** Of engines that are installed, and could not be asked. */
+  readonly failures: readonly QuorateError[];
+  /** Ends the connections through which the containers read their files. */
+  close(): Promise<void>;
+}
+
+/** @throws QuorateError E_SSH_* */
+export async function searchEngines(ssh: EngineAccess["ssh"], env: NodeJS.ProcessEnv): Promise<EngineSearch> {
+  const opened: Engine[] = [];
+  const failures: QuorateError[] = [];
+  const close = async (): Promise<void> => void (await Promise.all(opened.map((engine) => engine.close())));
+  async function search(access: EngineAccess): Promise<FoundContainer[]> {
+    const engine = new Engine(access, env);
+    opened.push(engine);
+    const listed = await engine.attempt("ps", "--all", "--quiet");
+    if (listed.status === 0) return inspectAll(engine, linesIn(listed.stdout.toString("utf8")));
+    if (listed.status === missing) return [];
+    const failure = engine.failure("ps", listed.stderr);
+    if (failure.code === "E_CONTAINER_DENIED" && access.ssh?.become === "none")
+      return search({ ...access, ssh: { ...access.ssh, become: "sudo" } });
+    failures.push(failure);
+    return [];
+  }
+  try {
+    const ofDocker = await search({ program: "docker", ssh });
+    // `docker` may be podman under another name.
+    const containers = ofDocker.length > 0 ? ofDocker : await search({ program: "podman", ssh });
+    return { containers, failures, close };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+/** A container may be removed meanwhile, so a failure leaves the others. */
+async function inspectAll(engine: Engine, ids: readonly string[]): Promise<FoundContainer[]> {
+  if (ids.length === 0) return [];
+  const { stdout } = await engine.attempt("inspect", "--type", "container", ...ids);
+  return inspectedIn(stdout)
+    .filter(isMember)
+    .map((inspected) => foundOf(engine, inspected));
+}
+
+/** Those of kubelet and of `compose run` are not the engine's to repair. */
+function isMember(inspected: Inspected): boolean {
+  const labels = inspected.Config.Labels ?? {};
+  const isOfOthers = "io.kubernetes.pod.name" in labels || labels["com.docker.compose.oneoff"] === "True";
+  const environment = fieldsOf(inspected.Config.Env ?? [], "=");
+  const hasPlainName = /^\w[\w.-]*$/.test(nameOf(inspected));
+  return (
+    !isOfOthers &&
+    !isHelper(inspected) &&
+    hasPlainName &&
+    runsEtcd(inspected.Config.Image, commandOf(inspected), environment)
+  );
+}
+
+function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
+  const { Config, Mounts = [], State } = inspected;
+  const container = nameOf(inspected);
+  const shared = Mounts.filter(({ Type, RW }) => RW !== false && (Type === "volume" || Type === "bind"));
+  return {
+    place: { kind: "engine", engine: engine.access, container, service: Config.Labels?.["com.docker.compose.service"] },
+    group: Config.Labels?.["com.docker.compose.project"],
+    scope: engine.access.ssh?.host ?? hostname(),
+    isRunning: isRunning(inspected),
+    hostname: Config.Hostname ?? container,
+    image: Config.Image,
+    command: commandOf(inspected),
+    workingDirectory: Config.WorkingDir || "/",
+    volumes: shared.map(({ Destination }) => Destination),
+    readEnvironment: async () => fieldsOf(Config.Env ?? [], "="),
+    readFile: (path) => copyOut(engine, container, path),
+    async readLogStart() {
+      const startedAt = Date.parse(State.StartedAt ?? "");
+      if (!(startedAt > 0)) return [];
+      const window = [startedAt - 1_000, startedAt + 30_000].map((at) => new Date(at).toISOString());
+      const { stdout, stderr } = await engine.attempt(
+        "logs",
+        `--since=${window[0]}`,
+        `--until=${window[1]}`,
+        container,
+      );
+      return linesIn(`${stdout.toString("utf8")}\n${stderr}`);
+    },
+  };
+}
+
+/** The exit status of both programs for an option that they do not have. */
+const usageFailure = 125;
+
+/** `cp` needs no program in the container, and works while that is stopped. podman follows links by itself. */
+async function copyOut(engine: Engine, container: string, path: string): Promise<string | undefined> {
+  const copy = (...options: string[]): Promise<Ended> => engine.attempt("cp", ...options, `${container}:${path}`, "-");
+  const ofDocker = engine.access.program === "docker" ? await copy("--follow-link") : undefined;
+  // A podman with docker's name refuses that option.
+  const { status, stdout } = ofDocker === undefined || ofDocker.status === usageFailure ? await copy() : ofDocker;
+  if (status !== 0) return undefined;
+  const { Parser } = await import("tar");
+  const chunks: Buffer[] = [];
+  await new Promise((resolve) => {
+    const parser = new Parser({ onReadEntry: (entry) => entry.on("data", (chunk) => chunks.push(chunk)) });
+    parser.on("end", resolve).on("error", resolve).end(stdout);
+  });
+  return Buffer.concat(chunks).toString("utf8");
+}

@@ -1,0 +1,142 @@
+/** The fields of `inspect` in which docker and podman agree, and what they say. Pure. */
+import { jsonIn } from "../../../../../base/files/json.js";
+import type { ContainerState } from "../container.js";
+import type { PublishedPorts } from "../../../host.js";
+import { lastingMs } from "../runtime.js";
+import { isLoopback } from "../../../../../cluster-file/address.js";
+
+export interface Inspected {
+  readonly Name: string;
+  readonly Path?: string;
+  readonly Args?: readonly string[] | null;
+  readonly RestartCount?: number;
+  readonly State: {
+    readonly Status: string;
+    readonly ExitCode?: number;
+    readonly OOMKilled?: boolean;
+    readonly Error?: string;
+    readonly StartedAt?: string;
+    readonly FinishedAt?: string;
+  };
+  readonly Config: {
+    readonly Image: string;
+    readonly Hostname?: string;
+    readonly User?: string;
+    readonly WorkingDir?: string;
+    readonly Env?: readonly string[] | null;
+    readonly Labels?: Readonly<Record<string, string>> | null;
+  };
+  readonly HostConfig?: {
+    readonly Memory?: number;
+    readonly AutoRemove?: boolean;
+    readonly NetworkMode?: string;
+    readonly PortBindings?: Ports;
+  };
+  readonly Mounts?: readonly { readonly Type: string; readonly Destination: string; readonly RW?: boolean }[];
+  readonly NetworkSettings?: {
+    readonly Ports?: Ports;
+    readonly Networks?: Readonly<Record<string, { readonly IPAddress?: string }>> | null;
+  };
+}
+
+type Ports = Readonly<Record<string, readonly Published[] | null>> | null;
+
+interface Published {
+  readonly HostIp?: string;
+  readonly HostPort: string;
+}
+
+export function inspectedIn(output: Buffer): Inspected[] {
+  const all = jsonIn(output.toString("utf8"));
+  return Array.isArray(all) ? (all as Partial<Inspected>[]).filter(isComplete) : [];
+}
+
+export const isComplete = (one: Partial<Inspected> | null): one is Inspected =>
+  typeof one?.Name === "string" && typeof one.State?.Status === "string" && typeof one.Config?.Image === "string";
+
+export const nameOf = ({ Name }: Inspected): string => Name.replace(/^\//, "");
+
+/** For a command of one word, podman repeats it. */
+export function commandOf({ Path, Args }: Inspected): string[] {
+  const args = [...(Args ?? [])];
+  return Path === undefined || args[0] === Path ? args : [Path, ...args];
+}
+
+/** One may have etcd's image. */
+export const isHelper = ({ Config }: Inspected): boolean => Config.Labels?.["quorate"] === "helper";
+
+export const isRunning = ({ State }: Inspected): boolean => State.Status === "running" || State.Status === "paused";
+
+/** @param isMeantToRun nobody has stopped it since it was started, so that an end is a failure */
+export function stateOf(inspected: Inspected, now: number, isMeantToRun: boolean): ContainerState {
+  const { State, RestartCount = 0, HostConfig } = inspected;
+  const hasLasted = isRunning(inspected) && now - Date.parse(State.StartedAt ?? "") > lastingMs;
+  const hasFailed = State.Status === "restarting" || isMeantToRun;
+  const ended = hasFailed ? "failed" : "stopped";
+  const state = isRunning(inspected) ? "running" : ended;
+  return {
+    state,
+    invocation: State.StartedAt,
+    restarts: hasLasted || state === "stopped" ? 0 : RestartCount,
+    notes: notesOf(inspected),
+    memoryLimitBytes: HostConfig?.Memory || undefined,
+    ...(HostConfig?.AutoRemove === true && { stopEffects: [{ kind: "removal" }] }),
+  };
+}
+
+function notesOf(inspected: Inspected): ContainerState["notes"] {
+  const { Status, ExitCode = 0, OOMKilled, Error: error, FinishedAt = "" } = inspected.State;
+  const at = Math.max(0, Date.parse(FinishedAt)) || undefined;
+  if (Status === "paused") return [{ at: undefined, text: "the container is paused" }];
+  if (isRunning(inspected) || (at === undefined && !error)) return [];
+  const reason = OOMKilled === true ? "OOMKilled" : error;
+  return [{ at, text: `the container has ended with exit code ${ExitCode}${reason ? `: ${reason}` : ""}` }];
+}
+
+/**
+ * Those in use while it runs, and else those that it asks for. Only TCP on IPv4.
+ * @param machine stands for every address of the engine's machine
+ */
+export function publishedPorts(inspected: Inspected, machine = "127.0.0.1"): PublishedPorts {
+  if (hasHostNetwork(inspected)) return {};
+  const ports = isRunning(inspected) ? inspected.NetworkSettings?.Ports : inspected.HostConfig?.PortBindings;
+  const entries = Object.entries(ports ?? {}).flatMap(([inside, bindings]) => {
+    const binding = bindings?.find(({ HostIp = "", HostPort }) => !HostIp.includes(":") && Number(HostPort) > 0);
+    if (binding === undefined || !inside.endsWith("/tcp")) return [];
+    const { HostIp = "", HostPort } = binding;
+    const host = ["", "0.0.0.0"].includes(HostIp) ? machine : HostIp;
+    return [[Number.parseInt(inside, 10), { host, port: Number(HostPort) }] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+export const hasHostNetwork = ({ HostConfig }: Inspected): boolean => HostConfig?.NetworkMode === "host";
+
+/** In a network of the engine. */
+export const ownAddressOf = ({ NetworkSettings }: Inspected): string | undefined =>
+  Object.values(NetworkSettings?.Networks ?? {}).find(({ IPAddress }) => IPAddress)?.IPAddress;
+
+/** A port inside of a container. */
+export interface Listener {
+  readonly port: number;
+  /** Where etcd listens on it; undefined: on every address. */
+  readonly host?: string | undefined;
+}
+
+/** Where the engine's machine reaches a port. A published one comes first, since only that works without root. */
+export function addressOf(inspected: Inspected, { port, host }: Listener): { host: string; port: number } {
+  const ofMachine = host === undefined || host === "localhost" ? "127.0.0.1" : host;
+  return publishedPorts(inspected)[port] ?? { host: ownAddressOf(inspected) ?? ofMachine, port };
+}
+
+/** Where other machines reach it. @returns undefined when only the engine's own machine does */
+export function outerAddressOf(
+  inspected: Inspected,
+  { port, host }: Listener,
+  machine: string,
+): { host: string; port: number } | undefined {
+  const address = hasHostNetwork(inspected)
+    ? { host: host ?? machine, port }
+    : publishedPorts(inspected, machine)[port];
+  return address === undefined || isLoopback(address.host) ? undefined : address;
+}

@@ -1,0 +1,52 @@
+/** The machine of an engine, which a variable or a context may name. Its loopback and its networks are not ours. */
+import { hostname, networkInterfaces } from "node:os";
+import { isLoopback } from "../../../../../cluster-file/address.js";
+import type { SshTarget } from "../../../ssh/ssh-target.js";
+import type { Engine } from "./engine.js";
+
+export type EngineMachine =
+  | { readonly reach: "here" }
+  | { readonly reach: "ssh"; readonly target: SshTarget }
+  /** Only its ports can be dialled. */
+  | { readonly reach: "tcp"; readonly host: string };
+
+export async function machineOf(engine: Engine, env: NodeJS.ProcessEnv): Promise<EngineMachine> {
+  const { ssh } = engine.access;
+  return ssh === undefined ? machineAt(await urlOf(engine, env)) : { reach: "ssh", target: ssh };
+}
+
+async function urlOf(engine: Engine, env: NodeJS.ProcessEnv): Promise<string> {
+  if (engine.access.program === "docker") {
+    if (env["DOCKER_HOST"] && !env["DOCKER_CONTEXT"]) return env["DOCKER_HOST"];
+    const { status, stdout } = await engine.attempt("context", "inspect", "--format={{.Endpoints.docker.Host}}");
+    if (status === 0) return stdout.toString("utf8").trim();
+  }
+  // `docker` may be podman under another name.
+  return env["CONTAINER_HOST"] ?? "";
+}
+
+/** @param text as in DOCKER_HOST, where a bare address means TCP */
+export function machineAt(text: string): EngineMachine {
+  const written = text.includes("://") ? text : `tcp://${text}`;
+  const url = URL.canParse(written) ? new URL(written) : undefined;
+  const host = url?.hostname.replace(/^\[|\]$/g, "") ?? "";
+  if (url === undefined || !/^[\w:]/.test(host) || isThisMachine(host)) return { reach: "here" };
+  if (url.protocol === "tcp:") return { reach: "tcp", host };
+  if (url.protocol !== "ssh:") return { reach: "here" };
+  const login = { user: url.username || undefined, port: Number(url.port) || undefined };
+  const target: SshTarget = {
+    kind: "ssh",
+    host,
+    ...login,
+    identity: undefined,
+    jump: undefined,
+    become: "none",
+    ports: "tunnel",
+  };
+  return { reach: "ssh", target };
+}
+
+const isThisMachine = (host: string): boolean =>
+  isLoopback(host) ||
+  host === hostname() ||
+  Object.values(networkInterfaces()).some((addresses) => addresses?.some(({ address }) => address === host));

@@ -1,0 +1,29 @@
+#!/bin/sh
+# Tells who else is in a helper container, and whose the member's database is.
+#
+# Arguments: DATABASE
+# Output: "shared" if another run has a shell here; as root, "owner UID:GID" if the database is another user's
+# Exit codes: 0
+
+. ../../scripts/lib/lock-holder.sh
+. ../../scripts/lib/user.sh
+
+database=$1
+
+read_process 1
+first_session=$process_session
+read_process "$$"
+own_session=$process_session
+
+for process in /proc/[0-9]*; do
+  read_process "${process#/proc/}"
+  case $process_session in
+    "" | "$first_session" | "$own_session") ;;
+    *) [ "$process_state" = Z ] || echo shared ;;
+  esac
+done
+
+if is_root && [ -f "$database" ]; then
+  owner=$(stat -c %u:%g -- "$database")
+  [ "${owner%:*}" = 0 ] || echo "owner $owner"
+fi

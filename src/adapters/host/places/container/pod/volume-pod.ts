@@ -1,0 +1,140 @@
+/** A pod on the node and the volumes of a member, with no more rights than that member. */
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "../../../../../base/errors/errors.js";
+import { helperCommand, helperName } from "../volume-shell.js";
+import { openShellBy, programTimeoutMs } from "../program.js";
+import type { HelperContainer, HelperRequest } from "../runtime.js";
+import { kubectlFailure, type Kubectl } from "./kubectl.js";
+import type { Pod, PodContainer, SecurityContext } from "./objects.js";
+import { statusOf } from "./pod-state.js";
+
+export interface MemberPod {
+  readonly pod: Pod;
+  readonly container: PodContainer;
+}
+
+const labels = { "app.kubernetes.io/managed-by": "quorate" };
+
+/**
+ * Runs its arguments, and goes on reading their output when quorate has been killed. Otherwise kubectl would die of
+ * that, and a shell that is printing a file would wait for ever in the pod, with the lock.
+ */
+const drained = 'pass() { cat; cat >/dev/null; }; { { "$@" | pass >&3; } 2>&1 | pass >&2; } 3>&1';
+
+/** @param read gives the member's pod as it is now */
+export function helperPod(
+  kubectl: Kubectl,
+  pod: string,
+  read: () => Promise<MemberPod>,
+  request: HelperRequest,
+): HelperContainer {
+  const name = helperName(pod);
+  const remove = async (): Promise<void> =>
+    void (await kubectl.run(["delete", `pod/${name}`, "--ignore-not-found", "--now"]));
+  return {
+    async start(user) {
+      const manifest = JSON.stringify(manifestOf(name, await read(), request, user));
+      for (const until = performance.now() + programTimeoutMs; performance.now() < until; await pause(300)) {
+        const [helper] = await kubectl.get<Pod>(`pod/${name}`);
+        if (helper === undefined) await create(kubectl, manifest);
+        else if (isOver(helper, request)) await remove();
+        else if (helper.status?.phase === "Running") return;
+        else await demandProgress(helper, request, remove);
+      }
+      await remove();
+      throw new QuorateError("E_CONTAINER", `the helper pod ${name} did not start`, {
+        next: "check that its node is ready, and that a second pod there may mount the member's claim",
+      });
+    },
+    openShell() {
+      const exec = [...kubectl.argv, "exec", "--stdin", name, "--container=helper", "--"];
+      const failure = (stderr: string): QuorateError => kubectlFailure("exec", stderr);
+      return openShellBy(pod, ["sh", "-c", drained, "sh", ...exec], kubectl.env, failure);
+    },
+    remove,
+  };
+}
+
+/** Another run may have been faster. */
+async function create(kubectl: Kubectl, manifest: string): Promise<void> {
+  try {
+    await kubectl.run(["create", "--validate=false", "--filename=-"], manifest);
+  } catch (error) {
+    if (!(error instanceof QuorateError) || error.details.found?.includes("AlreadyExists") !== true) throw error;
+  }
+}
+
+/** One that a killed run has left. @throws QuorateError E_CONTAINER for a pod that is not quorate's */
+function isOver({ metadata, spec, status }: Pod, { image }: HelperRequest): boolean {
+  if (Object.entries(labels).some(([label, value]) => metadata.labels?.[label] !== value))
+    throw new QuorateError("E_CONTAINER", `the pod ${metadata.name} has the name of a helper, and is not quorate's`, {
+      next: "give that pod another name",
+    });
+  if (status?.phase === "Pending" && spec.containers[0]?.image !== image && status.containerStatuses !== undefined)
+    return failureOf({ metadata, spec, status }) !== undefined;
+  return status?.phase === "Succeeded" || metadata.deletionTimestamp !== undefined;
+}
+
+function failureOf({ status }: Pod): string | undefined {
+  const { waiting, terminated } = status?.containerStatuses?.[0]?.state ?? {};
+  if (status?.phase === "Failed") return status.message ?? terminated?.reason ?? "it has failed";
+  return /Err|Invalid|BackOff/.test(waiting?.reason ?? "") ? (waiting?.message ?? waiting?.reason) : undefined;
+}
+
+async function demandProgress(helper: Pod, { image }: HelperRequest, remove: () => Promise<void>): Promise<void> {
+  const found = failureOf(helper);
+  if (found === undefined) return;
+  await remove();
+  throw new QuorateError("E_CONTAINER", `the helper pod ${helper.metadata.name} cannot start`, {
+    found,
+    next: `if ${image} cannot be pulled there, name an image with BusyBox with --helper-image`,
+  });
+}
+
+/** @throws QuorateError E_CONTAINER for a member that is on no node */
+export function manifestOf(name: string, member: MemberPod, request: HelperRequest, user?: string): object {
+  const { metadata, spec } = member.pod;
+  if (spec.nodeName === undefined)
+    throw new QuorateError("E_CONTAINER", `the pod ${metadata.name} is on no node, so its volume cannot be reached`, {
+      next: "`kubectl describe` on that pod shows why",
+    });
+  const mounts = (member.container.volumeMounts ?? []).filter(({ mountPath }) =>
+    request.volumes.includes(mountPath.replace(/\/+$/, "")),
+  );
+  const helper = {
+    name: "helper",
+    image: request.image,
+    imagePullPolicy: "IfNotPresent",
+    command: helperCommand().map((word) => word.replaceAll("$", () => "$$")),
+    volumeMounts: mounts,
+    securityContext: { ...member.container.securityContext, ...userOf(member, user) },
+    // A namespace with a quota admits no pod without them.
+    resources: { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "1", memory: "256Mi" } },
+  };
+  const ownerReferences = [{ apiVersion: "v1", kind: "Pod", name: metadata.name, uid: metadata.uid }];
+  return {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name, labels, ownerReferences },
+    spec: {
+      containers: [helper],
+      volumes: spec.volumes?.filter((volume) => mounts.some((mount) => mount.name === volume.name)),
+      nodeName: spec.nodeName,
+      tolerations: [{ operator: "Exists" }],
+      restartPolicy: "Never",
+      terminationGracePeriodSeconds: 1,
+      securityContext: spec.securityContext,
+      serviceAccountName: spec.serviceAccountName,
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      imagePullSecrets: spec.imagePullSecrets,
+    },
+  };
+}
+
+/** The member's image may name a user that its pod does not. @param given UID:GID */
+function userOf({ pod, container }: MemberPod, given: string | undefined): SecurityContext {
+  const ran = statusOf(pod, container)?.user?.linux;
+  const [runAsUser, runAsGroup] = given?.split(":").map(Number) ?? [ran?.uid, ran?.gid];
+  return runAsUser === undefined || runAsGroup === undefined ? {} : { runAsUser, runAsGroup };
+}

@@ -1,0 +1,56 @@
+/** What Kubernetes and the container engines have in common. */
+import type { Shell } from "../../shell.js";
+import type { Container } from "./container.js";
+
+/** A container with a shell, on the volumes of a member. Runs share it, so that they see each other's lock. */
+export interface HelperContainer {
+  /** Start it, unless it runs. @param user UID:GID; by default that of the member, where its runtime tells */
+  start(user?: string): Promise<void>;
+  /** Returns at once, like `openLocalShell`. */
+  openShell(): Shell;
+  remove(): Promise<void>;
+}
+
+export interface HelperRequest {
+  readonly image: string;
+  /** Mount points of the member. */
+  readonly volumes: readonly string[];
+}
+
+export interface OpenedContainer extends Container {
+  helper(request: HelperRequest): HelperContainer;
+  close(): Promise<void>;
+}
+
+/** Milliseconds after which a start counts as one that has lasted. */
+export const lastingMs = 30_000;
+
+export const notRunning = (what: string): Error =>
+  Object.assign(new Error(`${what} does not run`), { code: "ECONNREFUSED" });
+
+export const linesIn = (text: string): string[] => text.split("\n").filter((line) => line !== "");
+
+/** One reading that several callers share, since each starts a program. */
+export class SharedReading<T> {
+  readonly #read: () => Promise<T>;
+  #last: { readonly at: number; readonly value: Promise<T> } | undefined;
+
+  constructor(read: () => Promise<T>) {
+    this.#read = read;
+  }
+
+  /** @param maxAgeMs counted from when the reading began */
+  get(maxAgeMs: number): Promise<T> {
+    const now = performance.now();
+    if (this.#last === undefined || now - this.#last.at > maxAgeMs) this.#last = { at: now, value: this.#read() };
+    return this.#last.value;
+  }
+
+  /** For after a change. */
+  forget(): void {
+    this.#last = undefined;
+  }
+}
+
+/** Milliseconds for which a reading serves as a member's state, and as the way to its ports. */
+export const maxAge = { state: 200, route: 1_000 } as const;

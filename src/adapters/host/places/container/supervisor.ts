@@ -1,0 +1,48 @@
+/**
+ * A member in a pod, or in a container of Docker or Podman. Scripts run only in its helper, which has the files. The
+ * state of its process, its start and its stop are the runtime's, and container-host.ts adds them.
+ */
+import { invariant } from "../../../../base/errors/errors.js";
+import { dataAgeScript, observedDataAge } from "../in-place.js";
+import type { Supervisor } from "../supervisor.js";
+
+function byRuntime(): never {
+  invariant(false, "no script starts or stops a container");
+}
+
+export const container: Supervisor = {
+  switchesUser: false,
+  startsAtBoot: false,
+  knowsReadiness: false,
+  render: () => ({ mode: "0600", text: "" }),
+  unmetNeeds: () => [],
+  contains: () => true,
+  loadedSettings: () => undefined,
+  observationScripts: (question) => [dataAgeScript(question)],
+  factsIn: (sections) => ({
+    service: {
+      installed: true,
+      enabled: true,
+      needsReload: false,
+      state: "stopped",
+      pid: undefined,
+      config: undefined,
+      executable: undefined,
+      restarts: 0,
+      logTail: [],
+    },
+    dataAge: observedDataAge(sections),
+  }),
+  logSource: ({ name }) => ({ kind: "container", id: name }),
+  controls: {
+    arrange: (actions) => actions,
+    reload: () => undefined,
+    enable: () => undefined,
+    disable: () => undefined,
+    start: byRuntime,
+    stop: byRuntime,
+    kill: byRuntime,
+    trial: byRuntime,
+  },
+  advice: { show: () => "quorate doctor", stop: byRuntime, keepStopped: byRuntime },
+};

@@ -1,0 +1,69 @@
+/** Keeps the shell in a member's helper container. The helper starts at first use, and is removed at the end. */
+import { posix } from "node:path";
+import { quotePath } from "../../quote.js";
+import { shellScript } from "../../shell-script.js";
+import type { Shell } from "../../shell.js";
+import type { HelperContainer } from "./runtime.js";
+
+const idleSeconds = 30;
+
+export const helperCommand = (): string[] => [
+  "/bin/sh",
+  "-c",
+  shellScript("host/places/container/keep-helper.sh", [idleSeconds]),
+];
+
+export const helperName = (member: string): string => `quorate-${member}`;
+
+export class HelperShell {
+  readonly #helper: HelperContainer;
+  readonly #database: string;
+  #shell: Shell | undefined;
+  #opening: Promise<void> | undefined;
+  #isStarted = false;
+
+  /** @param data the member's data directory */
+  constructor(helper: HelperContainer, data: string) {
+    this.#helper = helper;
+    this.#database = posix.join(data, "member/snap/db");
+  }
+
+  /** Resolves when `shell` can be used. @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED */
+  async ready(): Promise<void> {
+    if (this.#opening === undefined && this.#shell !== undefined && this.#shell.ended === undefined) return;
+    await (this.#opening ??= this.#open().finally(() => (this.#opening = undefined)));
+  }
+
+  shell(): Shell {
+    if (this.#shell === undefined || this.#shell.ended !== undefined) this.#shell = this.#helper.openShell();
+    return this.#shell;
+  }
+
+  /** A helper that another run uses is left to that run. Never rejects. */
+  async close(): Promise<void> {
+    await this.#opening?.catch(() => undefined);
+    if (!this.#isStarted) return;
+    const { isShared } = await this.#inspect().catch(() => ({ isShared: false }));
+    await this.#shell?.close();
+    if (!isShared) await this.#helper.remove().catch(() => undefined);
+    this.#isStarted = false;
+  }
+
+  /** Where only the image names etcd's user, its database shows it. Files of root would keep etcd from starting. */
+  async #open(): Promise<void> {
+    await this.#helper.start();
+    this.#isStarted = true;
+    const { isShared, owner } = await this.#inspect();
+    if (owner === undefined || isShared) return;
+    await this.#shell?.close();
+    await this.#helper.remove();
+    await this.#helper.start(owner);
+    await this.#inspect();
+  }
+
+  async #inspect(): Promise<{ isShared: boolean; owner: string | undefined }> {
+    const script = shellScript("host/places/container/inspect-helper.sh", [quotePath(this.#database)]);
+    const text = (await this.shell().run({ script })).stdout.toString("utf8");
+    return { isShared: /^shared$/m.test(text), owner: /^owner (\d+:\d+)$/m.exec(text)?.[1] };
+  }
+}

@@ -1,0 +1,25 @@
+/** A member in a unit of systemd that somebody else has written. The unit may run etcd in a container. */
+import { invariant } from "../../../../base/errors/errors.js";
+import type { Supervisor } from "../supervisor.js";
+import { systemd } from "../systemd/systemd.js";
+import { controls } from "./controls.js";
+import { factsIn, isInContainer, observationScripts } from "./observe.js";
+
+export const ownersUnit: Supervisor = {
+  switchesUser: true,
+  // To disable the unit would change /etc.
+  startsAtBoot: false,
+  knowsReadiness: false,
+  render() {
+    invariant(false, "the unit is its owner's");
+  },
+  unmetNeeds: systemd.unmetNeeds,
+  contains: ({ unit }, controlGroup, place) =>
+    `${controlGroup}/`.includes(`/${unit}.service/`) || isInContainer(place, controlGroup),
+  loadedSettings: systemd.loadedSettings,
+  observationScripts,
+  factsIn,
+  logSource: systemd.logSource,
+  controls,
+  advice: systemd.advice,
+};

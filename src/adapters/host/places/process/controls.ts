@@ -1,0 +1,38 @@
+/** The scripts that start and stop a plain process. Nothing loads a run script, and nothing starts it at boot. */
+import { quotePath } from "../../quote.js";
+import { timeoutAfter, type Controls } from "../controls.js";
+
+const folder = "host/places/process";
+const becomeMember = { textOf: `${folder}/become-member.sh` };
+const killAndStart = { textOf: `${folder}/kill-and-start.sh` };
+
+/** How often stop.sh checks whether the process has ended. */
+const checksPerSecond = 20;
+
+export const controls: Controls = {
+  arrange: (actions) => actions,
+  reload: () => undefined,
+  enable: () => undefined,
+  disable: () => undefined,
+  start: (_action, { unitPath, state }) => ({
+    intent: `start ${unitPath}`,
+    file: `${folder}/start.sh`,
+    args: [quotePath(unitPath), quotePath(state), becomeMember],
+  }),
+  stop: ({ graceSeconds }, { unitPath, state }) => ({
+    intent: `stop ${unitPath}`,
+    file: `${folder}/stop.sh`,
+    args: [quotePath(state), Math.max(1, Math.ceil(graceSeconds * checksPerSecond))],
+    timeoutMs: timeoutAfter(graceSeconds),
+  }),
+  kill: ({ downSeconds }, { unitPath, state }) => ({
+    intent: `kill ${unitPath}`,
+    file: `${folder}/kill.sh`,
+    args: [killAndStart, quotePath(unitPath), quotePath(state), becomeMember, downSeconds],
+    timeoutMs: timeoutAfter(downSeconds),
+  }),
+  trial: ({ path }, { seconds, logLines }) => ({
+    file: `${folder}/trial.sh`,
+    args: [quotePath(path), seconds, logLines],
+  }),
+};

@@ -1,0 +1,53 @@
+/** The scripts that move manifests. A pod stays stopped while its manifest is away, so nothing is enabled or disabled. */
+import { posix } from "node:path";
+import { invariant } from "../../../../base/errors/errors.js";
+import { quotePath } from "../../quote.js";
+import { timeoutAfter, type Controls } from "../controls.js";
+import { controlPlaneArguments, etcdArguments, stoppedManifest } from "./manifests.js";
+
+const folder = "host/places/static-pod";
+
+/** The control plane keeps no state, and its API server would wait half a minute for its watches. */
+const controlPlaneGraceSeconds = 1;
+
+/** As end-back-off.sh waits, and the restart of kubelet after it. */
+const backOffSeconds = 30;
+
+const tenths = (seconds: number): number => Math.ceil(seconds * 10);
+
+export const controls: Controls = {
+  arrange: (actions) => actions,
+  reload: () => undefined,
+  enable: () => undefined,
+  disable: () => undefined,
+  start: (_action, { unitPath, state }) => ({
+    intent: `start the pod of ${unitPath}`,
+    file: `${folder}/start.sh`,
+    args: [unitPath, stoppedManifest(unitPath), posix.join(state, "bootstrap.env")].map(quotePath),
+    timeoutMs: timeoutAfter(backOffSeconds),
+  }),
+  stop: ({ graceSeconds }, { unitPath }) => ({
+    intent: `stop the pod of ${unitPath}`,
+    file: `${folder}/stop.sh`,
+    args: [tenths(graceSeconds), ...etcdArguments(unitPath)],
+    timeoutMs: timeoutAfter(graceSeconds),
+  }),
+  kill: (_action, { unitPath }) => ({ intent: "kill etcd", file: `${folder}/kill.sh`, args: [quotePath(unitPath)] }),
+  trial() {
+    invariant(false, "a static pod is not tried, since its manifest does not change");
+  },
+  controlPlane: {
+    stop: ({ unitPath }) => ({
+      intent: "stop the control plane",
+      file: `${folder}/stop.sh`,
+      args: [tenths(controlPlaneGraceSeconds), ...controlPlaneArguments(unitPath)],
+      timeoutMs: timeoutAfter(controlPlaneGraceSeconds),
+    }),
+    start: ({ unitPath }) => ({
+      intent: "start the control plane",
+      file: `${folder}/start-control-plane.sh`,
+      args: [quotePath(unitPath), ...controlPlaneArguments(unitPath)],
+      timeoutMs: timeoutAfter(120),
+    }),
+  },
+};

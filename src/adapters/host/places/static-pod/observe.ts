@@ -1,0 +1,82 @@
+/** Observes a member's static pod, and the control plane beside it. Pure; accepts any output. */
+import { markerPath, type HostQuestion, type ServiceFact } from "../../host.js";
+import type { ApiServerFact, ControlPlaneFact, NodeFact } from "../../node.js";
+import { staticPodsScript } from "../../observe/observe-claims.js";
+import { logTailIn, processArguments, processIn } from "../../observe/observe-process.js";
+import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
+import { quotePath } from "../../quote.js";
+import type { ScriptCall } from "../controls.js";
+import { dataAgeIn, ownersConfig } from "../in-place.js";
+import type { SupervisorFacts } from "../supervisor.js";
+import { controlPlaneArguments, stoppedManifest } from "./manifests.js";
+
+const folder = "host/places/static-pod";
+
+export function observationScripts(question: HostQuestion): ScriptCall[] {
+  const { service, state, streams = false } = question;
+  const paths = [service.unitPath, stoppedManifest(service.unitPath), markerPath(state)].map(quotePath);
+  return [
+    { file: `${folder}/observe.sh`, args: [...paths, ...processArguments(question), Number(streams)] },
+    { file: `${folder}/observe-control-plane.sh`, args: controlPlaneArguments(service.unitPath) },
+    staticPodsScript,
+  ];
+}
+
+export function factsIn(sections: Sections, { service, texts: paths }: HostQuestion): SupervisorFacts {
+  const pod = fieldsOf(sections.lines("pod"), " ");
+  const stopped = sections.text("stopped-manifest");
+  const manifest = pod["placed"] !== undefined ? "placed" : stopped === undefined ? "absent" : "stopped";
+  const state = stateOf(pod["state"]);
+  const node: NodeFact = {
+    manifest,
+    hasKubelet: pod["kubelet"] === "yes",
+    ...dataAgeIn(pod),
+    controlPlane: controlPlaneIn(sections),
+    manifestCopies: sections.lines("manifest-copies"),
+    apiServer: apiServerIn(sections),
+  };
+  return {
+    service: {
+      installed: manifest !== "absent",
+      enabled: manifest !== "absent",
+      needsReload: false,
+      state,
+      invocation: pod["placed"],
+      ...processIn(sections),
+      config: state === "running" || state === "starting" ? ownersConfig : undefined,
+      restarts: Number.parseInt(pod["restarts"] ?? "0", 10) || 0,
+      logTail: logTailIn(sections),
+    },
+    ...(sections.has("streams") && { streamLog: sections.lines("streams") }),
+    // The manifest says how the member runs, wherever it lies.
+    texts: { ...sections.perPath("text", paths), ...(stopped !== undefined && { [service.unitPath]: stopped }) },
+    node,
+  };
+}
+
+const stateOf = (word: string | undefined): ServiceFact["state"] =>
+  word === "running" || word === "starting" || word === "failed" ? word : "stopped";
+
+function controlPlaneIn(sections: Sections): ControlPlaneFact[] {
+  return sections.lines("control-plane").flatMap((line): ControlPlaneFact[] => {
+    const [program = "", place, pid = ""] = line.split(" ");
+    const manifest = place === "placed" || place === "stopped" ? place : "absent";
+    return manifest === "absent" && pid === "" ? [] : [{ program, manifest, runs: pid !== "" }];
+  });
+}
+
+function apiServerIn(sections: Sections): ApiServerFact {
+  if (!sections.has("readyz")) return { ready: "unknown", why: "the node has neither curl nor openssl to ask it" };
+  if (sections.has("api-server-log")) {
+    const last = sections.lines("api-server-log").at(-1)?.slice(0, 500);
+    return { ready: "no", why: last === undefined ? "it does not run" : `it does not run; its log ends with: ${last}` };
+  }
+  const lines = sections.lines("readyz").map((line) => line.trim());
+  const status = /^HTTP\/\S+ (\d{3})/.exec(lines[0] ?? "")?.[1];
+  if (status === "200") return { ready: "yes" };
+  if (status === undefined) return { ready: "no", why: "it runs, and does not answer /readyz" };
+  // While it starts, it answers 403 until it has read its roles.
+  if (status === "401") return { ready: "unknown", why: "it refuses /readyz without a login" };
+  const failed = lines.flatMap((line) => /^\[-\](\S+)/.exec(line)?.[1] ?? []).slice(0, 5);
+  return { ready: "no", why: `/readyz answers ${status}${failed.length > 0 ? `, for ${failed.join(", ")}` : ""}` };
+}

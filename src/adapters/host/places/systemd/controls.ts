@@ -1,0 +1,56 @@
+/** The scripts that call systemctl. */
+import type { HostAction } from "../../host.js";
+import { quote, quoteUnit } from "../../quote.js";
+import { timeoutAfter, type ControlContext, type Controls } from "../controls.js";
+
+const folder = "host/places/systemd";
+
+export const controls: Controls = {
+  arrange: reloadLast,
+  reload: () => ({ intent: "reload systemd's unit files", file: `${folder}/reload.sh`, args: [] }),
+  enable: ({ unit }, context) => ({
+    intent: `enable ${unit}`,
+    file: `${folder}/enable.sh`,
+    args: [quoteUnit(unit), ...reloadOption(context)],
+  }),
+  disable: ({ unit }, context) => ({
+    intent: `disable ${unit}`,
+    file: `${folder}/disable.sh`,
+    args: [quoteUnit(unit), ...reloadOption(context)],
+  }),
+  start: ({ unit }) => ({ intent: `start ${unit}`, file: `${folder}/start.sh`, args: [quoteUnit(unit)] }),
+  stop({ unit, graceSeconds }) {
+    // For timeout(1), 0 means no limit.
+    const grace = Math.max(0.1, graceSeconds);
+    return {
+      intent: `stop ${unit}`,
+      file: `${folder}/stop.sh`,
+      args: [quoteUnit(unit), grace],
+      timeoutMs: timeoutAfter(grace),
+    };
+  },
+  kill: ({ unit, downSeconds }) => ({
+    intent: `kill ${unit}`,
+    file: `${folder}/kill.sh`,
+    args: [quoteUnit(unit), downSeconds],
+    timeoutMs: timeoutAfter(downSeconds),
+  }),
+  trial: ({ unit }, { seconds, logLines }) => ({
+    file: `${folder}/trial.sh`,
+    args: [quoteUnit(unit), seconds, logLines],
+  }),
+};
+
+const reloadOption = ({ later }: ControlContext): string[] =>
+  later.some((action) => action.do === "reload-units") ? [quote("--no-reload")] : [];
+
+/** systemctl enables a unit from its file on disk, so enabling can come first: one reload then serves both. */
+function reloadLast(actions: readonly HostAction[]): HostAction[] {
+  const ordered: HostAction[] = [];
+  for (const action of actions) {
+    const overtakes = ordered.at(-1)?.do === "reload-units" && (action.do === "enable" || action.do === "disable");
+    if (overtakes) ordered.splice(-1, 0, action);
+    else ordered.push(action);
+  }
+  return ordered;
+}

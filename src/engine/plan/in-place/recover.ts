@@ -1,0 +1,54 @@
+/** The rules of a recovery for members that their owner runs. */
+import { everyone } from "../../../cluster-file/spec.js";
+import { leadingTo, reachable, type RecoveryRule } from "../recovery.js";
+import type { Rule } from "../request.js";
+import { join } from "../rules/add-members.js";
+import { checkAlone, exchangeSurvivor, stageSurvivor, startAlone, stopAll } from "../rules/recover-alone.js";
+import {
+  compareJoined,
+  setOthersAside,
+  startStopped,
+  stopOldMembers,
+  stopOnMisplacedData,
+} from "../rules/recover-others.js";
+import { startRest } from "../rules/start.js";
+import { awaitApiServers, startBesideVoters, stopControlPlanes } from "../kubeadm/control-plane.js";
+import { createDataFolders, markServing, stopOnForeignData, withDefinitions } from "./members.js";
+
+const stopEveryControlPlane: RecoveryRule = ({ spec, diagnosis }, now) =>
+  diagnosis?.choice && stopControlPlanes(reachable(everyone(spec), now), now);
+
+const rejoin = [createDataFolders, withDefinitions(startRest), withDefinitions(join)].map(
+  (rule): Rule =>
+    (request, now) =>
+      rule(request, now),
+);
+
+/** Old members are stopped because clients must not use them. */
+const awaitUnlessOld: Rule = (request, now) =>
+  request.diagnosis?.case === "old-members" ? undefined : awaitApiServers(request, now);
+
+/** The first node's new cluster has the ID of the real one, whose members must not meet it. */
+const stopFounders: Rule = (request, now) =>
+  request.diagnosis?.case === "stopped" ? stopOnForeignData(request, now) : undefined;
+
+export const recoveryRules: readonly Rule[] = [
+  stopOldMembers,
+  stopOnMisplacedData,
+  stopFounders,
+  startStopped,
+  ...leadingTo("begun", "begin: from here on, the recovery has to be finished", stageSurvivor),
+  ...leadingTo("alone", "record the cluster of one", stopEveryControlPlane, stopAll, exchangeSurvivor),
+  ...leadingTo("checked", "record the check", exchangeSurvivor, startAlone, checkAlone),
+  ...leadingTo(
+    "compared",
+    "record the comparison",
+    markServing,
+    startBesideVoters,
+    setOthersAside,
+    ...rejoin,
+    compareJoined,
+  ),
+  ...leadingTo("done", "end the recovery"),
+  awaitUnlessOld,
+];

@@ -1,0 +1,56 @@
+/** Adapts the steps of the usual rules, and keeps out those that would install something or remove the owner's files. */
+import { invariant } from "../../../base/errors/errors.js";
+import type { Facts } from "../../observe/facts.js";
+import { kindOf, type Step } from "../../steps/kinds.js";
+import type { Rule } from "../request.js";
+import { stopControlPlanes } from "../kubeadm/control-plane.js";
+
+/** The steps that may change a host as they are. Those that only send requests to etcd are all allowed. */
+const harmless: ReadonlySet<Step["kind"]> = new Set([
+  "copy-data",
+  "disable-member",
+  "give-back",
+  "mark-member",
+  "move-aside",
+  "note-recovery",
+  "note-restore",
+  "prepare-host",
+  "register-node",
+  "remove-others",
+  "return-data",
+  "send-data",
+  "start-control-plane",
+  "stop-control-plane",
+  "stop-member",
+]);
+
+export const leavingDefinitions =
+  (rule: Rule): Rule =>
+  (request, now) => {
+    const stage = rule(request, now);
+    // An API server without its member lets kubelet's requests hang, and kubelet then moves no pod for a minute.
+    const moved = request.spec.members.filter(({ name }) => stage?.steps.some((step) => movesPod(step, name)));
+    const before = stopControlPlanes(moved, now);
+    if (before.steps.length > 0) return before;
+    return stage && { ...stage, steps: stage.steps.map((step) => adapted(step, now)) };
+  };
+
+const movesPod = ({ kind, member }: Step, name: string): boolean =>
+  member === name && (kind === "start-member" || kind === "stop-member" || kind === "disable-member");
+
+/** The owner chooses the version, which may differ between the members while it upgrades them. */
+function adapted(step: Step, now: Facts): Step {
+  const awaited = now.members[step.member]?.apiServer === "yes" && { awaitsApiServer: true as const };
+  if (step.kind === "start-member") return { ...step, version: "" };
+  if (step.kind === "restart-member" && step.file === undefined)
+    return now.members[step.member]?.controlPlane === undefined
+      ? step
+      : { ...step, ...awaited, withControlPlane: true };
+  if (step.kind === "kill-member") return { ...step, ...awaited, isPod: true };
+  if (step.kind === "exchange-data") return { ...step, keepsUnit: true };
+  invariant(
+    harmless.has(step.kind) || kindOf(step).actsOn !== "host",
+    `${step.kind} is planned for a member that its owner runs`,
+  );
+  return step;
+}
