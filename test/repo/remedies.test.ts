@@ -62,7 +62,7 @@ test.each([
 });
 
 test("no next step has a command for a cluster as a part of its sentence", () => {
-  const found = trackedFiles("src/*.ts", ":!src/cli/here").flatMap((path) => {
+  const found = trackedFiles("src/*.ts").flatMap((path) => {
     const source = readFileSync(`${root}${path}`, "utf8");
     return source.includes("`quorate ") ? commandsWithoutFlags(source).map((words) => `${path}: ${words}`) : [];
   });
