@@ -1,4 +1,5 @@
 /** The throw-away etcd in which backups and new data are tried. */
+import { statSync } from "node:fs";
 import type { MemberPrograms } from "../adapters/release/for-proof.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
 import type { ReleaseSpec } from "../cluster-file/release-spec.js";
@@ -17,6 +18,13 @@ export function scratchEtcdFrom(
   return async (snapshot, version, ...more) => {
     const { etcdForProof } = await import("../adapters/release/for-proof.js");
     const { startScratchEtcd } = await import("../data/backup/scratch-etcd.js");
-    return startScratchEtcd(await etcdForProof(release, version, env, ofMembers), snapshot, ...more);
+    const isDirectory = statSync(snapshot, { throwIfNoEntry: false })?.isDirectory() === true;
+    const fitting = ofMembers === undefined || isDirectory ? ofMembers : withTool(ofMembers);
+    return startScratchEtcd(await etcdForProof(release, version, env, fitting), snapshot, ...more);
   };
 }
+
+const withTool = (programs: MemberPrograms): MemberPrograms => ({
+  ...programs,
+  find: (fits) => programs.find((one) => one.tool !== undefined && fits(one)),
+});

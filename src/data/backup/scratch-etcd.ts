@@ -6,6 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { ifEtcdFails, type V2Key } from "../../adapters/etcd/cluster.js";
 import { openCluster } from "../../adapters/etcd/grpc-cluster.js";
 import { raftSnapshotWith } from "../../adapters/etcd/v2/raft-snapshot.js";
+import { invariant } from "../../base/errors/errors.js";
 import { workFolder } from "../../base/files/work-folder.js";
 import type { EtcdPrograms } from "../../adapters/release/on-path.js";
 import { milliseconds } from "../../base/time/monotonic.js";
@@ -49,9 +50,11 @@ export async function startScratchEtcd(
   try {
     const data = join(folder.path, "data");
     const isDirectory = (await stat(snapshot).catch(() => undefined))?.isDirectory() === true;
-    const restore = isDirectory
-      ? undefined
-      : run(tool, ["snapshot", "restore", snapshot, ...identity, ...restoreFlags]);
+    invariant(isDirectory || tool !== undefined, "a snapshot comes with a program that restores it");
+    const restore =
+      isDirectory || tool === undefined
+        ? undefined
+        : run(tool, ["snapshot", "restore", snapshot, ...identity, ...restoreFlags]);
     const tls = await scratchTls(folder.path);
     if (restore === undefined) await cp(snapshot, data, { recursive: true, mode: constants.COPYFILE_FICLONE });
     else if ((await within(timeoutMs, restore.ended, "late")) !== 0)
