@@ -12,7 +12,7 @@ import { findMember } from "../../src/use-cases/doctor/hosts/find-member.js";
 import { placementOf, type Placement } from "../../src/use-cases/found/on-machine.js";
 import { openPlace } from "../../src/world/open-place.js";
 import { setUpAdopt } from "../adopt/adopting.js";
-import { foreignWorld, processIn, type ForeignHost } from "../adopt/foreign-world.js";
+import { foreignWorld, processIn, unitFact, type ForeignHost } from "../adopt/foreign-world.js";
 import { addresses, debian, kubeadmPod, kubespray } from "../adopt/layouts.js";
 
 const setup = setUpAdopt();
@@ -64,6 +64,35 @@ describe("the place of a member", () => {
     const processes = [processIn(undefined, ["etcd", "--data-dir=/srv/etcd"])];
     const machine = { name: "a", address, files: {}, processes };
     expect(await placementOn(machine)).toEqual({ kind: "obstacle", obstacle: "supervisor" });
+  });
+});
+
+describe("a member that could not start again after a repair has no place", () => {
+  const path = "/etc/systemd/system/etcd.service";
+  const withFlags = (flags: string, running?: string): ForeignHost => ({
+    name: "a",
+    address,
+    files: { [path]: `[Service]\nExecStart=/usr/bin/etcd ${flags}`, "/etc/broken.yml": "a: [" },
+    units: { etcd: unitFact(path) },
+    processes: running === undefined ? [] : [processIn("etcd", ["/usr/bin/etcd", running])],
+  });
+
+  test.each([
+    ["--data-dir=/srv/kv --cert-file=/srv/kv/tls/a.pem", undefined, "it needs /srv/kv/tls/a.pem"],
+    ["--data-dir=/srv/kv --wal-dir=/srv/kv/wal", undefined, "lie in each other"],
+    ["--data-dir=/var/lib", undefined, "its data is directly in /var/lib"],
+    ["--data-dir=/srv/kv --force-new-cluster", undefined, "force-new-cluster"],
+    ["--config-file=/etc/broken.yml", undefined, "/etc/broken.yml is not valid YAML"],
+    ["--data-dir=/srv/new", "--data-dir=/srv/old", "its next start would use /srv/new"],
+  ])("with %s", async (flags, running, what) => {
+    expect(await placementOn(withFlags(flags, running))).toMatchObject({
+      obstacle: { what: expect.stringContaining(what) },
+    });
+  });
+
+  test("unlike one whose directories only begin alike", async () => {
+    const flags = "--data-dir=/srv/kv --wal-dir=/srv/kv-wal --cert-file=/srv/kv.pem";
+    expect(await memberOn(withFlags(flags))).toMatchObject({ data: "/srv/kv", walDir: "/srv/kv-wal" });
   });
 });
 

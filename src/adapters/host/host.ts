@@ -136,7 +136,9 @@ export interface Reachable {
   readonly data: DataFact;
   /** Users that own the folder `member` of the data and the newest file of its log. */
   readonly dataOwners?: readonly string[];
-  /** When that folder was created, in milliseconds since the epoch; absent where the file system does not tell. */
+  /** The owner of the data directory, as numbers; only for a question that names a program. */
+  readonly dataIds?: { readonly user: string; readonly group: string };
+  /** When `member` was created, in milliseconds since the epoch; absent where the file system does not tell. */
   readonly dataMadeAt?: number;
   /** Processes of etcd that have the database open while the service's own process does not; left out when none has. */
   readonly dataUsers?: readonly DataUser[];

@@ -31,7 +31,8 @@ export const quoteOptionalPath = (path: string | undefined): string =>
 
 /** A quoted user or group name as useradd accepts it, or root's ID, for a container without names. @throws QuorateError E_HOST_VALUE */
 export function quoteAccount(name: string): string {
-  if (name !== "0" && !/^[a-z_][a-z0-9_.-]{0,30}\$?$/i.test(name)) throw refuse("not a user or group name", name);
+  if (!/^\d{1,10}$/.test(name) && !/^[a-z_][a-z0-9_.-]{0,30}\$?$/i.test(name))
+    throw refuse("not a user or group name", name);
   return quote(name);
 }
 

@@ -74,6 +74,10 @@ async function place(search: FoundOnMachine): Promise<Placed> {
 /** @param title of the member, in a sentence */
 export function obstacleError(obstacle: Obstacle, title: string): QuorateError {
   const remedies = [byHand`run ${quorate("doctor")}, which prints the steps`];
+  if (typeof obstacle === "object")
+    return new QuorateError("E_ADOPT_LAYOUT", `${title} cannot be repaired as it is: ${obstacle.what}`, {
+      next: obstacle.next,
+    });
   switch (obstacle) {
     case "managed":
       return new QuorateError("E_NEEDS_HOSTS", `quorate has written the unit of ${title} from a cluster file`, {

@@ -9,12 +9,13 @@ import { dialable, urlsIn, urlText, usualUrls } from "../adopt/urls.js";
 import type { FoundMember } from "../doctor/hosts/find-member.js";
 import { settingsOf } from "../doctor/hosts/settings.js";
 import { clientUrlsOf } from "../here/endpoints.js";
+import { layoutFaultOf, type LayoutFault } from "./layout-fault.js";
 
 /**
  * Why a member has no place. supervisor: quorate cannot stop and start what runs it. managed: quorate has written its
  * unit, from a cluster file. settings: nothing shows where its data is, or its port for clients.
  */
-export type Obstacle = "supervisor" | "managed" | "settings";
+export type Obstacle = "supervisor" | "managed" | "settings" | LayoutFault;
 
 export type Placement =
   | { readonly kind: "placed"; readonly member: MachineMember }
@@ -30,16 +31,19 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
   const data = realFolder(found, dataFolderOf(found.flags));
   const clientUrl = clientUrlOf(search);
   if (data === undefined || clientUrl === undefined) return obstacle("settings");
-  const walDir = realFolder(found, walFolderOf(found.flags));
+  const ofWal = realFolder(found, walFolderOf(found.flags));
+  const walDir = ofWal === `${data}/member/wal` ? undefined : ofWal;
+  const fault = layoutFaultOf(found, data, walDir);
+  if (fault !== undefined) return obstacle(fault);
   const member: MachineMember = {
     name: valueOf(found.flags, "name") ?? "default",
     clientUrl,
     peerUrl: writtenPeerUrl(found) ?? usualUrls["initial-advertise-peer-urls"],
     ...runner,
     data,
-    walDir: walDir === `${data}/member/wal` ? undefined : walDir,
+    walDir,
     state: `/var/lib/quorate/repairs@${runner.unit ?? runner.platform}`,
-    ...ownerOf(found),
+    ...ownerOf(search, data),
   };
   return { kind: "placed", member };
 }
@@ -86,12 +90,16 @@ function clientUrlOf(found: FoundMember): string | undefined {
 }
 
 /** The user in a container is not the unit's, and shows only by the data. */
-function ownerOf(found: DiscoveredMember): Pick<MachineMember, "user" | "group"> {
-  const { supervisor, container, stats, flags } = found;
+function ownerOf({ member, observed }: FoundMember, data: string): Pick<MachineMember, "user" | "group"> {
+  const { supervisor, container, stats, flags } = member;
   const ofData = stats[dataFolderOf(flags) ?? ""];
   const isNamed = ofData?.kind === "dir" && ![ofData.owner, ofData.group].includes("UNKNOWN");
   if (supervisor.kind !== "unit" || container !== undefined)
-    return isNamed ? { user: ofData.owner, group: ofData.group } : { user: "root", group: "root" };
+    return isNamed ? { user: ofData.owner, group: ofData.group } : (observed.dataIds ?? root);
+  // With DynamicUser=, the user exists only while the unit runs, and systemd gives it the directory at each start.
+  if (data.startsWith("/var/lib/private/")) return root;
   const user = supervisor.fact.user || "root";
   return { user, group: supervisor.fact.group || (isNamed && ofData.owner === user ? ofData.group : user) };
 }
+
+const root = { user: "root", group: "root" } as const;

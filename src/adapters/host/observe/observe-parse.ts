@@ -44,6 +44,7 @@ export function parseObservation(
   const statLines = [...sections.lines("stats"), ...sections.lines("followed")];
   const stats = statsOf(statLines, sections.perPath("link", statPaths(question)));
   const [born = ""] = sections.lines("born");
+  const [, user, group] = /^(\d{1,10}):(\d{1,10})$/.exec(sections.lines("data-ids")[0] ?? "") ?? [];
   const listeners = listeningOf(sections, question.ports);
   const freePorts = question.ports.filter((port) => listeners.every((one) => one.port !== port));
   return {
@@ -71,6 +72,7 @@ export function parseObservation(
     dataOwners: [...new Set(sections.lines("owners"))],
     // `stat` prints 0, or no number, for a time that it does not know.
     ...(/^[1-9]\d{0,11}$/.test(born) && { dataMadeAt: Number(born) * 1_000 }),
+    ...(group !== undefined && user !== undefined && { dataIds: { user, group } }),
     ...claimsIn(sections),
     listeners,
     ...(sections.has("listeners") && freePorts.length > 0 && { freePorts }),

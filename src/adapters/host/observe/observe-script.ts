@@ -44,6 +44,7 @@ export function observeScript(question: HostQuestion, nonce: string): string {
     ...supervisorOf(question).observationScripts(question).map(textOfCall),
     textOfCall(dataUsersScript(question)),
     part("data", [quotePath(data), quotePath(walFolder(question)), Number(wal !== undefined)]),
+    ...(question.program === undefined ? [] : [part("data-ids", [quotePath(data)])]),
     ...leftoversScript(question),
     ...(ports.length === 0 ? [] : [part("listeners", ports.map(hexadecimalPort))]),
     ...certificatesScript(question),

@@ -1,0 +1,60 @@
+/** What would keep a member from starting again after a repair has stopped it and moved its data. Pure. */
+import { protectedFolders } from "../../adapters/host/quote.js";
+import { unknown } from "../../engine/observe/flags.js";
+import { dataFolderOf, valueOf, walFolderOf, type DiscoveredMember } from "../adopt/discovered-member.js";
+
+export interface LayoutFault {
+  /** A clause about the member. */
+  readonly what: string;
+  readonly next: string;
+}
+
+const again = "and run the same command again";
+
+/** @param data and `walDir`: with links resolved */
+export function layoutFaultOf(found: DiscoveredMember, data: string, walDir?: string): LayoutFault | undefined {
+  return faultOfSettings(found) ?? faultOfDirectories(found, data, walDir);
+}
+
+function faultOfSettings({ configurationFault, flags, written }: DiscoveredMember): LayoutFault | undefined {
+  if (configurationFault !== undefined)
+    return { what: `${configurationFault.path} ${configurationFault.what}`, next: `correct that file, ${again}` };
+  if (valueOf(written ?? flags, "force-new-cluster") === "true")
+    return {
+      what: "with force-new-cluster in its settings, each start makes it a cluster of its own",
+      next: `remove that setting, ${again}`,
+    };
+  const next = written && [dataFolderOf(written), walFolderOf(written)];
+  const moved = [dataFolderOf(flags), walFolderOf(flags)].findIndex(
+    (path, index) => isKnown(next?.[index]) && next?.[index] !== path,
+  );
+  if (moved < 0) return undefined;
+  return {
+    what: `its settings were edited since it started, so its next start would use ${next?.[moved]}`,
+    next: `make them name the directory that it uses, ${again}`,
+  };
+}
+
+/** Only systemd or a shell can complete the others. */
+const isKnown = (path: string | undefined): boolean =>
+  path !== undefined && ["%", "$", unknown].every((sign) => !path.includes(sign));
+
+const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`);
+
+/** A repair sets aside all that is in these directories. */
+function faultOfDirectories(found: DiscoveredMember, data: string, walDir?: string): LayoutFault | undefined {
+  const { flags, sources, binary } = found;
+  const shared = [data, walDir].find((path) => path !== undefined && protectedFolders.has(path));
+  if (shared !== undefined)
+    return { what: `its data is directly in ${shared}`, next: `move it to a directory of its own, ${again}` };
+  if (walDir !== undefined && (isWithin(walDir, data) || isWithin(data, walDir)))
+    return {
+      what: `its WAL directory ${walDir} and its data directory ${data} lie in each other`,
+      next: `stop it, move the WAL to ${data}/member/wal, remove wal-dir from its settings, ${again}`,
+    };
+  const ofFlags = Object.entries(flags).flatMap(([name, { value }]) => (name.endsWith("-file") ? [value] : []));
+  const directories = [data, walDir, dataFolderOf(flags), walFolderOf(flags)].filter((path) => path !== undefined);
+  const needed = [...sources, ...ofFlags, binary ?? ""].find((path) => directories.some((one) => isWithin(path, one)));
+  if (needed === undefined) return undefined;
+  return { what: `it needs ${needed}, which is in the directory of its data`, next: `move that file out, ${again}` };
+}
