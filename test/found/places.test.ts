@@ -21,10 +21,11 @@ afterAll(() => setup.remove());
 const [address] = addresses;
 const first = (layout: typeof debian): ForeignHost => layout(setup.certificates)[0]!;
 
-async function placementOn(machine: ForeignHost): Promise<Placement> {
+async function placementOn(machine: ForeignHost, seen: object = {}): Promise<Placement> {
   const fake = foreignWorld([machine]).world.host(address);
   const host: Host = {
     ...fake,
+    observe: async (question) => ({ ...(await fake.observe(question)), ...seen }),
     async act([action]) {
       if (action?.do === "find-etcd") action.answer({ units: Object.keys(machine.units ?? {}), containers: [] });
     },
@@ -58,6 +59,14 @@ describe("the place of a member", () => {
       place: { kind: "static-pod" },
       manifest: "/etc/kubernetes/manifests/etcd.yaml",
     });
+  });
+
+  test.each([
+    ["is missing", {}, "/var/lib/etcd"],
+    ["is a link to nothing", { "/var/lib/etcd": { kind: "link", target: "../../srv/etcd" } }, "/srv/etcd"],
+  ])("has the data directory, and not its parent, when that %s", async (_, stats, data) => {
+    const disks = { "/var/lib/etcd": { real: "/var/lib", mount: "/" } };
+    expect(await placementOn(first(kubespray), { stats, disks })).toMatchObject({ member: { data } });
   });
 
   test("is none for a process that nothing would start again", async () => {

@@ -144,13 +144,24 @@ export async function searchHost(
     const all = [...(next.texts ?? []), ...(next.stats ?? []), ...(next.certificates ?? []), next.data ?? ""];
     if (all.every((path) => asked.has(path)) || round === mostRounds) {
       const { arch, machineId, clockSkew, data, dataOwners = [] } = observed;
-      const folders = Object.fromEntries(Object.entries(observed.disks).map(([path, { real }]) => [path, real]));
+      const folders = realPathsIn(observed);
       const found = { target, supervisor, process, ...reading, stats, certificates, data, folders, clockSkew };
       return { member: { ...found, layout: layoutOf(found), arch, machineId, dataOwners }, observed };
     }
     for (const path of all) asked.add(path);
     ask = { ...next, ...search.more?.({ supervisor, process }, reading.flags) };
   }
+}
+
+/** For a path that is missing, its disk tells only of the nearest parent, which holds other things too. */
+function realPathsIn({ disks, stats }: Reachable): Record<string, string> {
+  const realOf = (path: string, real: string): string => {
+    const stat = stats[path];
+    if (stat === undefined) return path;
+    const isParent = path.startsWith(posix.join(real, "/"));
+    return stat.target !== undefined && isParent ? posix.resolve(posix.dirname(path), stat.target) : real;
+  };
+  return Object.fromEntries(Object.entries(disks).map(([path, { real }]) => [path, realOf(path, real)]));
 }
 
 function questionsFor({ flags, sources }: Reading, more: readonly string[]): Partial<HostQuestion> {
