@@ -38,7 +38,9 @@ function hasFirstId(host: Reachable, member: MemberSpec): boolean {
   const { data } = host;
   if (data.kind !== "member" || !isInPlace(host) || dataAgeOn(host)?.isRestored === true) return false;
   const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
-  return data.memberId === memberIdOf([member.peer.url], token) && data.clusterId === clusterIdOf([data.memberId]);
+  // The second is etcd's default, for settings from which initial-advertise-peer-urls was removed.
+  const firstIds = [member.peer.url, "http://localhost:2380"].map((url) => memberIdOf([url], token));
+  return firstIds.includes(data.memberId) && data.clusterId === clusterIdOf([data.memberId]);
 }
 
 /**

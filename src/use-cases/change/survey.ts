@@ -28,6 +28,7 @@ import { disconnectedMembers } from "../../engine/plan/disconnected.js";
 import { hazards } from "../../engine/plan/hazards.js";
 import { closedPortHazards } from "../../engine/plan/hazards/closed-ports.js";
 import { differingSourceHazards } from "../../engine/plan/hazards/differing-sources.js";
+import { firstLogHazards } from "../../engine/plan/hazards/first-log.js";
 import { stopHazards } from "../../engine/plan/hazards/stop-effects.js";
 import { loggedInputHazards } from "../../engine/plan/hazards/logged-input.js";
 import { installHazards } from "../../engine/plan/hazards/machine.js";
@@ -266,7 +267,9 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...differingSourceHazards(context, surveyed.sources),
   ];
   const free = converge(request, facts, found);
-  const unfit = [...installHazards(context, free), ...loggedInputHazards(context, free), ...stopHazards(context, free)];
+  const unfit = [installHazards, loggedInputHazards, stopHazards, firstLogHazards].flatMap((check) =>
+    check(context, free),
+  );
   const planned = unfit.length === 0 ? free : converge(request, facts, [...found, ...unfit]);
   const later =
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);

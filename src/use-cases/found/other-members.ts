@@ -25,7 +25,8 @@ const mostMembers = 16;
  */
 export async function memberListOf(cluster: Cluster, { placed, earlier, readList }: Known): Promise<readonly Entry[]> {
   const own = (await Promise.all(placed.map(({ clientUrl }) => answerAt(cluster, clientUrl)))).filter(isAnswer);
-  if (own.some(({ members }) => members.length > 1)) return own.flatMap(({ members }) => members);
+  const together = own.filter(({ members }) => members.length > 1);
+  if (together.length > 0) return together.flatMap(({ members }) => members);
   const onDisk = own.length === 0 ? await readList?.() : undefined;
   const lists = onDisk === undefined ? earlier : [onDisk, ...earlier];
   const asking = othersIn(lists.flat(), placed).map(async ({ clientUrl, peerUrl }) => {
