@@ -1,15 +1,10 @@
 import { expect, test } from "vitest";
 import type { StopEffect } from "../../src/adapters/host/host.js";
 import { stopHazards } from "../../src/engine/plan/hazards/stop-effects.js";
-import type { HazardContext } from "../../src/engine/plan/hazards.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
 
 function problemsOf(effect: StopEffect, ...steps: readonly object[]): string[] {
   const hosts = { a: { reach: "reachable", stopEffects: [effect] } };
-  const problems = stopHazards(
-    { observation: { hosts } } as never as HazardContext,
-    { stages: [{ steps }] } as never as Plan,
-  );
+  const problems = stopHazards({ observation: { hosts } } as never, { stages: [{ steps }] } as never);
   return problems.map(({ code, severity, message }) => `${severity} ${code}: ${message}`);
 }
 

@@ -9,6 +9,7 @@ import type { ServiceSpec } from "../../cluster-file/spec.js";
 import type { HostAction, Route } from "./action.js";
 import type { DataAge, StopEffect } from "./in-place.js";
 import type { NodeFact } from "./node.js";
+import type { DataUser, EtcdStart, ProcessFact, UnitFact } from "./process-facts.js";
 
 export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
 export type { HostAction, Route };
@@ -16,6 +17,7 @@ export type * from "./places/container/container.js";
 export type * from "./examine/examination.js";
 export type * from "./in-place.js";
 export type * from "./node.js";
+export type * from "./process-facts.js";
 
 export interface Host {
   readonly name: string;
@@ -175,57 +177,6 @@ export interface Reachable {
   readonly certificates?: Readonly<Record<string, string>>;
   /** Of the binary in the question; left out when it does not run, or prints none. */
   readonly binaryVersion?: string;
-}
-
-/** A running process, whatever started it. */
-export interface ProcessFact {
-  readonly pid: number;
-  readonly user: string;
-  readonly executable: string;
-  /** Working directory; left out when it cannot be read. */
-  readonly folder?: string;
-  /** The process runs in a container or in its own root directory, so its paths are not those of the host. */
-  readonly contained?: boolean;
-  /** Its configuration file was changed after its start. */
-  readonly hasNewerFile?: boolean;
-  /** The first argument is the name of the program. */
-  readonly arguments: readonly string[];
-  /** Only the program's own variables, ETCD_…, and those of Go, such as GOMAXPROCS. */
-  readonly environment: Readonly<Record<string, string>>;
-  /** Path of its control group, such as /system.slice/etcd.service or /kubepods.slice/…. */
-  readonly controlGroup: string;
-  /** Name of the systemd service that the process belongs to, without .service. */
-  readonly unit: string | undefined;
-}
-
-/** What etcd takes its flags from. */
-export interface EtcdStart extends Pick<ProcessFact, "arguments" | "environment"> {
-  /** Text of its configuration file; undefined when it has none, or the file cannot be read. */
-  readonly configuration: string | undefined;
-}
-
-/** A process that has a member's database open. */
-export type DataUser = Pick<ProcessFact, "pid" | "controlGroup">;
-
-/** A systemd service, with the settings that systemd has loaded. */
-export interface UnitFact {
-  /** Path of the unit file. */
-  readonly path: string;
-  readonly dropIns: readonly string[];
-  readonly enabled: boolean;
-  readonly user: string;
-  /** "" for the user's default group. */
-  readonly group: string;
-  /** LimitNOFILE; undefined when there is none. */
-  readonly openFiles: number | undefined;
-  /** MemoryMax, bytes; undefined when there is none. */
-  readonly memoryMax: number | undefined;
-  /** Type=, such as "notify". */
-  readonly type: string;
-  /** Restart=, such as "on-failure". */
-  readonly restart: string;
-  /** StandardOutput=, such as "journal" or "append:/var/log/etcd.log". */
-  readonly output: string;
 }
 
 /** A unit file or drop-in that names the binaries folder, or a process whose executable lies there. */

@@ -46,11 +46,6 @@ export type RestoreFlags = JobFlags & AccessFlags;
 
 export function declareJobs(command: Command): void {
   declareChange(command.option("--dry-run", "check the backup, and print the plan with its expected time"));
-  command.option(
-    "--name <name>",
-    "name of the cluster, as a safeguard; with --to-dir: only this member's directory, and repeatable",
-    collect,
-  );
   underHeading(command, "Restore a file, or a point in time", declareSource);
   underHeading(command, "Replace the whole cluster (the default)", declareWholeCluster);
   underHeading(command, "After a restore that has not finished", declareUnfinished);
@@ -121,5 +116,10 @@ function declareDirectories(command: Command): void {
     .option(
       "--initial-cluster-token <token>",
       "with --to-dir: the token from which the IDs are made; default: a new one",
+    )
+    .option(
+      "--name <name>",
+      "with --to-dir: only this member's directory, and repeatable; otherwise the cluster's name, as a safeguard",
+      collect,
     );
 }

@@ -4,7 +4,8 @@
 # Arguments: UNIT_PATH COPY
 #   COPY  beside the unit. When it has another content, the new copy gets a number
 # Output: none
-# Exit codes: 0 a copy exists, or there is no such unit; 84 untrusted link; 85 no permission; otherwise that of what failed
+# Exit codes: 0 a copy exists, or there is no such unit; 84 untrusted link; 85 no permission;
+#   otherwise that of what failed
 
 set -eu
 . ./lib/private-folder.sh

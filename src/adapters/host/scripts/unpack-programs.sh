@@ -9,7 +9,8 @@ engine=$1
 image=$2
 
 # With this entry point, a container that a killed run leaves is not taken for a member.
-container=$("$engine" create --pull=never --network=none --label=quorate=helper --entrypoint=sleep -- "$image" 0) || exit 0
+container=$("$engine" create --pull=never --network=none --label=quorate=helper --entrypoint=sleep -- "$image" 0) ||
+  exit 0
 trap '"$engine" rm --force --volumes -- "$container" >/dev/null' EXIT
 folder=$(mktemp -d /var/tmp/quorate-programs-XXXXXXXX) || exit 0
 

@@ -1,5 +1,6 @@
 #!/bin/sh
-# A part of the search for a member: who owns its data directory, as numbers. A container's user has no name on the host.
+# A part of the search for a member: who owns its data directory, as numbers.
+# A container's user has no name on the host.
 #
 # Arguments: DATA
 # Output: the section data-ids with UID:GID, if the directory exists

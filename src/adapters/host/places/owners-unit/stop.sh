@@ -22,7 +22,8 @@ if [ -n "$running" ]; then
   mkdir -p -- "${dependents_file%/*}" || fail "${dependents_file%/*} cannot be created"
   printf '%s\n' "$running" >>"$dependents_file" || fail "$dependents_file cannot be written"
   sync -- "$dependents_file"
-  printf '%s\n' "$running" | tr '\n' '\000' | xargs -0 systemctl stop -- || fail "the units that depend on $unit did not stop"
+  printf '%s\n' "$running" | tr '\n' '\000' | xargs -0 systemctl stop -- ||
+    fail "the units that depend on $unit did not stop"
 fi
 
 # The unit's own stop command needs the time to ask the engine.

@@ -8,7 +8,7 @@ import { helperCommand, helperName } from "../volume-shell.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
 import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
 import { Engine } from "./engine.js";
-import { helperWays } from "./helper-ways.js";
+import { helperWays } from "./tool-images.js";
 import {
   addressOf,
   inspectedIn,
