@@ -36,7 +36,7 @@ async function placementOn(machine: ForeignHost, seen: object = {}): Promise<Pla
 
 async function memberOn(machine: ForeignHost): Promise<MachineMember> {
   const placement = await placementOn(machine);
-  if (placement.kind !== "placed") throw new Error(placement.obstacle);
+  if (placement.kind !== "placed") throw new Error(JSON.stringify(placement.obstacle));
   return placement.member;
 }
 
