@@ -1,12 +1,19 @@
 import { expect, test } from "vitest";
 import type { StopEffect } from "../../src/adapters/host/host.js";
 import { stopHazards } from "../../src/engine/plan/hazards/stop-effects.js";
+import type { Goal } from "../../src/engine/plan/goals/goals.js";
+import type { Plan, Problem } from "../../src/engine/plan/plan.js";
 
-function problemsOf(effect: StopEffect, ...steps: readonly object[]): string[] {
+function problemsFor(goal: Goal, effect: StopEffect, steps: readonly object[]): Problem[] {
   const hosts = { a: { reach: "reachable", stopEffects: [effect] } };
-  const problems = stopHazards({ observation: { hosts } } as never, { stages: [{ steps }] } as never);
-  return problems.map(({ code, severity, message }) => `${severity} ${code}: ${message}`);
+  return stopHazards(
+    { observation: { hosts }, goal } as never,
+    { stages: [{ steps }] } as never,
+  );
 }
+
+const problemsOf = (effect: StopEffect, ...steps: readonly object[]): string[] =>
+  problemsFor("rebuilt", effect, steps).map(({ code, severity, message }) => `${severity} ${code}: ${message}`);
 
 const stop = { kind: "stop-member", member: "a" };
 const start = { kind: "start-member", member: "a" };
@@ -25,4 +32,15 @@ test("a container that its stop would delete is not stopped, also not for a join
 
 test("a plan that only starts the member, or stops another, says nothing", () => {
   expect(problemsOf({ kind: "hook" }, start, { ...stop, member: "b" })).toEqual([]);
+});
+
+test.each([
+  ["restarted", "restart-member", ["quorate starts it again with a"]],
+  ["stopped", "stop-member", ["quorate will not start it again; use systemctl for that"]],
+  ["absent", "stop-member", ["quorate will not start it again; use systemctl for that"]],
+  ["running", "retire-member", ["quorate will not start it again; use systemctl for that"]],
+  ["drilled", "kill-member", []],
+] as const)("a plan for the goal %s with %s says whether a dependent unit comes back", (goal, kind, expected) => {
+  const problems = problemsFor(goal, { kind: "dependents", units: ["patroni.service"] }, [{ kind, member: "a" }]);
+  expect(problems.map(({ next }) => next)).toEqual(expected);
 });

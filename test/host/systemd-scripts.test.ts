@@ -3,11 +3,11 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { commandsFor } from "../../src/adapters/host/commands/commands.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 
-const target = { service: { kind: "systemd", unitPath: "/etc/systemd/system/etcd.service" }, state: "/state" } as const;
+const service = { kind: "systemd", unitPath: "/etc/systemd/system/etcd.service" } as const;
 
 let folder: string;
 beforeEach(() => {
@@ -26,7 +26,7 @@ function runActions(actions: readonly HostAction[], answers = ""): string[] {
   for (const [name, text] of Object.entries(programs))
     writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   const env = { PATH: `${folder}:${process.env["PATH"]}`, CALLS: log };
-  const failures = commandsFor(actions, target)
+  const failures = commandsFor(actions, { service, state: folder })
     .map(({ script }) => spawnSync("sh", ["-c", script], { env, encoding: "utf8" }))
     .filter(({ status }) => status !== 0)
     .map(({ stderr }) => `failed: ${stderr.trim()}`);
@@ -36,14 +36,16 @@ function runActions(actions: readonly HostAction[], answers = ""): string[] {
 it("starts a unit without blocking, after it ends a pending automatic restart and resets earlier failures", () => {
   expect(runActions([{ do: "start", unit: "etcd" }], "show*) echo auto-restart;;")).toEqual([
     "show --property=SubState --value etcd.service",
-    "stop etcd.service",
+    "stop --job-mode=ignore-dependencies etcd.service",
     "reset-failed etcd.service",
     "start --no-block etcd.service",
   ]);
 });
 
 it("does not stop a running unit that is to start", () => {
-  expect(runActions([{ do: "start", unit: "etcd" }], "show*) echo running;;")).not.toContain("stop etcd.service");
+  expect(runActions([{ do: "start", unit: "etcd" }], "show*) echo running;;")).not.toContainEqual(
+    expect.stringMatching(/^stop /),
+  );
 });
 
 it("reloads systemd once, after it enables a unit", () => {
@@ -75,7 +77,9 @@ it("stops a unit with a grace period, then with SIGKILL", () => {
 });
 
 it("gives a stop a timeout longer than its grace period", () => {
-  expect(commandsFor([{ do: "stop", unit: "etcd", graceSeconds: 300 }], target)[0]?.timeoutMs).toBeGreaterThan(300_000);
+  expect(
+    commandsFor([{ do: "stop", unit: "etcd", graceSeconds: 300 }], { service, state: folder })[0]?.timeoutMs,
+  ).toBeGreaterThan(300_000);
 });
 
 it("kills a unit and starts it again without stopping it", () => {
@@ -84,4 +88,30 @@ it("kills a unit and starts it again without stopping it", () => {
     "reset-failed etcd.service",
     "start --no-block etcd.service",
   ]);
+});
+
+describe("a unit that depends on it", () => {
+  const stop = { do: "stop", unit: "etcd", graceSeconds: 15 } as const;
+  const start = { do: "start", unit: "etcd" } as const;
+  const answers = "*RequiredBy*etcd.service) echo patroni.service;; *ActiveState*) echo active;;";
+  const changes = (...actions: HostAction[]): string[] =>
+    runActions(actions, answers).filter((call) => !/^(?:show|reset-failed) /.test(call));
+
+  it("stops first, and starts again with it", () => {
+    expect(changes(stop, start)).toEqual([
+      "stop -- patroni.service",
+      "stop etcd.service",
+      "start --no-block etcd.service",
+      "start --no-block -- patroni.service",
+    ]);
+  });
+
+  it("stays stopped after a final stop, also if an interrupted run has noted it", () => {
+    changes(stop);
+    expect(changes({ ...stop, isFinal: true }, start)).toEqual([
+      "stop -- patroni.service",
+      "stop etcd.service",
+      "start --no-block etcd.service",
+    ]);
+  });
 });

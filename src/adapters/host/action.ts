@@ -136,8 +136,8 @@ export type HostAction =
   | { readonly do: "disable"; readonly unit: string }
   /** Start without waiting for readiness. */
   | { readonly do: "start"; readonly unit: string }
-  /** SIGTERM, wait, and SIGKILL after the grace time. */
-  | { readonly do: "stop"; readonly unit: string; readonly graceSeconds: number }
+  /** SIGTERM, wait, and SIGKILL after the grace time. What stops with it starts with the next start, unless `isFinal`. */
+  | { readonly do: "stop"; readonly unit: string; readonly graceSeconds: number; readonly isFinal?: boolean }
   /** SIGKILL, and a start after that time at the latest. The host does both, even if the connection ends meanwhile. */
   | { readonly do: "kill"; readonly unit: string; readonly downSeconds: number }
   /** Stop the API server, the controller manager and the scheduler of a node, also beyond a reboot. */

@@ -10,7 +10,7 @@ export interface DataAge {
 }
 
 export type StopEffect =
-  /** These units run, and systemd stops them too. The member's next start by quorate starts them again. */
+  /** These units run, and systemd stops them too. quorate starts them with the member, unless the stop is final. */
   | { readonly kind: "dependents"; readonly units: readonly string[] }
   /** The engine removes the container, and nothing creates another. */
   | { readonly kind: "removal" }

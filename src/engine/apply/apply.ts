@@ -129,6 +129,7 @@ export async function apply(options: AnyRun): Promise<Report> {
           watcher,
           journal,
           emit,
+          stopsMembers: goals[plan.goal].stopsMembers,
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
         },
         silence,

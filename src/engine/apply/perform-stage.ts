@@ -22,6 +22,8 @@ export interface StageContext extends Waiting {
   readonly spec: Connection;
   readonly journal: Journal;
   readonly emit: Emit;
+  /** As in `StepContext`. */
+  readonly stopsMembers?: boolean | undefined;
 }
 
 export type HostStageContext = StageContext & HostSite;
@@ -182,6 +184,7 @@ function doingOf({ id, step }: Begun, stageContext: StageContext): RequestContex
     world: { ...world, clock: { ...world.clock, sleep } },
     hostOf: (member) => watcher.host(member),
     isGone: (member) => watcher.isGone(member),
+    stopsMembers: stageContext.stopsMembers,
     urlOf: (member) => urlOf(member, stageContext),
     progress: (done, total, what) => emit({ type: "step-progress", step: id, member: step.member, done, total, what }),
     warn: (message) => emit({ type: "step-warning", step: id, member: step.member, message }),

@@ -61,7 +61,7 @@ export const retireMember: StepKind<RetireMember> = {
     world
       .host(member)
       .act([
-        { do: "stop", unit, graceSeconds: 15 },
+        { do: "stop", unit, graceSeconds: 15, isFinal: true },
         { do: "disable", unit },
         { do: "remove", path: unitPath },
         ...bringBack(unitPath, dropIns),

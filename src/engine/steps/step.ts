@@ -54,6 +54,8 @@ export interface StepContext<C extends Connection = Spec, W extends RunWorld = W
   readonly hostOf: (member: string) => HostObservation | undefined;
   /** Whether it is a former member that answers neither by its host nor by its API. Nothing waits for such a one. */
   readonly isGone?: (member: string) => boolean;
+  /** The run's goal leaves all members stopped. */
+  readonly stopsMembers?: boolean | undefined;
   /** The URL at which a member serves clients now. It may differ from the one in the cluster file. */
   readonly urlOf: (member: string) => string;
   /** Report the bytes transferred so far. */

@@ -16,6 +16,6 @@ export const stopMember: StepKind<StopMember> = {
   timeoutMs: 60_000,
   title: () => "stop etcd",
   effect: (step, now) => withMember(now, step.member, { process: "stopped", config: "", peer: "unknown", ...silent }),
-  run: (step, { world }) =>
-    world.host(step.member).act([{ do: "stop", unit: step.unit, graceSeconds: step.graceSeconds ?? 15 }]),
+  run: ({ member, unit, graceSeconds = 15 }, { world, stopsMembers }) =>
+    world.host(member).act([{ do: "stop", unit, graceSeconds, ...(stopsMembers === true && { isFinal: true }) }]),
 };

@@ -1,9 +1,8 @@
 /** Observes somebody else's unit. Pure; accepts any output. */
 import type { MachinePlace } from "../../../../cluster-file/place.js";
-import type { HostQuestion, ServiceFact, StopEffect } from "../../host.js";
+import type { HostQuestion, ServiceFact } from "../../host.js";
 import { claimsIn } from "../../observe/observe-claims.js";
 import type { Sections } from "../../observe/observe-sections.js";
-import { quoteUnit } from "../../quote.js";
 import type { ScriptCall } from "../controls.js";
 import { dataAgeScript, observedDataAge, ownersConfig } from "../in-place.js";
 import type { SupervisorFacts } from "../supervisor.js";
@@ -12,12 +11,11 @@ import * as ofUnit from "../systemd/observe.js";
 export const observationScripts = (question: HostQuestion): ScriptCall[] => [
   ...ofUnit.observationScripts(question),
   dataAgeScript(question),
-  { file: "host/places/owners-unit/observe.sh", args: [quoteUnit(question.service.unit)] },
 ];
 
 export function factsIn(sections: Sections, question: HostQuestion): SupervisorFacts {
   const { place } = question.service;
-  const { service, streamLog } = ofUnit.factsIn(sections, question);
+  const { service, streamLog, stopEffects = [] } = ofUnit.factsIn(sections, question);
   const { dropIns: _dropIns, ...process } = withContainer(service, sections, place);
   const isUp = process.state === "running" || process.state === "starting";
   return {
@@ -26,7 +24,7 @@ export function factsIn(sections: Sections, question: HostQuestion): SupervisorF
     ...(streamLog !== undefined && { streamLog }),
     ...(place?.definition !== undefined && { definition: place.definition }),
     dataAge: observedDataAge(sections),
-    stopEffects: stopEffectsIn(sections),
+    stopEffects,
   };
 }
 
@@ -37,9 +35,4 @@ export const isInContainer = (place: MachinePlace | undefined, controlGroup: str
 function withContainer(service: ServiceFact, sections: Sections, place: MachinePlace | undefined): ServiceFact {
   const etcd = claimsIn(sections).dataUsers?.find(({ controlGroup }) => isInContainer(place, controlGroup));
   return etcd === undefined ? service : { ...service, state: "running", pid: etcd.pid };
-}
-
-function stopEffectsIn(sections: Sections): StopEffect[] {
-  const units = sections.lines("dependents").slice(0, 50);
-  return units.length === 0 ? [] : [{ kind: "dependents", units }];
 }

@@ -1,30 +1,22 @@
 #!/bin/sh
-# Stops somebody else's unit, and the container that it runs. Notes the units that go down with it, for start.sh.
+# Stops somebody else's unit after the units that depend on it, and then the container that it runs.
 #
-# Arguments: UNIT GRACE_SECONDS DEPENDENTS_FILE ENGINE CONTAINER
+# Arguments: UNIT GRACE_SECONDS DEPENDENTS_FILE IS_FINAL ENGINE CONTAINER
 #   ENGINE, CONTAINER  empty unless the unit runs a container with a name
 # Output: none
 # Exit codes: 0 it is stopped; 1 failure
 
 . ../../scripts/lib/fail.sh
 . ../systemd/unit-process.sh
-. ./dependents.sh
 
 unit=$1
 grace_seconds=$2
 dependents_file=$3
-engine=$4
-container=$5
+is_final=$4
+engine=$5
+container=$6
 
-# They stop first and with their own timeouts, so that the grace time is etcd's alone.
-running=$(print_dependents "$unit")
-if [ -n "$running" ]; then
-  mkdir -p -- "${dependents_file%/*}" || fail "${dependents_file%/*} cannot be created"
-  printf '%s\n' "$running" >>"$dependents_file" || fail "$dependents_file cannot be written"
-  sync -- "$dependents_file"
-  printf '%s\n' "$running" | tr '\n' '\000' | xargs -0 systemctl stop -- ||
-    fail "the units that depend on $unit did not stop"
-fi
+stop_dependents "$unit" "$dependents_file" "$is_final"
 
 # The unit's own stop command needs the time to ask the engine.
 [ -z "$engine" ] || grace_seconds=$((grace_seconds + 15))

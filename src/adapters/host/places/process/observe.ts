@@ -23,5 +23,6 @@ export function factsIn(sections: Sections, _question: HostQuestion, runScript: 
       restarts: 0,
       logTail: logTailIn(sections),
     },
+    stopEffects: [],
   };
 }

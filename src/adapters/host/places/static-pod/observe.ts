@@ -51,6 +51,8 @@ export function factsIn(sections: Sections, { service, texts: paths }: HostQuest
     // The manifest says how the member runs, wherever it lies.
     texts: { ...sections.perPath("text", paths), ...(stopped !== undefined && { [service.unitPath]: stopped }) },
     node,
+    // The control plane beside it is stopped by a step of the plan.
+    stopEffects: [],
   };
 }
 

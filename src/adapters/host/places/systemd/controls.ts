@@ -1,9 +1,16 @@
 /** The scripts that call systemctl. */
+import { posix } from "node:path";
 import type { HostAction } from "../../host.js";
-import { quote, quoteUnit } from "../../quote.js";
+import { quote, quotePath, quoteUnit } from "../../quote.js";
 import { timeoutAfter, type ControlContext, type Controls } from "../controls.js";
 
 const folder = "host/places/systemd";
+
+/** A database such as PostgreSQL may take long to shut down. */
+export const dependentsSeconds = 300;
+
+/** Has the units that a stop has taken down, so that a later run starts them too. */
+export const dependentsFile = ({ state }: ControlContext): string => quotePath(posix.join(state, "stopped-units"));
 
 export const controls: Controls = {
   arrange: reloadLast,
@@ -18,15 +25,19 @@ export const controls: Controls = {
     file: `${folder}/disable.sh`,
     args: [quoteUnit(unit), ...reloadOption(context)],
   }),
-  start: ({ unit }) => ({ intent: `start ${unit}`, file: `${folder}/start.sh`, args: [quoteUnit(unit)] }),
-  stop({ unit, graceSeconds }) {
+  start: ({ unit }, context) => ({
+    intent: `start ${unit}`,
+    file: `${folder}/start.sh`,
+    args: [quoteUnit(unit), dependentsFile(context)],
+  }),
+  stop({ unit, graceSeconds, isFinal = false }, context) {
     // For timeout(1), 0 means no limit.
     const grace = Math.max(0.1, graceSeconds);
     return {
       intent: `stop ${unit}`,
       file: `${folder}/stop.sh`,
-      args: [quoteUnit(unit), grace],
-      timeoutMs: timeoutAfter(grace),
+      args: [quoteUnit(unit), grace, dependentsFile(context), Number(isFinal)],
+      timeoutMs: timeoutAfter(grace + dependentsSeconds),
     };
   },
   kill: ({ unit, downSeconds }) => ({

@@ -6,11 +6,12 @@
 #   REQUESTED_LINES  lines of the log to print in any state; 0 for none
 #   STREAMS          1 to print the lines of the log that are about Raft streams
 #   SETTINGS         1 to print the settings that systemd has loaded for the unit
-# Output: the sections unit, process, log, streams, start-* and held; nothing on a host without systemd
+# Output: the sections unit, dependents, process, log, streams, start-* and held; nothing on a host without systemd
 # Exit codes: none; the next part follows
 
 . ../../observe/scripts/lib/describe-process.sh
 . ../../observe/scripts/lib/unit-settings.sh
+. ./dependents.sh
 . ./foreign-start.sh
 . ./journal.sh
 
@@ -33,10 +34,14 @@ unit_has_failed() {
 
 if [ -d /run/systemd/system ]; then
   properties=InvocationID,LoadState,ActiveState,SubState,UnitFileState,MainPID,NeedDaemonReload,NRestarts
-  properties=$properties,ExecMainStatus,Result,DropInPaths,ConditionResult
+  properties=$properties,ExecMainStatus,Result,DropInPaths,ConditionResult,$dependent_properties
   unit_state=$(systemctl show --property="$properties" -- "$unit")
   section unit
   echo "$unit_state"
+  if names_dependents "$unit_state"; then
+    section dependents
+    print_dependents "$unit" 2>/dev/null
+  fi
 
   main_pid=
   case $unit_state in

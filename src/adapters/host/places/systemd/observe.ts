@@ -1,5 +1,5 @@
 /** Observes a member's unit. Pure; accepts any output. */
-import type { HostQuestion, ServiceFact } from "../../host.js";
+import type { HostQuestion, ServiceFact, StopEffect } from "../../host.js";
 import { staticPodsScript } from "../../observe/observe-claims.js";
 import { logTailIn, processArguments, processIn } from "../../observe/observe-process.js";
 import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
@@ -25,7 +25,13 @@ export const factsIn = (sections: Sections, question: HostQuestion): SupervisorF
   service: serviceIn(sections),
   ...(sections.has("streams") && { streamLog: sections.lines("streams") }),
   ...foreignStartIn(sections, question),
+  stopEffects: stopEffectsIn(sections),
 });
+
+function stopEffectsIn(sections: Sections): StopEffect[] {
+  const units = sections.lines("dependents").slice(0, 50);
+  return units.length === 0 ? [] : [{ kind: "dependents", units }];
+}
 
 /** Parses `systemctl show`. On a host without systemd, nothing is installed. */
 function serviceIn(sections: Sections): ServiceFact {

@@ -1,7 +1,24 @@
 # shellcheck shell=sh
 # Functions that stop and start a unit, whoever has written it. They need scripts/lib/fail.sh.
 
+. ./dependents.sh
 . ./missing-unit.sh
+
+# stop_dependents UNIT DEPENDENTS_FILE IS_FINAL
+# They stop before the unit and with their own timeouts, so that the grace time is etcd's alone. The file names them for
+# start.sh. With IS_FINAL 1 it is removed instead: the next start may be months away, and must not start them.
+stop_dependents() {
+  running=$(print_dependents "$1")
+  if [ "$3" = 1 ]; then
+    rm -f -- "$2" || fail "$2 cannot be removed"
+  elif [ -n "$running" ]; then
+    mkdir -p -- "${2%/*}" || fail "${2%/*} cannot be created"
+    printf '%s\n' "$running" >>"$2" || fail "$2 cannot be written"
+    sync -- "$2"
+  fi
+  [ -n "$running" ] || return 0
+  printf '%s\n' "$running" | tr '\n' '\000' | xargs -0 systemctl stop -- || fail "the units that depend on $1 did not stop"
+}
 
 # stop_unit UNIT GRACE_SECONDS
 # SIGTERM, and SIGKILL after the grace time, whatever the unit's own timeout is. A unit that has failed or waits for its
@@ -17,9 +34,10 @@ stop_unit() {
 # start_unit UNIT
 # Does not wait, since etcd reports that it is ready only once there is a quorum.
 start_unit() {
-  # systemd would delay the start until the automatic restart that it is waiting for.
+  # systemd would delay the start until the automatic restart that it is waiting for. A plain stop would take the units
+  # down that depend on it.
   case $(systemctl show --property=SubState --value "$1") in
-    auto-restart*) systemctl stop "$1" ;;
+    auto-restart*) systemctl stop --job-mode=ignore-dependencies "$1" ;;
   esac
   # systemd refuses to start a unit that has failed too often.
   systemctl reset-failed "$1" 2>/dev/null
