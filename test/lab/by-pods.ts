@@ -19,6 +19,8 @@ export interface PodOptions extends PlaceOptions {
   readonly ordered?: boolean;
   /** etcd runs as user 1001, and the namespace enforces the restricted Pod Security Standard. */
   readonly nonRoot?: boolean;
+  /** The command of a preStop hook. */
+  readonly preStop?: readonly string[];
 }
 
 export interface PodsLab {
@@ -232,6 +234,7 @@ export class PodPlace extends Place<PodOptions> {
       ports: ports.map(({ name, port }) => ({ name, containerPort: port })),
       env,
       volumeMounts,
+      lifecycle: this.options.preStop && { preStop: { exec: { command: this.options.preStop } } },
       readinessProbe: { ...probe, periodSeconds: 2, timeoutSeconds: 5 },
       resources: {
         // Without a request, a pod gets almost no CPU while the control plane is busy, and doctor reports that.
