@@ -2,14 +2,11 @@ import { expect, test } from "vitest";
 import type { StopEffect } from "../../src/adapters/host/host.js";
 import { stopHazards } from "../../src/engine/plan/hazards/stop-effects.js";
 import type { Goal } from "../../src/engine/plan/goals/goals.js";
-import type { Plan, Problem } from "../../src/engine/plan/plan.js";
+import type { Problem } from "../../src/engine/plan/plan.js";
 
 function problemsFor(goal: Goal, effect: StopEffect, steps: readonly object[]): Problem[] {
   const hosts = { a: { reach: "reachable", stopEffects: [effect] } };
-  return stopHazards(
-    { observation: { hosts }, goal } as never,
-    { stages: [{ steps }] } as never,
-  );
+  return stopHazards({ observation: { hosts }, goal } as never, { stages: [{ steps }] } as never);
 }
 
 const problemsOf = (effect: StopEffect, ...steps: readonly object[]): string[] =>

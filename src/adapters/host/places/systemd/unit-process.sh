@@ -17,7 +17,8 @@ stop_dependents() {
     sync -- "$2"
   fi
   [ -n "$running" ] || return 0
-  printf '%s\n' "$running" | tr '\n' '\000' | xargs -0 systemctl stop -- || fail "the units that depend on $1 did not stop"
+  printf '%s\n' "$running" | tr '\n' '\000' | xargs -0 systemctl stop -- ||
+    fail "the units that depend on $1 did not stop"
 }
 
 # stop_unit UNIT GRACE_SECONDS
