@@ -66,6 +66,8 @@ export const gateFiles: readonly string[] = [
 /** Files with a control plane, and files whose faults are delays. Nothing else runs beside one of these. */
 export const aloneFiles: readonly string[] = [
   lab("anywhere-pods"),
+  lab("contract-pod"),
+  lab("contract-static-pod"),
   lab("heal-pods"),
   lab("journey-kubeadm"),
   lab("journey-pods"),
@@ -79,6 +81,7 @@ export const aloneFiles: readonly string[] = [
   lab("kubeadm-restore"),
   lab("kubeadm-sight"),
   lab("last-release-pods"),
+  lab("places-kubeadm"),
   e2e("kubernetes/kubernetes"),
   e2e("kubernetes/large-namespace"),
   e2e("doctor/collect"),

@@ -133,7 +133,7 @@ export const catalogue = define({
   E_API_SERVER: { title: "a node's API server is not ready", ...step(byHand`read its log in /var/log/pods on that node, correct the cause, and run ${quorate("up")}`) },
   E_ADOPT_INCOMPLETE: { title: "not every member of the cluster could be read", next: "check that every member's host can be reached, and name all of them" },
   E_ADOPT_DIFFERS: { title: "the members have different settings, and a cluster file has one for all", next: "make them alike and run the same command again" },
-  E_ADOPT_LAYOUT: { title: "a cluster file cannot describe how this cluster is built", next: "change it by hand, one member at a time, and run the same command again" },
+  E_ADOPT_LAYOUT: { title: "quorate cannot work with how this cluster is built", next: "change it by hand, one member at a time, and run the same command again" },
   E_ADOPT_VARIABLES: { title: "variables of etcd's process are not in the cluster file", next: "add those that etcd needs to `service.environment`, which plans and units show as it is" },
   E_ADOPT_TRUST: { title: "a certificate or key that quorate needs is missing or does not match", next: "name the files with --cacert, --cert, --key and --ca-key" },
   E_ADOPT_UNVERIFIED: { title: "not everything could be verified", next: "compare the cluster file with what you know" },
