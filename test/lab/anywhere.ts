@@ -136,7 +136,10 @@ function ofThree(scene: Scene) {
     const refused = await scene.fix();
     expect(said(refused)).toContain("--name");
     const unnamed = await scene.run("recover", "--yes");
-    expect(said(unnamed).replaceAll(/\s+/g, " ")).toMatch(/this cluster `--(kube|container) \S+/);
+    const advice = said(unnamed).replaceAll(/\s+/g, " ");
+    expect(advice).toContain(`--name ${scene.name(scene.place)}`);
+    // A command without these flags would look for an etcd on this machine.
+    expect(advice).not.toMatch(/`quorate (?![^`]*--(kube|container) )/);
     expect((await scene.place.etcdctl("etcd-0", ["--command-timeout=2s", "put", "/no", "quorum"])).code).not.toBe(0);
     const ended = await scene.fixWithLoss();
     await scene.place.etcdctl("etcd-0", ["del", "/no"]);
