@@ -80,6 +80,24 @@ test("units of any name are found by what they start, and only their scripts lea
   ]);
 });
 
+test("a stopped unit that starts etcd is found whatever its name, also as an instance, and a proxy is not", () => {
+  const systemctl = `#!/bin/sh
+for name in store kv@main gate web etcd3; do
+  for pattern; do
+    case $name.service in $pattern) echo "$name.service loaded failed" ;; esac
+  done
+done
+`;
+  const runners = runnersOn({
+    "bin/systemctl": systemctl,
+    ...unit("store.service", "/opt/bin/etcd --name a"),
+    ...unit("kv@.service", "/usr/bin/etcd --name %i"),
+    ...unit("gate.service", "/usr/bin/etcd gateway start"),
+    ...unit("web.service", "/usr/bin/web"),
+  });
+  expect(new Set(runners?.units)).toEqual(new Set(["store", "kv@main", "etcd3"]));
+});
+
 test("a stopped container with an entry script is listed with the ports that it asks for", () => {
   const published = { 2379: { host: "127.0.0.1", port: 12379 } };
   expect(runnersOn({})).toEqual({ units: [], containers: [expect.objectContaining({ name: "kv", published })] });

@@ -11,14 +11,6 @@
 
 patience_seconds=3
 
-if [ -d /run/systemd/system ]; then
-  section units
-  {
-    timeout "$patience_seconds" systemctl list-units --all --plain --no-legend '*etcd*.service'
-    timeout "$patience_seconds" systemctl list-unit-files --no-legend '*etcd*.service'
-  } 2>/dev/null | sed -n '/ not-found /d; s/\.service .*//p'
-fi
-
 # A unit that starts a container by its name need not say what runs in it.
 signs=etcd
 
@@ -51,6 +43,24 @@ print_starts() {
     sed -nE 's,:[[:space:]]*ExecStart[[:space:]]*=[-@:+!" ]*([^ ]*/(ba|da)?sh +(/))?([^" ]+).*, \3\4,p'
 }
 
+# print_units
+# Those with etcd in their name, and those that start it directly. A template stands for its instances.
+print_units() {
+  set -- '*etcd*.service'
+  while read -r unit_file program; do
+    [ "${program##*/}" = etcd ] && ! grep -qE 'etcd +(gateway|grpc-proxy)' -- "$unit_file" || continue
+    unit_file=${unit_file%.service*}
+    case $unit_file in
+      *@) set -- "$@" "${unit_file##*/}?*.service" ;;
+      *) set -- "$@" "${unit_file##*/}.service" ;;
+    esac
+  done <<STARTS
+$(print_starts)
+STARTS
+  timeout "$patience_seconds" systemctl list-units --all --plain --no-legend -- "$@"
+  timeout "$patience_seconds" systemctl list-unit-files --no-legend -- "$@"
+}
+
 # print_engine_units
 print_engine_units() {
   print_starts | while read -r unit_file script; do
@@ -65,6 +75,11 @@ print_engine_units() {
     cat -- "$script"
   done
 }
+
+if [ -d /run/systemd/system ]; then
+  section units
+  print_units 2>/dev/null | sed -n '/ not-found /d; s/\.service .*//p'
+fi
 
 for runtime in docker podman; do
   if runtime_is_used "$runtime"; then print_containers "$runtime" 2>/dev/null; fi
