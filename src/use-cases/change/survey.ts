@@ -28,10 +28,7 @@ import { disconnectedMembers } from "../../engine/plan/disconnected.js";
 import { hazards } from "../../engine/plan/hazards.js";
 import { closedPortHazards } from "../../engine/plan/hazards/closed-ports.js";
 import { differingSourceHazards } from "../../engine/plan/hazards/differing-sources.js";
-import { firstLogHazards } from "../../engine/plan/hazards/first-log.js";
-import { stopHazards } from "../../engine/plan/hazards/stop-effects.js";
-import { loggedInputHazards } from "../../engine/plan/hazards/logged-input.js";
-import { installHazards } from "../../engine/plan/hazards/machine.js";
+import { hazardsOfSteps } from "../../engine/plan/hazards/of-steps.js";
 import { isEmpty, refused, type Goal, type Plan, type Problem } from "../../engine/plan/plan.js";
 import { withUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
 import { oldestFirst } from "../../base/versions/versions.js";
@@ -267,9 +264,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     ...differingSourceHazards(context, surveyed.sources),
   ];
   const free = converge(request, facts, found);
-  const unfit = [installHazards, loggedInputHazards, stopHazards, firstLogHazards].flatMap((check) =>
-    check(context, free),
-  );
+  const unfit = hazardsOfSteps(context, free);
   const planned = unfit.length === 0 ? free : converge(request, facts, [...found, ...unfit]);
   const later =
     surveyed.later === undefined || planned.stages.length === 0 ? [] : laterRunProblem(spec, surveyed.later);

@@ -5,7 +5,7 @@
 import { namesText } from "../../../base/errors/advice.js";
 import { isAnyAddress } from "../../../cluster-file/any-address.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { hasPlace, placeOf } from "../../../cluster-file/target.js";
+import { clusterTargetOf, hasPlace } from "../../../cluster-file/target.js";
 import { startOf } from "../../observe/member-start.js";
 import { reachableHost } from "../../observe/observation.js";
 import type { HazardContext } from "../hazards.js";
@@ -19,7 +19,8 @@ export function firstLogHazards(context: HazardContext, { stages }: Plan): Probl
     .flatMap(({ steps }) => steps)
     .flatMap((step) => (step.kind === "start-member" && step.joinsByLog === true ? [step.member] : []));
   const [joiner] = joining;
-  if (joiner === undefined) return [];
+  // In a workload, a script of the image may set the flag.
+  if (joiner === undefined || clusterTargetOf(spec).kind !== "machines") return [];
   const others = spec.members.filter(({ name }) => !joining.includes(name));
   const lacking = (members: readonly MemberSpec[]): string[] =>
     members.filter((member) => advertisesLoopback(context, member)).map(({ name }) => name);
@@ -36,9 +37,7 @@ export function firstLogHazards(context: HazardContext, { stages }: Plan): Probl
   return [refuse("E_ADOPT_LAYOUT", joiner, message, "name every member's host with --ssh, so that they are read")];
 }
 
-function advertisesLoopback({ spec, observation }: HazardContext, member: MemberSpec): boolean {
-  // In a container, a script may set the flag.
-  if (placeOf(spec, member).kind !== "owners-unit") return false;
+function advertisesLoopback({ observation }: HazardContext, member: MemberSpec): boolean {
   const flags = startOf(member, reachableHost(observation, member.name))?.flags ?? {};
   const listened = flags["listen-peer-urls"]?.value.split(",")[0];
   if (listened === undefined || flags[flag] !== undefined || !URL.canParse(listened)) return false;

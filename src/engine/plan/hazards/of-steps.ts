@@ -1,0 +1,12 @@
+/** The hazards that depend on which steps a plan has. They are checked on a plan that was made without them. */
+import type { HazardContext } from "../hazards.js";
+import type { Plan, Problem } from "../plan.js";
+import { firstLogHazards } from "./first-log.js";
+import { loggedInputHazards } from "./logged-input.js";
+import { installHazards } from "./machine.js";
+import { stopHazards } from "./stop-effects.js";
+
+const checks = [installHazards, loggedInputHazards, stopHazards, firstLogHazards];
+
+export const hazardsOfSteps = (context: HazardContext, plan: Plan): Problem[] =>
+  checks.flatMap((check) => check(context, plan));
