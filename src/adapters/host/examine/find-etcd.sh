@@ -48,7 +48,8 @@ print_starts() {
 print_units() {
   set -- '*etcd*.service'
   while read -r unit_file program; do
-    [ "${program##*/}" = etcd ] && ! grep -qE 'etcd +(gateway|grpc-proxy)' -- "$unit_file" || continue
+    [ "${program##*/}" = etcd ] || continue
+    if grep -qE 'etcd +(gateway|grpc-proxy)' -- "$unit_file"; then continue; fi
     unit_file=${unit_file%.service*}
     case $unit_file in
       *@) set -- "$@" "${unit_file##*/}?*.service" ;;
