@@ -65,7 +65,7 @@ describe("the place of a member", () => {
     ["is missing", {}, "/var/lib/etcd"],
     ["is a link to nothing", { "/var/lib/etcd": { kind: "link", target: "../../srv/etcd" } }, "/srv/etcd"],
   ])("has the data directory, and not its parent, when that %s", async (_, stats, data) => {
-    const disks = { "/var/lib/etcd": { real: "/var/lib", mount: "/" } };
+    const disks = { "/var/lib/etcd": { real: "/var/lib/etcd", existing: "/var/lib", mount: "/" } };
     expect(await placementOn(first(kubespray), { stats, disks })).toMatchObject({ member: { data } });
   });
 

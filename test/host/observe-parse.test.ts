@@ -135,6 +135,21 @@ describe("parseObservation", () => {
     expect(disks["/opt/etcd/etcd-v3.5.30"]).toMatchObject({ mount: "/opt x", readOnly: true, noExec: true });
   });
 
+  it("resolves a missing path as far as it exists, and never takes its parent for it", () => {
+    const { disks } = observation(
+      ["disks", "1 1 1 1\n".repeat(4)],
+      ["existing", "/var/lib\n/var/lib/quorate\n/\n/opt\n"],
+      ["real", "/srv\n/srv/quorate\n/\n/opt\n"],
+      ["mounts", "d1 / ext4 rw 0 0\nd2 /srv ext4 rw 0 0\n"],
+    );
+    expect(Object.values(disks).map(({ real, existing, mount }) => [real, existing, mount])).toEqual([
+      ["/srv/etcd", "/srv", "/srv"],
+      ["/srv/quorate", undefined, "/srv"],
+      ["/pki/live", "/", "/"],
+      ["/opt/etcd/etcd-v3.5.30", "/opt", "/"],
+    ]);
+  });
+
   it.each([
     ["ActiveState=active\nSubState=running", "running"],
     ["ActiveState=activating\nSubState=start", "starting"],

@@ -204,8 +204,10 @@ export interface PathStat extends Omit<OwnedPath, "path"> {
 }
 
 export interface DiskFact {
-  /** The path, or its nearest parent that exists, with every link resolved. */
+  /** The path with its links resolved, as far as it exists. */
   readonly real: string;
+  /** For a path that is missing: its nearest parent that exists, resolved. The other facts are of that parent. */
+  readonly existing?: string;
   /** Where the disk is mounted. */
   readonly mount: string;
   readonly freeBytes: number;

@@ -80,9 +80,8 @@ function otherPodsOn({ paths }: MemberSpec, { staticPods = {} }: Reachable): Pod
   });
 }
 
-function usesData({ folders, text }: Pod, member: MemberSpec, { disks, stats }: Reachable): boolean {
-  // Of a folder that does not exist, `real` is its nearest parent.
-  const own = dataFolders(member).flatMap((path) => [path, (stats[path] && disks[path]?.real) ?? path]);
+function usesData({ folders, text }: Pod, member: MemberSpec, { disks }: Reachable): boolean {
+  const own = dataFolders(member).flatMap((path) => [path, disks[path]?.real ?? path]);
   const named = folders ?? text.split(/[\s"'=,[\]{}]+/).map((word) => word.replace(/\/$/, ""));
   return named.some((path) => own.includes(path));
 }

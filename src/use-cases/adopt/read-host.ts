@@ -153,15 +153,13 @@ export async function searchHost(
   }
 }
 
-/** For a path that is missing, its disk tells only of the nearest parent, which holds other things too. */
+/** A link to nothing stands for its target, which etcd will create. */
 function realPathsIn({ disks, stats }: Reachable): Record<string, string> {
-  const realOf = (path: string, real: string): string => {
-    const stat = stats[path];
-    if (stat === undefined) return path;
-    const isParent = path.startsWith(posix.join(real, "/"));
-    return stat.target !== undefined && isParent ? posix.resolve(posix.dirname(path), stat.target) : real;
-  };
-  return Object.fromEntries(Object.entries(disks).map(([path, { real }]) => [path, realOf(path, real)]));
+  const entries = Object.entries(disks).map(([path, { real, existing }]): [string, string] => {
+    const target = existing === undefined ? undefined : stats[path]?.target;
+    return [path, target === undefined ? real : posix.resolve(posix.dirname(real), target)];
+  });
+  return Object.fromEntries(entries);
 }
 
 function questionsFor({ flags, sources }: Reading, more: readonly string[]): Partial<HostQuestion> {

@@ -32,15 +32,19 @@ export function disksOf(sections: Sections, paths: readonly string[]): Record<st
   const sizes = sections.lines("disks");
   const real = sections.lines("real");
   if (sizes.length !== paths.length || real.length !== paths.length) return {};
+  const existing = sections.lines("existing");
   const options = mountOptions(sections.lines("mounts"));
   return Object.fromEntries(
     paths.map((path, index) => {
       const resolved = real[index] ?? "/";
       const { mount, flags } = mountOf(options, resolved);
+      const missing = path.slice((existing[index] ?? path).length);
       return [
         path,
         {
-          ...{ real: resolved, mount },
+          real: posix.join(resolved, missing),
+          ...(missing !== "" && { existing: resolved }),
+          mount,
           freeBytes: freeBytes(sizes[index] ?? ""),
           readOnly: flags.includes("ro"),
           noExec: flags.includes("noexec"),

@@ -89,7 +89,9 @@ export function limitsOf({ first, last }: Samples): LimitEvidence | undefined {
 const tightestFirst = (groups: readonly GroupSample[], limit: "cpuCores" | "memoryBytes"): GroupSample[] =>
   groups.filter((group) => group[limit] !== undefined).sort((one, other) => (one[limit] ?? 0) - (other[limit] ?? 0));
 
-export function diskOf({ real, mount, freeBytes, readOnly }: DiskFact, samples: Samples | undefined): DiskEvidence {
+export function diskOf(disk: DiskFact, samples: Samples | undefined): DiskEvidence {
+  const { mount, freeBytes, readOnly } = disk;
+  const real = disk.existing ?? disk.real;
   const device = samples?.last.devices[real];
   return {
     mount,

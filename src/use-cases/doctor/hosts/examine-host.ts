@@ -94,7 +94,10 @@ export async function examineHost(
     }
   }
   const { pid, observed, place, peers, flags = {} } = subject;
-  const paths = [place?.paths.data, place?.paths.walDir].flatMap((path) => observed.disks[path ?? ""]?.real ?? []);
+  const paths = [place?.paths.data, place?.paths.walDir].flatMap((path) => {
+    const disk = observed.disks[path ?? ""];
+    return disk?.existing ?? disk?.real ?? [];
+  });
   async function sampleTwice(): Promise<void> {
     const watched = startFiles(subject);
     await ask({ do: "sample", pid, paths, watched, answer: (sample) => (answers.first = sample) });

@@ -3,7 +3,7 @@
 # user may not enter.
 #
 # Arguments: USER PATH...
-# Output: the sections disks and real, with a line for each path, and the section closed
+# Output: the sections disks, existing and real, with a line for each path, and the section closed
 # Exit codes: none; the next part follows
 
 user=$1
@@ -22,6 +22,8 @@ done
 
 section disks
 stat -f -c '%a %S %c %d' -- "$@" 2>/dev/null
+section existing
+printf '%s\n' "$@"
 section real
 real_paths=$(realpath "$@" 2>/dev/null)
 echo "$real_paths"
