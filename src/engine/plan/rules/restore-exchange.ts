@@ -89,10 +89,15 @@ export const exchangeEverywhere: Rule = (request, now) => {
       ? desiredOf(hidden, memberNamed(hidden, name), version, arch)
       : forStartTogether(spec, member, version, arch);
     return {
-      ...{ kind: "exchange-data", member: name, ...recordFile(request, member, "replaced") },
+      kind: "exchange-data",
+      member: name,
+      ...recordFile(request, member, "replaced"),
       folders: (folders[name] ?? []).map((folder) => ({ ...folder, owner: user, group })),
-      ...{ unit: member.unit, file: { ...unit, ...owner, ...inPlaceOf(adopted) } },
-      ...{ state: paths.state, mount, hasData: data !== "absent" },
+      unit: member.unit,
+      file: { ...unit, ...owner, ...inPlaceOf(adopted) },
+      state: paths.state,
+      mount,
+      hasData: data !== "absent",
       remove: [bootstrapPath(member), keptUnitPath(member), join(paths.state, "recovery.json")],
     };
   });

@@ -4,7 +4,7 @@ import { QuorateError } from "../../../../base/errors/errors.js";
 import type { ContainerStorage, WorkloadMember } from "../../../../cluster-file/workload.js";
 import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "../../host.js";
 import { ShellHost, type ShellHostOptions } from "../../shell-host.js";
-import { ownersConfig } from "../supervisors.js";
+import { ownersConfig } from "../in-place.js";
 import { CallOrder } from "./call-order.js";
 import type { ContainerState } from "./container.js";
 import { HelperShell } from "./volume-shell.js";
