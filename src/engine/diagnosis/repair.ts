@@ -117,7 +117,10 @@ export const needsHosts = ({ kind }: RepairAction): boolean => kind !== "recover
 function reachesHosts(action: RepairAction, { access, members }: ClusterEvidence): boolean {
   if (!needsHosts(action)) return true;
   if (!hasRepairs(access)) return false;
-  const reached = members.filter(({ host }) => host?.state === "reached").map(({ name }) => name);
+  // One that serves another cluster is known by its address, and only its settings have the listed name.
+  const reached = members
+    .filter(({ host }) => host?.state === "reached")
+    .flatMap(({ name, settings }) => [name, settings?.["name"]]);
   if (reached.length === 0) return true;
   if (action.kind === "start" || action.kind === "renew") return action.members.some((name) => reached.includes(name));
   return action.kind !== "rebuild" || reached.includes(action.member);

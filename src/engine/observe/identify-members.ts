@@ -63,7 +63,10 @@ export function identifyMembers(connection: Connection, answers: MemberAnswers):
   const loose = connection.members.flatMap((member, index): Identified[] => {
     const answer = atEndpoints[index];
     if (answer === undefined || entries.some(({ id }) => isFrom(answer, id))) return [];
-    return listed.some(({ endpoint }) => endpoint === answer.endpoint) ? [] : [{ member, endpoint: answer.endpoint }];
+    if (listed.some(({ endpoint }) => endpoint === answer.endpoint)) return [];
+    // An endpoint that was found has its member's name, which stays with the member list.
+    const isTaken = listed.some((one) => one.member.name === member.name);
+    return [{ member: isTaken ? { ...member, name: new URL(answer.url).host } : member, endpoint: answer.endpoint }];
   });
   const all = [...listed, ...loose];
   const etcd = Object.fromEntries(all.flatMap(({ member, endpoint }) => (endpoint ? [[member.name, endpoint]] : [])));

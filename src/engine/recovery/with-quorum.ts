@@ -2,7 +2,7 @@
 import { quorateText } from "../../base/errors/instructions.js";
 import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { hasPlace } from "../../cluster-file/target.js";
+import { clusterTargetOf, hasPlace } from "../../cluster-file/target.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { describeDamage, isUsable, type Damage } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
@@ -77,7 +77,15 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
   const recover = quorateText(connectionFlags(spec), "recover");
   const advice = `Bring back the host of ${away.join(", ")}, or ${toDoWithout(spec)}, and run ${recover} again.`;
   const rest = `No damage was found${repairable.length < reachable.length ? " on the nodes that have a manifest" : ""}.`;
-  return { case: "healthy", summary: `${found} ${away.length > 0 ? advice : rest}`, members: [] };
+  const sentences = [found, away.length > 0 ? advice : rest, ...unlessAlone(spec)];
+  return { case: "healthy", summary: sentences.join(" "), members: [] };
+}
+
+/** A member whose settings name no peers, and which has lost its data, looks the same from its own host. */
+function unlessAlone(spec: Spec): string[] {
+  const [only, another] = spec.members;
+  if (only === undefined || another !== undefined || clusterTargetOf(spec).kind !== "machines") return [];
+  return [`${only.name} lists no other member; if it had any, name all hosts with --ssh.`];
 }
 
 /** As after `etcdutl snapshot restore` with its defaults. */

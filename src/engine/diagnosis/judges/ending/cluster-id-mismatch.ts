@@ -6,6 +6,7 @@ import { lossOfMember, notNeeded, saveKeys } from "../../loss.js";
 import { isEmpty } from "../copies.js";
 import { ongoingEvents, spanOf } from "../log-events.js";
 import { replaceData } from "./replace-data.js";
+import { newBeginning } from "./started-empty.js";
 import { hasRepairs } from "../../evidence/access.js";
 
 const absence = ["peer-down", "voter-never-started", "peer-port-refused"];
@@ -21,6 +22,9 @@ export const clusterIdMismatch: Judge = {
     const isHealthy = evidence.verdict?.state === "healthy";
     // Files of two clusters that do not call each other are no fault.
     if (clusters.size < 2 || (events.length === 0 && (evidence.verdict === undefined || isHealthy))) return [];
+    const founder = isHealthy ? loneFounderIn(evidence) : undefined;
+    const ofClusters = [...clusters].map(([id, all]) => `cluster ${id}: ${[...all].join(", ") || "a peer"}`);
+    if (founder !== undefined) return [{ ...spanOf(events), ...leftBehind(founder), evidence: ofClusters }];
     const [largest, second] = [...clusters].sort(([, a], [, b]) => b.size - a.size);
     const kept = largest !== undefined && largest[1].size > (second?.[1].size ?? 0) ? largest[0] : undefined;
     const isOdd = ({ clusterId }: MemberEvidence): boolean => kept !== undefined && (clusterId ?? kept) !== kept;
@@ -34,13 +38,36 @@ export const clusterIdMismatch: Judge = {
         impact: isHealthy ? "note" : "member",
         certainty: "certain",
         what: whatOf(members, isHealthy),
-        evidence: [...clusters].map(([id, all]) => `cluster ${id}: ${[...all].join(", ") || "a peer"}`),
+        evidence: ofClusters,
         ...(isHealthy ? { remedies: [byHand`stop that member, or correct its peer URLs`] } : mending(evidence, odd)),
         explains: [{ id: "waits-for-quorum" }, { id: "started-empty" }, ...absence.map((id) => ({ id, members }))],
       },
     ];
   },
 };
+
+/** A peer calls only the addresses in its own member list. So a cluster of one that is new here has taken such a place. */
+function loneFounderIn({ members, listed }: ClusterEvidence): MemberEvidence | undefined {
+  const [member] = members;
+  if (member === undefined || members.length > 1 || listed?.length !== 1) return undefined;
+  return isEmpty(member) || newBeginning(member) !== undefined ? member : undefined;
+}
+
+function leftBehind({ name }: MemberEvidence): Omit<Found, "evidence"> {
+  const everyHost = withBlank(command("quorate", "doctor", "--fix", "--ssh", "HOST"));
+  return {
+    members: [name],
+    symptom: "members refuse each other: cluster ID mismatch",
+    impact: "member",
+    certainty: "likely",
+    what: `${name} has bootstrapped an empty cluster, and another cluster still lists its address`,
+    remedies: [
+      byHand`keep clients away from ${name}`,
+      byHand`run ${everyHost}, with --ssh for this host and for each of the other cluster`,
+    ],
+    explains: [{ id: "started-empty" }],
+  };
+}
 
 /** The listed member at whose client URL this one answers, or whose peer URL it has. */
 function asListed({ listed, members }: ClusterEvidence, member: MemberEvidence): MemberEvidence {

@@ -43,7 +43,7 @@ export const startedEmpty: Judge = {
 };
 
 /** A member that joins begins without data too, but does not found a cluster, whose first term with a leader is 2. */
-function newBeginning(member: MemberEvidence): LogEvent | undefined {
+export function newBeginning(member: MemberEvidence): LogEvent | undefined {
   const began = lastEvent(member, "began-empty");
   if (began === undefined) return undefined;
   const served = eventsOf(member, "ready").map(({ run }) => run);
