@@ -1,15 +1,17 @@
 import { expect, test } from "vitest";
 import { firstLogHazards } from "../../src/engine/plan/hazards/first-log.js";
+import { joiningSettings } from "../../src/engine/steps/first-start.js";
 
 const bare = { "listen-peer-urls": "http://10.0.0.1:2380" };
 const whole = { ...bare, "initial-advertise-peer-urls": "http://10.0.0.1:2380" };
 
 /** The settings of each member; undefined for one whose host is not named. The member a joins. */
-function advice(members: Record<string, object | undefined>, joinsByLog = true): string[] {
+function advice(members: Record<string, object | undefined>, joinsByLog = true, place: object = {}): string[] {
   const placed = Object.entries(members).filter(([, settings]) => settings !== undefined);
   const spec = {
+    service: { kind: "owners-unit" },
     members: Object.keys(members).map((name) => ({ name, paths: { unit: "" } })),
-    machines: { members: placed.map(([name]) => ({ name, place: { kind: "owners-unit" } })) },
+    machines: { members: placed.map(([name]) => ({ name, place: { kind: "owners-unit", machine: {}, ...place } })) },
   };
   const hosts = placed.map(([name, settings]) => [name, { reach: "reachable", definition: { settings } }] as const);
   const context = { spec, observation: { hosts: Object.fromEntries(hosts) } };
@@ -33,4 +35,28 @@ test("members that were not read are taken to be set up like the one that was", 
 
 test("a plan without such a join is not refused", () => {
   expect(advice({ a: bare, b: bare }, false)).toEqual([]);
+});
+
+test("a join is not refused where the owner's program can be started once, which a container's cannot", () => {
+  const program = "/usr/bin/etcd";
+  expect(advice({ a: bare, b: bare }, true, { program })).toEqual([]);
+  expect(advice({ a: bare, b: bare }, true, { program, container: { program: "docker" } })).toHaveLength(1);
+});
+
+test("that start has the owner's settings, with the member list in place of any way to bootstrap", () => {
+  const member = { name: "a", peer: { url: "http://10.0.0.1:2380" }, paths: { data: "/var/lib/etcd" } };
+  const written = { ...bare, "quota-backend-bytes": "9", "discovery-srv": "example", "log-outputs": "/var/log/etcd" };
+  const listed = [
+    { id: "1f", name: "", peerUrls: ["http://10.0.0.1:2380"] },
+    { id: "2f", name: "b", peerUrls: ["http://10.0.0.2:2380", "http://b:2380"] },
+    { id: "3f", name: "", peerUrls: ["http://10.0.0.3:2380"] },
+  ];
+  expect(joiningSettings(member as never, written, listed)).toEqual({
+    ...whole,
+    name: "a",
+    "data-dir": "/var/lib/etcd",
+    "quota-backend-bytes": "9",
+    "initial-cluster": "a=http://10.0.0.1:2380,b=http://10.0.0.2:2380,b=http://b:2380,3f=http://10.0.0.3:2380",
+    "initial-cluster-state": "existing",
+  });
 });

@@ -112,6 +112,8 @@ export type HostAction =
       readonly text: string;
       /** A folder for the run script and its log. */
       readonly path: string;
+      /** For a member that must get its data from others before it is ready. */
+      readonly limitSeconds?: number;
       readonly answer: (log: string | undefined) => void;
     }
   /** For each target, the address from which this host dials it and, with `connects`, the result of a TCP connection. */

@@ -111,3 +111,6 @@ export const firstPatchWith = (name: string, version: string): string | undefine
   since[name]?.find((each) => lineOf(each) === lineOf(version));
 
 export const everyFlag: readonly string[] = [...new Set(Object.values(lines).flat())];
+
+/** The environment variable that sets a flag of etcd. */
+export const variableOf = (flag: string): string => `ETCD_${flag.toUpperCase().replaceAll("-", "_")}`;

@@ -1,6 +1,6 @@
 /** Derives etcd's flags, by name without dashes, from its command line, environment and configuration file. Pure. */
 import { booleanOf } from "../../cluster-file/flags/gates.js";
-import { everyFlag, words } from "../../cluster-file/flags/lines.js";
+import { everyFlag, variableOf, words } from "../../cluster-file/flags/lines.js";
 import { settingKind } from "../../cluster-file/flags/kinds.js";
 
 /** Where a flag's value comes from. */
@@ -52,9 +52,7 @@ export function commandLineFlags(words: readonly string[]): Record<string, Flag>
 export const knownFlags = (flags: Flags): Flags =>
   Object.fromEntries(Object.entries(flags).filter(([, { value }]) => !value.includes(unknown)));
 
-const byVariable: ReadonlyMap<string, string> = new Map(
-  everyFlag.map((name) => [`ETCD_${name.toUpperCase().replaceAll("-", "_")}`, name]),
-);
+const byVariable: ReadonlyMap<string, string> = new Map(everyFlag.map((name) => [variableOf(name), name]));
 
 /** Ignores empty values and names that no version of etcd knows, as etcd does. */
 export function environmentFlags(variables: Readonly<Record<string, string>>): Record<string, Flag> {

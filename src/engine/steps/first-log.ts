@@ -3,23 +3,40 @@
  * So it gets an empty one with the IDs of its new entry, as etcd itself writes before it has heard from the leader.
  */
 import { posix } from "node:path";
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
+import { ifEtcdFails, type ListedMember } from "../../adapters/etcd/cluster.js";
+import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
 import { firstSegment, segmentFrames } from "../../adapters/etcd/wal/write-log.js";
 import type { HostAction } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { sha256Of } from "../../base/files/digest.js";
-import { memberNamed } from "../../cluster-file/spec.js";
+import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
+import { unadvertisedPeers } from "../observe/advertised-peers.js";
 import { restoreFolders } from "../observe/restore-folders.js";
+import { canStartOnce, startOnce } from "./first-start.js";
 import type { StepContext } from "./step.js";
 
 const deadline = 5_000;
 
-/** The log arrives whole or not at all, and whatever a start has left in its place is kept beside it. */
-export async function firstLogActions(name: string, context: StepContext): Promise<HostAction[]> {
+/** Gives the member its first data, so that a start with its owner's settings joins. */
+export async function giveFirstLog(name: string, context: StepContext): Promise<void> {
   const { spec, world, hostOf } = context;
   const member = memberNamed(spec, name);
-  const bytes = Buffer.concat([...segmentFrames(await newEntryOf(name, context), undefined, [])]);
-  const observed = hostOf(name);
+  const entry = await newEntryOf(name, context);
+  const isStartedOnce = unadvertisedPeers(spec, hostOf, [name]) !== undefined && canStartOnce(spec, member);
+  await world.host(name).act(exchangeActions(member, isStartedOnce ? undefined : entry, context));
+  if (isStartedOnce) await startOnce(member, entry.listed, context);
+}
+
+/**
+ * The log arrives whole or not at all, and whatever a start has left in its place is kept beside it.
+ * @param identity undefined: the directories are left empty
+ */
+function exchangeActions(
+  member: MemberSpec,
+  identity: WalIdentity | undefined,
+  { spec, world, hostOf }: StepContext,
+): HostAction[] {
+  const observed = hostOf(member.name);
   const ending = new Date(world.clock.now()).toISOString().replace(/[:.]/g, "-");
   const folders = restoreFolders(member, observed?.reach === "reachable" ? observed : undefined, ending);
   const owner = { owner: spec.service.user, group: spec.service.group };
@@ -27,30 +44,35 @@ export async function firstLogActions(name: string, context: StepContext): Promi
   const log = ofLog ?? posix.join(ofData, "member/wal");
   const made = [ofData, posix.join(ofData, "member"), posix.join(ofData, "member/snap"), log];
   const clear = folders.map(({ staged }): HostAction => ({ do: "remove", path: staged }));
-  const file = { path: posix.join(log, firstSegment), mode: "0600", sha256: sha256Of(bytes), ...owner };
   return [
     { do: "stop", unit: member.unit, graceSeconds: 1 },
     ...clear,
     ...made.map((path): HostAction => ({ do: "make-directory", path, mode: "0700", ...owner })),
-    { do: "put-file", ...file, bytes: async () => bytes },
+    ...(identity === undefined ? [] : [{ ...emptyLog(identity), path: posix.join(log, firstSegment), ...owner }]),
     ...folders.map((folder): HostAction => ({ do: "exchange-data", ...folder, ...owner })),
     ...clear,
   ];
+}
+
+function emptyLog(identity: WalIdentity): Omit<Extract<HostAction, { do: "put-file" }>, "path" | "owner" | "group"> {
+  const bytes = Buffer.concat([...segmentFrames(identity, undefined, [])]);
+  return { do: "put-file", mode: "0600", sha256: sha256Of(bytes), bytes: async () => bytes };
 }
 
 /** Only an entry that has never started may begin without data. @throws QuorateError E_CHANGED */
 async function newEntryOf(
   name: string,
   { spec, world, urlOf }: StepContext,
-): Promise<{ readonly clusterId: string; readonly memberId: string }> {
+): Promise<WalIdentity & { readonly listed: readonly ListedMember[] }> {
   const { peer } = memberNamed(spec, name);
   for (const other of spec.members.filter((member) => member.name !== name)) {
     const api = world.cluster.member(urlOf(other.name));
     const status = await api.status(deadline).catch(ifEtcdFails(undefined));
     if (status === undefined || status.leaderId === "0") continue;
     const listing = await api.memberList(deadline).catch(ifEtcdFails(undefined));
-    const entry = listing?.members.find((one) => one.name === "" && one.peerUrls.includes(peer.url));
-    if (entry !== undefined) return { clusterId: status.clusterId, memberId: entry.id };
+    const listed = listing?.members ?? [];
+    const entry = listed.find((one) => one.name === "" && one.peerUrls.includes(peer.url));
+    if (entry !== undefined) return { clusterId: status.clusterId, memberId: entry.id, listed };
   }
   throw new QuorateError("E_CHANGED", `no member with a leader lists a new entry for ${name}`, { where: name });
 }

@@ -1,6 +1,6 @@
 import { canServe, runningQuorum } from "../observe/quorum.js";
 import { withMember, type MemberFacts } from "../observe/facts.js";
-import { firstLogActions } from "./first-log.js";
+import { giveFirstLog } from "./first-log.js";
 import { putText, type TextFile } from "./put-text.js";
 import type { StepBase, StepKind } from "./step.js";
 
@@ -54,9 +54,10 @@ export const startMember: StepKind<StartMember> = {
     });
   },
   async run(step, context) {
-    const settings = step.bootstrap === undefined ? [] : [putText({ ...step.bootstrap, mode: "0644" })];
-    const bootstrap = step.joinsByLog === true ? await firstLogActions(step.member, context) : settings;
-    await context.world.host(step.member).act([...bootstrap, { do: "start", unit: step.unit }]);
+    const { member, unit, bootstrap, joinsByLog = false } = step;
+    if (joinsByLog) await giveFirstLog(member, context);
+    const settings = joinsByLog || bootstrap === undefined ? [] : [putText({ ...bootstrap, mode: "0644" })];
+    await context.world.host(member).act([...settings, { do: "start", unit }]);
   },
 };
 

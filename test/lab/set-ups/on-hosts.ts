@@ -84,3 +84,13 @@ export const debian: SetUp = {
     });
   },
 };
+
+/** etcd's guide says that the bootstrap flags may be removed after the first start. */
+export const withoutBootstrapFlags: SetUp = {
+  ...kubespray,
+  async build(lab, certificatesOf) {
+    await kubespray.build(lab, certificatesOf);
+    const edit = "sed -i '/^ETCD_INITIAL_/d' /etc/etcd.env && systemctl restart etcd";
+    for (const host of lab.hosts) await host.must(`systemctl start etcd && ${edit}`);
+  },
+};

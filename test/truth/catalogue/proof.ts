@@ -33,7 +33,7 @@ const cases: readonly Case[] = [
 const sample = ["--sample", "0.5"];
 
 /** One cluster, and what it must have. */
-class Scene {
+export class Scene {
   keys: Keys = {};
   /** etcd's default. */
   #maxTxnOps = 128;
@@ -83,14 +83,23 @@ async function diagnoseAndRepair(shell: Shell, { fault, repair }: Case): Promise
       "doctor's findings",
     )
     .toBeOneOf(causes);
+  return await runRepair(shell, repair);
+}
+
+/** Gives the cluster's name if quorate asks for it. @returns the exit code */
+export async function runRepair(shell: Shell, repair: Case["repair"]): Promise<number> {
   const words = repair === "recover" ? ["recover", "--yes"] : ["doctor", ...sample, "--fix", "--yes"];
   const { code, stdout, stderr } = await shell.quorate(...words);
   const name = code === 0 ? undefined : /give --yes --name (\S+)/.exec(`${stdout}${stderr}`)?.[1];
   return name === undefined ? code : (await shell.quorate(...words, "--name", name)).code;
 }
 
-/** Declares the tests. They share one cluster, which is set up again after a failure. */
-export function faultsOn(setUp: SetUp): void {
+/**
+ * Declares the tests. They share one cluster, which is set up again after a failure.
+ * @param only the faults to stage; all by default
+ * @returns the scene, for further tests of the file
+ */
+export function faultsOn(setUp: SetUp, only?: readonly FaultName[]): () => Scene {
   let scene: Scene;
   let isSound = false;
   let cluster: SetUpCluster | undefined;
@@ -111,7 +120,7 @@ export function faultsOn(setUp: SetUp): void {
     });
   });
 
-  for (const one of cases) {
+  for (const one of cases.filter(({ fault }) => only?.includes(fault) ?? true)) {
     test(`${one.fault} is repaired by ${one.repair} ${one.overSsh === true ? "over SSH" : "on its host"}`, async () => {
       const place = scene.cluster;
       const hit = one.hits.map((index) => place.memberAt(index));
@@ -133,4 +142,5 @@ export function faultsOn(setUp: SetUp): void {
       return (await Shell.ofOperator(place).quorate("restore", "--snapshot", snapshot, "--yes")).code;
     }, true);
   });
+  return () => scene;
 }

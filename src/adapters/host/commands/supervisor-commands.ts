@@ -52,14 +52,16 @@ export function supervisorCommand(
       return commandOf(controls.controlPlane?.stop(context));
     case "start-control-plane":
       return commandOf(controls.controlPlane?.start(context));
-    case "try-unit":
+    case "try-unit": {
+      const seconds = action.limitSeconds ?? trialLimits.seconds;
       return {
         intent: "start a throw-away etcd",
-        script: textOfCall(controls.trial(action, trialLimits)),
+        script: textOfCall(controls.trial(action, { ...trialLimits, seconds })),
         payload: async () => new TextEncoder().encode(action.text),
-        timeoutMs: timeoutAfter(trialLimits.seconds),
+        timeoutMs: timeoutAfter(seconds),
         answer: (stdout) => action.answer(stdout.trim() === "ready" ? undefined : stdout.trim()),
       };
+    }
   }
 }
 

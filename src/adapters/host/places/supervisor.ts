@@ -35,8 +35,15 @@ export interface Supervisor {
   factsIn(sections: Sections, question: HostQuestion, unitFile: PathStat | undefined): SupervisorFacts;
   /** Where the member's output is kept. */
   logSource(member: MemberSpec): LogSource;
+  /** undefined: the member's program cannot run outside of its definition. */
+  programOf?(place: MachinePlace): OwnersProgram | undefined;
   readonly controls: Controls;
   readonly advice: AdvisedCommands;
+}
+
+export interface OwnersProgram {
+  /** For the action "try-unit". @param settings flags without dashes @throws QuorateError E_HOST_VALUE */
+  unitText(owner: Pick<ServiceSpec, "user" | "group">, settings: Readonly<Record<string, string>>): string;
 }
 
 /** How a member's etcd is to be started. */

@@ -4,10 +4,6 @@ import { quote, quoteUnit } from "../../quote.js";
 import { timeoutAfter, type Controls } from "../controls.js";
 import { controls as ofUnit, dependentsFile, dependentsSeconds } from "../systemd/controls.js";
 
-function onlyOwnUnits(): never {
-  invariant(false, "only quorate's own units are killed and tried");
-}
-
 export const controls: Controls = {
   arrange: (actions) => actions,
   reload: () => undefined,
@@ -24,6 +20,8 @@ export const controls: Controls = {
       timeoutMs: timeoutAfter(2 * grace + dependentsSeconds),
     };
   },
-  kill: onlyOwnUnits,
-  trial: onlyOwnUnits,
+  kill() {
+    invariant(false, "only quorate's own units are killed");
+  },
+  trial: (action, limits) => ofUnit.trial(action, limits),
 };

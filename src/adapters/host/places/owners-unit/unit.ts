@@ -4,6 +4,7 @@ import type { Supervisor } from "../supervisor.js";
 import { systemd } from "../systemd/systemd.js";
 import { controls } from "./controls.js";
 import { factsIn, isInContainer, observationScripts } from "./observe.js";
+import { programOf } from "./program.js";
 
 export const ownersUnit: Supervisor = {
   switchesUser: true,
@@ -20,6 +21,7 @@ export const ownersUnit: Supervisor = {
   observationScripts,
   factsIn,
   logSource: systemd.logSource,
+  programOf,
   controls,
   advice: systemd.advice,
 };

@@ -1,6 +1,6 @@
 /** The unit of a member. */
 import { dirname, join } from "node:path";
-import { everyFlag } from "../../../../cluster-file/flags/lines.js";
+import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.js";
 import type { Spec } from "../../../../cluster-file/spec.js";
 import type { Launch } from "../supervisor.js";
 import { renderUnit } from "./unit.js";
@@ -41,7 +41,7 @@ const inheritable: readonly string[] = [
   ...proxies,
   ...proxies.map((name) => name.toUpperCase()),
   "ETCD_UNSUPPORTED_ARCH",
-  ...everyFlag.map((flag) => `ETCD_${flag.toUpperCase().replaceAll("-", "_")}`),
+  ...everyFlag.map(variableOf),
 ].toSorted();
 
 /** @param inherited variables that the unit sets itself; systemd would unset these too */

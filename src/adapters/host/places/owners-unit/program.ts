@@ -1,0 +1,24 @@
+/** Runs the owner's etcd outside of the owner's unit, with other settings. Pure. */
+import { variableOf } from "../../../../cluster-file/flags/lines.js";
+import type { MachinePlace } from "../../../../cluster-file/place.js";
+import type { OwnersProgram } from "../supervisor.js";
+import { unitArgument, unitAssignment, unitLine } from "../systemd/unit.js";
+
+export function programOf({ program, container }: MachinePlace): OwnersProgram | undefined {
+  if (program === undefined || container !== undefined) return undefined;
+  return {
+    unitText({ user, group }, settings) {
+      // etcd ignores a variable that its version does not know, as it ignored that setting of the owner.
+      const variables = Object.entries(settings).map(([flag, value]) => unitAssignment(variableOf(flag), value));
+      const lines = [
+        "[Service]",
+        "Type=notify",
+        `User=${unitLine(user)}`,
+        `Group=${unitLine(group)}`,
+        ...variables.map((assignment) => `Environment=${assignment}`),
+        `ExecStart=${unitArgument(program)}`,
+      ];
+      return `${lines.join("\n")}\n`;
+    },
+  };
+}

@@ -1,0 +1,67 @@
+/**
+ * Lets a member join that would not find the leader with an empty WAL. Its owner's program runs once beside the owner's
+ * unit, with the bootstrap flags of a join, until it has caught up. Its data then names the other members.
+ */
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
+import { invariant, QuorateError } from "../../base/errors/errors.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import { machinePlaceOf } from "../../cluster-file/target.js";
+import { advertisingFlag } from "../observe/advertised-peers.js";
+import { unknown } from "../observe/flags.js";
+import type { StepContext } from "./step.js";
+
+/** The leader may have to send a database of several gigabytes. */
+const limitSeconds = 1_800;
+
+/** These choose another way to bootstrap or to read the settings, or would hide the output from quorate. */
+const leftOut = /^(discovery|initial-cluster|config-file$|force-new-cluster$|log-outputs?$|enable-log-rotation$)/;
+
+export function canStartOnce(spec: Spec, member: MemberSpec): boolean {
+  const place = machinePlaceOf(spec, member);
+  return place !== undefined && supervisorOf(spec).programOf?.(place) !== undefined;
+}
+
+/** @param listed has the member's new entry, without a name */
+export function joiningSettings(
+  member: MemberSpec,
+  written: Readonly<Record<string, string>>,
+  listed: readonly Pick<ListedMember, "id" | "name" | "peerUrls">[],
+): Record<string, string> {
+  const kept = Object.entries(written).filter(([name, value]) => !leftOut.test(name) && !value.includes(unknown));
+  const entries = listed.flatMap(({ id, name, peerUrls }) => {
+    const label = peerUrls.includes(member.peer.url) ? member.name : name || id;
+    return peerUrls.map((url) => `${label}=${url}`);
+  });
+  return {
+    ...Object.fromEntries(kept),
+    name: member.name,
+    "data-dir": member.paths.data,
+    [advertisingFlag]: member.peer.url,
+    "initial-cluster": entries.join(","),
+    "initial-cluster-state": "existing",
+  };
+}
+
+/** The member's directories must be empty. @throws QuorateError E_MEMBER_FAILED, E_HOST_* */
+export async function startOnce(
+  member: MemberSpec,
+  listed: readonly ListedMember[],
+  { spec, world }: StepContext,
+): Promise<void> {
+  const place = machinePlaceOf(spec, member);
+  const program = place && supervisorOf(spec).programOf?.(place);
+  invariant(program !== undefined, "the place has a program");
+  const settings = joiningSettings(member, place?.definition?.settings ?? {}, listed);
+  const unit = { unit: `quorate-join-${member.peer.port}.service`, text: program.unitText(spec.service, settings) };
+  let log: string | undefined;
+  await world
+    .host(member.name)
+    .act([{ do: "try-unit", ...unit, path: member.paths.state, limitSeconds, answer: (text) => (log = text) }]);
+  if (log === undefined) return;
+  throw new QuorateError("E_MEMBER_FAILED", `etcd on ${member.name} did not catch up with the others`, {
+    where: member.name,
+    found: log,
+    next: "correct what its log shows, and run the same command again",
+  });
+}
