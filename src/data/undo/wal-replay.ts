@@ -1,6 +1,7 @@
 /**
  * Works out what etcd made of the requests in a WAL. A WAL has no results: a comparison may have failed, and a lease,
  * an alarm or a missing permission may have stopped a write. What cannot be decided is taken as applied, with a doubt.
+ * Where there is a database to begin with, a recovery lets etcd itself replay them instead.
  */
 import { nameOf } from "../../adapters/etcd/database/key-index.js";
 import type { PutRequest, RequestOp } from "../../adapters/etcd/proto/rpc.js";

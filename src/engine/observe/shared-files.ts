@@ -1,4 +1,7 @@
-/** What is at `paths.links` and `paths.ca-copy`. A link is quorate's when it leads to quorate's own file of its kind. */
+/**
+ * What is at `paths.links` and `paths.ca-copy`. A link is quorate's when it leads to quorate's own file of its kind.
+ * The copy of the CA is a file that no step changes or removes.
+ */
 import { basename, dirname, join } from "node:path";
 import type { Reachable } from "../../adapters/host/host.js";
 import { directoriesAbove, linksIn, sharedPaths } from "../../cluster-file/shared-paths.js";

@@ -1,4 +1,7 @@
-/** Walks the B+ trees of a bbolt file. Layout: bbolt, bucket.go and internal/common/page.go. */
+/**
+ * Walks the B+ trees of a bbolt file. Layout: bbolt, bucket.go and internal/common/page.go. A scan makes no object per
+ * key and reads no page twice, so the file's size bounds the work.
+ */
 import { DamagedDatabase } from "./bolt-meta.js";
 import { viewOf } from "./byte-view.js";
 import { PageClaims } from "./page-claims.js";

@@ -1,4 +1,7 @@
-/** The calls of one client, with its connection, the token of its user and its default deadline. */
+/**
+ * The calls of one client, with its connection, the token of its user and its default deadline. It logs in, and repeats
+ * a call only when etcd has refused its token. A status is first asked without a token, since a login needs a quorum.
+ */
 import { EtcdError } from "../cluster.js";
 import { isStaleToken, refusalIn } from "../keys/error-names.js";
 import type { DeepPartial } from "../proto/rpc.js";

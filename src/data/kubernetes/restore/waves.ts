@@ -2,6 +2,7 @@
  * The order of the writes. The garbage collector examines an owner that it first learns of from a dependent, and deletes
  * it if it remembers that owner's own owner as absent. Where UIDs stay, such dependents wait for a later wave.
  * The Namespace comes last: until then the API server lets no controller create what is about to be written.
+ * Each object has its own transaction, since Kubernetes takes a revision for the version of one object.
  */
 import { isRestored, type Item } from "./item.js";
 import { isGone, restoredOwner, type Owner, type Owners } from "./ownership.js";

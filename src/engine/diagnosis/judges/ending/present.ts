@@ -1,4 +1,7 @@
-/** A line tells why the last start failed. Whether that still holds is for the present state to show. */
+/**
+ * A line tells why the last start failed. Whether that still holds is for the present state to show: it stays certain
+ * only while the supervisor retries, or the host still shows its cause.
+ */
 import { byHand } from "../../../../base/errors/advice.js";
 import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { eventsOfLastRun } from "../log-events.js";
