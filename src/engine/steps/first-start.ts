@@ -53,11 +53,18 @@ export async function startOnce(
   const program = place && supervisorOf(spec).programOf?.(place);
   invariant(program !== undefined, "the place has a program");
   const settings = joiningSettings(member, place?.definition?.settings ?? {}, listed);
-  const unit = { unit: `quorate-join-${member.peer.port}.service`, text: program.unitText(spec.service, settings) };
+  const { user, group } = spec.service;
   let log: string | undefined;
-  await world
-    .host(member.name)
-    .act([{ do: "try-unit", ...unit, path: member.paths.state, limitSeconds, answer: (text) => (log = text) }]);
+  await world.host(member.name).act([
+    {
+      do: "try-unit",
+      unit: `quorate-join-${member.peer.port}`,
+      text: program.unitText({ unit: member.unit, user, group, settings }),
+      path: member.paths.state,
+      limitSeconds,
+      answer: (text) => (log = text),
+    },
+  ]);
   if (log === undefined) return;
   throw new QuorateError("E_MEMBER_FAILED", `etcd on ${member.name} did not catch up with the others`, {
     where: member.name,

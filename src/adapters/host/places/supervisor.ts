@@ -42,8 +42,13 @@ export interface Supervisor {
 }
 
 export interface OwnersProgram {
-  /** For the action "try-unit". @param settings flags without dashes @throws QuorateError E_HOST_VALUE */
-  unitText(owner: Pick<ServiceSpec, "user" | "group">, settings: Readonly<Record<string, string>>): string;
+  /** For the action "try-unit". @throws QuorateError E_HOST_VALUE */
+  unitText(start: SingleStart): string;
+}
+
+export interface SingleStart extends Pick<ServiceSpec, "user" | "group">, Pick<MemberSpec, "unit"> {
+  /** Flags without dashes. */
+  readonly settings: Readonly<Record<string, string>>;
 }
 
 /** How a member's etcd is to be started. */

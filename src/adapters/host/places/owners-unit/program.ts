@@ -7,10 +7,15 @@ import { unitArgument, unitAssignment, unitLine } from "../systemd/unit.js";
 export function programOf({ program, container }: MachinePlace): OwnersProgram | undefined {
   if (program === undefined || container !== undefined) return undefined;
   return {
-    unitText({ user, group }, settings) {
+    unitText({ unit, user, group, settings }) {
+      const owners = unitLine(`${unit.replace(/\.service$/, "")}.service`);
       // etcd ignores a variable that its version does not know, as it ignored that setting of the owner.
       const variables = Object.entries(settings).map(([flag, value]) => unitAssignment(variableOf(flag), value));
       const lines = [
+        "[Unit]",
+        // If quorate is killed meanwhile, the next start of the owner's unit ends this one first.
+        `Conflicts=${owners}`,
+        `Before=${owners}`,
         "[Service]",
         "Type=notify",
         `User=${unitLine(user)}`,
