@@ -5,6 +5,7 @@ import { asHealed } from "../adapters/records/healing.js";
 import { QuorateError } from "../base/errors/errors.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { readConnectionFile, type ConnectionReading } from "../cluster-file/load-connection.js";
+import { needsHosts } from "../cluster-file/needs-hosts.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { ClusterOptions, Context } from "./context.js";
 import { repairSpecOf } from "./found/repair-spec.js";
@@ -70,6 +71,8 @@ export function clusterSource(
       if (!usesFile() || (namedBy(options) === "search" && !exists())) return specOfFound();
       const { connection, warnings } = await read();
       const spec = specBehind(connection);
+      // Before the connection is amended, which may ask for a password.
+      if (spec === undefined && connection.workload === undefined) throw needsHosts(connection.file);
       if (spec === undefined) return specOfFound();
       if (how?.warn === true) options.onFileWarnings?.(warnings);
       return amendOnce(spec);
