@@ -4,7 +4,6 @@
  */
 import { posix } from "node:path";
 import { ifEtcdFails, type ListedMember } from "../../adapters/etcd/cluster.js";
-import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
 import { firstSegment, segmentFrames } from "../../adapters/etcd/wal/write-log.js";
 import type { HostAction } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
@@ -16,6 +15,13 @@ import { canStartOnce, startOnce } from "./first-start.js";
 import type { StepContext } from "./step.js";
 
 const deadline = 5_000;
+
+interface NewEntry {
+  readonly clusterId: string;
+  readonly memberId: string;
+  /** The member list that has it. */
+  readonly listed: readonly ListedMember[];
+}
 
 /** Gives the member its first data, so that a start with its owner's settings joins. */
 export async function giveFirstLog(name: string, context: StepContext): Promise<void> {
@@ -29,11 +35,11 @@ export async function giveFirstLog(name: string, context: StepContext): Promise<
 
 /**
  * The log arrives whole or not at all, and whatever a start has left in its place is kept beside it.
- * @param identity undefined: the directories are left empty
+ * @param entry undefined: the directories are left empty
  */
 function exchangeActions(
   member: MemberSpec,
-  identity: WalIdentity | undefined,
+  entry: NewEntry | undefined,
   { spec, world, hostOf }: StepContext,
 ): HostAction[] {
   const observed = hostOf(member.name);
@@ -48,22 +54,19 @@ function exchangeActions(
     { do: "stop", unit: member.unit, graceSeconds: 1 },
     ...clear,
     ...made.map((path): HostAction => ({ do: "make-directory", path, mode: "0700", ...owner })),
-    ...(identity === undefined ? [] : [{ ...emptyLog(identity), path: posix.join(log, firstSegment), ...owner }]),
+    ...(entry === undefined ? [] : [{ ...emptyLog(entry), path: posix.join(log, firstSegment), ...owner }]),
     ...folders.map((folder): HostAction => ({ do: "exchange-data", ...folder, ...owner })),
     ...clear,
   ];
 }
 
-function emptyLog(identity: WalIdentity): Omit<Extract<HostAction, { do: "put-file" }>, "path" | "owner" | "group"> {
-  const bytes = Buffer.concat([...segmentFrames(identity, undefined, [])]);
+function emptyLog(entry: NewEntry): Omit<Extract<HostAction, { do: "put-file" }>, "path" | "owner" | "group"> {
+  const bytes = Buffer.concat([...segmentFrames(entry, undefined, [])]);
   return { do: "put-file", mode: "0600", sha256: sha256Of(bytes), bytes: async () => bytes };
 }
 
 /** Only an entry that has never started may begin without data. @throws QuorateError E_CHANGED */
-async function newEntryOf(
-  name: string,
-  { spec, world, urlOf }: StepContext,
-): Promise<WalIdentity & { readonly listed: readonly ListedMember[] }> {
+async function newEntryOf(name: string, { spec, world, urlOf }: StepContext): Promise<NewEntry> {
   const { peer } = memberNamed(spec, name);
   for (const other of spec.members.filter((member) => member.name !== name)) {
     const api = world.cluster.member(urlOf(other.name));
