@@ -69,6 +69,12 @@ describe("the place of a member", () => {
     expect(await placementOn(first(kubespray), { stats, disks })).toMatchObject({ member: { data } });
   });
 
+  test("has the unit's program while its process is just exiting, and shows none", async () => {
+    const machine = first(kubespray);
+    const processes = machine.processes?.map((process) => ({ ...process, executable: "" }));
+    expect(await memberOn({ ...machine, processes })).toMatchObject({ place: { program: "/usr/local/bin/etcd" } });
+  });
+
   test("is none for a process that nothing would start again", async () => {
     const processes = [processIn(undefined, ["etcd", "--data-dir=/srv/etcd"])];
     const machine = { name: "a", address, files: {}, processes };

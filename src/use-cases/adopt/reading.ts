@@ -23,7 +23,7 @@ export function readingOf({ supervisor, process }: Chosen, texts: Texts, inUnit?
   const isStopped = process === undefined;
   const written =
     supervisor.kind === "unit" ? unitReading(supervisor, texts, isStopped) : podReading(supervisor, texts);
-  // Only root and its owner see a process's program and variables. For others, the unit's files stand in.
+  // Only root and its owner see a process's program and variables, and only until it exits. The unit's files stand in.
   const variables = process?.executable === "" ? written?.variables : process?.environment;
   const running = process && inForce(process.arguments, variables ?? process.environment, texts, written?.pod);
   const configuration = [
@@ -43,7 +43,7 @@ export function readingOf({ supervisor, process }: Chosen, texts: Texts, inUnit?
     unset: written?.unset ?? [],
     variables: written?.variables ?? {},
     sources: [...new Set([...(written?.sources ?? []), ...configuration.map(inside)])],
-    binary: process?.executable ?? written?.binary,
+    binary: process?.executable || written?.binary,
     ...(isStopped && written?.lacksFlags === true && { lacksFlags: true }),
   };
 }
