@@ -9,13 +9,14 @@ import type { Release } from "../releases.js";
 
 const fix = "doctor --sample 0.5 --fix --yes --name etcd";
 const keptFile = "/root/.local/state/quorate/here/etcd-solo/cluster.yaml";
+/** A release that observes etcd just as it crashes finds no program, so the unit waits long before its next start. */
 const unit = `[Service]
 Type=notify
 User=store
 Environment=ETCD_NAME=solo ETCD_DATA_DIR=/srv/solo ETCD_QUOTA_BACKEND_BYTES=16777216
 ExecStart=${programs}/etcd
 Restart=on-failure
-RestartSec=3
+RestartSec=1h
 [Install]
 WantedBy=multi-user.target`;
 
