@@ -78,7 +78,8 @@ disaster(
     // Right after the survivor's data is exchanged, and then while the others join.
     for (const boundary of [16, 24]) {
       expect((await scene.operator.killedAt(boundary, ...args)).code).not.toBe(0);
-      await Promise.all([a, b, c].map((host) => host.powerLoss().then(() => host.boot())));
+      // A member without a quorum never finishes its start.
+      await Promise.all([a, b, c].map((host) => host.powerLoss().then(() => host.boot({ awaitsUnits: false }))));
       await scene.fails("E_UNFINISHED", "up", "--yes");
     }
     await scene.must(...args);

@@ -33,7 +33,12 @@ export function execute(argv: readonly string[], options: ExecuteOptions = {}): 
     child.stderr.on("data", (chunk: Buffer) => err.push(chunk));
     child.stdin.on("error", () => undefined); // a command may end before it has read everything
     child.stdin.end(options.input ?? "");
-    const timer = setTimeout(() => child.kill("SIGKILL"), options.timeout ?? 120_000);
+    const timer = setTimeout(() => {
+      child.kill("SIGKILL");
+      // What it has started may hold the pipes open, as the command of nsenter does.
+      child.stdout.destroy();
+      child.stderr.destroy();
+    }, options.timeout ?? 120_000);
     child.on("error", reject);
     child.on("close", (code) => {
       clearTimeout(timer);
