@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
 import { repairFor, type NoRepair, type Repair } from "../../src/engine/diagnosis/repair.js";
+import { finds } from "./sample-evidence.js";
 import { recordings } from "./trials/recordings.js";
 
 const all = recordings();
@@ -95,6 +96,15 @@ describe("repairFor", () => {
     const full = diagnose(evidenceOf("the disk of a member is full")).findings.map((one) => ({ ...one, members }));
     const findings = [...diagnosis.findings, ...full];
     expect(repairFor({ ...diagnosis, findings }, evidence)).toMatchObject({ kind: "none", reason: "person" });
+  });
+
+  test("renews an expired certificate although its member has another fault", () => {
+    const seen = evidenceOf("a damaged database beside a quorum");
+    const evidence = { ...seen, access: { ...seen.access, issuer: { hasOwnCa: true, canIssue: true } } };
+    const members = [evidence.members[0]!.name];
+    const expired = finds("certificate-expired", { members, remedies: [{ kind: "renew-certificates", members }] });
+    const diagnosis = diagnose(evidence, [finds("other", { members }), expired]);
+    expect(repairFor(diagnosis, evidence)).toMatchObject({ kind: "renew", members });
   });
 
   test("never acts on files alone, and changes no member with endpoints alone", () => {

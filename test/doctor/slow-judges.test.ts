@@ -5,6 +5,7 @@ import { slowJudges } from "../../src/engine/diagnosis/judges/slow/judges.js";
 import type { MetricsEvidence, StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
 import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
 import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
+import { logOf } from "./sample-evidence.js";
 
 const start = Date.parse("2026-03-01T12:00:00Z");
 
@@ -78,6 +79,14 @@ test("the syncs of a throttled member are not blamed on its disk", () => {
   const host = { state: "reached", process: { state: "running" }, limits } as const;
   expect(named({ ...member, host })).toEqual(["too-little-cpu, certain"]);
   expect(named(member)).toEqual(["slow-disk, likely"]);
+});
+
+test("on a busy host, a member that waits for its first quorum is not blamed on the CPU", () => {
+  const api = { state: "silent", kind: "deadline", why: "no answer in time" } as const;
+  const host = { state: "reached", process: { state: "running", cpuWaited: 0.6 } } as const;
+  const member = { name: "m1", api, host };
+  expect(named({ ...member, log: logOf({ kind: "start" }) })).toEqual([]);
+  expect(named({ ...member, log: logOf({ kind: "start" }, { kind: "ready" }) })).toEqual(["too-little-cpu, likely"]);
 });
 
 test("a member that is only far from the operator is not slow", () => {

@@ -84,8 +84,9 @@ function continuation({ findings }: Diagnosis, { unfinished, access }: ClusterEv
   return { kind: unfinished?.restore === undefined ? "recover" : "restore", finding, mayLoseData: true, unless: [] };
 }
 
-/** A member that is started or rebuilt would meet the other cause again. */
+/** A member that is started or rebuilt would meet the other cause again. A renewal does neither. */
 function holdsBack({ finding }: NoRepair, repair: Repair): boolean {
+  if (repair.kind === "renew") return false;
   if (finding === undefined || !isOutage(finding) || finding.certainty === "possible") return false;
   if (finding.members.length === 0) return finding.impact === "down";
   return finding.members.some((name) => repair.finding.members.includes(name));

@@ -2,6 +2,7 @@ import { byHand } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding, Found, Judge } from "../../finding.js";
+import { eventsOfLastRun } from "../log-events.js";
 import { ratePerSecond } from "../metrics.js";
 import { someWaiting, waiting } from "./consequences.js";
 import { slowDisks } from "./disks.js";
@@ -51,7 +52,8 @@ function isHarmed(evidence: ClusterEvidence, member: MemberEvidence, { certainty
   const reads = readsOf(member);
   if (reads === undefined) {
     const isLate = certainty === "certain" && hasSlowRead(member);
-    return isLate || isAwaited(member) || lateLeader(evidence, member)?.isPast === false;
+    const isTooSlow = isAwaited(member) && (certainty === "certain" || !isStarting(member));
+    return isLate || isTooSlow || lateLeader(evidence, member)?.isPast === false;
   }
   if (certainty === "certain") return reads.usualMs >= 40 || (reads.raft?.medianMs ?? 0) >= 100;
   return reads.delayMs >= 250 && reads.count >= 3;
@@ -59,6 +61,10 @@ function isHarmed(evidence: ClusterEvidence, member: MemberEvidence, { certainty
 
 /** It is too slow to be measured. */
 const isAwaited = ({ api }: MemberEvidence): boolean => api?.state === "silent" && api.kind === "deadline";
+
+/** Until it has reached a quorum, a member answers nobody, however much CPU it has. */
+const isStarting = (member: MemberEvidence): boolean =>
+  eventsOfLastRun(member, "start", "ready").at(-1)?.kind === "start";
 
 /** The one read of the verdict, which has more time than the timed ones. */
 function hasSlowRead({ api }: MemberEvidence): boolean {

@@ -76,7 +76,8 @@ function aboutExpiry(
   const common = aboutRefusals(evidence, members, links);
   if (links.length > 0) return common;
   const failsClients = evidence.members.some((member) => isSilent(member) && members.includes(member.name));
-  return { ...common, ...(failsClients && effectIn(evidence)), evidence: signs };
+  const explains = [...(common.explains ?? []), { id: "handshakes-rejected" }];
+  return { ...common, ...(failsClients && effectIn(evidence)), evidence: signs, explains };
 }
 
 /** When the last of the CAs ends that may have issued the certificate of a member that does not serve. */
