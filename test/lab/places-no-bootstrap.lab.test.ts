@@ -1,10 +1,9 @@
-import { rmSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
+import { harm, harms } from "../truth/catalogue/harms.js";
 import { faultsOn, runRepair } from "../truth/catalogue/proof.js";
 import { slowlyUntil } from "./place.js";
 import { withoutBootstrapFlags } from "./set-ups/on-hosts.js";
-import { Shell } from "./set-ups/shell.js";
+import { pidFile, Shell } from "./set-ups/shell.js";
 
 const scene = faultsOn(withoutBootstrapFlags, ["a damaged WAL", "a lost quorum"]);
 
@@ -13,7 +12,7 @@ test("a member that has bootstrapped an empty cluster is no healthy one on its h
   const member = cluster.memberAt(1);
   await scene().expectRepaired(async () => {
     await cluster.stop([member]);
-    rmSync(join(cluster.dataOf(member), "member"), { recursive: true });
+    harms["data removed"](cluster.dataOf(member));
     await cluster.start([member]);
     await slowlyUntil("it to serve", async () => (await cluster.etcdctl(member, ["endpoint", "health"])).code === 0);
 
@@ -24,4 +23,22 @@ test("a member that has bootstrapped an empty cluster is no healthy one on its h
     expect(said).toContain("quorate doctor --fix --ssh HOST");
     return await runRepair(Shell.ofOperator(cluster), "doctor --fix");
   }, false);
+});
+
+test("a second run finishes a join during which quorate was killed, and leaves no unit of it", async () => {
+  const { cluster } = scene();
+  const member = cluster.memberAt(1);
+  const host = cluster.hostOf(member);
+  const joinUnits = "ls /run/systemd/system | grep ^quorate-join";
+  await scene().expectRepaired(async () => {
+    await harm(cluster, "WAL damaged", [member]);
+    const shell = await Shell.onHostOf(cluster, 1);
+    const [killed] = await Promise.all([
+      runRepair(shell, "doctor --fix"),
+      host.must(`until ${joinUnits}; do sleep 0.02; done; kill -9 $(cat ${pidFile})`),
+    ]);
+    expect(killed).not.toBe(0);
+    return await runRepair(shell, "doctor --fix");
+  }, false);
+  expect((await host.exec(joinUnits)).stdout).toBe("");
 });

@@ -13,7 +13,7 @@ export const advertisingFlag = "initial-advertise-peer-urls";
 export interface Unadvertised {
   /** The members whose settings lack the flag. */
   readonly members: readonly string[];
-  /** false: these are the ones that join, and others were not read. Members are usually set up alike. */
+  /** false: this is the one that joins, and others were not read. Members are usually set up alike. */
   readonly mayLead: boolean;
 }
 
@@ -21,12 +21,12 @@ export interface Unadvertised {
 export function unadvertisedPeers(
   spec: Spec,
   hostOf: (member: string) => HostObservation | undefined,
-  joining: readonly string[],
+  joiner: string,
 ): Unadvertised | undefined {
   // In a workload, a script of the image may set the flag.
   if (clusterTargetOf(spec).kind !== "machines") return undefined;
   const lacking = spec.members.filter((one) => advertisesLoopback(one, hostOf(one.name))).map(({ name }) => name);
-  const ofOthers = lacking.filter((name) => !joining.includes(name));
+  const ofOthers = lacking.filter((name) => name !== joiner);
   if (ofOthers.length > 0) return { members: ofOthers, mayLead: true };
   const areAllRead = spec.members.every((member) => hasPlace(spec, member));
   return lacking.length === 0 || areAllRead ? undefined : { members: lacking, mayLead: false };

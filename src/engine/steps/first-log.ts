@@ -11,7 +11,7 @@ import { sha256Of } from "../../base/files/digest.js";
 import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
 import { unadvertisedPeers } from "../observe/advertised-peers.js";
 import { restoreFolders } from "../observe/restore-folders.js";
-import { canStartOnce, startOnce } from "./first-start.js";
+import { ownersProgramOf, startOnce } from "./first-start.js";
 import type { StepContext } from "./step.js";
 
 const deadline = 5_000;
@@ -28,9 +28,9 @@ export async function giveFirstLog(name: string, context: StepContext): Promise<
   const { spec, world, hostOf } = context;
   const member = memberNamed(spec, name);
   const entry = await newEntryOf(name, context);
-  const isStartedOnce = unadvertisedPeers(spec, hostOf, [name]) !== undefined && canStartOnce(spec, member);
-  await world.host(name).act(exchangeActions(member, isStartedOnce ? undefined : entry, context));
-  if (isStartedOnce) await startOnce(member, entry.listed, context);
+  const program = unadvertisedPeers(spec, hostOf, name) === undefined ? undefined : ownersProgramOf(spec, member);
+  await world.host(name).act(exchangeActions(member, program === undefined ? entry : undefined, context));
+  if (program !== undefined) await startOnce(member, program, entry.listed, context);
 }
 
 /**

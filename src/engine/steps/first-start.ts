@@ -3,8 +3,9 @@
  * unit, with the bootstrap flags of a join, until it has caught up. Its data then names the other members.
  */
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import type { OwnersProgram } from "../../adapters/host/places/supervisor.js";
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { machinePlaceOf } from "../../cluster-file/target.js";
 import { advertisingFlag } from "../observe/advertised-peers.js";
@@ -17,9 +18,10 @@ const limitSeconds = 1_800;
 /** These choose another way to bootstrap or to read the settings, or would hide the output from quorate. */
 const leftOut = /^(discovery|initial-cluster|config-file$|force-new-cluster$|log-outputs?$|enable-log-rotation$)/;
 
-export function canStartOnce(spec: Spec, member: MemberSpec): boolean {
+/** @returns undefined where the member's program cannot be run by itself, as in a container */
+export function ownersProgramOf(spec: Spec, member: MemberSpec): OwnersProgram | undefined {
   const place = machinePlaceOf(spec, member);
-  return place !== undefined && supervisorOf(spec).programOf?.(place) !== undefined;
+  return place && supervisorOf(spec).programOf?.(place);
 }
 
 /** @param listed has the member's new entry, without a name */
@@ -46,13 +48,11 @@ export function joiningSettings(
 /** The member's directories must be empty. @throws QuorateError E_MEMBER_FAILED, E_HOST_* */
 export async function startOnce(
   member: MemberSpec,
+  program: OwnersProgram,
   listed: readonly ListedMember[],
   { spec, world }: StepContext,
 ): Promise<void> {
-  const place = machinePlaceOf(spec, member);
-  const program = place && supervisorOf(spec).programOf?.(place);
-  invariant(program !== undefined, "the place has a program");
-  const settings = joiningSettings(member, place?.definition?.settings ?? {}, listed);
+  const settings = joiningSettings(member, machinePlaceOf(spec, member)?.definition?.settings ?? {}, listed);
   const { user, group } = spec.service;
   let log: string | undefined;
   await world.host(member.name).act([

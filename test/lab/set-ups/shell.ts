@@ -10,6 +10,8 @@ import { quoted } from "../place.js";
 import { operatorPath, type SetUpCluster } from "./cluster.js";
 
 const timeout = 300_000;
+/** On a host, it has the ID of the last quorate that was started there. */
+export const pidFile = "/run/under-test.pid";
 const installed = new WeakMap<LabHost, string>();
 
 const assignments = (variables: object): string[] => Object.entries(variables).map((pair) => pair.join("="));
@@ -30,7 +32,7 @@ export class Shell {
     installed.set(host, command);
     const env = quoted(["env", ...assignments({ HOME: "/root", ...plainOutput })]);
     return new Shell(cluster, `${host.name}#`, [], (args) =>
-      host.exec(`cd /root && exec ${env} ${command} ${quoted(args)}`, { timeout }),
+      host.exec(`cd /root && echo $$ > ${pidFile} && exec ${env} ${command} ${quoted(args)}`, { timeout }),
     );
   }
 

@@ -2,7 +2,7 @@
 import { namesText } from "../../../base/errors/advice.js";
 import { memberNamed } from "../../../cluster-file/spec.js";
 import { advertisingFlag as flag, unadvertisedPeers } from "../../observe/advertised-peers.js";
-import { canStartOnce } from "../../steps/first-start.js";
+import { ownersProgramOf } from "../../steps/first-start.js";
 import type { HazardContext } from "../hazards.js";
 import { refuse, type Plan, type Problem } from "../plan.js";
 
@@ -13,8 +13,8 @@ export function firstLogHazards({ spec, observation }: HazardContext, { stages }
   return joining
     .flatMap((joiner): Problem[] => {
       // One that has joined may lead by the time that the next joins.
-      const lack = unadvertisedPeers(spec, (name) => observation.hosts[name], [joiner]);
-      if (lack === undefined || canStartOnce(spec, memberNamed(spec, joiner))) return [];
+      const lack = unadvertisedPeers(spec, (name) => observation.hosts[name], joiner);
+      if (lack === undefined || ownersProgramOf(spec, memberNamed(spec, joiner)) !== undefined) return [];
       const settings = `the settings of ${namesText(lack.members)} have no ${flag}`;
       if (!lack.mayLead) {
         const message = `${settings}, and ${joiner} can join only if those of the others have it`;
