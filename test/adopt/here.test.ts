@@ -71,6 +71,12 @@ describe("the search", () => {
     expect((await search({ ...k3s, files: {}, processes: [pod] }, rancher)).map(({ id }) => id)).toEqual(["rke2"]);
   });
 
+  test.each(["quorate-join-2380", "quorate-trial-etcd"])("takes the throw-away unit %s for no member", async (name) => {
+    const units = { etcd: unit, [name]: unitFact(`/run/systemd/system/${name}.service`) };
+    const processes = [processIn(name, ["/usr/bin/etcd"])];
+    expect(await idsOn({ ...ofDebian, units, processes })).toEqual(["etcd"]);
+  });
+
   test("takes a proxy for no member", async () => {
     const processes = [processIn("etcd", ["/usr/bin/etcd", "grpc-proxy", "start"])];
     expect(await idsOn({ ...ofDebian, processes })).toEqual([]);

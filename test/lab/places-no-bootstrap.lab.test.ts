@@ -25,20 +25,25 @@ test("a member that has bootstrapped an empty cluster is no healthy one on its h
   }, false);
 });
 
-test("a second run finishes a join during which quorate was killed, and leaves no unit of it", async () => {
+test("a join during which quorate is killed is no second member, and the next run finishes it", async () => {
   const { cluster } = scene();
   const member = cluster.memberAt(1);
   const host = cluster.hostOf(member);
   const joinUnits = "ls /run/systemd/system | grep ^quorate-join";
+  const joiner = "systemctl show --property=MainPID --value quorate-join-2380";
   await scene().expectRepaired(async () => {
     await harm(cluster, "WAL damaged", [member]);
     const shell = await Shell.onHostOf(cluster, 1);
+    // A large database keeps it as long.
+    const pause = `until pid=$(${joiner}) && [ "$(cat /proc/$pid/comm)" = etcd ]; do :; done; kill -STOP $pid`;
     const [killed] = await Promise.all([
       runRepair(shell, "doctor --fix"),
-      host.must(`until ${joinUnits}; do sleep 0.02; done; kill -9 $(cat ${pidFile})`),
+      host.must(`until ${joinUnits}; do sleep 0.02; done; ${pause}; kill -9 $(cat ${pidFile})`),
     ]);
     expect(killed).not.toBe(0);
+    expect((await shell.quorate("doctor", "--sample", "0.5")).stderr).toContain("Cluster: the unit etcd ");
+    await host.exec(`pid=$(${joiner}); [ $pid = 0 ] || kill -CONT $pid`);
+    await slowlyUntil("the host to end the join", async () => (await host.exec(joinUnits)).code !== 0);
     return await runRepair(shell, "doctor --fix");
   }, false);
-  expect((await host.exec(joinUnits)).stdout).toBe("");
 });

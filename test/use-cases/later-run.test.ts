@@ -33,6 +33,13 @@ describe("a run of another operator", () => {
     expect(await laterRunFor({ "9999-later": journal("running") })).toBeUndefined();
   });
 
+  it("is not reported for members that were found without a cluster file", async () => {
+    const session = world.session();
+    const { observation } = await survey(spec, session);
+    const records = { ledger: { runs: async () => [], read: async () => "" }, host: session.host.bind(session) };
+    expect(await laterRun({ ...spec, machines: {} as never }, records, observation)).toBeUndefined();
+  });
+
   it("is still found after later runs that applied no file", async () => {
     const [run] = await world.operator.ledger.runs();
     expect((await attempt(world, { goal: "stopped" })).report?.outcome).toBe("done");

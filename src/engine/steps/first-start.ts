@@ -8,6 +8,7 @@ import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { machinePlaceOf } from "../../cluster-file/target.js";
+import { throwAwayUnit } from "../../cluster-file/throw-away-unit.js";
 import { advertisingFlag } from "../observe/advertised-peers.js";
 import { unknown } from "../observe/flags.js";
 import type { StepContext } from "./step.js";
@@ -58,7 +59,7 @@ export async function startOnce(
   await world.host(member.name).act([
     {
       do: "try-unit",
-      unit: `quorate-join-${member.peer.port}`,
+      unit: throwAwayUnit("join", member.peer.port),
       text: program.unitText({ unit: member.unit, user, group, settings }),
       path: member.paths.state,
       limitSeconds,

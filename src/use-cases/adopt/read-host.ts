@@ -17,6 +17,7 @@ import type { Target } from "./target.js";
 import { manifestCopies } from "../../engine/observe/static-pod.js";
 import { stoppedManifest } from "../../adapters/host/places/supervisors.js";
 import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
+import { isThrowAwayUnit } from "../../cluster-file/throw-away-unit.js";
 import { isStaticPod, k3sData, kubeadmCertificates, manifestOn, stillWorks } from "./pods.js";
 import { startIn } from "../../engine/observe/member-start.js";
 import { containerInUnit } from "./containers/in-unit.js";
@@ -218,7 +219,8 @@ async function observe(
       `commands on ${host.name} do not run as root, and only root can read how etcd was started`,
       { where: host.name },
     );
-  return observed;
+  const processes = observed.processes?.filter(({ unit }) => !isThrowAwayUnit(unit));
+  return processes === undefined ? observed : { ...observed, processes };
 }
 
 /**

@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Observation } from "../../engine/observe/observation.js";
 import type { Problem } from "../../engine/plan/plan.js";
+import { hasClusterFile } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { RunEvent } from "../../engine/apply/events.js";
 import type { Ledger } from "../../adapters/records/ledger.js";
@@ -24,6 +25,8 @@ export interface LaterRun extends Pick<Begun, "run" | "operator" | "machine" | "
  *   run; runs such as `defrag` do not count, since they revert no change of another operator
  */
 export async function laterRun(spec: Spec, world: Records, { hosts }: Observation): Promise<LaterRun | undefined> {
+  // Without a file, a plan applies nothing that could undo that run.
+  if (!hasClusterFile(spec)) return undefined;
   const own = await world.ledger.runs();
   const runsOf = (member: MemberSpec): string[] => runsOn(member, hosts[member.name]);
   const foreign = [...new Set(spec.members.flatMap(runsOf))].filter((run) => !own.includes(run)).sort();

@@ -1,6 +1,7 @@
 /** Before a restore stops a member, every host shows that it can run the new one. */
 import { join } from "node:path";
 import type { Endpoint, MemberSpec, Spec } from "../../../cluster-file/spec.js";
+import { throwAwayUnit } from "../../../cluster-file/throw-away-unit.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { peersOf } from "../../observe/peer-routes.js";
 import { liveSet, trustPaths, trustRoot } from "../../observe/question.js";
@@ -37,7 +38,7 @@ function trialOf(request: PlanRequest, now: Facts, member: MemberSpec): TryHost 
   return {
     kind: "try-host",
     member: member.name,
-    unit: { unit: `quorate-trial-${spec.name}`, text: unit.text, path: state },
+    unit: { unit: throwAwayUnit("trial", spec.name), text: unit.text, path: state },
     folders: [
       ...[state, ...(trust.length > 0 ? [root] : [])].map((path) => ({ path, mode: "0755", ...owner })),
       { path: data, mode: "0700", owner: spec.service.user, group: spec.service.group },
