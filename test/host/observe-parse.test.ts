@@ -120,7 +120,7 @@ describe("parseObservation", () => {
   it("finds the disk of every path", () => {
     const paths = ["/var/lib/etcd", "/var/lib/quorate", "/pki/live", "/opt/etcd/etcd-v3.5.30"];
     const sizes = ["10 4096 5 5", "10 4096 5 0", "10 4096 0 0", "10 4096 5 5"].join("\n");
-    const mounts = "d1 / ext4 rw,relatime 0 0\nd2 /opt\\040x ext4 ro,noexec 0 0\n";
+    const mounts = "1 0 8:1 / / rw,relatime - ext4 d1 rw\n2 1 8:2 / /opt\\040x rw,noexec - ext4 d2 ro\n";
     const { disks } = observation(
       ["disks", sizes],
       ["real", "/var/lib\n/var/lib\n/pki\n/opt x/etcd\n"],
@@ -135,12 +135,33 @@ describe("parseObservation", () => {
     expect(disks["/opt/etcd/etcd-v3.5.30"]).toMatchObject({ mount: "/opt x", readOnly: true, noExec: true });
   });
 
+  it("takes a directory that a sandbox binds onto itself for no disk, unlike one that is bound elsewhere", () => {
+    const mounts = [
+      "1 0 8:1 / / ro - ext4 d1 rw",
+      "2 1 8:2 /sub /var ro - ext4 d2 rw",
+      "3 2 8:2 /sub/lib /var/lib rw - ext4 d2 rw",
+      "4 1 8:1 /srv/pki /pki rw - ext4 d1 rw",
+      "5 1 8:1 /opt /opt rw - ext4 d1 rw",
+    ];
+    const { disks } = observation(
+      ["disks", "1 1 1 1\n".repeat(4)],
+      ["real", "/var/lib/etcd\n/var/quorate\n/pki/live\n/opt/etcd\n"],
+      ["mounts", mounts.join("\n")],
+    );
+    expect(Object.values(disks).map(({ mount, boundFrom, readOnly }) => [mount, boundFrom, readOnly])).toEqual([
+      ["/var/lib", "/var", false],
+      ["/var", undefined, true],
+      ["/pki", undefined, false],
+      ["/opt", "/", false],
+    ]);
+  });
+
   it("resolves a missing path as far as it exists, and never takes its parent for it", () => {
     const { disks } = observation(
       ["disks", "1 1 1 1\n".repeat(4)],
       ["existing", "/var/lib\n/var/lib/quorate\n/\n/opt\n"],
       ["real", "/srv\n/srv/quorate\n/\n/opt\n"],
-      ["mounts", "d1 / ext4 rw 0 0\nd2 /srv ext4 rw 0 0\n"],
+      ["mounts", "1 0 8:1 / / rw - ext4 d1 rw\n2 1 8:2 / /srv rw - ext4 d2 rw\n"],
     );
     expect(Object.values(disks).map(({ real, existing, mount }) => [real, existing, mount])).toEqual([
       ["/srv/etcd", "/srv", "/srv"],

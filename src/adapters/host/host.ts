@@ -210,6 +210,8 @@ export interface DiskFact {
   readonly existing?: string;
   /** Where the disk is mounted. */
   readonly mount: string;
+  /** Where `mount` only binds a directory onto itself, as in a unit's sandbox: the mount point of the disk. */
+  readonly boundFrom?: string;
   readonly freeBytes: number;
   readonly readOnly: boolean;
   readonly noExec: boolean;

@@ -11,7 +11,7 @@ import { isFounder } from "./founded-anew.js";
 import { directoriesOn, mountPointsOn, placeFacts, releasesOf, unknownHost } from "./host-facts.js";
 import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js";
 import { isOccupied, otherUsers } from "./leftovers.js";
-import { isMarkedElsewhere } from "./marked-disks.js";
+import { isMarkedElsewhere, mountsOf } from "./marked-disks.js";
 import { awaitedMembers, listFacts, readListing, type Listing } from "./member-list.js";
 import { newNodeFacts } from "./new-node.js";
 import { nodeFacts } from "./node-facts.js";
@@ -209,7 +209,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     setAside: readMarker(host.marker)?.adopted?.dropIns,
     data: isFounder(observation.etcd[member.name]) ? "foreign" : dataFact(host, up, clusterId, listing),
     ...(isOccupied(member, host, clusterId, isFormed) && { occupied: true }),
-    mount: host.disks[member.paths.data]?.mount,
+    mount: mountsOf(member, host).mount,
     ...mountPointsOn(member, host),
     marker: readMarker(host.marker) === undefined ? "no" : "yes",
     ...(isMarkedElsewhere(member, host) && { markedElsewhere: true }),

@@ -7,8 +7,8 @@ export type Mounts = Pick<MemberMarker, "mount" | "walMount">;
 
 export function mountsOf({ paths }: MemberSpec, host: HostObservation | undefined): Mounts {
   if (host?.reach !== "reachable") return {};
-  const walMount = paths.wal === undefined ? undefined : host.disks[paths.wal]?.mount;
-  return { mount: host.disks[paths.data]?.mount, walMount };
+  const mountOf = (path: string): string | undefined => host.disks[path]?.boundFrom ?? host.disks[path]?.mount;
+  return { mount: mountOf(paths.data), walMount: paths.wal === undefined ? undefined : mountOf(paths.wal) };
 }
 
 interface MountChange {

@@ -1,5 +1,6 @@
 /** Parses the output of sample.sh; proc(5) describes the fields. Pure; accepts any input. */
 import { posix } from "node:path";
+import { mountsAbove, mountsIn } from "../observe/mount-info.js";
 import type { Sections } from "../observe/observe-sections.js";
 import { runningStart } from "../places/systemd/foreign-start.js";
 import type { CpuSample, DeviceSample, FileChange, HostSample, ProcessSample } from "./examination.js";
@@ -86,19 +87,8 @@ function processIn(files: KernelFiles, sections: Sections): ProcessSample | unde
   };
 }
 
-/** The last of the longest mount points that contain the path hides all others. */
 function deviceOf(files: KernelFiles, path: string): DeviceSample | undefined {
-  const mounts = (files.get("/proc/self/mountinfo") ?? []).map((line) => {
-    const [before, after] = line.split(" - ").map(wordsOf);
-    const point = (before?.[4] ?? "").replace(/\\([0-7]{3})/g, (_, octal: string) =>
-      String.fromCharCode(Number.parseInt(octal, 8)),
-    );
-    return { point, numbers: before?.[2], fileSystem: after?.[0] ?? "", device: after?.[1] ?? "" };
-  });
-  const mount = mounts
-    .filter(({ point }) => point === "/" || (point !== "" && `${path}/`.startsWith(`${point}/`)))
-    .sort((one, other) => one.point.length - other.point.length)
-    .at(-1);
+  const mount = mountsAbove(mountsIn(files.get("/proc/self/mountinfo") ?? []), path).at(-1);
   if (mount === undefined) return undefined;
   // btrfs has a device number of its own.
   const counters = (files.get("/proc/diskstats") ?? [])

@@ -1,6 +1,7 @@
-/** Parses the output of stat and /proc/self/mounts. Pure; accepts any input. */
+/** Parses the output of stat and the mounts. Pure; accepts any input. */
 import { posix } from "node:path";
 import type { DiskFact, PathStat } from "../host.js";
+import { diskPointOf, mountsAbove, mountsIn } from "./mount-info.js";
 import type { Sections } from "./observe-sections.js";
 
 const kinds: Readonly<Record<number, PathStat["kind"]>> = { 0o100000: "file", 0o040000: "dir", 0o120000: "link" };
@@ -33,11 +34,13 @@ export function disksOf(sections: Sections, paths: readonly string[]): Record<st
   const real = sections.lines("real");
   if (sizes.length !== paths.length || real.length !== paths.length) return {};
   const existing = sections.lines("existing");
-  const options = mountOptions(sections.lines("mounts"));
+  const mounts = mountsIn(sections.lines("mounts"));
   return Object.fromEntries(
     paths.map((path, index) => {
       const resolved = real[index] ?? "/";
-      const { mount, flags } = mountOf(options, resolved);
+      // Found by path: bind mounts share a device number, but may differ in their options.
+      const { point: mount = "/", options = [] } = mountsAbove(mounts, resolved).at(-1) ?? {};
+      const diskPoint = diskPointOf(mounts, resolved);
       const missing = path.slice((existing[index] ?? path).length);
       return [
         path,
@@ -45,9 +48,10 @@ export function disksOf(sections: Sections, paths: readonly string[]): Record<st
           real: posix.join(resolved, missing),
           ...(missing !== "" && { existing: resolved }),
           mount,
+          ...(diskPoint !== mount && { boundFrom: diskPoint }),
           freeBytes: freeBytes(sizes[index] ?? ""),
-          readOnly: flags.includes("ro"),
-          noExec: flags.includes("noexec"),
+          readOnly: options.includes("ro"),
+          noExec: options.includes("noexec"),
         },
       ];
     }),
@@ -59,23 +63,4 @@ function freeBytes(line: string): number {
   const [blocks = 0, size = 0, inodes = 0, freeInodes = 0] = line.split(" ").map(Number);
   const free = inodes > 0 && freeInodes === 0 ? 0 : blocks * size;
   return Number.isFinite(free) ? free : 0;
-}
-
-/** The mount that a path is on. Found by path: bind mounts share a device number, but may differ in their options. */
-function mountOf(options: ReadonlyMap<string, string[]>, path: string): { mount: string; flags: string[] } {
-  for (let point = path; ; point = posix.dirname(point)) {
-    const found = options.get(point);
-    if (found !== undefined || point === "/" || point === ".") return { mount: point, flags: found ?? [] };
-  }
-}
-
-/** Options by mount point. The last mount on a point hides the earlier ones. */
-function mountOptions(lines: readonly string[]): Map<string, string[]> {
-  const options = new Map<string, string[]>();
-  for (const line of lines) {
-    const [, point = "", , flags = ""] = line.split(" ");
-    const path = point.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
-    options.set(path, flags.split(","));
-  }
-  return options;
 }

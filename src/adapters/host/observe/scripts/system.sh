@@ -42,7 +42,7 @@ fi
 
 # One process prints both sections: it reads the line between them from a here-document.
 section net
-head -q -c 1048576 /proc/net/fib_trie /proc/net/if_inet6 /proc/self/fd/3 /proc/self/mounts 2>/dev/null 3<<END
+head -q -c 1048576 /proc/net/fib_trie /proc/net/if_inet6 /proc/self/fd/3 /proc/self/mountinfo 2>/dev/null 3<<END
 
 @${nonce:?} mounts
 END
