@@ -20,6 +20,8 @@ clean_up() {
   systemctl daemon-reload
 }
 trap 'clean_up 2>/dev/null' EXIT
+# When quorate is gone, the answer causes SIGPIPE, and dash runs no EXIT trap after a signal.
+trap 'exit 1' HUP PIPE
 
 {
   cat
