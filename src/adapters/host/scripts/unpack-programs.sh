@@ -12,6 +12,7 @@ image=$2
 container=$("$engine" create --pull=never --network=none --label=quorate=helper --entrypoint=sleep -- "$image" 0) ||
   exit 0
 trap '"$engine" rm --force --volumes -- "$container" >/dev/null' EXIT
+trap 'exit 1' HUP INT PIPE TERM
 folder=$(mktemp -d /var/tmp/quorate-programs-XXXXXXXX) || exit 0
 
 for inside in /usr/local/bin /usr/bin /opt/bitnami/etcd/bin ""; do

@@ -19,6 +19,7 @@ timeout -s KILL "$limit_seconds" sh run.sh >>log 2>&1 </dev/null &
 member=$!
 # timeout leads a process group of its own.
 trap 'kill -KILL "-$member" 2>/dev/null || :; wait' EXIT
+trap 'exit 1' HUP INT PIPE TERM
 
 while :; do
   # etcd 3.4 prints only the second text.

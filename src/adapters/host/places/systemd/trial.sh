@@ -21,7 +21,7 @@ clean_up() {
 }
 trap 'clean_up 2>/dev/null' EXIT
 # When quorate is gone, the answer causes SIGPIPE, and dash runs no EXIT trap after a signal.
-trap 'exit 1' HUP PIPE
+trap 'exit 1' HUP INT PIPE TERM
 
 {
   cat
