@@ -62,7 +62,7 @@ function isHarmed(evidence: ClusterEvidence, member: MemberEvidence, { certainty
 /** It is too slow to be measured. */
 const isAwaited = ({ api }: MemberEvidence): boolean => api?.state === "silent" && api.kind === "deadline";
 
-/** Until it has reached a quorum, a member answers nobody, however much CPU it has. */
+/** Until it has reached a quorum, a member is unavailable, however much CPU it has. */
 const isStarting = (member: MemberEvidence): boolean =>
   eventsOfLastRun(member, "start", "ready").at(-1)?.kind === "start";
 
