@@ -2,6 +2,7 @@
 import type { ChangeResult } from "../library/change/result.js";
 import { failureLines, problemBlocks, problemLines } from "../render/error-text.js";
 import { healthSummary } from "../render/health-lines.js";
+import { leftLines } from "../render/left-lines.js";
 import { nothingMoreToDo, nothingToDo, planLines } from "../render/plan-text.js";
 import { fitted } from "../render/wrap.js";
 import type { View } from "./live-view.js";
@@ -31,7 +32,15 @@ export function printResult(session: Session, result: ChangeResult, view?: View)
   else if (outcome === "degraded") session.note(...problems.flatMap((one) => problemLines(one, session.layout)));
   else if (outcome === "interrupted")
     session.note("Stopped after the current stage. Run the same command again to continue.");
-  else if (outcome === "failed" && !session.json) printFailedSteps(session, result, view);
+  else if (outcome === "failed") printFailure(session, result, view);
+}
+
+function printFailure(session: Session, result: ChangeResult, view: View | undefined): void {
+  const { members, undone = false } = result;
+  if (!session.json) printFailedSteps(session, result, view);
+  if (members === undefined) return;
+  session.event({ type: "members-left", members, undone, command: session.command });
+  session.note("", ...leftLines(members, undone, session.layout.width), `  ${session.command}`);
 }
 
 function printNoRun(session: Session, { plan, outcome }: ChangeResult, followsRun: boolean): void {

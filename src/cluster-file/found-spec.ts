@@ -40,6 +40,8 @@ export interface FoundPaths {
   readonly walDir: string | undefined;
   readonly state: string;
   readonly unit?: string | undefined;
+  /** Names in `data` of files that a start script keeps about the data. */
+  readonly notes?: readonly string[] | undefined;
   /** Only a static pod's, which a repair moves. No step can name another definition of the owner. */
   readonly manifest?: string | undefined;
 }
@@ -59,8 +61,11 @@ const releasedHost: HostSpec = {
   ports: "direct",
 };
 
+/** What Bitnami's scripts write into the data directory. It is true only of the data beside it. */
+export const bitnamiNotes: readonly string[] = ["member_id", "new_member_envs"];
+
 export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths: FoundPaths): MemberSpec {
-  const { data, walDir, state, unit = "etcd", manifest } = paths;
+  const { data, walDir, state, unit = "etcd", manifest, notes = [] } = paths;
   const peer = endpointAt(peerUrl);
   return {
     name,
@@ -71,6 +76,7 @@ export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths
     unit,
     paths: {
       data,
+      dataEntries: ["member", ...notes],
       wal: walDir,
       walDir,
       certificates: posix.join(state, "certificates"),

@@ -151,6 +151,8 @@ export type HostSpec =
 export interface PathsSpec {
   /** --data-dir. */
   readonly data: string;
+  /** Where `data` is somebody else's directory: the names in it that a repair moves. All others stay. */
+  readonly dataEntries?: readonly string[] | undefined;
   /** Folder for the write-ahead log, when it is outside `data`. For etcd only; moved and removed like `data`. */
   readonly wal: string | undefined;
   /** --wal-dir: the same folder as `wal`, or the folder `wal` in it. */

@@ -59,6 +59,8 @@ export interface ContainerListener {
 export interface ContainerStorage {
   readonly data: string;
   readonly walDir: string | undefined;
+  /** Names in `data` of files that a start script keeps about the data. */
+  readonly notes?: readonly string[];
   /** The mount points that have them, that of `data` first. */
   readonly volumes: readonly [string, ...string[]];
 }

@@ -110,6 +110,13 @@ export interface Cluster {
   recover(options?: job.RecoverOptions): Promise<job.RecoverResult>;
   /** Replace wrong or broken data of a member by that of the others, and compare the members' data. */
   rebuild(options: job.RebuildOptions): Promise<job.RebuildResult>;
+  /**
+   * Prepare a restore, a recovery or a rebuild, stage and start its data, and remove that again. No member stops, and no
+   * key is written. An obstacle is a result, not an error.
+   */
+  rehearse(options?: job.RehearseOptions): Promise<job.Rehearsal>;
+  /** The last rehearsal of each repair on this machine, newest first. */
+  rehearsals(): Promise<readonly job.Rehearsal[]>;
   /** Remove superseded revisions. */
   compact(options?: job.CompactOptions): Promise<job.ChangeResult>;
   /** Defragment the members with much free space, one at a time. */

@@ -51,6 +51,7 @@ import { readKeys } from "./keys/read-keys.js";
 import { restoreKeys } from "./keys/restore-keys.js";
 import { restoreNamespace } from "./keys/restore-namespace.js";
 import { writeKeys } from "./keys/write-keys.js";
+import { rehearsals, rehearse } from "./rehearse/rehearse.js";
 import { restore } from "./restore/restore.js";
 import { undoRestore } from "./restore/undo-restore.js";
 import { compact } from "./upkeep/compact.js";
@@ -191,6 +192,8 @@ export function clusterOf(calls: Calls): Cluster {
     fix: bind("fix", fix),
     recover: bindChange("recover", recover),
     rebuild: bindChange("rebuild", rebuild),
+    rehearse: bind("rehearse", rehearse),
+    rehearsals: bind("rehearsals", rehearsals),
     compact: bindChange("compact", compact),
     defrag: bindChange("defrag", defrag),
     recoverSpace: bindChange("recoverSpace", recoverSpace),

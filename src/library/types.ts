@@ -1,4 +1,5 @@
 /** The options and results of the jobs. */
+export type { Rehearsal } from "../adapters/records/rehearsal.js";
 export type { Replayed } from "../data/archive/snapshot-at.js";
 export type { Activity, NamedWrites, ObjectWriter, Writes } from "../data/keys/usage/activity.js";
 export type { Amounts, NamedAmounts, Usage, UsageChoice } from "../data/keys/usage/usage.js";
@@ -48,6 +49,7 @@ export type { ReadKeysOptions } from "./keys/read-keys.js";
 export type { RestoreKeysOptions, RestoreKeysResult } from "./keys/restore-keys.js";
 export type { RestoreNamespaceOptions, RestoreNamespaceResult } from "./keys/restore-namespace.js";
 export type { WriteKeysOptions } from "./keys/write-keys.js";
+export type { RehearseOptions } from "./rehearse/rehearse.js";
 export type { RestoreOptions, RestoreResult } from "./restore/restore.js";
 export type { CompactOptions } from "./upkeep/compact.js";
 export type { DefragOptions } from "./upkeep/defrag.js";

@@ -72,7 +72,7 @@ const tunnelTimeoutMs = 8_000;
 /** The part of the world that is needed to send requests to the members. */
 export type ClusterApi = Pick<
   World,
-  "cluster" | "authority" | "ledger" | "through" | "clock" | "openNode" | "containers" | "close"
+  "cluster" | "authority" | "foundLogin" | "ledger" | "through" | "clock" | "openNode" | "containers" | "close"
 >;
 
 /** What `ClusterApi` is for a connection without a cluster file. */
@@ -156,14 +156,14 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       hosts.set(name, opened);
       return opened;
     },
-    async salvage(member, order) {
+    async salvage(member, order, copyDatabase) {
       const { salvage } = await import("../data/salvage/salvage.js");
       const { etcdForProof } = await import("../adapters/release/for-proof.js");
       // The version of an image may be one that no source has. Its line reads the same files.
       const programs = platformKeeps(spec, "versions")
         ? await etcdForProof(releaseForTrials(spec), order.version, process.env, ofMembers)
         : await world.release.fetch(order.version, thisArch());
-      return salvage(programs.path, world.host(member.name), member, order);
+      return salvage(programs.path, world.host(member.name), member, order, copyDatabase);
     },
     release: openRelease(spec.release, process.env, options.notice),
     ledger,
@@ -238,7 +238,8 @@ async function clusterApi(
 ): Promise<Omit<ClusterApi, "ledger">> {
   if (wasFound(spec)) {
     const api = await openEndpoints(spec, clock);
-    return { ...api, cluster: withReportedQuota(api.cluster, milliseconds), authority: openAuthority(spec, options) };
+    const cluster = withReportedQuota(api.cluster, milliseconds);
+    return { ...api, cluster, authority: openAuthority(spec, options), foundLogin: api.authority };
   }
   const tunnels = openTunnels(everyone(withFormer(spec, knownMembers)));
   const through = tunnels && { through: tunnels.through };

@@ -52,6 +52,8 @@ export interface World {
   host(member: string): Host;
   cluster: Cluster;
   authority: Authority;
+  /** Only for members that were found, whose `authority` has nothing: the certificate that quorate shows them. */
+  foundLogin?: ClientTrust;
   release: Release;
   ledger: Ledger;
   passwords: Passwords;
@@ -74,9 +76,10 @@ export interface World {
   ): Promise<ScratchEtcd>;
   /**
    * Make the data of a cluster of one on this machine, from the files of a member, which are only read.
+   * @param copyDatabase writes the member's database to a file, for one whose own file keeps changing
    * @throws QuorateError E_CHANGED, E_HOST_*, E_RELEASE_*, E_SCRATCH_ETCD, E_SNAPSHOT
    */
-  salvage?(member: MemberSpec, order: SalvageOrder): Promise<Salvaged>;
+  salvage?(member: MemberSpec, order: SalvageOrder, copyDatabase?: (to: string) => Promise<void>): Promise<Salvaged>;
   /** Path of the local socket for this port; undefined when it is reached directly. @throws QuorateError E_SSH_* */
   through?: Through;
   /** Check that this member could be reached if it were fenced. @throws QuorateError E_FENCE */

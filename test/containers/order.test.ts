@@ -49,15 +49,27 @@ test("data is moved only after the container has stopped", async () => {
 
 test("a container starts only after its files were changed", async () => {
   const seen: boolean[] = [];
-  const { start, moveAside } = hostWith(async (path) => void seen.push(existsSync(path)));
+  const { stop, start, moveAside } = hostWith(async (path) => void seen.push(existsSync(path)));
+  await stop();
   await Promise.all([moveAside(), start()]);
-  expect(seen).toEqual([false]);
+  expect(seen).toEqual([true, false]);
 });
 
 test("data stays when the stop before it fails, and a later call is not affected", async () => {
-  const { data, stop, moveAside } = hostWith(() => Promise.reject(new Error("denied")));
+  const refusals = [new Error("denied")];
+  const { data, stop, moveAside } = hostWith(async () => {
+    const refusal = refusals.pop();
+    if (refusal !== undefined) throw refusal;
+  });
   const outcomes = await Promise.allSettled([stop(), moveAside()]);
   expect([...outcomes.map(({ status }) => status), existsSync(data)]).toEqual(["rejected", "rejected", true]);
-  await moveAside();
+  await Promise.all([stop(), moveAside()]);
   expect(existsSync(data)).toBe(false);
+});
+
+test("data stays when something has started the container since its stop", async () => {
+  const { data, stop, start, moveAside } = hostWith(async () => {});
+  await Promise.all([stop(), start()]);
+  await expect(moveAside()).rejects.toMatchObject({ code: "E_CHANGED" });
+  expect(existsSync(data)).toBe(true);
 });

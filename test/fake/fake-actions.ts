@@ -91,6 +91,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     if (machine.files.stat(to) !== undefined)
       throw new QuorateError("E_HOST_IN_THE_WAY", `${machine.name}: ${to} exists already`);
     const aside = to.replace(path, place);
+    machine.files.makeParents(aside);
     machine.files.rename(place, aside);
     if (place === path) return;
     machine.files.makeFolder(place, "0755", "root", "root");
@@ -109,6 +110,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "replace-raft-snapshot": () => undefined,
   "exchange-data": exchangeData,
   "return-data": returnData,
+  "try-exchange": () => undefined,
+  "try-stop": () => undefined,
   "try-unit": (_machine, { answer }) => answer(undefined),
   "probe-routes": ({ member, barred }, { targets, answer }) =>
     answer(targets.map(({ address }) => ({ source: member.peer.address, connection: barred.get(address) ?? "open" }))),
@@ -234,6 +237,7 @@ export function describeAction(action: HostAction): string {
     case "start-control-plane":
     case "read-lease":
     case "hold-port":
+    case "try-stop":
     case "release-port":
     case "probe-routes":
     case "resolve":

@@ -93,8 +93,8 @@ describe("a member that could not start again after a repair has no place", () =
   });
 
   test.each([
-    ["--data-dir=/srv/kv --cert-file=/srv/kv/tls/a.pem", undefined, "it needs /srv/kv/tls/a.pem"],
-    ["--data-dir=/srv/kv --wal-dir=/srv/kv/wal", undefined, "lie in each other"],
+    ["--data-dir=/srv/kv --cert-file=/srv/kv/member/a.pem", undefined, "it needs /srv/kv/member/a.pem"],
+    ["--data-dir=/srv/kv/data --wal-dir=/srv/kv", undefined, "lies in its WAL directory"],
     ["--data-dir=/var/lib", undefined, "its data is directly in /var/lib"],
     ["--data-dir=/srv/kv --force-new-cluster", undefined, "force-new-cluster"],
     ["--config-file=/etc/broken.yml", undefined, "/etc/broken.yml is not valid YAML"],
@@ -103,6 +103,11 @@ describe("a member that could not start again after a repair has no place", () =
     expect(await placementOn(withFlags(flags, running))).toMatchObject({
       obstacle: { what: expect.stringContaining(what) },
     });
+  });
+
+  test("unlike one with its WAL and its certificate in the data directory", async () => {
+    const flags = "--data-dir=/srv/kv --wal-dir=/srv/kv/wal --cert-file=/srv/kv/tls/a.pem";
+    expect(await memberOn(withFlags(flags))).toMatchObject({ data: "/srv/kv", walDir: "/srv/kv/wal" });
   });
 
   test("unlike one whose directories only begin alike", async () => {
@@ -126,7 +131,7 @@ describe("the spec of one member of three", () => {
     const spec = await specOfOne();
     expect([clusterTargetOf(spec).kind, hasClusterFile(spec), spec.tls]).toEqual(["machines", false, undefined]);
     expect(spec.members.map((member) => placeOf(spec, member).kind)).toEqual(["owners-unit", "none", "none"]);
-    const { data: _data, wal: _wal, walDir: _walDir, ...written } = spec.members[0]!.paths;
+    const { data: _data, dataEntries: _entries, wal: _wal, walDir: _walDir, ...written } = spec.members[0]!.paths;
     expect(Object.values(written).filter((path) => !JSON.stringify(path).startsWith('"/var/lib/quorate/'))).toEqual([]);
   });
 

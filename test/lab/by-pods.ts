@@ -7,11 +7,12 @@ import { untilApiReady } from "./by-kubeadm.js";
 import { must, type Ended, type ExecuteOptions } from "./execute.js";
 import { project } from "./folders.js";
 import type { LabHost } from "./host.js";
-import { busyboxImage, coreDnsImage, etcdImage, imageLoader } from "./images.js";
+import { busyboxImage, coreDnsImage, etcdImage, imageLoader, type Image } from "./images.js";
 import { createInstalledLab } from "./kept-disks.js";
 import type { Lab } from "./lab.js";
 import { inside, namespaceOf } from "./network.js";
 import { Place, quoted, tlsPath, volumePath, type PlaceOptions } from "./place.js";
+import { chartScripts, etcdWithShell, hookDirectory } from "./pod-shapes.js";
 import { podsNode } from "./pods-node.js";
 
 export interface PodOptions extends PlaceOptions {
@@ -21,6 +22,12 @@ export interface PodOptions extends PlaceOptions {
   readonly nonRoot?: boolean;
   /** The command of a preStop hook. */
   readonly preStop?: readonly string[];
+  /** The volumes are of the type `local` and root's, so that kubelet applies `fsGroup`. It skips a `hostPath`. */
+  readonly localVolumes?: boolean;
+  /** etcd is started and stopped by the `chartScripts`. */
+  readonly scripted?: boolean;
+  /** Each member's limit. */
+  readonly cpuLimit?: string;
 }
 
 export interface PodsLab {
@@ -67,7 +74,7 @@ export async function createPodsLab(): Promise<PodsLab> {
     await copyFile(join(host.root, adminConfig), env.KUBECONFIG);
     const statefulSet = async (namespace: string, options: PodOptions = {}): Promise<PodPlace> => {
       const place = new PodPlace({ lab, host, env }, namespace, options);
-      await load(etcdImage(place.version));
+      await load(place.image);
       await place.create();
       return place;
     };
@@ -95,18 +102,25 @@ export class PodPlace extends Place<PodOptions> {
     return { ...super.env, ...env, PATH: `${etcdFolder(this.version)}:${env["PATH"]}` };
   }
 
+  get image(): Image {
+    return (this.options.scripted === true ? etcdWithShell : etcdImage)(this.version);
+  }
+
   async create(): Promise<void> {
-    const { tls, password, nonRoot } = this.options;
+    const { tls, password, nonRoot, localVolumes, scripted } = this.options;
+    const owner = nonRoot === true && localVolumes !== true ? user : 0;
     const volumes = quoted(this.members.map((member) => this.volumeOf(member)));
-    await this.host.must(`install --directory --mode 700 --owner ${nonRoot === true ? user : 0} ${volumes}`);
+    await this.host.must(`install --directory --mode 700 --owner ${owner} ${volumes}`);
     const enforced = nonRoot === true ? { "pod-security.kubernetes.io/enforce": "restricted" } : {};
     const objects: object[] = [
       { apiVersion: "v1", kind: "Namespace", metadata: { name: this.name, labels: enforced } },
     ];
     if (tls === true) objects.push(secret("etcd-tls", this.issueCertificates()));
     if (password !== undefined) objects.push(secret("etcd", { "etcd-root-password": password }));
+    if (scripted === true)
+      objects.push({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "scripts" }, data: chartScripts });
     objects.push(...this.members.map((member) => this.#storageOf(member)), service, this.#statefulSet());
-    await this.#apply(objects);
+    await this.apply(objects);
     await this.#untilRolledOut();
     await this.finishBootstrap();
   }
@@ -122,7 +136,7 @@ export class PodPlace extends Place<PodOptions> {
   }
 
   async reapply(): Promise<void> {
-    await this.#apply([service, this.#statefulSet()]);
+    await this.apply([service, this.#statefulSet()]);
     await this.kubectl(["rollout", "restart", "statefulset/etcd"]);
     await this.#untilRolledOut();
     await this.untilServing();
@@ -164,7 +178,7 @@ export class PodPlace extends Place<PodOptions> {
   /** The rollout stops at the last pod, which does not become ready. */
   protected async limitMemory(mebibytes: number): Promise<void> {
     this.#memoryMiB = mebibytes;
-    await this.#apply([this.#statefulSet()]);
+    await this.apply([this.#statefulSet()]);
   }
 
   async #statusOf(member: string): Promise<ContainerStatus | undefined> {
@@ -173,7 +187,7 @@ export class PodPlace extends Place<PodOptions> {
     return status === "" ? undefined : (JSON.parse(status) as ContainerStatus);
   }
 
-  async #apply(items: readonly object[]): Promise<void> {
+  async apply(items: readonly object[]): Promise<void> {
     await this.kubectl(["apply", "--filename=-"], JSON.stringify({ apiVersion: "v1", kind: "List", items }));
   }
 
@@ -183,24 +197,31 @@ export class PodPlace extends Place<PodOptions> {
 
   /** The volume that waits for the member's claim. */
   #storageOf(member: string): object {
+    const path = this.volumeOf(member);
+    const onAnyNode = { nodeSelectorTerms: [{ matchExpressions: [{ key: "kubernetes.io/os", operator: "Exists" }] }] };
     const spec = {
       capacity: { storage: "1Gi" },
       accessModes: ["ReadWriteOnce"],
-      hostPath: { path: this.volumeOf(member) },
+      ...(this.options.localVolumes === true
+        ? { local: { path }, nodeAffinity: { required: onAnyNode } }
+        : { hostPath: { path } }),
       claimRef: { namespace: this.name, name: `data-${member}` },
     };
     return { apiVersion: "v1", kind: "PersistentVolume", metadata: { name: `${this.name}-${member}` }, spec };
   }
 
   #statefulSet(): object {
-    const { tls, ordered, nonRoot } = this.options;
+    const { tls, ordered, nonRoot, scripted } = this.options;
     const asUser = { runAsNonRoot: true, runAsUser: user, fsGroup: user, seccompProfile: { type: "RuntimeDefault" } };
     const pod = {
       securityContext: nonRoot === true ? asUser : undefined,
       // Otherwise the Service would add variables such as ETCD_PORT.
       enableServiceLinks: false,
       containers: [this.#container()],
-      volumes: tls === true ? [{ name: "tls", secret: { secretName: "etcd-tls" } }] : undefined,
+      volumes: [
+        ...(tls === true ? [{ name: "tls", secret: { secretName: "etcd-tls" } }] : []),
+        ...(scripted === true ? [{ name: "scripts", configMap: { name: "scripts", defaultMode: 0o555 } }] : []),
+      ],
     };
     const claim = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
     const spec = {
@@ -215,7 +236,8 @@ export class PodPlace extends Place<PodOptions> {
   }
 
   #container(): object {
-    const { tls, password, ordered, nonRoot } = this.options;
+    const { tls, password, ordered, nonRoot, scripted, cpuLimit: cpu } = this.options;
+    const preStop = scripted === true ? [`${hookDirectory}/prestop.sh`] : this.options.preStop;
     const settings = { ...this.settingsOf("$(POD_NAME)"), "listen-metrics-urls": "http://0.0.0.0:2381" };
     const env: object[] = [{ name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } }];
     for (const [flag, value] of Object.entries(settings))
@@ -224,22 +246,23 @@ export class PodPlace extends Place<PodOptions> {
     if (password !== undefined) env.push({ name: "ETCD_ROOT_PASSWORD", valueFrom: { secretKeyRef } });
     const volumeMounts = [{ name: "data", mountPath: volumePath }];
     if (tls === true) volumeMounts.push({ name: "tls", mountPath: tlsPath });
+    if (scripted === true) volumeMounts.push({ name: "scripts", mountPath: hookDirectory });
     const path = this.version.startsWith("3.4.") ? "/health" : "/readyz";
     const probe = ordered === true ? { tcpSocket: { port: 2380 } } : { httpGet: { path, port: 2381 } };
     const unprivileged = { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } };
     return {
       name: "etcd",
-      image: etcdImage(this.version).name,
-      command: ["/usr/local/bin/etcd"],
+      image: this.image.name,
+      command: [scripted === true ? `${hookDirectory}/start.sh` : "/usr/local/bin/etcd"],
       ports: ports.map(({ name, port }) => ({ name, containerPort: port })),
       env,
       volumeMounts,
-      lifecycle: this.options.preStop && { preStop: { exec: { command: this.options.preStop } } },
+      lifecycle: preStop && { preStop: { exec: { command: preStop } } },
       readinessProbe: { ...probe, periodSeconds: 2, timeoutSeconds: 5 },
       resources: {
         // Without a request, a pod gets almost no CPU while the control plane is busy, and doctor reports that.
         requests: { cpu: "300m" },
-        limits: this.#memoryMiB === undefined ? undefined : { memory: `${this.#memoryMiB}Mi` },
+        limits: { cpu, memory: this.#memoryMiB === undefined ? undefined : `${this.#memoryMiB}Mi` },
       },
       securityContext: nonRoot === true ? unprivileged : undefined,
     };

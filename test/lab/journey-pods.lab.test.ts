@@ -1,4 +1,4 @@
-/** A StatefulSet on a real node, with TLS, a password, and a user other than root. */
+/** A StatefulSet on a real node, with TLS, a password, a user other than root, and `fsGroup`. */
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
 import { Scene, secured } from "./anywhere.js";
@@ -11,7 +11,7 @@ afterAll(() => site.destroy());
 
 journeyOf(
   new Scene(
-    () => site.statefulSet("bank", { ...secured, nonRoot: true }),
+    () => site.statefulSet("bank", { ...secured, nonRoot: true, localVolumes: true }),
     () => "etcd",
   ),
 );

@@ -37,6 +37,10 @@ export interface PlaceOptions {
   readonly memoryMiB?: number;
   /** etcd's data directory is `data` inside the volume, and not the volume itself. */
   readonly subdirectory?: boolean;
+  /** `--wal-dir`, relative to the volume. */
+  readonly walDir?: string;
+  /** With `tls`: authentication is enabled, and root has no password. The members' certificate has its name. */
+  readonly rootByCertificate?: boolean;
 }
 
 export const volumePath = "/var/lib/etcd";
@@ -220,7 +224,7 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
 
   /** etcd's flags without their dashes. @param member its name, or what stands for it in a template */
   protected settingsOf(member: string): Record<string, string> {
-    const { tls, quotaBytes, subdirectory } = this.options;
+    const { tls, quotaBytes, subdirectory, walDir } = this.options;
     const settings: Record<string, string> = {
       name: member,
       "data-dir": subdirectory === true ? `${volumePath}/data` : volumePath,
@@ -235,6 +239,7 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
       "heartbeat-interval": "400",
       "election-timeout": "2000",
     };
+    if (walDir !== undefined) settings["wal-dir"] = `${volumePath}/${walDir}`;
     if (quotaBytes !== undefined) settings["quota-backend-bytes"] = String(quotaBytes);
     for (const side of tls === true ? ["", "peer-"] : []) {
       settings[`${side}cert-file`] = `${tlsPath}/tls.crt`;
@@ -249,15 +254,17 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
   protected issueCertificates(): Record<string, string> {
     const authority = testAuthority(mkdtempSync(join(this.lab.folder, "ca-")));
     const names = this.members.map((member) => `DNS:${this.addressOf(member)}`);
-    const { cert, key } = authority.issue("etcd", names);
+    const { cert, key } = authority.issue(this.options.rootByCertificate === true ? "root" : "etcd", names);
     return { "ca.crt": authority.ca, "tls.crt": cert, "tls.key": key };
   }
 
   /** Waits for the new members, and enables authentication if the cluster is to have it. */
   protected async finishBootstrap(): Promise<void> {
     await this.untilServing();
-    if (this.options.password === undefined) return;
-    await this.insist("etcd-0", ["user", "add", `root:${this.options.password}`]);
+    const { password, rootByCertificate } = this.options;
+    if (password === undefined && rootByCertificate !== true) return;
+    const root = password === undefined ? ["root", "--no-password"] : [`root:${password}`];
+    await this.insist("etcd-0", ["user", "add", ...root]);
     await this.insist("etcd-0", ["auth", "enable"]);
   }
 

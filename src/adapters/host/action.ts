@@ -11,6 +11,12 @@ export interface Route {
   readonly tookMs?: number;
 }
 
+export interface DataDirectory {
+  readonly path: string;
+  /** The names in it that are etcd's. Absent: all are. */
+  readonly entries?: readonly string[] | undefined;
+}
+
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
   | ExamineAction
@@ -46,11 +52,12 @@ export type HostAction =
       readonly from?: string | undefined;
       readonly to?: string | undefined;
     }
+  /** Where `to` lies directly in `path`, the content moves. */
   | { readonly do: "move-aside"; readonly path: string; readonly to: string }
   /** Copy the unit, if there is one that quorate did not write. An earlier copy stays. */
   | { readonly do: "keep-unit"; readonly path: string; readonly to: string }
   /** Remove a file or a folder tree that quorate made. With `data`, a linked folder is emptied and its link stays. */
-  | { readonly do: "remove"; readonly path: string; readonly data?: boolean }
+  | { readonly do: "remove"; readonly path: string; readonly data?: boolean; readonly ifEmpty?: boolean }
   /** Sizes of the files in a folder, in bytes by name. */
   | { readonly do: "list-files"; readonly path: string; readonly answer: (files: ReadonlyMap<string, number>) => void }
   /** Read `length` bytes, less than 8 MiB, or up to the end of the file. */
@@ -92,16 +99,17 @@ export type HostAction =
   /** Overwrite the Raft snapshot, which has the v2 store, in what was unpacked in `data`. */
   | { readonly do: "replace-raft-snapshot"; readonly data: string; readonly content: RaftSnapshotFile }
   /** Move the content of `path` to `aside`, and what was unpacked in `staged` to `path`. */
-  | (Owner & { readonly do: "exchange-data"; readonly path: string; readonly staged: string; readonly aside: string })
+  | (Owner & DataDirectory & { readonly do: "exchange-data"; readonly staged: string; readonly aside: string })
+  /** Fail where "exchange-data" or "move-aside" would. It uses files in `scratch`, and leaves none. */
+  | (Owner & DataDirectory & { readonly do: "try-exchange"; readonly scratch: string })
   /** Undo `exchange-data`: move the new data in `path` to `undone`, and the content of `aside` back. */
-  | {
+  | (DataDirectory & {
       readonly do: "return-data";
-      readonly path: string;
       readonly aside: string;
       readonly undone: string;
       /** The folder that records whether new data has entered `path`; undefined when that is known. */
       readonly staged: string | undefined;
-    }
+    })
   /**
    * Start the unit or run script with this text, wait until its etcd is ready, and leave nothing of it running.
    * The answer is undefined when it became ready, and otherwise the end of its log.
@@ -140,6 +148,8 @@ export type HostAction =
   | { readonly do: "start"; readonly unit: string }
   /** SIGTERM, wait, and SIGKILL after the grace time. What stops with it starts with the next start, unless `isFinal`. */
   | { readonly do: "stop"; readonly unit: string; readonly graceSeconds: number; readonly isFinal?: boolean }
+  /** Fail where "stop", or the "start" after it, would be refused. Changes nothing. */
+  | { readonly do: "try-stop"; readonly unit: string }
   /** SIGKILL, and a start after that time at the latest. The host does both, even if the connection ends meanwhile. */
   | { readonly do: "kill"; readonly unit: string; readonly downSeconds: number }
   /** Stop the API server, the controller manager and the scheduler of a node, also beyond a reboot. */

@@ -6,13 +6,13 @@
 import type { QuorateError } from "../../base/errors/errors.js";
 import type { MachinePlace } from "../../cluster-file/place.js";
 import type { ServiceSpec } from "../../cluster-file/spec.js";
-import type { HostAction, Route } from "./action.js";
+import type { DataDirectory, HostAction, Route } from "./action.js";
 import type { DataAge, StopEffect } from "./in-place.js";
 import type { NodeFact } from "./node.js";
 import type { DataUser, EtcdStart, ProcessFact, UnitFact } from "./process-facts.js";
 
 export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
-export type { HostAction, Route };
+export type { DataDirectory, HostAction, Route };
 export type * from "./places/container/container.js";
 export type * from "./examine/examination.js";
 export type * from "./in-place.js";
@@ -72,6 +72,8 @@ export interface HostQuestion {
   /** The folder of the release folders. All releases in it are returned, and the units and processes that use them. */
   readonly binaries?: string;
   readonly data: string;
+  /** As `dataEntries` of a member's paths. */
+  readonly dataEntries?: readonly string[] | undefined;
   readonly wal: string | undefined;
   /** Folders whose earlier content may have been moved aside, to a path beside them; only `data` by default. */
   readonly folders?: readonly string[];

@@ -14,5 +14,9 @@ export type StopEffect =
   | { readonly kind: "dependents"; readonly units: readonly string[] }
   /** The engine removes the container, and nothing creates another. */
   | { readonly kind: "removal" }
-  /** The pod's preStop hook runs. */
-  | { readonly kind: "hook" };
+  /** The pod's preStop hook runs, and quorate does not know what it does. */
+  | { readonly kind: "hook" }
+  /** The preStop hook of Bitnami's charts would remove the member. quorate keeps it from that. */
+  | { readonly kind: "removing-hook" }
+  /** The StatefulSet has a newer template, and replaces its pods as soon as they are ready. */
+  | { readonly kind: "rollout"; readonly set: string; readonly namespace: string };

@@ -17,6 +17,7 @@ const forgotten: readonly RecordKind[] = [
   "places.json",
   "unexpected.json",
   "drills.json",
+  "rehearsals.json",
   "users.json",
   "replacements.json",
   "paused.json",
@@ -98,10 +99,10 @@ function versionIn(record: StoredRecord | undefined): string | undefined {
   return typeof version === "string" ? version : undefined;
 }
 
-const listIn = <T>(record: StoredRecord | undefined): T[] =>
+export const listIn = <T>(record: StoredRecord | undefined): T[] =>
   Array.isArray(record?.value) ? (record.value as T[]) : [];
 
-async function writeRecord(folder: string, kind: RecordKind, value: object): Promise<void> {
+export async function writeRecord(folder: string, kind: RecordKind, value: object): Promise<void> {
   await makeRecordsFolder(folder);
   refuseNewerRecord(kind, join(folder, kind));
   // To save time during `up`, the folder is not synced. If a power loss brings the old file back, the next run observes

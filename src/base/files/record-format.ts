@@ -13,6 +13,7 @@ export const recordFormats = {
   "places.json": 1,
   "unexpected.json": 1,
   "drills.json": 1,
+  "rehearsals.json": 1,
   "users.json": 2,
   "cas.json": 1,
   "peer-names.json": 1,

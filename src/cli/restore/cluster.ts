@@ -4,6 +4,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { restore } from "../../library/restore/restore.js";
 import { followChange } from "../follow-change.js";
 import { printProof } from "../prove.js";
+import { printRehearsal } from "../rehearse.js";
 import { restoreView } from "../restore-view.js";
 import type { Session } from "../session.js";
 import { demandNamedCluster } from "../typed-name.js";
@@ -14,11 +15,12 @@ import { printRestorePlan } from "./print-plan.js";
 /** @returns the exit code */
 export async function restoreCluster(
   session: Session,
-  { access, consent, source, options }: ClusterJob,
+  { access, consent, source, options, rehearse }: ClusterJob,
 ): Promise<number> {
   const context = contextOf(session, access);
   // A backup may bring the cluster file. The name is then checked with the question.
   if (access.vault === undefined) await demandNamedCluster(session, context, consent);
+  if (rehearse === true) return printRehearsal(session, context, { ...source, ...options });
   const following = { ...consent, preview: `${session.command} --dry-run`, onEvent: restoreView(session, consent) };
   const result = await restore(context, { ...source, ...options, ...followChange(session, context, following) });
   if (consent.dryRun === true) return printRestorePlan(session, result);
@@ -29,9 +31,7 @@ export async function restoreCluster(
 function offerWayBack(session: Session, spec: Spec): void {
   session.event({ type: "restore-undoable", command: `quorate restore --undo${connectionFlags(spec)}` });
   session.note(
-    "",
-    "The restore is unfinished, and the old data is kept.",
-    `  quorate restore${connectionFlags(spec)}          continues it, once the cause is corrected`,
-    `  quorate restore --undo${connectionFlags(spec)}   returns to the old data and units`,
+    "The restore is unfinished, and the old data is kept. To return to it instead:",
+    `  quorate restore --undo${connectionFlags(spec)}`,
   );
 }

@@ -4,6 +4,7 @@ import type { ConnectionFlags } from "../connection/flags.js";
 import { declareEtcdPrefix } from "../keys/object-options.js";
 import { declareKeyChoice } from "../keys/write.js";
 import { declareMoment, type MomentOptions } from "../moment-options.js";
+import { declareTrials } from "../rehearse.js";
 import type { SecretOptions } from "../secrets.js";
 import type { VaultOptions } from "../vault-options.js";
 import { collect, declareChange, revision, underHeading, type ChangeOptions } from "../verb.js";
@@ -14,6 +15,7 @@ export type AccessFlags = SecretOptions & VaultOptions & ConnectionFlags;
 /** Those that only some of the jobs take. */
 export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly dryRun?: boolean;
+  readonly rehearse?: boolean;
   /** Members with `toFolder`, and else the cluster. */
   readonly name?: readonly string[];
   readonly from?: string;
@@ -48,6 +50,7 @@ export function declareJobs(command: Command): void {
   declareChange(command.option("--dry-run", "check the backup, and print the plan with its expected time"));
   underHeading(command, "Restore a file, or a point in time", declareSource);
   underHeading(command, "Replace the whole cluster (the default)", declareWholeCluster);
+  declareTrials(command);
   underHeading(command, "After a restore that has not finished", declareUnfinished);
   underHeading(command, "Put keys back into the running cluster", declareKeys);
   underHeading(command, "Bring a Kubernetes namespace back", declareNamespace);
@@ -76,7 +79,6 @@ function declareWholeCluster(command: Command): void {
     )
     .option("--fence", "keep clients out until the started members are checked; needs a second start")
     .option("--no-fence", "start the members once; the default, unless the restore was begun with the fence")
-    .option("--skip-host-checks", "do not try units, certificates and peer connections before the old members stop")
     .option("--move-aside <member>", "rename another cluster's data that is in this member's way; repeatable", collect);
 }
 

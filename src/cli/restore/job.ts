@@ -16,6 +16,7 @@ export interface ChangingJob {
 
 export interface ClusterJob extends ChangingJob {
   readonly kind: "cluster";
+  readonly rehearse?: boolean;
   readonly source: SourceChoice;
   readonly options: Pick<JobFlags, "dropV2" | "bumpRevision" | "fence" | "skipHostChecks" | "moveAside" | "anew">;
 }
@@ -61,7 +62,7 @@ export function jobOf(backup: string | undefined, flags: RestoreFlags): RestoreJ
   switch (kind) {
     case "cluster": {
       const options = pick(flags, "dropV2", "bumpRevision", "fence", "skipHostChecks", "moveAside", "anew");
-      return { kind, ...changing, source, options };
+      return { kind, ...changing, source, options, ...pick(flags, "rehearse") };
     }
     case "undo":
       if (backup !== undefined) throw new QuorateError("E_USAGE", "--undo takes no backup");

@@ -17,7 +17,15 @@ interface Rule {
 const ofChange: readonly Flag[] = ["yes", "name", "dryRun", "stealLock"];
 const ofSource: readonly Flag[] = ["vault", "from", "snapshot", "skipHashCheck", "revision", "time"];
 const ofDeletion: readonly Flag[] = ["beforeDeletion", "deletion"];
-const ofCluster: readonly Flag[] = ["dropV2", "bumpRevision", "fence", "skipHostChecks", "moveAside", "anew"];
+const ofCluster: readonly Flag[] = [
+  "dropV2",
+  "bumpRevision",
+  "fence",
+  "skipHostChecks",
+  "moveAside",
+  "anew",
+  "rehearse",
+];
 
 const rules: Readonly<Record<JobKind, Rule>> = {
   namespace: {

@@ -9,13 +9,14 @@ import { followChange } from "../follow-change.js";
 import { forRepair } from "../connection/for-repair.js";
 import { codeOf } from "../print-result.js";
 import { printDiagnosis } from "../recovery-view.js";
+import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.js";
 import { exit, type Session } from "../session.js";
 import { demandName, type NameOptions } from "../typed-name.js";
 import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
 import { examples, notes, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
-interface RebuildOptions extends UpkeepOptions, NameOptions {
+interface RebuildOptions extends UpkeepOptions, NameOptions, RehearseFlags {
   readonly force?: boolean;
 }
 
@@ -26,6 +27,7 @@ export const verb: Verb = {
       .option("--force", "even if its data is not known to be wrong")
       .option("--name <cluster>", "name of the cluster; --yes needs it where writes may be lost");
     declareUpkeep(command);
+    declareTrials(command);
     declareWorkload(command);
     examples(command, [
       ["quorate rebuild etcd2", "remove it, keep its data under another name, add it again"],
@@ -44,6 +46,7 @@ export const verb: Verb = {
 async function rebuildMember(session: Session, member: string, options: RebuildOptions): Promise<number> {
   const context = contextOf(session, options);
   if (options.name !== undefined) demandName(session, await context.readSpec(), { ...options, yes: true });
+  if (options.rehearse === true) return printRehearsal(session, context, { repair: "rebuild", member });
   const onEvent = (event: JobEvent): void => printDiagnosis(session, event);
   const change = followChange(session, context, { ...options, onEvent });
   const result = await rebuild(context, { ...options, ...change, member });

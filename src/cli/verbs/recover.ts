@@ -9,13 +9,14 @@ import { followChange } from "../follow-change.js";
 import { forRepair } from "../connection/for-repair.js";
 import { codeOf, printResult } from "../print-result.js";
 import { printDiagnosis, printSurvivor } from "../recovery-view.js";
+import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
 import type { Session } from "../session.js";
 import { demandName, type NameOptions } from "../typed-name.js";
 import { collect, declareChange, examples, revision, type ChangeOptions, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
-interface Options extends RecoveryOptions, SecretOptions, ChangeOptions, NameOptions {
+interface Options extends RecoveryOptions, SecretOptions, ChangeOptions, NameOptions, RehearseFlags {
   readonly dryRun?: boolean;
 }
 
@@ -35,9 +36,11 @@ export const verb: Verb = {
       .option("--start-over", "choose a survivor again instead of continuing a recovery")
       .option("--name <cluster>", "name of the cluster; --yes needs it where writes may be lost");
     declareSecrets(declareChange(command));
+    declareTrials(command);
     declareWorkload(command);
     examples(command, [
       ["quorate recover --dry-run", "what is broken, and what is lost"],
+      ["quorate recover --rehearse", "whether it would work if the quorum were lost"],
       ["quorate recover --gone b --gone c", "two of three hosts are destroyed"],
     ]);
   },
@@ -48,6 +51,7 @@ export const verb: Verb = {
 async function recoverCluster(session: Session, options: Options): Promise<number> {
   const context = contextOf(session, options);
   if (options.name !== undefined) demandName(session, await context.readSpec(), { ...options, yes: true });
+  if (options.rehearse === true) return printRehearsal(session, context, { ...options, repair: "recover" });
   const onEvent = (event: JobEvent): void => printDiagnosis(session, event);
   const result = await recover(context, { ...options, ...followChange(session, context, { ...options, onEvent }) });
   if (options.dryRun === true) printDryRun(session, result);

@@ -32,6 +32,7 @@ export const verb: Verb = {
     declareConnection(command);
     examples(command, [
       ["quorate restore --dry-run", "the plan, and how long it takes"],
+      ["quorate restore --rehearse", "whether it would work here; no member stops"],
       ["quorate restore", "the latest restore-tested backup; or continue a restore"],
       ["quorate restore --time 2026-03-14T09:30:00Z", "a point in time, from the archive"],
       ["quorate restore --snapshot a.db", "a file of `etcdctl snapshot save`"],

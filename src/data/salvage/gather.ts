@@ -23,6 +23,8 @@ export interface Gathering {
   readonly program: Program;
   /** A private folder. */
   readonly folder: string;
+  /** In place of a copy of the file. */
+  readonly copyDatabase?: ((to: string) => Promise<void>) | undefined;
 }
 
 export interface DatabaseContent extends StoreState {
@@ -48,8 +50,9 @@ export const contentOf = (database: string): DatabaseContent =>
 
 /** @param to path of the new file @throws QuorateError E_CHANGED, E_SCRATCH_ETCD, E_SNAPSHOT; DamagedDatabase */
 export async function gatherDatabase(gathering: Gathering, to: string): Promise<void> {
-  const { files, order } = gathering;
-  await (order.database === undefined ? writeEmptyDatabase(to) : copyAtRest(files, order.database, to));
+  const { files, order, copyDatabase } = gathering;
+  if (order.database === undefined) await writeEmptyDatabase(to);
+  else await (copyDatabase?.(to) ?? copyAtRest(files, order.database, to));
   if (order.mends === true) await mendInPlace(files, to);
   const { consistentIndex, clusterVersion } = contentOf(to);
   const keep = BigInt(order.keep);

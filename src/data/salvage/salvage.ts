@@ -37,11 +37,13 @@ export async function salvage(
   host: Host,
   member: MemberSpec,
   order: SalvageOrder,
+  copyDatabase?: Gathering["copyDatabase"],
 ): Promise<Salvaged> {
   const { version } = order;
   const program = { etcd: join(programs, "etcd"), version };
   const folder = await workFolder();
-  const gathering: Gathering = { files: new MemberFiles(host, member), order, program, folder: folder.path };
+  const memberFiles = new MemberFiles(host, member);
+  const gathering: Gathering = { files: memberFiles, order, program, folder: folder.path, copyDatabase };
   const data = join(folder.path, "new");
   try {
     await makeDataFolder(data);
@@ -95,14 +97,14 @@ export async function filesOf(data: string, areSent: boolean): Promise<SalvagedF
   for (const folder of ["snap", "wal"] as const) {
     for (const name of await readdir(partOf(data, folder))) {
       const file = join(partOf(data, folder), name);
-      const sha256 = areSent ? await sha256Of(file) : undefined;
+      const sha256 = areSent ? await digestOfFile(file) : undefined;
       files.push({ folder, name, file, length: (await stat(file)).size, sha256 });
     }
   }
   return files;
 }
 
-async function sha256Of(file: string): Promise<string> {
+export async function digestOfFile(file: string): Promise<string> {
   const hash = createHash("sha256");
   for await (const chunk of createReadStream(file, { highWaterMark: 1 << 20 })) hash.update(chunk as Buffer);
   return hash.digest("hex");

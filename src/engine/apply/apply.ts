@@ -27,6 +27,7 @@ import { Silence } from "./silence.js";
 import { failureOf, emitRest, type Begun } from "./step-events.js";
 import { Watcher } from "./watcher.js";
 import { putControlPlanesBack } from "./restore-member.js";
+import { withdrawRecovery, type Earlier } from "./withdraw-recovery.js";
 
 export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = World> {
   readonly spec: C;
@@ -133,8 +134,7 @@ export async function apply(options: AnyRun): Promise<Report> {
           keepsQuorum: goals[plan.goal].fences !== true && keepsQuorum(plan),
         },
         silence,
-        lock,
-        signal,
+        { lock, signal, earlier: { observation, formed } },
       );
     const result = await (options.around?.(stages, run) ?? stages());
     const { versions, expected } = options;
@@ -165,12 +165,17 @@ export async function apply(options: AnyRun): Promise<Report> {
   }
 }
 
+interface Run {
+  readonly lock: RunLock;
+  readonly signal: AbortSignal | undefined;
+  readonly earlier: Earlier;
+}
+
 async function runStages(
   plan: Plan,
   stageContext: StageContext,
   silence: Silence,
-  lock: RunLock,
-  signal: AbortSignal | undefined,
+  { lock, signal, earlier }: Run,
 ): Promise<StagesResult> {
   let stagesDone = 0;
   const unconfirmed: Begun[] = [];
@@ -203,7 +208,8 @@ async function runStages(
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     await emitRest(unconfirmed, new Map(), stageContext);
-    const last = hasHosts(stageContext) ? await putControlPlanesBack(plan, stagesDone, error, stageContext) : error;
+    const putBack = plan.goal === "recovered" ? withdrawRecovery : putControlPlanesBack;
+    const last = hasHosts(stageContext) ? await putBack(plan, stagesDone, error, stageContext, earlier) : error;
     last.putInWords((remedies) => adviceFor(stageContext.spec, ...remedies));
     return { outcome: "failed", failure: failureOf(last), stagesDone };
   }

@@ -67,7 +67,7 @@ export async function putControlPlanesBack(
   );
 }
 
-const withOutcome = ({ code, message, details }: QuorateError, outcome: string): QuorateError =>
+export const withOutcome = ({ code, message, details }: QuorateError, outcome: string): QuorateError =>
   new QuorateError(code, `${message}. ${outcome}`, details);
 
 /**

@@ -69,6 +69,7 @@ export const damages = {
   "differing-data": "has other data than the majority",
   suspected: "is suspected by etcd",
   "stuck-learner": "is a stuck learner",
+  "never-started": "was added as a voter, and has never started",
   "founded-anew": "has lost its data, and bootstrapped an empty cluster",
   misplaced: "has another member's data",
   forked: "has another history",

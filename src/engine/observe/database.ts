@@ -14,7 +14,7 @@ const worthwhile = 100n << 20n;
 export const dataRoom: number = 512 * 2 ** 20;
 
 /** Two files of the write-ahead log, which etcd allocates at once. */
-const logBytes = 128 * 2 ** 20;
+export const logBytes: number = 128 * 2 ** 20;
 
 /**
  * A host holds the snapshot and the data that is made of it; local members share one disk and read one snapshot.

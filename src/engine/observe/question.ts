@@ -101,6 +101,7 @@ export function questionAbout(
     digests: [],
     releases: [],
     data: paths.data,
+    ...(paths.dataEntries && { dataEntries: paths.dataEntries }),
     wal: paths.walDir,
     folders: dataFolders(member),
     state: paths.state,

@@ -1,15 +1,26 @@
 /** Where new data waits on a host, and where the old data is kept. */
-import type { Reachable } from "../../adapters/host/host.js";
+import type { DataDirectory, Reachable } from "../../adapters/host/host.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 
-export type RestoreFolder = Readonly<Record<"path" | "staged" | "aside", string>>;
+export type RestoreFolder = DataDirectory & Readonly<Record<"staged" | "aside", string>>;
 
 /** New and old data stay on the disk of the data: beside its real folder, or inside if that is a mount point. */
-export function restoreFolders({ paths }: MemberSpec, host: Reachable | undefined, token: string): RestoreFolder[] {
-  const of = (folder: string, path: string): RestoreFolder => {
+export function restoreFolders(member: MemberSpec, host: Reachable | undefined, token: string): RestoreFolder[] {
+  const { data, dataEntries: entries, wal, walDir = wal } = member.paths;
+  const stemOf = (folder: string): string => {
     const disk = host?.stats[folder] === undefined ? undefined : host.disks[folder];
-    const stem = disk !== undefined && disk.real === disk.mount ? `${disk.real}/member` : (disk?.real ?? folder);
-    return { path, staged: `${stem}.aside-staged`, aside: `${stem}.aside-${token}` };
+    return disk !== undefined && disk.real === disk.mount ? `${disk.real}/member` : (disk?.real ?? folder);
   };
-  return [of(paths.data, paths.data), ...(paths.wal === undefined ? [] : [of(paths.wal, paths.walDir ?? paths.wal)])];
+  const of = (path: string, start: string): RestoreFolder => ({
+    path,
+    staged: `${start}staged`,
+    aside: `${start}${token}`,
+  });
+  const ofData = { ...of(data, `${stemOf(data)}.aside-`), ...(entries && { entries }) };
+  if (wal === undefined || walDir === undefined) return [ofData];
+  return [ofData, of(walDir, movesWithData(member) ? `${stemOf(data)}.aside-wal-` : `${stemOf(wal)}.aside-`)];
 }
+
+/** Whether a separate WAL directory lies in `member`, so that nothing beside it stays in place. */
+export const movesWithData = ({ paths }: MemberSpec): boolean =>
+  paths.wal?.startsWith(`${paths.data}/member/`) === true;

@@ -3,6 +3,7 @@ import type { MemberSpec } from "../../cluster-file/spec.js";
 import { parseRecord } from "../../base/files/record-format.js";
 import type { Host, OwnedPath } from "../../adapters/host/host.js";
 import type { Formed } from "../../adapters/records/ledger.js";
+import type { RestoreFolder } from "./restore-folders.js";
 import { keptPath } from "./restore-record.js";
 
 export interface KeptFile extends OwnedPath {
@@ -17,7 +18,7 @@ export interface Kept {
   readonly formed?: Formed | undefined;
   /** What the data folder held: the ID of a cluster, or a word such as "empty". */
   readonly data: string;
-  readonly folders: readonly Readonly<Record<"path" | "staged" | "aside", string>>[];
+  readonly folders: readonly RestoreFolder[];
   /** An earlier restore, which was given up, has moved the old data aside already. */
   readonly isReplaced?: boolean;
   /** Owners and modes of the data folders. */

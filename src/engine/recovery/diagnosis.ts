@@ -2,6 +2,7 @@
 import type { ErrorCode } from "../../base/errors/errors.js";
 import type { Instructions } from "../../base/errors/remedy.js";
 import type { RecoveryRecord } from "../observe/recovery-record.js";
+import type { RestoreFolder } from "../observe/restore-folders.js";
 import type { Mending } from "../../data/salvage/mending.js";
 import type { SalvageOrder } from "../../data/salvage/order.js";
 import type { Continuation } from "../copies/continuation.js";
@@ -41,11 +42,13 @@ export interface Diagnosis {
   /** The record that is begun or continued. */
   readonly record?: RecoveryRecord;
   /** The survivor's data folders, and where their new and old content lie during the exchange. */
-  readonly folders?: readonly Readonly<Record<"path" | "staged" | "aside", string>>[];
+  readonly folders?: readonly RestoreFolder[];
   /** What is only in the data of other members, which the repair moves aside. */
   readonly setAside?: readonly SetAside[];
   /** An earlier release has begun the recovery behind the fence: plan again in a world opened with `behindFence`. */
   readonly needsFence?: true;
+  /** The cluster has a quorum, and a rehearsal supposes its loss. A plan for this is never applied. */
+  readonly isSupposed?: true;
 }
 
 /** A reason to refuse. */

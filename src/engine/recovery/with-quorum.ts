@@ -2,7 +2,7 @@
 import { quorateText } from "../../base/errors/instructions.js";
 import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { clusterTargetOf, hasPlace } from "../../cluster-file/target.js";
+import { clusterTargetOf, hasPlace, wasFound } from "../../cluster-file/target.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { describeDamage, isUsable, type Damage } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
@@ -96,9 +96,11 @@ const isListedElsewhere =
     return serving === "yes" && data === "ours" && listedPeerUrl !== "" && listedPeerUrl !== member.peer.url;
   };
 
-function troubleOf({ facts }: Situation, one: Survivor): Damage | undefined {
+function troubleOf({ spec, facts }: Situation, one: Survivor): Damage | undefined {
   const { listed, learner, serving, caughtUp } = factsAbout(facts, one);
   if (listed === "absent") return { kind: "removed", detail: "the member list does not have it" };
+  if (!learner && listed === "unstarted" && serving !== "yes" && wasFound(spec))
+    return { kind: "never-started", detail: "it counts for the quorum all the same" };
   if (!learner) return one.damage;
   const detail =
     serving !== "yes" ? "it does not serve" : caughtUp === "yes" ? "it was never promoted" : "it has not caught up";

@@ -1,5 +1,6 @@
 /** Keeps on a host what undoing a restore needs besides the old data. */
 import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
+import { wasFound } from "../../cluster-file/target.js";
 import { recordText } from "../../base/files/record-format.js";
 import { markerPath, type HostAction, type Owner, type Reachable } from "../../adapters/host/host.js";
 import { isInPlace } from "../observe/in-place.js";
@@ -71,7 +72,8 @@ function presentState(
   const isAsAdopted = configIn(host.texts[unit] ?? "") === undefined;
   return {
     data: dataOn(host),
-    owners: dataFolders(member).flatMap((path) => {
+    // A helper may not be allowed to set those of a volume.
+    owners: (wasFound(spec) ? [] : dataFolders(member)).flatMap((path) => {
       const stat = host.stats[path];
       return stat?.kind === "dir" ? [{ path, mode: stat.mode, owner: stat.owner, group: stat.group }] : [];
     }),

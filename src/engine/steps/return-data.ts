@@ -47,7 +47,7 @@ export const returnData: StepKind<ReturnData> = {
       );
     await host.act([
       { do: "remove", path: stagedPath(member) },
-      ...dataActions(kept),
+      ...returningActions(kept),
       ...(kept.live === undefined ? [] : [{ do: "link" as const, ...kept.live }]),
       ...kept.files.map(putOrRemove),
       ...bringBack(paths.unit, kept.dropIns),
@@ -62,9 +62,19 @@ export const returnData: StepKind<ReturnData> = {
   },
 };
 
-const dataActions = ({ folders, owners, isReplaced }: Kept): HostAction[] => [
-  ...folders.flatMap(({ path, aside, staged }): HostAction[] => [
-    { do: "return-data", path, aside, undone: `${aside}-undone`, staged: isReplaced === true ? undefined : staged },
+/** The WAL first, since its directory may lie in the data. */
+export const returningActions = ({
+  folders,
+  owners,
+  isReplaced,
+}: Pick<Kept, "folders" | "owners" | "isReplaced">): HostAction[] => [
+  ...folders.toReversed().flatMap(({ staged, ...folder }): HostAction[] => [
+    {
+      do: "return-data",
+      ...folder,
+      undone: `${folder.aside}-undone`,
+      staged: isReplaced === true ? undefined : staged,
+    },
     { do: "remove", path: staged },
   ]),
   ...owners.map((folder): HostAction => ({ do: "make-directory", ...folder })),

@@ -3,18 +3,22 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { problemsLeft } from "../../engine/conformance/problems.js";
 import { proveHealth } from "../../engine/observe/health.js";
+import { isEmpty, refused, type Plan, type Problem } from "../../engine/plan/plan.js";
 import { applyPlan } from "../../use-cases/change/apply-plan.js";
 import type { Planned } from "../../use-cases/change/compare-before-adding.js";
+import { memberStates } from "../../use-cases/change/member-states.js";
 import { planAgain } from "../../use-cases/change/plan-again.js";
 import { secureReleases } from "../../use-cases/change/secure-releases.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import type { PlanOptions, Survey } from "../../use-cases/change/survey.js";
+import { isRepair, tryPlan } from "../../use-cases/rehearse/try-plan.js";
+import { hasHosts } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import { obtainConsent, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
 import { inPhase, progressOf } from "../job.js";
 import { replaceClusterFile } from "../write-cluster-file.js";
-import type { ChangeOptions } from "./options.js";
+import type { ChangeOptions, TrialOptions } from "./options.js";
 import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepared.js";
 import { hasEnded, type ChangeResult } from "./result.js";
 
@@ -33,9 +37,10 @@ export interface Change {
   readonly closer?: (surveyed: Survey) => Promise<Survey>;
   /** Applies the plan in place of `applyPlan`. */
   readonly apply?: typeof applyPlan;
+  readonly afterFailure?: Applicable["afterFailure"];
 }
 
-type Options = ChangeOptions & NameOptions;
+type Options = ChangeOptions & NameOptions & TrialOptions;
 
 /** Short, since a member that is down uses all of it while the operator waits for the reason of a failure. */
 const healthAfterFailureMs = 2_000;
@@ -58,7 +63,7 @@ export function withPlanningAgain(options: Options, once: () => Promise<ChangeRe
 }
 
 /**
- * Everything before consent, for a change on hosts. Changes nothing on them.
+ * Everything before consent, for a change on hosts. A repair is tried there, and leaves nothing.
  * @param planned of a job that has surveyed and planned by itself
  */
 export async function prepare(
@@ -70,12 +75,16 @@ export async function prepare(
   const { spec, planning, closer, rewrite, needsName = false, apply = applyPlan } = change;
   const found = planned ?? (await settledPlan(spec, change.world, planning, closer));
   const { surveyed: survey } = found;
-  const { plan, world } = await secureReleases(found, change.world, progressOf(options));
+  const { plan: secured, world } = await secureReleases(found, change.world, progressOf(options));
+  const trials = needsTrials(secured, options) ? await tryPlan({ surveyed: survey, plan: secured }, world) : undefined;
+  const plan = withObstacles(secured, trials?.obstacles ?? []);
   let file = rewrite;
   return preparedOf({
     plan,
     survey,
     site: { spec, world },
+    trials,
+    afterFailure: change.afterFailure,
     question: { cluster: spec.name, text: change.question, plan, needsName },
     async onConsent() {
       const written = await context.readText();
@@ -85,6 +94,14 @@ export async function prepare(
     },
     run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, steal: options.stealLock ?? false }),
   });
+}
+
+const needsTrials = (plan: Plan, { dryRun, skipHostChecks }: Options): boolean =>
+  isRepair(plan.goal) && dryRun !== true && skipHostChecks !== true && !refused(plan) && !isEmpty(plan);
+
+function withObstacles(plan: Plan, obstacles: readonly Problem[]): Plan {
+  if (obstacles.length === 0) return plan;
+  return { ...plan, stages: [], after: plan.before, problems: [...plan.problems, ...obstacles] };
 }
 
 /**
@@ -117,8 +134,11 @@ async function askAndApply(context: Context, prepared: Applicable, options: Opti
   const { outcome, deviations } = report;
   const problems = outcome === "degraded" ? problemsLeft(deviations, plan.problems) : plan.problems;
   const needsHealth = outcome === "failed" && options.checkHealth !== false;
+  const undone = outcome === "failed" ? await prepared.afterFailure?.() : undefined;
   const health = needsHealth ? await proveHealth(spec, world.cluster, healthAfterFailureMs) : undefined;
-  return { outcome, plan, survey, report, problems, health };
+  const site = { spec: survey.spec, world };
+  const members = needsHealth && isRepair(plan.goal) && hasHosts(site) ? await memberStates(site) : undefined;
+  return { outcome, plan, survey, report, problems, health, ...(members && { members }), ...(undone && { undone }) };
 }
 
 /** @throws QuorateError E_INTERRUPTED */

@@ -16,6 +16,11 @@ export interface ChangeOptions extends JobOptions, ConsentOptions {
   readonly checkHealth?: boolean | undefined;
 }
 
+export interface TrialOptions {
+  /** Try nothing on the members' hosts before the first one stops. */
+  readonly skipHostChecks?: boolean | undefined;
+}
+
 export interface DowntimeOptions {
   /** Continue although the cluster is unavailable meanwhile, as one with one or two members is. */
   readonly acceptDowntime?: boolean | undefined;

@@ -2,6 +2,7 @@
 import type { ApplyOptions, Report } from "../../engine/apply/apply.js";
 import { isEmpty, refused, type Plan } from "../../engine/plan/plan.js";
 import type { Survey } from "../../use-cases/change/survey.js";
+import type { TrialResults } from "../../use-cases/rehearse/trial.js";
 import type { Site } from "../../world/upkeep-world.js";
 import type { Question } from "../consent.js";
 import type { ChangeResult } from "./result.js";
@@ -15,10 +16,14 @@ interface Found {
 export interface Applicable extends Found {
   readonly kind: "plan";
   readonly site: Site;
+  /** What was tried of a repair on the members' hosts. */
+  readonly trials?: TrialResults | undefined;
   /** What the caller has to agree to. */
   readonly question: Question;
   /** Called once the caller agrees. */
   onConsent?(): Promise<void>;
+  /** Called after a run that has failed. @returns whether it has put the cluster back as it was */
+  readonly afterFailure?: (() => Promise<boolean>) | undefined;
   run(options: Pick<ApplyOptions, "command" | "listen" | "signal">): Promise<Report>;
 }
 

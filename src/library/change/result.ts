@@ -6,6 +6,7 @@ import type { Report } from "../../engine/apply/apply.js";
 import type { Outcome } from "../../engine/apply/events.js";
 import type { Health } from "../../engine/observe/health.js";
 import type { Plan, Problem } from "../../engine/plan/plan.js";
+import type { MemberState } from "../../use-cases/change/member-states.js";
 import type { Survey } from "../../use-cases/change/survey.js";
 
 export interface ChangeResult {
@@ -20,6 +21,10 @@ export interface ChangeResult {
   readonly problems: readonly Problem[];
   /** The members' health after a failed run, and at the end of up, upgrade, undo and restore. */
   readonly health?: Health | undefined;
+  /** After a repair that has failed: how each member is left. */
+  readonly members?: readonly MemberState[];
+  /** A restore has failed before clients could write, and was undone: the members that ran have their old data. */
+  readonly undone?: true;
 }
 
 /** Whether all was done that could be done. */

@@ -20,10 +20,14 @@ import { inPhase, inTransfer } from "../job.js";
 import { inheritRecords } from "./inherit-records.js";
 import type { LostNodes } from "./lost-nodes.js";
 import { sourceOf, type SourceChoice } from "./source.js";
-import { canUndoRestore } from "./undo-restore.js";
+import { canUndoRestore, undoUnlessUsed } from "./undo-restore.js";
 
 export interface RestoreOptions
-  extends ChangeOptions, SourceChoice, Pick<Allowances, "moveAside">, Omit<RestoreChoices, "source" | "folder"> {}
+  extends
+    ChangeOptions,
+    SourceChoice,
+    Pick<Allowances, "moveAside">,
+    Omit<RestoreChoices, "source" | "folder" | "isRehearsal"> {}
 
 export interface RestoreResult extends ChangeResult {
   /** What is restored, and the cluster ID and revision that result. */
@@ -33,7 +37,10 @@ export interface RestoreResult extends ChangeResult {
 }
 
 /** Replace the cluster by one with the data of a backup, or continue doing so. The old data is kept on the hosts. */
-export async function restore(context: Context, options: RestoreOptions = {}): Promise<RestoreResult> {
+export async function restore(
+  context: Context,
+  options: RestoreOptions & Pick<RestoreChoices, "isRehearsal"> = {},
+): Promise<RestoreResult> {
   // Without types, nothing else keeps a request for some keys from replacing all of them.
   if ("prefix" in options && options.prefix !== undefined)
     throw new QuorateError("E_USAGE", "`restore` replaces all keys, so it takes no prefix", {
@@ -76,7 +83,7 @@ async function restoreIn(
   context: Context,
   spec: Spec,
   world: World,
-  options: RestoreOptions & Pick<RestoreChoices, "folder">,
+  options: RestoreOptions & Pick<RestoreChoices, "folder" | "isRehearsal">,
   nodes: LostNodes | undefined,
 ): Promise<RestoreResult | Fenced> {
   if (platformOfCluster(spec).hasControlPlane === true && options.fence === true)
@@ -103,9 +110,18 @@ async function restoreIn(
   });
   const closer = (surveyed: Survey): Promise<Survey> =>
     inPhase(options, "prepare", () => surveyor.closer(surveyed).then((found) => nodes?.closer(found, world) ?? found));
-  const change: Change = { spec, world, planning, closer, question: `Replace the data of cluster "${spec.name}"?` };
   const planned = await settledPlanFrom(first, { spec, world }, planning, closer);
+  const change: Change = {
+    spec,
+    world,
+    planning,
+    closer,
+    question: `Replace the data of cluster "${spec.name}"?`,
+    afterFailure: () => undoUnlessUsed(context, { spec, world }, planned.plan.before),
+  };
   const result = await changeAndCheck(context, change, options, planned);
-  if (hasEnded(result) && options.dryRun !== true) await surveyor.conclude().then(() => nodes?.conclude());
-  return { ...result, record, undoable: result.outcome === "failed" && (await canUndoRestore(spec, world)) };
+  if (hasEnded(result) && options.dryRun !== true && options.isRehearsal !== true)
+    await surveyor.conclude().then(() => nodes?.conclude());
+  const isUnfinished = result.outcome === "failed" && result.undone !== true;
+  return { ...result, record, undoable: isUnfinished && (await canUndoRestore(spec, world)) };
 }

@@ -6,14 +6,14 @@ import type { PlanOptions } from "../../use-cases/change/survey.js";
 import { lossOfPlan } from "../../use-cases/recover/loss-of-plan.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import { carryOut, prepare, withPlanningAgain } from "../change/change.js";
-import type { ChangeOptions } from "../change/options.js";
+import type { ChangeOptions, TrialOptions } from "../change/options.js";
 import type { Prepared } from "../change/prepared.js";
 import type { ChangeResult } from "../change/result.js";
 import { demandSameName, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
 
 /** `name` is needed only where writes may be lost. */
-export interface RebuildOptions extends ChangeOptions, NameOptions {
+export interface RebuildOptions extends ChangeOptions, NameOptions, TrialOptions {
   /** Its name in the cluster file. */
   readonly member: string;
   /** Even if its data is not known to be wrong. */
@@ -36,7 +36,7 @@ export const rebuild = (context: Context, options: RebuildOptions): Promise<Rebu
     return { ...result, hashes: await compareHashes(spec, world.cluster, world.clock) };
   });
 
-async function prepareRebuild(context: Context, site: HostSite, options: RebuildOptions): Promise<Prepared> {
+export async function prepareRebuild(context: Context, site: HostSite, options: RebuildOptions): Promise<Prepared> {
   const { spec, world } = site;
   const { member, force } = options;
   const planning: PlanOptions = { goal: "rebuilt" };

@@ -2,7 +2,7 @@ import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
 import { planAgain } from "../../use-cases/change/plan-again.js";
 import { behindFenceIfAsked } from "../change/fence.js";
-import type { ChangeOptions } from "../change/options.js";
+import type { ChangeOptions, TrialOptions } from "../change/options.js";
 import type { Fenced } from "../change/prepared.js";
 import type { ChangeResult } from "../change/result.js";
 import { demandMembers } from "../check-options.js";
@@ -11,7 +11,7 @@ import type { Context } from "../context.js";
 import { applyCase, prepareCase, type AppliedCase, type Cases, type PreparedCase } from "./recovery-case.js";
 
 /** `name` is needed only where writes may be lost. */
-export interface RecoverOptions extends ChangeOptions, NameOptions, RecoveryOptions {}
+export interface RecoverOptions extends ChangeOptions, NameOptions, RecoveryOptions, TrialOptions {}
 
 /** The result of the last case. */
 export interface RecoverResult extends ChangeResult {

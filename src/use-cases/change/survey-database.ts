@@ -1,7 +1,9 @@
 /** Add to a survey what maintaining the database needs. Only the members' API is asked. */
-import type { Connection } from "../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { wasFound } from "../../cluster-file/target.js";
+import { factsOf } from "../../engine/observe/facts-of.js";
 import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
 import { isTight } from "../../engine/observe/database.js";
 import { endpointsIn, servingUrl } from "../../engine/observe/observation.js";
@@ -106,7 +108,18 @@ async function suspicionOf(
       : decided || rest.verdict === "equal"
         ? ""
         : describeDoubt(rest);
-  return { condemned: [...all.odd, ...(force ? [rebuild] : [])], cleared, doubt };
+  const isCondemned = force || hasNeverStarted({ spec, observation }, rebuild);
+  return { condemned: [...all.odd, ...(isCondemned ? [rebuild] : [])], cleared, doubt };
+}
+
+/** A voter that its owner's script has added, and that does not get as far as joining. */
+function hasNeverStarted(
+  { spec, observation }: Pick<Survey<Connection>, "spec" | "observation">,
+  name: string,
+): boolean {
+  const found = wasFound(spec) ? specBehind(spec) : undefined;
+  const { listed, learner, serving } = (found && factsOf(found, observation, [], undefined).members[name]) ?? {};
+  return listed === "unstarted" && learner === false && serving !== "yes";
 }
 
 const leads = (endpoint: Survey["observation"]["etcd"][string] | undefined): boolean =>

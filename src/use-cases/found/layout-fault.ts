@@ -41,19 +41,20 @@ const isKnown = (path: string | undefined): boolean =>
 
 const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`);
 
-/** A repair sets aside all that is in these directories. */
+/** A repair sets aside `member` in the data directory, and all that is in the WAL directory. */
 function faultOfDirectories(found: DiscoveredMember, data: string, walDir?: string): LayoutFault | undefined {
   const { flags, sources, binary } = found;
   const shared = [data, walDir].find((path) => path !== undefined && protectedFolders.has(path));
   if (shared !== undefined)
     return { what: `its data is directly in ${shared}`, next: `move it to a directory of its own, ${again}` };
-  if (walDir !== undefined && (isWithin(walDir, data) || isWithin(data, walDir)))
+  if (walDir !== undefined && isWithin(data, walDir))
     return {
-      what: `its WAL directory ${walDir} and its data directory ${data} lie in each other`,
+      what: `its data directory ${data} lies in its WAL directory ${walDir}`,
       next: `stop it, move the WAL to ${data}/member/wal, remove wal-dir from its settings, ${again}`,
     };
   const ofFlags = Object.entries(flags).flatMap(([name, { value }]) => (name.endsWith("-file") ? [value] : []));
-  const directories = [data, walDir, dataFolderOf(flags), walFolderOf(flags)].filter((path) => path !== undefined);
+  const ofData = [data, dataFolderOf(flags) ?? data].map((path) => `${path}/member`);
+  const directories = [...ofData, walDir, walFolderOf(flags)].filter((path) => path !== undefined);
   const needed = [...sources, ...ofFlags, binary ?? ""].find((path) => directories.some((one) => isWithin(path, one)));
   if (needed === undefined) return undefined;
   return { what: `it needs ${needed}, which is in the directory of its data`, next: `move that file out, ${again}` };

@@ -7,6 +7,7 @@ import { isTransient, refused, type Plan } from "../../engine/plan/plan.js";
 import { diagnose } from "../../engine/recovery/diagnose.js";
 import type { Diagnosed, Diagnosis } from "../../engine/recovery/diagnosis.js";
 import { versionOf, type RecoveryOptions } from "../../engine/recovery/situation.js";
+import { supposeLoss } from "../../engine/recovery/suppose-loss.js";
 import type { World } from "../../world/world.js";
 import { planComparing } from "../change/compare-before-adding.js";
 import { explainRefusal } from "../change/explain-refusal.js";
@@ -21,6 +22,11 @@ export interface PlannedRecovery extends Diagnosed {
   readonly planning: PlanOptions;
 }
 
+interface PlanningOptions extends RecoveryOptions {
+  /** For a rehearsal: plan for a healthy cluster as if it had lost its quorum. */
+  readonly supposesLoss?: boolean;
+}
+
 /** Members notice a lost leader or a lost peer within seconds; quorate waits up to this many milliseconds. */
 const timeoutMs = 12_000;
 const pauseMs = 1_000;
@@ -30,7 +36,7 @@ const pauseMs = 1_000;
  * @param world needs `behindFence` only when the diagnosis says `needsFence`
  * @throws QuorateError E_FENCE, E_SNAPSHOT, and E_HOST_* when a host fails while its files are read
  */
-export async function planRecovery(spec: Spec, world: World, options: RecoveryOptions = {}): Promise<PlannedRecovery> {
+export async function planRecovery(spec: Spec, world: World, options: PlanningOptions = {}): Promise<PlannedRecovery> {
   const until = world.clock.elapsed() + timeoutMs;
   for (let isLast = false; ; isLast = world.clock.elapsed() >= until) {
     const planned = await planOnce(await survey(spec, world, "recovered"), world, options);
@@ -39,10 +45,12 @@ export async function planRecovery(spec: Spec, world: World, options: RecoveryOp
   }
 }
 
-async function planOnce(found: Survey, world: World, options: RecoveryOptions): Promise<PlannedRecovery> {
+async function planOnce(found: Survey, world: World, options: PlanningOptions): Promise<PlannedRecovery> {
   const situation = situationOf(found, options);
   const { spec, facts } = situation;
-  const { diagnosis: plain, survivors } = await explainRefusal(await diagnose(situation, world), spec, world);
+  const real = await explainRefusal(await diagnose(situation, world), spec, world);
+  const isSupposed = options.supposesLoss === true && real.diagnosis.case === "healthy";
+  const { diagnosis: plain, survivors } = isSupposed ? await supposeLoss(situation, world, real.survivors) : real;
   const diagnosis = withFolders(plain, found);
   const { members, record } = diagnosis;
   const by = async (surveyed: Survey, planning: PlanOptions): Promise<PlannedRecovery> => ({

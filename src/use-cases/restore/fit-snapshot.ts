@@ -30,6 +30,7 @@ interface Fitting {
   readonly token: string;
   /** Milliseconds since the epoch. */
   readonly at: number;
+  readonly isRehearsal?: boolean | undefined;
 }
 
 const statusDeadlineMs = 60_000;
@@ -80,7 +81,7 @@ export async function fitSnapshot(
   }
   const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
   const isAsProven = !isCopied && bump === 0n && fetched.version === version && !hasLoginToTry;
-  if (isAsProven && fetched.provenMs !== undefined && fetched.keys !== undefined)
+  if (isAsProven && fitting.isRehearsal !== true && fetched.provenMs !== undefined && fetched.keys !== undefined)
     return { snapshot, keys: fetched.keys, measuredMs: fetched.provenMs };
   return { snapshot, ...(await trySnapshot(fitting, file, snapshot.bump)) };
 }
@@ -137,15 +138,11 @@ async function demandUsable({ spec, world, fetched, content, version }: Fitting)
   }
   if (roots === undefined) return;
   const user = spec.login?.user;
-  const hasCertificate = spec.tls !== undefined && spec.tls.anyClient !== true;
+  const { cert } = (await (world.foundLogin ?? world.authority).storedClient()) ?? {};
+  const hasCertificate = spec.tls === undefined ? cert !== undefined : spec.tls.anyClient !== true;
   // A token does not outlast the restore.
   if (user !== undefined && user.isToken !== true && roots.includes(user.name)) return;
-  if (
-    user === undefined &&
-    hasCertificate &&
-    roots.includes(commonNameIn((await world.authority.storedClient())?.cert))
-  )
-    return;
+  if (user === undefined && hasCertificate && roots.includes(commonNameIn(cert))) return;
   const ways = hasCertificate ? "a client certificate, or --user and a password" : "--user and a password";
   const next = `log in as one of the users ${roots.join(", ")}, with ${ways}`;
   throw unfit(fetched, "it has authentication enabled, and quorate would not have the role root", next);

@@ -30,6 +30,8 @@ export interface RestoreChoices {
   readonly dropV2?: boolean | undefined;
   /** Do not try units, certificates and peer connections on the hosts before the old members stop. */
   readonly skipHostChecks?: boolean | undefined;
+  /** The data is started in a throw-away etcd, even if a test restore has done just that. */
+  readonly isRehearsal?: boolean | undefined;
   /** Added to the revision, in place of the computed amount; 0n keeps the revision and the history. */
   readonly bumpRevision?: bigint | undefined;
 }
@@ -72,6 +74,7 @@ export async function prepareRestore(
     folder: choices.folder,
     token,
     at,
+    isRehearsal: choices.isRehearsal,
   });
   const record: RestoreRecord = {
     token,

@@ -72,9 +72,9 @@ const unreportedMs = 3_600_000;
 /** @returns E_UNFINISHED when the operator asks for something else than the unfinished restore */
 function toContinue(
   { spec, observation, formed }: Survey,
-  { anew, source: { asked } }: RestoreChoices,
+  { anew, isRehearsal, source: { asked } }: RestoreChoices,
 ): RestoreRecord | QuorateError | undefined {
-  if (anew === true) return undefined;
+  if (anew === true || isRehearsal === true) return undefined;
   const { record, phases = [] } = latestRestore(spec, observation) ?? {};
   if (record === undefined) return undefined;
   if (phases.every((phase) => phase === "done")) {

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { isAnyAddress } from "../../cluster-file/any-address.js";
-import { addressIn } from "../../cluster-file/found-spec.js";
+import { addressIn, bitnamiNotes } from "../../cluster-file/found-spec.js";
 import { tidy } from "../../cluster-file/spec.js";
 import type { ContainerListener, ContainerStorage, WorkloadMember } from "../../cluster-file/workload.js";
 import { containerName } from "./clusters.js";
@@ -74,7 +74,7 @@ function listenerOf(
   return { urls: [first, ...own.filter((url) => url !== first)], port, ...(isBound && { host: bound }) };
 }
 
-function storageOf({ found, settings, hasAllSettings }: ContainerStart): ContainerStorage | undefined {
+function storageOf({ found, settings, hasAllSettings, isBitnami }: ContainerStart): ContainerStorage | undefined {
   const written = settings["data-dir"] ?? (hasAllSettings ? `${settings["name"] ?? "default"}.etcd` : undefined);
   if (written === undefined) return undefined;
   const absolute = (path: string): string => posix.resolve(found.workingDirectory, path);
@@ -86,5 +86,10 @@ function storageOf({ found, settings, hasAllSettings }: ContainerStart): Contain
   const ofData = volumeOf(data);
   const ofWal = volumeOf(walDir ?? data);
   if (ofData === undefined || ofWal === undefined) return undefined;
-  return { data, walDir, volumes: ofWal === ofData ? [ofData] : [ofData, ofWal] };
+  return {
+    data,
+    walDir,
+    ...(isBitnami && { notes: bitnamiNotes }),
+    volumes: ofWal === ofData ? [ofData] : [ofData, ofWal],
+  };
 }

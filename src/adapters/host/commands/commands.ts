@@ -22,7 +22,7 @@ import { measureDisk, measureRoundTrips } from "../examine/measure-commands.js";
 import { kubeadmCommand } from "../kubeadm/commands.js";
 import { lease, readLease } from "./lease-command.js";
 import { receiveFile } from "../receive-file.js";
-import { exchangeData, returnData, unpackSnapshot } from "./restore-commands.js";
+import { exchangeData, returnData, tryExchange, unpackSnapshot } from "./restore-commands.js";
 import { holdPort, probeRoutes, releasePort, resolveNames } from "./route-commands.js";
 import { makeKey } from "./key-command.js";
 import { makeUser } from "./user-command.js";
@@ -117,6 +117,8 @@ function commandFor(
       return replaceRaftSnapshot(action);
     case "exchange-data":
       return exchangeData(action);
+    case "try-exchange":
+      return tryExchange(action);
     case "return-data":
       return returnData(action);
     case "probe-routes":
@@ -142,6 +144,7 @@ function commandFor(
     case "disable":
     case "start":
     case "stop":
+    case "try-stop":
     case "kill":
     case "stop-control-plane":
     case "start-control-plane":

@@ -100,13 +100,16 @@ export const swapLink = ({ path, from, to }: Action<"swap-link">): Command => ({
 });
 
 export function moveAside({ path, to }: Action<"move-aside">): Command {
-  const ending = posix.basename(to).replace(posix.basename(path), "");
+  // An entry keeps its name where it moves to a directory beside its own.
+  const ending =
+    posix.basename(to).replace(posix.basename(path), "") || posix.dirname(to).slice(posix.dirname(path).length);
   const args = [quoteOwnPath(path), quoteOwnPath(to), quote(ending), quoteProtectedFolders()];
   return { intent: `move ${path} to ${to}`, script: shellScript("host/scripts/move-aside.sh", args) };
 }
 
-export function removePath({ path, data = false }: Action<"remove">): Command {
-  const args = [quoteOwnPath(path), quote(data ? "data" : "other"), quoteProtectedFolders()];
+export function removePath({ path, data = false, ifEmpty = false }: Action<"remove">): Command {
+  const kind = data ? "data" : "other";
+  const args = [quoteOwnPath(path), quote(ifEmpty ? "empty" : kind), quoteProtectedFolders()];
   return { intent: `remove ${path}`, script: shellScript("host/scripts/remove.sh", args) };
 }
 

@@ -18,6 +18,7 @@ type SupervisorAction = ActionOf<
   | "disable"
   | "start"
   | "stop"
+  | "try-stop"
   | "kill"
   | "try-unit"
   | "stop-control-plane"
@@ -46,6 +47,8 @@ export function supervisorCommand(
       return commandOf(controls.start(action, context));
     case "stop":
       return commandOf(controls.stop(action, context));
+    case "try-stop":
+      return commandOf(controls.tryStop?.(action));
     case "kill":
       return commandOf(controls.kill(action, context));
     case "stop-control-plane":

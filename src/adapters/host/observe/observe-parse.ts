@@ -68,7 +68,7 @@ export function parseObservation(
     disks: disksOf(sections, diskPaths(question)),
     closed: sections.lines("closed"),
     ...supervisorOf(question).factsIn(sections, question, stats[question.service.unitPath]),
-    data: dataOf(sections, readIdentity),
+    data: dataOf(sections, question, readIdentity),
     dataOwners: [...new Set(sections.lines("owners"))],
     // `stat` prints 0, or no number, for a time that it does not know.
     ...(/^[1-9]\d{0,11}$/.test(born) && { dataMadeAt: Number(born) * 1_000 }),
@@ -106,7 +106,7 @@ function releasesOf(sections: Sections, paths: readonly string[]): Record<string
  * A new file system contains lost+found, a restore keeps old data on it, and a container's volume has quorate's own
  * directory. etcd accepts these, so they are ignored.
  */
-function dataOf(sections: Sections, readIdentity: ReadIdentity): DataFact {
+function dataOf(sections: Sections, { dataEntries }: HostQuestion, readIdentity: ReadIdentity): DataFact {
   const [denied] = sections.lines("denied");
   if (denied !== undefined) return { kind: "denied", path: denied };
   const log = sections.body("wal");
@@ -123,9 +123,11 @@ function dataOf(sections: Sections, readIdentity: ReadIdentity): DataFact {
     const beside = [...others, ...logs.filter((name) => !/\.(wal|tmp|broken)$/.test(name))];
     return { kind: "member", clusterId, memberId, ...(beside.length > 0 && { beside }) };
   }
+  // A script's note alone, such as a member's ID, is no data.
+  const isEtcds = (name: string): boolean => dataEntries === undefined || ["member", "not a folder"].includes(name);
   if (sections.all("data").length + sections.all("waldir").length === 0) return { kind: "absent" };
   // Data that is set aside stays inside a folder that is a mount point.
-  const names = [...data.filter((name) => !name.startsWith("member.aside-")), ...logs];
+  const names = [...data.filter(isEtcds), ...logs].filter((name) => !name.startsWith("member.aside-"));
   return names.length === 0
     ? { kind: "empty" }
     : { kind: "foreign", found: names.slice(0, 20).map((name) => name.slice(0, 255)) };

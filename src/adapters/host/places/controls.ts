@@ -38,6 +38,8 @@ export interface Controls {
   disable(action: ActionOf<"disable">, context: ControlContext): Control | undefined;
   start(action: ActionOf<"start">, context: ControlContext): Control;
   stop(action: ActionOf<"stop">, context: ControlContext): Control;
+  /** Absent where nothing but quorate decides whether the member stops and starts. */
+  tryStop?(action: ActionOf<"try-stop">): Control;
   kill(action: ActionOf<"kill">, context: ControlContext): Control;
   /** The script reads the action's text from its input. It prints "ready", or else the end of etcd's log. */
   trial(action: ActionOf<"try-unit">, limits: TrialLimits): ScriptCall;

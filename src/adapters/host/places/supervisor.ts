@@ -18,6 +18,8 @@ export interface Supervisor {
   readonly startsAtBoot: boolean;
   /** It learns when etcd is ready. Otherwise only etcd's log shows that. */
   readonly knowsReadiness: boolean;
+  /** About how long it takes to stop an etcd and to start it again, without what etcd itself needs. Default: 2. */
+  readonly restartSeconds?: number;
   /** The file at `paths.unit`. Another text restarts the member. @throws QuorateError E_HOST_VALUE */
   render(launch: Launch): { readonly mode: string; readonly text: string };
   /** Why the host cannot run a member in this way; empty when it can. */
@@ -46,7 +48,9 @@ export interface OwnersProgram {
   unitText(start: SingleStart): string;
 }
 
-export interface SingleStart extends Pick<ServiceSpec, "user" | "group">, Pick<MemberSpec, "unit"> {
+export interface SingleStart extends Pick<ServiceSpec, "user" | "group"> {
+  /** The owner's, which must not run meanwhile; undefined for a start that shares nothing with it. */
+  readonly unit: string | undefined;
   /** Flags without dashes. */
   readonly settings: Readonly<Record<string, string>>;
 }

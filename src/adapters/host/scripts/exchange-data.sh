@@ -4,9 +4,10 @@
 # It moves entries and not the folder, which may be a link or a mount point. STAGED/new is renamed to STAGED/moving when
 # the old entries have left, so a repeated script never takes new ones for old.
 #
-# Arguments: DATA STAGED ASIDE OWNER:GROUP
+# Arguments: DATA STAGED ASIDE OWNER:GROUP ENTRIES
+#   ENTRIES  the names in DATA that are etcd's, separated by spaces; empty for all
 # Output: none
-# Exit codes: 0 the restored data is in place; 82 it is gone, or other data is in the way;
+# Exit codes: 0 the restored data is in place; 82 it is gone, other data is in the way, or etcd runs;
 #   84 untrusted link; 85 no permission; otherwise that of what failed
 
 set -eu
@@ -18,6 +19,7 @@ data=$1
 staged=$2
 aside=$3
 ownership=$4
+data_entries=$5
 
 held_staged=/proc/self/fd/8
 held_aside=/proc/self/fd/9
@@ -30,6 +32,7 @@ set_owner "$ownership" .
 
 if [ -d "$held_staged/new" ]; then
   if has_data_entries; then
+    demand_unused member/snap/db
     create_and_enter_own_folder "$aside"
     exec 9<.
     enter_folder "$data"

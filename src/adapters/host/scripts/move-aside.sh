@@ -3,18 +3,19 @@
 #
 # Where a link leads to the data, the content of the linked folder moves to a new folder beside it, and the new name
 # becomes a link too. The linked folder itself stays, so the old link always works: an interrupted move can be repeated,
-# even with another new name.
+# even with another new name. Where the new name lies inside the old, as in a mount point, only the content moves.
 #
 # Arguments: OLD_PATH NEW_PATH ENDING PROTECTED_FOLDERS
 #   ENDING             what the new name adds to the old one
 #   PROTECTED_FOLDERS  folders that are not emptied through a link, separated by spaces
 # Output: none
-# Exit codes: 0 it is moved; 82 the new name is in use;
+# Exit codes: 0 it is moved; 82 the new name is in use, or etcd runs;
 #   84 untrusted link; 85 no permission; otherwise that of what failed
 
 set -eu
 . ./lib/enter-folder.sh
 . ./lib/attributes.sh
+. ./lib/data-entries.sh
 
 old_path=$1
 new_path=$2
@@ -46,6 +47,18 @@ move_linked_content() {
 }
 
 if [ ! -e "$old_path" ] && [ ! -L "$old_path" ]; then exit 0; fi
+demand_unused "$old_path/member/snap/db"
+demand_unused "$old_path/snap/db"
+
+if [ "${new_path%/*}" = "$old_path" ]; then
+  create_and_enter_own_folder "$new_path"
+  exec 8<.
+  enter_folder "$old_path"
+  move_data_entries_to /proc/self/fd/8/
+  if has_data_entries; then fail_in_the_way "$new_path holds data already"; fi
+  exit 0
+fi
+
 linked_folder=$(print_linked_folder "$old_path" "$protected_folders") || :
 new_linked_folder=$linked_folder$ending
 
@@ -58,7 +71,8 @@ elif [ -n "$linked_folder" ] && [ -e "$new_linked_folder" ] && [ -n "$(ls -A -- 
   fail_in_the_way "$new_linked_folder exists already"
 fi
 
-enter_parent "$new_path"
+new_parent=${new_path%/*}
+create_and_enter_folder "${new_parent:-/}"
 exec 9<.
 if [ -n "$linked_folder" ]; then
   move_linked_content

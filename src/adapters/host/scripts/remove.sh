@@ -2,7 +2,8 @@
 # Removes a file or a folder tree. A mount point stays as an empty folder. Other file systems below it are not entered.
 #
 # Arguments: PATH KIND PROTECTED_FOLDERS
-#   KIND               "data" or "other". Where a link leads to data, the linked folder is emptied and the link stays
+#   KIND               "data", "empty" or "other". Where a link leads to data, the linked folder is emptied and the
+#                      link stays. With "empty", only an empty folder is removed
 #   PROTECTED_FOLDERS  folders that are not emptied through a link, separated by spaces
 # Output: none
 # Exit codes: 0 it is gone or empty; 84 untrusted link; 85 no permission; otherwise that of what failed
@@ -51,6 +52,11 @@ empty_this_folder() {
 
 [ -d "${folder:-/}" ] || exit 0
 enter_parent "$path"
+
+if [ "$kind" = empty ]; then
+  if is_empty_folder; then rmdir -- "$entry" || exit; fi
+  exit 0
+fi
 
 if [ "$kind" = data ]; then
   linked_folder=$(print_linked_folder "$path" "$protected_folders") || :

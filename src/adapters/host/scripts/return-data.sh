@@ -3,10 +3,11 @@
 #
 # UNDONE gets its name when the new entries have left, so a repeated script never takes old ones for new.
 #
-# Arguments: DATA ASIDE UNDONE MOVING
-#   MOVING  a folder that exists if new entries have entered DATA; empty when it is known that they have
+# Arguments: DATA ASIDE UNDONE MOVING ENTRIES
+#   MOVING   a folder that exists if new entries have entered DATA; empty when it is known that they have
+#   ENTRIES  as for exchange-data.sh
 # Output: none
-# Exit codes: 0 the old data is in place; 82 other data is in the way;
+# Exit codes: 0 the old data is in place; 82 other data is in the way, or etcd runs;
 #   84 untrusted link; 85 no permission; otherwise that of what failed
 
 set -eu
@@ -18,6 +19,7 @@ data=$1
 aside=$2
 undone=$3
 moving=$4
+data_entries=$5
 
 held_aside=/proc/self/fd/8
 held_undone=/proc/self/fd/9
@@ -30,6 +32,7 @@ if [ ! -d "$undone" ] && have_new_entries_entered; then
   create_and_enter_own_folder "$undone.part"
   exec 9<.
   enter_folder "$data"
+  demand_unused member/snap/db
   move_data_entries_to "$held_undone/"
   if has_data_entries; then fail_in_the_way "$undone.part holds data already"; fi
   sync -- . "$held_undone/."

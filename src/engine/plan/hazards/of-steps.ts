@@ -2,11 +2,12 @@
 import type { HazardContext } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
 import { firstLogHazards } from "./first-log.js";
+import { joinRoomHazards } from "./join-room.js";
 import { loggedInputHazards } from "./logged-input.js";
 import { installHazards } from "./machine.js";
 import { stopHazards } from "./stop-effects.js";
 
-const checks = [installHazards, loggedInputHazards, stopHazards, firstLogHazards];
+const checks = [installHazards, loggedInputHazards, stopHazards, firstLogHazards, joinRoomHazards];
 
 export const hazardsOfSteps = (context: HazardContext, plan: Plan): Problem[] =>
   checks.flatMap((check) => check(context, plan));

@@ -32,11 +32,11 @@ export const diagnosisHazards: HazardCheck = (context) => hazardsOfDiagnosis(con
 /** @param beforeStarts checks for a recovery that continues from a survivor */
 export function hazardsOfDiagnosis(context: HazardContext, beforeStarts: readonly HazardCheck[]): Problem[] {
   const { spec, request, observation, facts } = context;
-  const { objections = [], record, choice } = request.diagnosis ?? {};
+  const { objections = [], record, choice, isSupposed } = request.diagnosis ?? {};
   const problems = [...accessHazards(context), ...objections.map((one): Problem => ({ ...one, severity: "refuse" }))];
   if (record === undefined || objections.length > 0) return problems;
   // The diagnosis is older than the observation under the lock.
-  const hasLeader = servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");
+  const hasLeader = isSupposed !== true && servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");
   const { serial = 0, phase } = facts.recovery ?? {};
   if (
     serial > record.serial ||

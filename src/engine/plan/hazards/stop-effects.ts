@@ -1,6 +1,6 @@
 /** What the stops of a plan would set off, as the members' places tell it. */
 import type { StopEffect } from "../../../adapters/host/host.js";
-import { namesText } from "../../../base/errors/advice.js";
+import { adviceWord, namesText } from "../../../base/errors/advice.js";
 import { reachableHost } from "../../observe/observation.js";
 import { kindOf, type Step } from "../../steps/kinds.js";
 import { goals } from "../goals/goals.js";
@@ -11,9 +11,11 @@ export function stopHazards({ observation, goal }: HazardContext, { stages }: Pl
   const stops = stages.flatMap(({ steps }) => steps).filter(stopsMember);
   const isFinal = (name: string): boolean =>
     goals[goal].stopsMembers === true || stops.some(({ kind, member }) => kind === "retire-member" && member === name);
-  return [...new Set(stops.map(({ member }) => member))].flatMap((name) =>
+  const problems = [...new Set(stops.map(({ member }) => member))].flatMap((name) =>
     (reachableHost(observation, name)?.stopEffects ?? []).map((effect) => problemOf(name, effect, isFinal(name))),
   );
+  // What concerns the whole cluster is said once.
+  return problems.filter((one, index) => problems.findIndex(({ message }) => message === one.message) === index);
 }
 
 function stopsMember(step: Step): boolean {
@@ -42,7 +44,25 @@ function problemOf(member: string, effect: StopEffect, isFinal: boolean): Proble
         ...warning,
         message: `a stop of ${member} runs the preStop hook of its pod`,
         next: "check that the hook does not change the data or the member list",
+        needsPerson: true,
       };
+    case "removing-hook":
+      return {
+        ...warning,
+        member: undefined,
+        message: "the preStop hook of Bitnami's chart removes a member that is stopped",
+        next: "quorate keeps it from that, by a directory in place of member_removal.log until the member starts again",
+      };
+    case "rollout": {
+      const undo = `kubectl -n ${adviceWord(effect.namespace)} rollout undo statefulset/${adviceWord(effect.set)}`;
+      return {
+        ...warning,
+        member: undefined,
+        message: `a rollout of the StatefulSet ${effect.set} waits, and replaces pods as soon as they are ready`,
+        next: `if that interrupts this run, the same command continues it; if the new template is the fault, run \`${undo}\` first`,
+        needsPerson: true,
+      };
+    }
     case "removal":
       return refuse(
         "E_STOP_EFFECT",

@@ -1,8 +1,11 @@
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { logFolder } from "../../../data/salvage/folders.js";
 import { dataFolders } from "../../observe/question.js";
+import { movesWithData } from "../../observe/restore-folders.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import type { Rule } from "../request.js";
+
+type Move = Record<"path" | "to", string>;
 
 /** Moves foreign data aside for the members that the operator named. */
 export const moveForeignData: Rule = ({ spec, moveAside, suffix }, now) => {
@@ -13,13 +16,26 @@ export const moveForeignData: Rule = ({ spec, moveAside, suffix }, now) => {
 };
 
 /** A member's data folders, and the same paths with a suffix, to which they are renamed. */
-export const renamed = (member: MemberSpec, ending: string): { path: string; to: string }[] =>
+export const renamed = (member: MemberSpec, ending: string): Move[] =>
   dataFolders(member).map((path) => ({ path, to: `${path}.${ending}` }));
 
-/** The same, but of a folder that is a mount point, etcd's own folder in it: the data stays on its disk. */
-export const keptOnDisk = (member: MemberSpec, now: Facts, ending: string): ReturnType<typeof renamed> =>
-  dataFolders(member).map((folder) => {
-    const inner = folder === member.paths.data ? `${folder}/member` : logFolder(member);
-    const path = factsAbout(now, member).mountPoints?.includes(folder) === true ? inner : folder;
-    return { path, to: `${path}.${ending}` };
-  });
+/** The same, but of a folder that is a mount point or somebody else's, only etcd's own part: it stays on its disk. */
+export function keptOnDisk(member: MemberSpec, now: Facts, ending: string): Move[] {
+  const { data, dataEntries } = member.paths;
+  const isMountPoint = (folder: string): boolean => factsAbout(now, member).mountPoints?.includes(folder) === true;
+  const beside = (path: string): Move => ({ path, to: `${path}.${ending}` });
+  function ofData(): Move[] {
+    const own = `${data}/member`;
+    const into = (aside: string, name: string): Move => ({ path: `${data}/${name}`, to: `${aside}/${name}` });
+    if (!isMountPoint(data)) return dataEntries?.map((name) => into(`${data}.${ending}`, name)) ?? [beside(data)];
+    const notes = (dataEntries ?? []).filter((name) => name !== "member");
+    return [beside(own), ...notes.map((name) => into(`${own}.${ending}`, name))];
+  }
+  function ofLog(folder: string): Move {
+    if (!isMountPoint(folder)) return beside(folder);
+    return logFolder(member) === folder
+      ? { path: folder, to: `${folder}/member.${ending}` }
+      : beside(logFolder(member));
+  }
+  return [...ofData(), ...(movesWithData(member) ? [] : dataFolders(member).slice(1).map(ofLog))];
+}

@@ -56,7 +56,7 @@ export const ofRebuilt =
  */
 export function isBad({ listed, learner, corrupt, serving, data, process }: MemberFacts): boolean {
   if (learner) return false;
-  if (listed === "unstarted") return data === "ours" && process === "stopped";
+  if (listed === "unstarted") return corrupt === true || (data === "ours" && process === "stopped");
   return listed === "started" && (corrupt === true || serving !== "yes");
 }
 

@@ -24,6 +24,9 @@ export function objectionToPlan(action: HealAction, plan: Plan, survey: Survey):
     const { code, message, passing, next = catalogue[code].next } = refusal;
     return passing === true ? wait("changed", message) : leave("refused", `the plan is refused: ${message}`, next);
   }
+  const effect = plan.problems.find(({ needsPerson }) => needsPerson === true);
+  if (effect !== undefined)
+    return leave("refused", `the plan needs a person: ${effect.message}`, effect.next ?? catalogue[effect.code].next);
   if (action.kind === "shrink") return undefined;
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const foreign = steps.find((step) => !isMeant(step, action, plan));

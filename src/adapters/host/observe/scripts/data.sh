@@ -16,7 +16,7 @@ list_folder() {
   if [ -d "$2" ]; then
     section "$1" folder
     # shellcheck disable=SC2012 # the names are only shown and compared
-    ls -A -- "$2" 2>&1 | head -n 20
+    ls -A -- "$2" 2>&1 | awk 'NR <= 20 || $0 == "member"'
   elif [ -e "$2" ] || [ -L "$2" ]; then
     section "$1" other
   fi

@@ -1,4 +1,5 @@
 /** A member's container as a host: its runtime starts and stops it, and a helper has its files. */
+import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../base/errors/errors.js";
 import type { ContainerStorage, WorkloadMember } from "../../../../cluster-file/workload.js";
@@ -23,10 +24,22 @@ const stopTimeoutMs = 180_000;
 /** After repeated crashes, kubelet holds a container back for up to five minutes. */
 const startTimeoutMs = 300_000;
 
+type RuntimeAction = Extract<HostAction, { do: "start" | "stop" | "try-stop" }>;
+
+const isForRuntime = (action: HostAction): action is RuntimeAction => ["start", "stop", "try-stop"].includes(action.do);
+
+const movesData = (action: HostAction): boolean => action.do === "exchange-data" || action.do === "move-aside";
+
+const inPlaceOfFile = (path: string): HostAction[] => [
+  { do: "remove", path },
+  { do: "make-directory", path, mode: "0700", owner: "0", group: "0" },
+];
+
 export class ContainerHost implements Host {
   readonly name: string;
   readonly #member: WorkloadMember;
   readonly #container: OpenedContainer;
+  readonly #storage: ContainerStorage;
   readonly #helper: HelperShell;
   readonly #files: ShellHost;
   readonly #order = new CallOrder();
@@ -36,6 +49,7 @@ export class ContainerHost implements Host {
     this.name = member.name;
     this.#member = member;
     this.#container = container;
+    this.#storage = storage;
     this.#helper = new HelperShell(container.helper({ image, volumes: storage.volumes }), storage.data);
     this.#files = new ShellHost(member.name, () => this.#helper.shell(), options);
   }
@@ -58,7 +72,8 @@ export class ContainerHost implements Host {
 
   act(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void> {
     const call = (): Promise<void> => this.#act(actions, progress);
-    const needsRuntime = actions.some((action) => action.do === "start" || action.do === "stop");
+    // A call that first asks the runtime would be overtaken by later ones.
+    const needsRuntime = actions.some((action) => isForRuntime(action) || movesData(action));
     return needsRuntime ? this.#order.alone(call) : this.#order.inShell(call);
   }
 
@@ -66,16 +81,27 @@ export class ContainerHost implements Host {
     await this.#helper.ready();
     let onFiles: HostAction[] = [];
     for (const action of actions) {
-      if (action.do !== "start" && action.do !== "stop") {
+      if (!isForRuntime(action)) {
         onFiles.push(action);
         continue;
       }
-      await this.#files.act(onFiles, progress);
+      await this.#actOnFiles(onFiles, progress);
       onFiles = [];
       this.#files.mayChange();
-      await (action.do === "start" ? this.#start() : this.#stop(action.graceSeconds));
+      if (action.do === "try-stop") await this.#container.tryStop?.();
+      else await (action.do === "start" ? this.#start() : this.#stop(action.graceSeconds));
     }
-    await this.#files.act(onFiles, progress);
+    await this.#actOnFiles(onFiles, progress);
+  }
+
+  /** Its owner or a controller may have started the member since it was stopped. */
+  async #actOnFiles(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void> {
+    if (actions.some(movesData) && (await this.#container.state()).state !== "stopped")
+      throw new QuorateError("E_CHANGED", `${this.name} was started again, so its data is not moved`, {
+        where: this.name,
+        next: "pause what has started it, and run the same command again",
+      });
+    await this.#files.act(actions, progress);
   }
 
   async lock(holder: LockHolder, steal?: boolean): Promise<LockHolder | undefined> {
@@ -93,12 +119,14 @@ export class ContainerHost implements Host {
 
   /** Waits until its process has begun. If it has not by then, the step that follows reports that. */
   async #start(): Promise<void> {
+    await this.#files.act((await this.#hookNotes()).map((path) => ({ do: "remove", path })));
     await this.#container.start();
     const until = performance.now() + startTimeoutMs;
     while ((await this.#container.state()).state === "starting" && performance.now() < until) await pause(400);
   }
 
   async #stop(graceSeconds: number): Promise<void> {
+    await this.#files.act((await this.#hookNotes()).flatMap(inPlaceOfFile));
     await this.#container.stop(graceSeconds);
     const until = performance.now() + stopTimeoutMs;
     while ((await this.#container.state()).state !== "stopped") {
@@ -106,6 +134,16 @@ export class ContainerHost implements Host {
         throw new QuorateError("E_CONTAINER", `${this.name} still runs, although it was stopped`, { where: this.name });
       await pause(400);
     }
+  }
+
+  /**
+   * A hook that removes the member sends the answer to this file, and by that the next start deletes the data. With a
+   * directory in its place, the hook's shell does not run the removal.
+   */
+  async #hookNotes(): Promise<string[]> {
+    const { stopEffects = [] } = await this.#container.state();
+    if (!stopEffects.some(({ kind }) => kind === "removing-hook")) return [];
+    return [posix.join(this.#storage.data, "..", "member_removal.log")];
   }
 
   async #withContainer(files: Reachable, now: ContainerState, question: HostQuestion): Promise<Reachable> {

@@ -59,6 +59,8 @@ export interface Container {
   /** It stays stopped until `start`. May return before its process has ended. */
   stop(graceSeconds: number): Promise<void>;
   start(): Promise<void>;
+  /** Fails where `stop`, or the `start` after it, would be refused. Changes nothing. */
+  tryStop?(): Promise<void>;
   /**
    * What to dial for one of its ports, as `Through` gives it.
    * @throws also an Error with the code ECONNREFUSED while it does not run

@@ -1,14 +1,14 @@
 #!/bin/sh
-# Tells who else is in a helper container, and whose the member's database is.
+# Tells who else is in a helper container, and whose the member's data is.
 #
-# Arguments: DATABASE
-# Output: "shared" if another run has a shell here; as root, "owner UID:GID" if the database is another user's
+# Arguments: DATA
+# Output: "shared" if another run has a shell here; as root, "owner UID:GID" if the data is another user's
 # Exit codes: 0
 
 . ../../scripts/lib/lock-holder.sh
 . ../../scripts/lib/user.sh
 
-database=$1
+data=$1
 
 read_process 1
 first_session=$process_session
@@ -23,7 +23,10 @@ for process in /proc/[0-9]*; do
   esac
 done
 
-if is_root && [ -f "$database" ]; then
-  owner=$(stat -c %u:%g -- "$database")
+is_root || exit 0
+for path in "$data/member/snap/db" "$data"; do
+  [ -e "$path" ] || continue
+  owner=$(stat -L -c %u:%g -- "$path")
   [ "${owner%:*}" = 0 ] || echo "owner $owner"
-fi
+  break
+done

@@ -1,5 +1,4 @@
 /** Keeps the shell in a member's helper container. The helper starts at first use, and is removed at the end. */
-import { posix } from "node:path";
 import { quotePath } from "../../quote.js";
 import { shellScript } from "../../shell-script.js";
 import type { Shell } from "../../shell.js";
@@ -17,7 +16,7 @@ export const helperName = (member: string): string => `quorate-${member}`;
 
 export class HelperShell {
   readonly #helper: HelperContainer;
-  readonly #database: string;
+  readonly #data: string;
   #shell: Shell | undefined;
   #opening: Promise<void> | undefined;
   #isStarted = false;
@@ -25,7 +24,7 @@ export class HelperShell {
   /** @param data the member's data directory */
   constructor(helper: HelperContainer, data: string) {
     this.#helper = helper;
-    this.#database = posix.join(data, "member/snap/db");
+    this.#data = data;
   }
 
   /** Resolves when `shell` can be used. @throws QuorateError E_CONTAINER, E_CONTAINER_DENIED */
@@ -49,7 +48,7 @@ export class HelperShell {
     this.#isStarted = false;
   }
 
-  /** Where only the image names etcd's user, its database shows it. Files of root would keep etcd from starting. */
+  /** Where only the image names etcd's user, its data shows it. Files of root would keep etcd from starting. */
   async #open(): Promise<void> {
     await this.#helper.start();
     this.#isStarted = true;
@@ -62,7 +61,7 @@ export class HelperShell {
   }
 
   async #inspect(): Promise<{ isShared: boolean; owner: string | undefined }> {
-    const script = shellScript("host/places/container/inspect-helper.sh", [quotePath(this.#database)]);
+    const script = shellScript("host/places/container/inspect-helper.sh", [quotePath(this.#data)]);
     const text = (await this.shell().run({ script })).stdout.toString("utf8");
     return { isShared: /^shared$/m.test(text), owner: /^owner (\d+:\d+)$/m.exec(text)?.[1] };
   }

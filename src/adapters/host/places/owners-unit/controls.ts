@@ -20,6 +20,11 @@ export const controls: Controls = {
       timeoutMs: timeoutAfter(2 * grace + dependentsSeconds),
     };
   },
+  tryStop: ({ unit }) => ({
+    intent: `make sure that ${unit} can be stopped and started`,
+    file: "host/places/owners-unit/try-stop.sh",
+    args: [quoteUnit(unit)],
+  }),
   kill() {
     invariant(false, "only quorate's own units are killed");
   },

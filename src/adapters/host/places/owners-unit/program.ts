@@ -8,14 +8,13 @@ export function programOf({ program, container }: MachinePlace): OwnersProgram |
   if (program === undefined || container !== undefined) return undefined;
   return {
     unitText({ unit, user, group, settings }) {
-      const owners = unitLine(`${unit.replace(/\.service$/, "")}.service`);
+      const owners = unit && unitLine(`${unit.replace(/\.service$/, "")}.service`);
       // etcd ignores a variable that its version does not know, as it ignored that setting of the owner.
       const variables = Object.entries(settings).map(([flag, value]) => unitAssignment(variableOf(flag), value));
       const lines = [
         "[Unit]",
         // If quorate is killed meanwhile, the next start of the owner's unit ends this one first.
-        `Conflicts=${owners}`,
-        `Before=${owners}`,
+        ...(owners === undefined ? [] : [`Conflicts=${owners}`, `Before=${owners}`]),
         "[Service]",
         "Type=notify",
         `User=${unitLine(user)}`,

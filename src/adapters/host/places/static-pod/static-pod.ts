@@ -16,6 +16,7 @@ export const staticPod: Supervisor = {
   switchesUser: true,
   startsAtBoot: false,
   knowsReadiness: false,
+  restartSeconds: 30,
   render: () => ({ mode: "0600", text: "" }),
   unmetNeeds: ({ name }, { root }) =>
     root ? [] : [{ code: "E_NOT_ROOT", message: `commands on ${name} do not run as root` }],

@@ -16,8 +16,11 @@ enter_private_folder_in() {
   private_folder=$(mktemp -d "./.quorate-$$-XXXXXXXXXX") || fail_in_folder "$PWD"
   cd -P -- "$private_folder" || exit
   trap 'cd -P ..; rm -rf -- "$private_folder"' EXIT
-  # This detects that the owner of FOLDER has swapped names before the `cd`.
-  [ "$(stat -c %u:%a .)" = "$user_id:700" ] || fail "$private_folder was replaced by another user"
+  # This detects that the owner of FOLDER has swapped names before the `cd`. The set-group-ID bit is inherited.
+  case $(stat -c %u:%a .) in
+    "$user_id:700" | "$user_id:2700") ;;
+    *) fail "$private_folder was replaced by another user" ;;
+  esac
 }
 
 # enter_private_folder_beside PATH

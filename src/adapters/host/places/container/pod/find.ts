@@ -8,6 +8,7 @@ import { Kubectl } from "./kubectl.js";
 import type { Metadata, Pod, PodContainer, PodSpec, StatefulSet } from "./objects.js";
 import { environmentOf, expanded, KeyStore, mountedFile } from "./pod-content.js";
 import { imageOf, statusOf } from "./pod-state.js";
+import { podsOfSet } from "./stateful-set.js";
 import { runsEtcd } from "../../../../../cluster-file/runs-etcd.js";
 
 export interface PodSearch {
@@ -85,24 +86,6 @@ const wordsOf = ({ command = [], args = [] }: PodContainer): string[] => [...com
 
 const etcdIn = (pod: Pod): PodContainer | undefined =>
   pod.spec.containers.find((container) => runsEtcd(imageOf(pod, container), wordsOf(container)));
-
-/** etcd allows far fewer members; the limit keeps a StatefulSet of another program cheap. */
-const mostReplicas = 32;
-
-function podsOfSet({ metadata, spec }: StatefulSet): Pod[] {
-  return Array.from({ length: Math.min(spec.replicas ?? 1, mostReplicas) }, (_, index) => {
-    const name = `${metadata.name}-${(spec.ordinals?.start ?? 0) + index}`;
-    const claims = (spec.volumeClaimTemplates ?? []).map(({ metadata: claim }) => ({
-      name: claim.name,
-      persistentVolumeClaim: { claimName: `${claim.name}-${name}` },
-    }));
-    const ownerReferences = [{ kind: "StatefulSet", name: metadata.name }];
-    return {
-      metadata: { ...spec.template.metadata, name, namespace: metadata.namespace ?? "default", ownerReferences },
-      spec: { ...spec.template.spec, volumes: [...(spec.template.spec.volumes ?? []), ...claims] },
-    };
-  });
-}
 
 interface Candidate {
   readonly pod: Pod;

@@ -27,6 +27,16 @@ export class Kubectl {
     throw new QuorateError("E_CONTAINER", "there is no kubectl on PATH", { next: "install kubectl" });
   }
 
+  /** @returns its output; undefined when such an object exists already */
+  async create(manifest: object, flags: readonly string[] = []): Promise<string | undefined> {
+    try {
+      return await this.run(["create", "--validate=false", "--filename=-", ...flags], JSON.stringify(manifest));
+    } catch (error) {
+      if (error instanceof QuorateError && error.details.found?.includes("AlreadyExists") === true) return undefined;
+      throw error;
+    }
+  }
+
   /** `kubectl get`. Objects that do not exist are left out. */
   async get<T>(...args: readonly string[]): Promise<T[]> {
     const output = await this.run(["get", "--output=json", "--ignore-not-found", ...args]);
@@ -43,7 +53,9 @@ const denial = /cannot (\w+) resource "([^"]+)" in API group "([^"]*)"(?: in the
 
 /** kubectl gives the API server's status only as text. */
 export function kubectlFailure(verb: string, stderr: string): QuorateError {
-  const found = stderr.trim().split("\n").at(-1)?.slice(0, 2_000);
+  // The answer of an admission webhook may have several lines.
+  const fromServer = /^(?:Error from server|The .+ is invalid).*/ms.exec(stderr)?.[0].replace(/\s+/g, " ").trim();
+  const found = (fromServer ?? stderr.trim().split("\n").at(-1))?.slice(0, 2_000);
   const [, denied, resource, group, namespace] = denial.exec(stderr) ?? [];
   if (denied === undefined) return new QuorateError("E_CONTAINER", `\`kubectl ${verb}\` has failed`, { found });
   // A stream needs `get` as a WebSocket, and `create` as SPDY.

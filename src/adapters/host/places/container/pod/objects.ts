@@ -17,6 +17,7 @@ export interface Pod {
   readonly status?: {
     readonly observedGeneration?: number;
     readonly phase?: string;
+    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
     readonly message?: string;
     readonly podIP?: string;
     readonly hostIP?: string;
@@ -28,7 +29,13 @@ export interface PodSpec {
   readonly containers: readonly PodContainer[];
   readonly volumes?: readonly Volume[];
   readonly hostname?: string;
+  readonly subdomain?: string;
   readonly nodeName?: string;
+  readonly nodeSelector?: Readonly<Record<string, string>>;
+  readonly tolerations?: readonly object[];
+  readonly affinity?: {
+    readonly nodeAffinity?: { readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly object[] };
+  };
   readonly serviceAccountName?: string;
   readonly imagePullSecrets?: readonly object[];
   readonly securityContext?: SecurityContext;
@@ -50,8 +57,13 @@ export interface PodContainer {
   readonly envFrom?: readonly { readonly prefix?: string; readonly configMapRef?: Named; readonly secretRef?: Named }[];
   readonly volumeMounts?: readonly VolumeMount[];
   readonly resources?: { readonly limits?: { readonly memory?: string } };
-  readonly lifecycle?: { readonly preStop?: object };
+  readonly lifecycle?: { readonly preStop?: Hook };
   readonly securityContext?: SecurityContext;
+}
+
+export interface Hook {
+  readonly exec?: { readonly command?: readonly string[] };
+  readonly sleep?: object;
 }
 
 export interface Named {
@@ -113,10 +125,14 @@ export interface StatefulSet {
   readonly metadata: Metadata;
   readonly spec: {
     readonly replicas?: number;
+    readonly serviceName?: string;
+    readonly podManagementPolicy?: string;
+    readonly updateStrategy?: { readonly type?: string; readonly rollingUpdate?: { readonly partition?: number } };
     readonly ordinals?: { readonly start?: number };
     readonly template: { readonly metadata?: Partial<Metadata>; readonly spec: PodSpec };
     readonly volumeClaimTemplates?: readonly { readonly metadata: Named }[];
   };
+  readonly status?: { readonly currentRevision?: string; readonly updateRevision?: string };
 }
 
 export interface KubernetesEvent {

@@ -1,4 +1,4 @@
-/** The members' pods. Their StatefulSet and their claims are never changed. */
+/** The members' pods. Their StatefulSet and their claims are never changed, but a pod that it holds back is created. */
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import type { ContainerPlace, PodPlace } from "../../../../../cluster-file/workload.js";
 import type { HostLine } from "../../../host.js";
@@ -9,10 +9,13 @@ import { Forward } from "./forward.js";
 import { helperPod, type MemberPod } from "./volume-pod.js";
 import { Kubectl } from "./kubectl.js";
 import type { KubernetesEvent, Pod, StatefulSet } from "./objects.js";
-import { startPatch, stateOf, statusOf, stopPatch } from "./pod-state.js";
+import { effectsOfHook, stateOf, statusOf } from "./pod-state.js";
+import { PodSwitch } from "./pod-switch.js";
+import { hasRollout, waitingPod } from "./stateful-set.js";
 
 interface Readings {
   readonly pods: SharedReading<readonly Pod[]>;
+  readonly set: SharedReading<StatefulSet | undefined>;
   readonly warnings: SharedReading<readonly KubernetesEvent[]>;
 }
 
@@ -23,15 +26,35 @@ export function openPods(places: readonly PodPlace[], env: NodeJS.ProcessEnv): M
   const kubectl = new Kubectl(first.kubectl, first.namespace, env);
   const readings: Readings = {
     pods: new SharedReading(() => kubectl.get(...places.map(({ pod }) => `pod/${pod}`))),
+    set: new SharedReading(() => setOf(kubectl, first.pod)),
     warnings: new SharedReading(() => kubectl.get("events", "--field-selector=type=Warning")),
   };
   return new Map(places.map((place) => [place, new PodContainer(place, kubectl, readings)]));
 }
 
+/** Milliseconds for which a reading of the StatefulSet serves. quorate never changes it. */
+const setAgeMs = 20_000;
+
+async function setOf(kubectl: Kubectl, pod: string): Promise<StatefulSet | undefined> {
+  const name = /^(.+)-\d+$/.exec(pod)?.[1];
+  return name === undefined ? undefined : (await kubectl.get<StatefulSet>(`statefulset/${name}`))[0];
+}
+
+/** It counts as failed and not as stopped, since its StatefulSet may start it at any time. */
+const waitingState = ({ container }: MemberPod): ContainerState => ({
+  state: "failed",
+  invocation: "no pod",
+  restarts: 0,
+  notes: [{ at: undefined, text: "it has no pod: with OrderedReady, its StatefulSet waits for the pods before it" }],
+  memoryLimitBytes: undefined,
+  stopEffects: effectsOfHook(container),
+});
+
 class PodContainer implements OpenedContainer {
   readonly #place: PodPlace;
   readonly #kubectl: Kubectl;
   readonly #readings: Readings;
+  readonly #switch: PodSwitch;
   readonly #forwards = new Map<string, Forward>();
   #isClosed = false;
 
@@ -39,16 +62,21 @@ class PodContainer implements OpenedContainer {
     this.#place = place;
     this.#kubectl = kubectl;
     this.#readings = readings;
+    this.#switch = new PodSwitch(kubectl);
   }
 
   async state(): Promise<ContainerState> {
-    const { pod, container } = await this.#read(maxAge.state);
-    return stateOf(pod, container, Date.now());
+    const [member, set] = await Promise.all([this.#read(maxAge.state), this.#readings.set.get(setAgeMs)]);
+    const state = member.isWaiting === true ? waitingState(member) : stateOf(member.pod, member.container, Date.now());
+    if (set === undefined || !hasRollout(set, await this.#readings.pods.get(maxAge.route))) return state;
+    const rollout = { kind: "rollout", set: set.metadata.name, namespace: this.#place.namespace } as const;
+    return { ...state, stopEffects: [...(state.stopEffects ?? []), rollout] };
   }
 
   /** Between two crashes, the last run is the current one too. */
   async readLog(lines: number): Promise<readonly string[]> {
-    const { pod, container } = await this.#read(maxAge.route);
+    const { pod, container, isWaiting } = await this.#read(maxAge.route);
+    if (isWaiting === true) return [];
     const { state, lastState } = statusOf(pod, container) ?? {};
     const args = ["logs", pod.metadata.name, `--container=${container.name}`, `--tail=${lines}`];
     const hasEarlier = state?.waiting === undefined && lastState?.terminated !== undefined;
@@ -72,14 +100,13 @@ class PodContainer implements OpenedContainer {
   }
 
   async readSet(): Promise<SetState | undefined> {
-    const { pod, namespace } = this.#place;
-    const name = /^(.+)-\d+$/.exec(pod)?.[1];
-    if (name === undefined) return undefined;
-    const [[set], warnings] = await Promise.all([
-      this.#kubectl.get<StatefulSet>(`statefulset/${name}`),
+    const { namespace } = this.#place;
+    const [set, warnings] = await Promise.all([
+      this.#readings.set.get(maxAge.route),
       this.#readings.warnings.get(maxAge.route).catch(() => []),
     ]);
     if (set === undefined) return undefined;
+    const { name } = set.metadata;
     const refusal = warnings
       .filter(({ involvedObject }) => involvedObject.kind === "StatefulSet" && involvedObject.name === name)
       .toSorted((a, b) => (a.lastTimestamp ?? "").localeCompare(b.lastTimestamp ?? ""))
@@ -89,13 +116,17 @@ class PodContainer implements OpenedContainer {
 
   /** kubelet takes the grace period from the pod. */
   async stop(): Promise<void> {
-    const { pod, container } = await this.#read(maxAge.state);
-    await this.#patch(stopPatch(pod, container));
+    await this.#switch.stop(await this.#read(maxAge.state));
+    this.#readings.pods.forget();
   }
 
   async start(): Promise<void> {
-    const { pod, container } = await this.#read(maxAge.state);
-    await this.#patch(startPatch(pod, container, Date.now()));
+    await this.#switch.start(await this.#read(maxAge.state));
+    this.#readings.pods.forget();
+  }
+
+  async tryStop(): Promise<void> {
+    await this.#switch.try(await this.#read(maxAge.route));
   }
 
   /** A brief connection often ends with a reset, for which kubectl ends all others. So those have another forward. */
@@ -119,23 +150,28 @@ class PodContainer implements OpenedContainer {
     for (const forward of this.#forwards.values()) forward.close();
   }
 
-  async #patch(patch: object | undefined): Promise<void> {
-    if (patch === undefined) return;
-    await this.#kubectl.run(["patch", `pod/${this.#place.pod}`, `--patch=${JSON.stringify(patch)}`]);
-    this.#readings.pods.forget();
-  }
-
   async #find(maxAgeMs: number): Promise<MemberPod | undefined> {
     const pod = (await this.#readings.pods.get(maxAgeMs)).find(({ metadata }) => metadata.name === this.#place.pod);
     const container = pod?.spec.containers.find(({ name }) => name === this.#place.container);
     return pod && container && { pod, container };
   }
 
+  /** Only the status of another pod shows the user that the image names. */
+  async #findWaiting(maxAgeMs: number): Promise<MemberPod | undefined> {
+    const [set, present] = await Promise.all([this.#readings.set.get(setAgeMs), this.#readings.pods.get(maxAgeMs)]);
+    const pod = set && waitingPod(set, present, this.#place.pod);
+    const container = pod?.spec.containers.find(({ name }) => name === this.#place.container);
+    if (pod === undefined || container === undefined) return undefined;
+    const user = present.map((other) => statusOf(other, container)?.user).find((one) => one !== undefined);
+    const containerStatuses = [{ name: container.name, restartCount: 0, ...(user && { user }) }];
+    return { pod: { ...pod, status: { containerStatuses } }, container, isWaiting: true };
+  }
+
   async #read(maxAgeMs: number): Promise<MemberPod> {
-    const found = await this.#find(maxAgeMs);
+    const found = (await this.#find(maxAgeMs)) ?? (await this.#findWaiting(maxAgeMs));
     if (found !== undefined) return found;
     throw new QuorateError("E_CONTAINER", `there is no pod ${this.#place.pod}`, {
-      next: "`kubectl describe` on its StatefulSet shows why; with OrderedReady, it waits for the pods before it",
+      next: "`kubectl describe` on its StatefulSet shows why",
     });
   }
 }

@@ -6,13 +6,25 @@
  * container and starts no other.
  */
 import { jsonIn } from "../../../../../base/files/json.js";
-import type { HostLine } from "../../../host.js";
+import type { HostLine, StopEffect } from "../../../host.js";
 import type { ContainerState } from "../container.js";
 import { lastingMs } from "../runtime.js";
-import type { ContainerStatus, Pod, PodContainer } from "./objects.js";
+import type { ContainerStatus, Metadata, Pod, PodContainer } from "./objects.js";
 
-const stoppedImage = "STOPPED-BY-QUORATE";
+const invalidImage = "STOPPED-BY-QUORATE";
 const annotation = "quorate";
+
+/** Admission may have put a mirror's name before it. */
+export const isStoppedImage = (image: string): boolean => /stopped-by-quorate/i.test(image);
+
+/**
+ * In the order in which to try them: for admission that demands a known registry and a tag, and for one that demands a
+ * valid name. kubelet tries to pull the last, which takes its time.
+ */
+export function stoppedImagesFor(image: string): string[] {
+  const [, name = "", tag = ""] = /^(.*?)((?::[^/@]*)?(?:@.*)?)$/.exec(image) ?? [];
+  return [invalidImage, `${name}-${invalidImage}${tag}`, `${name}:stopped-by-quorate@sha256:${"0".repeat(64)}`];
+}
 
 /** What quorate keeps in the pod's annotation, so that any later run can start it. */
 interface Note {
@@ -33,7 +45,7 @@ function noteOf({ metadata }: Pod): Note | undefined {
 /** The image that the container is meant to have. */
 export function imageOf(pod: Pod, { image }: PodContainer): string {
   const note = noteOf(pod);
-  return note !== undefined && (image === stoppedImage || image === note.digest) ? note.image : image;
+  return note !== undefined && (isStoppedImage(image) || image === note.digest) ? note.image : image;
 }
 
 export const statusOf = ({ status }: Pod, { name }: PodContainer): ContainerStatus | undefined =>
@@ -52,17 +64,27 @@ export function stateOf(pod: Pod, container: PodContainer, now: number): Contain
     restarts: hasLasted || state === "stopped" ? 0 : failures,
     notes: state === "stopped" ? [{ at: undefined, text: "a repair by quorate has stopped it" }] : notesOf(pod, status),
     memoryLimitBytes: bytesIn(container.resources?.limits?.memory ?? ""),
-    ...(container.lifecycle?.preStop !== undefined && { stopEffects: [{ kind: "hook" }] }),
+    stopEffects: effectsOfHook(container),
   };
 }
+
+export function effectsOfHook({ lifecycle }: PodContainer): StopEffect[] {
+  const hook = lifecycle?.preStop;
+  const command = hook?.exec?.command?.join(" ") ?? "";
+  if (hook === undefined || hook.sleep !== undefined || onlySleeps.test(command)) return [];
+  return [{ kind: bitnamiHooks.includes(command) ? "removing-hook" : "hook" }];
+}
+
+const onlySleeps = /^(?:(?:\S*\/)?(?:ba)?sh -c )?(?:\S*\/)?sleep [\d.]+s?$/;
+const bitnamiHooks = ["/opt/bitnami/scripts/etcd/prestop.sh", "/scripts/prestop-hook.sh"];
 
 function stateWhileDown(pod: Pod, container: PodContainer, startedAfter = -1): ContainerState["state"] {
   const status = statusOf(pod, container);
   const { waiting, terminated } = status?.state ?? {};
   // Until kubelet has seen the name, it may still start the container between two crashes.
   const isSeen = (pod.status?.observedGeneration ?? 0) >= (pod.metadata.generation ?? Infinity);
-  if (container.image === stoppedImage)
-    return isSeen || waiting?.reason === "InvalidImageName" ? "stopped" : "starting";
+  const lacksImage = /InvalidImageName|ImagePull|ImageNeverPull/.test(waiting?.reason ?? "");
+  if (isStoppedImage(container.image)) return isSeen || lacksImage ? "stopped" : "starting";
   if (/ImagePull|ImageNeverPull|ContainerConfig/.test(waiting?.reason ?? "")) return "failed";
   const hasRun = (terminated ?? status?.lastState?.terminated) !== undefined;
   return hasRun && (status?.restartCount ?? 0) > startedAfter ? "failed" : "starting";
@@ -89,9 +111,9 @@ function bytesIn(quantity: string): number | undefined {
 }
 
 /** @returns undefined when it is stopped already */
-export function stopPatch(pod: Pod, container: PodContainer): object | undefined {
-  if (container.image === stoppedImage) return undefined;
-  return patchOf(container, stoppedImage, { ...spellingsOf(pod, container), last: container.image });
+export function stopPatch(pod: Pod, container: PodContainer, image: string = invalidImage): Patch | undefined {
+  if (isStoppedImage(container.image)) return undefined;
+  return patchOf(container, image, { ...spellingsOf(pod, container), last: container.image });
 }
 
 /**
@@ -99,14 +121,20 @@ export function stopPatch(pod: Pod, container: PodContainer): object | undefined
  * so such a container gets the other name of its own image.
  * @returns undefined when it runs, or is about to
  */
-export function startPatch(pod: Pod, container: PodContainer, now: number): object | undefined {
-  const isStopped = container.image === stoppedImage;
+export function startPatch(pod: Pod, container: PodContainer, now: number): Patch | undefined {
+  const isStopped = isStoppedImage(container.image);
   if (!isStopped && stateOf(pod, container, now).state !== "failed") return undefined;
   const { image, digest } = spellingsOf(pod, container);
   const last = isStopped ? noteOf(pod)?.last : container.image;
   const restarts = statusOf(pod, container)?.restartCount ?? 0;
   const next = restarts > 0 && last === image ? (digest ?? image) : image;
   return patchOf(container, next, { image, digest, restarts });
+}
+
+/** For admission that refuses the other name. */
+export function plainStartPatch(pod: Pod, container: PodContainer): Patch {
+  const spellings = spellingsOf(pod, container);
+  return patchOf(container, spellings.image, { ...spellings, restarts: statusOf(pod, container)?.restartCount ?? 0 });
 }
 
 function spellingsOf(pod: Pod, container: PodContainer): Pick<Note, "image" | "digest"> {
@@ -119,7 +147,12 @@ function spellingsOf(pod: Pod, container: PodContainer): Pick<Note, "image" | "d
   return { image, digest: isUsable ? id : undefined };
 }
 
-const patchOf = ({ name }: PodContainer, image: string, note: Note): object => ({
+export interface Patch {
+  readonly metadata: Pick<Metadata, "annotations">;
+  readonly spec: { readonly containers: readonly [Pick<PodContainer, "name" | "image">] };
+}
+
+const patchOf = ({ name }: PodContainer, image: string, note: Note): Patch => ({
   metadata: { annotations: { [annotation]: JSON.stringify(note) } },
   spec: { containers: [{ name, image }] },
 });

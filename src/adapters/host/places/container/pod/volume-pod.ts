@@ -5,13 +5,28 @@ import { helperCommand, helperName } from "../volume-shell.js";
 import { openShellBy, programTimeoutMs } from "../program.js";
 import type { HelperContainer, HelperRequest } from "../runtime.js";
 import { kubectlFailure, type Kubectl } from "./kubectl.js";
-import type { Pod, PodContainer, SecurityContext } from "./objects.js";
+import type { Pod, PodContainer, PodSpec, SecurityContext } from "./objects.js";
 import { statusOf } from "./pod-state.js";
 
 export interface MemberPod {
   readonly pod: Pod;
   readonly container: PodContainer;
+  /** The pod does not exist: this is how its StatefulSet will create it, once those before it are ready. */
+  readonly isWaiting?: true;
 }
+
+/**
+ * In the order in which to try them. A namespace with a quota admits no pod without limits, and the last is for one
+ * whose LimitRange demands more.
+ */
+const sizes: readonly object[] = [
+  { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "250m", memory: "128Mi" } },
+  { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "50m", memory: "32Mi" } },
+  {},
+];
+
+/** The scheduler may first have to bind a claim. */
+const unscheduledMs = 20_000;
 
 const labels = { "app.kubernetes.io/managed-by": "quorate" };
 
@@ -33,12 +48,15 @@ export function helperPod(
     void (await kubectl.run(["delete", `pod/${name}`, "--ignore-not-found", "--now"]));
   return {
     async start(user) {
-      const manifest = JSON.stringify(manifestOf(name, await read(), request, user));
-      for (const until = performance.now() + programTimeoutMs; performance.now() < until; await pause(300)) {
+      const member = await read();
+      const manifests = sizes.map((resources) => manifestOf(name, member, request, user, resources));
+      for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pause(300)) {
         const [helper] = await kubectl.get<Pod>(`pod/${name}`);
-        if (helper === undefined) await create(kubectl, manifest);
+        if (helper === undefined) await createFitting(kubectl, name, manifests);
         else if (isOver(helper, request)) await remove();
         else if (helper.status?.phase === "Running") return;
+        else if (performance.now() - begun > unscheduledMs && whyUnscheduled(helper) !== undefined)
+          await refuseUnscheduled(helper, remove);
         else await demandProgress(helper, request, remove);
       }
       await remove();
@@ -55,13 +73,40 @@ export function helperPod(
   };
 }
 
-/** Another run may have been faster. */
-async function create(kubectl: Kubectl, manifest: string): Promise<void> {
-  try {
-    await kubectl.run(["create", "--validate=false", "--filename=-"], manifest);
-  } catch (error) {
-    if (!(error instanceof QuorateError) || error.details.found?.includes("AlreadyExists") !== true) throw error;
+/** @returns undefined while the pod has no helper on a node */
+export async function helperNode(kubectl: Kubectl, pod: string): Promise<string | undefined> {
+  const [helper] = await kubectl.get<Pod>(`pod/${helperName(pod)}`);
+  return helper?.spec.nodeName;
+}
+
+/** Creates the first that the namespace admits, unless another run has been faster. */
+async function createFitting(kubectl: Kubectl, name: string, manifests: readonly object[]): Promise<void> {
+  const refusals: string[] = [];
+  for (const manifest of manifests) {
+    try {
+      await kubectl.create(manifest);
+      return;
+    } catch (error) {
+      const found = error instanceof QuorateError && error.code === "E_CONTAINER" ? error.details.found : undefined;
+      if (found === undefined || !/quota|usage per|ratio per/.test(found)) throw error;
+      refusals.push(found);
+    }
   }
+  throw new QuorateError("E_CONTAINER", `the namespace has no room for the helper pod ${name}`, {
+    found: refusals.at(-2),
+    next: "raise its ResourceQuota by one pod with 50m of CPU and 32Mi of memory for each member",
+  });
+}
+
+const whyUnscheduled = ({ status }: Pod): string | undefined =>
+  status?.conditions?.find((one) => one.type === "PodScheduled" && one.status === "False")?.message;
+
+async function refuseUnscheduled(helper: Pod, remove: () => Promise<void>): Promise<never> {
+  await remove();
+  throw new QuorateError("E_CONTAINER", `no node takes the helper pod ${helper.metadata.name}`, {
+    found: whyUnscheduled(helper),
+    next: "check that the member's claim exists, and that the node of its volume is ready",
+  });
 }
 
 /** One that a killed run has left. @throws QuorateError E_CONTAINER for a pod that is not quorate's */
@@ -92,9 +137,15 @@ async function demandProgress(helper: Pod, { image }: HelperRequest, remove: () 
 }
 
 /** @throws QuorateError E_CONTAINER for a member that is on no node */
-export function manifestOf(name: string, member: MemberPod, request: HelperRequest, user?: string): object {
+export function manifestOf(
+  name: string,
+  member: MemberPod,
+  request: HelperRequest,
+  user?: string,
+  resources: object = {},
+): object {
   const { metadata, spec } = member.pod;
-  if (spec.nodeName === undefined)
+  if (spec.nodeName === undefined && member.isWaiting !== true)
     throw new QuorateError("E_CONTAINER", `the pod ${metadata.name} is on no node, so its volume cannot be reached`, {
       next: "`kubectl describe` on that pod shows why",
     });
@@ -108,10 +159,12 @@ export function manifestOf(name: string, member: MemberPod, request: HelperReque
     command: helperCommand().map((word) => word.replaceAll("$", () => "$$")),
     volumeMounts: mounts,
     securityContext: { ...member.container.securityContext, ...userOf(member, user) },
-    // A namespace with a quota admits no pod without them.
-    resources: { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "1", memory: "256Mi" } },
+    resources,
   };
-  const ownerReferences = [{ apiVersion: "v1", kind: "Pod", name: metadata.name, uid: metadata.uid }];
+  const ownerReferences =
+    member.isWaiting === true
+      ? metadata.ownerReferences?.map((owner) => ({ ...owner, controller: false }))
+      : [{ apiVersion: "v1", kind: "Pod", name: metadata.name, uid: metadata.uid }];
   return {
     apiVersion: "v1",
     kind: "Pod",
@@ -119,8 +172,7 @@ export function manifestOf(name: string, member: MemberPod, request: HelperReque
     spec: {
       containers: [helper],
       volumes: spec.volumes?.filter((volume) => mounts.some((mount) => mount.name === volume.name)),
-      nodeName: spec.nodeName,
-      tolerations: [{ operator: "Exists" }],
+      ...placementOf(spec),
       restartPolicy: "Never",
       terminationGracePeriodSeconds: 1,
       securityContext: spec.securityContext,
@@ -130,6 +182,14 @@ export function manifestOf(name: string, member: MemberPod, request: HelperReque
       imagePullSecrets: spec.imagePullSecrets,
     },
   };
+}
+
+/** On the member's node, or else on one where it could run, and preferably without another helper. */
+function placementOf({ nodeName, nodeSelector, tolerations, affinity }: PodSpec): object {
+  if (nodeName !== undefined) return { nodeName, tolerations: [{ operator: "Exists" }] };
+  const podAffinityTerm = { labelSelector: { matchLabels: labels }, topologyKey: "kubernetes.io/hostname" };
+  const podAntiAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] };
+  return { nodeSelector, tolerations, affinity: { nodeAffinity: affinity?.nodeAffinity, podAntiAffinity } };
 }
 
 /** The member's image may name a user that its pod does not. @param given UID:GID */

@@ -1,0 +1,14 @@
+/** The last rehearsal of each repair, in the operator's records. */
+import { join } from "node:path";
+import { readRecordFile } from "../../base/files/record-file.js";
+import { listIn, writeRecord } from "./folder-ledger.js";
+import type { Rehearsal } from "./rehearsal.js";
+
+/** @returns newest first @throws QuorateError E_RECORD_FORMAT */
+export const readRehearsals = (folder: string): Rehearsal[] =>
+  listIn(readRecordFile("rehearsals.json", join(folder, "rehearsals.json")));
+
+export function recordRehearsal(folder: string, rehearsal: Rehearsal): Promise<void> {
+  const others = readRehearsals(folder).filter(({ repair }) => repair !== rehearsal.repair);
+  return writeRecord(folder, "rehearsals.json", [rehearsal, ...others]);
+}

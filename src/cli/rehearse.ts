@@ -1,0 +1,36 @@
+/** `--rehearse` of restore, recover and rebuild. */
+import { Option, type Command } from "commander";
+import type { Context } from "../library/context.js";
+import { rehearse, type RehearsedChoice } from "../library/rehearse/rehearse.js";
+import { rehearsalLines } from "../render/rehearsal-text.js";
+import { followJob } from "./follow-job.js";
+import { exit, type Session } from "./session.js";
+import { underHeading } from "./verb.js";
+
+export interface RehearseFlags {
+  readonly rehearse?: boolean;
+  readonly skipHostChecks?: boolean;
+}
+
+function declareRehearse(command: Command): void {
+  command.addOption(
+    new Option("--rehearse", "try all that it needs, and stage its data; no member stops").conflicts([
+      "dryRun",
+      "skipHostChecks",
+      "stealLock",
+    ]),
+  );
+  command.option("--skip-host-checks", "try nothing on the hosts before the first member stops");
+}
+
+export function declareTrials(command: Command): void {
+  underHeading(command, "Try it first", declareRehearse);
+}
+
+/** @returns the exit code */
+export async function printRehearsal(session: Session, context: Context, choice: RehearsedChoice): Promise<number> {
+  const rehearsal = await rehearse(context, { ...choice, ...followJob(session) });
+  session.event({ type: "rehearsal", ...rehearsal });
+  session.print(...rehearsalLines(rehearsal, session.layout));
+  return rehearsal.wouldWork ? exit.done : exit.trouble;
+}

@@ -1,0 +1,113 @@
+/** Each repair as far as its consent, and then its staging. */
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { inWorkFolder } from "../../base/files/work-folder.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import type { Problem } from "../../engine/plan/plan.js";
+import type { RecoveryOptions } from "../../engine/recovery/situation.js";
+import { planRecovery } from "../../use-cases/recover/recover.js";
+import { joinTrials } from "../../use-cases/rehearse/stage-join.js";
+import { stagingTrials } from "../../use-cases/rehearse/stage-plan.js";
+import { joinedResults, noTrials, runTrials, type TrialResults } from "../../use-cases/rehearse/trial.js";
+import { withLock } from "../../use-cases/rehearse/with-lock.js";
+import { hasHosts } from "../../world/upkeep-world.js";
+import { demandNotAborted, prepare } from "../change/change.js";
+import type { Prepared } from "../change/prepared.js";
+import type { Context } from "../context.js";
+import { inPhase, progressOf, type JobOptions } from "../job.js";
+import { restore, type RestoreOptions } from "../restore/restore.js";
+import { prepareRebuild } from "../upkeep/rebuild.js";
+
+export interface Rehearsed {
+  readonly subject?: string | undefined;
+  readonly outageSeconds?: number;
+  /** Those of the plan. */
+  readonly problems: readonly Problem[];
+  readonly trials: TrialResults;
+}
+
+/** An election, and the first write after it. */
+const electionSeconds = 2;
+
+/** A member reads its whole database at its start. */
+const outageOf = (spec: Spec, startMs: number): number =>
+  Math.ceil((supervisorOf(spec).restartSeconds ?? 2) + electionSeconds + startMs / 1_000);
+
+export async function rehearseRestore(context: Context, options: RestoreOptions): Promise<Rehearsed> {
+  let measuredMs = 0;
+  let rehearsed: Rehearsed = { problems: [], trials: noTrials };
+  async function decide(prepared: Prepared): Promise<"leave"> {
+    const { spec, restoration } = prepared.survey;
+    const staged = await stage(context, prepared, options);
+    const started = { what: "the backup's data and the login, in a throw-away etcd", members: [] };
+    rehearsed = {
+      ...staged,
+      subject: restoration?.record.source,
+      outageSeconds: outageOf(spec, measuredMs),
+      trials: { ...staged.trials, tried: [started, ...staged.trials.tried] },
+    };
+    return "leave";
+  }
+  await restore(
+    { ...context, decide },
+    {
+      ...options,
+      isRehearsal: true,
+      onEvent(event) {
+        if (event.type === "restore-chosen") measuredMs = event.restore.measuredMs ?? 0;
+        // The plan is not applied, so it has no result of its own.
+        return event.type === "planned" || event.type === "result" ? undefined : options.onEvent?.(event);
+      },
+    },
+  );
+  return rehearsed;
+}
+
+export const rehearseRecovery = (context: Context, options: RecoveryOptions & JobOptions): Promise<Rehearsed> =>
+  context.inWorld({}, async (spec, world) => {
+    const recovery = await planRecovery(spec, world, { ...options, supposesLoss: true });
+    const { planning, diagnosis } = recovery;
+    const prepared = await prepare(context, { spec, world, planning, question: "" }, options, recovery);
+    const begun = world.clock.elapsed();
+    const staged = await stage(context, prepared, options);
+    const survivor = diagnosis.record?.survivor;
+    if (survivor === undefined) return { ...staged, subject: diagnosis.members.join(", "), outageSeconds: 0 };
+    // Without a quorum, the making of the new data counts too.
+    return { ...staged, subject: survivor, outageSeconds: outageOf(spec, world.clock.elapsed() - begun) };
+  });
+
+export const rehearseRebuild = (context: Context, options: JobOptions & { member: string }): Promise<Rehearsed> =>
+  context.inWorld({}, async (spec, world) => {
+    const prepared = await prepareRebuild(context, { spec, world }, { ...options, force: true });
+    return { ...(await stage(context, prepared, options)), subject: options.member, outageSeconds: 0 };
+  });
+
+/** @throws QuorateError E_UNFINISHED, E_LOCKED, E_INTERRUPTED */
+async function stage(context: Context, prepared: Prepared, options: JobOptions): Promise<Rehearsed> {
+  const { plan, survey: surveyed } = prepared;
+  const { problems, before } = plan;
+  if (prepared.kind !== "plan" || !hasHosts(prepared.site)) return { problems, trials: noTrials };
+  // Its staged data lies where that of the rehearsal would.
+  if (
+    Object.values(before.members).some(({ restore: begun }) => begun) ||
+    (before.recovery?.phase ?? "done") !== "done"
+  )
+    throw new QuorateError("E_UNFINISHED", "a restore or a recovery is unfinished", {
+      remedies: [byHand`${quorate("doctor", "--fix")} continues it`],
+    });
+  demandNotAborted(options);
+  const { world } = prepared.site;
+  const progress = progressOf(options) ?? (() => undefined);
+  const staged = await inPhase(options, "transfer", () =>
+    withLock(surveyed, world, context.command, () =>
+      inWorkFolder((folder) =>
+        runTrials([...stagingTrials({ surveyed, plan }, world, progress), ...joinTrials(surveyed, world, folder)]),
+      ),
+    ),
+  );
+  demandNotAborted(options);
+  const trials = joinedResults(prepared.trials ?? noTrials, staged);
+  const start = "the start of the members on the new data, with their own settings and scripts: no member is stopped";
+  return { problems, trials: { ...trials, untried: [...trials.untried, start] } };
+}

@@ -1,0 +1,42 @@
+/** What a rehearsal has found. */
+import type { Rehearsal } from "../adapters/records/rehearsal.js";
+import { problemLines, type TextLayout } from "./error-text.js";
+import { count } from "./plan-text.js";
+import { fitted, hanging } from "./wrap.js";
+
+export function titleOf({ repair, subject, cluster }: Rehearsal): string {
+  if (repair === "rebuild") return `rebuild of ${subject ?? `a member of ${cluster}`}`;
+  return `${repair === "restore" ? "restore" : "recovery"} of ${cluster}${subject ? ` from ${subject}` : ""}`;
+}
+
+export function rehearsalLines(rehearsal: Rehearsal, layout: TextLayout): string[] {
+  const { tried, untried, warnings, obstacles } = rehearsal;
+  const { style, width } = layout;
+  const rows = (label: string, texts: readonly string[]): string[] =>
+    texts.flatMap((text, index) => hanging(`  ${style.dim((index === 0 ? label : "").padEnd(11))}- `, text, width));
+  const triedTexts = tried.map(({ what, members }) =>
+    members.length === 0 ? what : `${what} (${members.join(", ")})`,
+  );
+  const blocks = [
+    [
+      ...fitted([`Rehearsed the ${titleOf(rehearsal)}`], width),
+      ...rows("tried", triedTexts),
+      ...rows("not tried", untried),
+    ],
+    ...warnings.map((problem) => problemLines({ ...problem, severity: "warn" }, layout)),
+    ...obstacles.map((problem) => problemLines({ ...problem, severity: "refuse" }, layout)),
+    hanging(rehearsal.wouldWork ? `${style.green("✓")} ` : `${style.red("✗")} `, verdictOf(rehearsal), width),
+  ];
+  return blocks.flatMap((block, index) => (index === 0 ? block : ["", ...block]));
+}
+
+function verdictOf({ wouldWork, outageSeconds = 0, obstacles, repair }: Rehearsal): string {
+  const unchanged = "Nothing was changed.";
+  if (!wouldWork) return `It would not work: ${count(obstacles.length, "obstacle")}. ${unchanged}`;
+  if (outageSeconds === 0) return `It would work, without an outage. ${unchanged}`;
+  const outage =
+    repair === "recover"
+      ? `and take about ${outageSeconds} s until the first write`
+      : `with an outage of about ${outageSeconds} s`;
+  return `It would work, ${outage}. ${unchanged}`;
+}

@@ -1,0 +1,95 @@
+/** Runs the steps with which a repair stages and tries its new data, and removes what they have made. */
+import type { HostAction } from "../../adapters/host/host.js";
+import { memberNamed } from "../../cluster-file/spec.js";
+import { logBytes } from "../../engine/observe/database.js";
+import { servingUrl } from "../../engine/observe/observation.js";
+import type { CopyData } from "../../engine/steps/copy-data.js";
+import { kindOf, type Step } from "../../engine/steps/kinds.js";
+import type { StepContext } from "../../engine/steps/step.js";
+import type { World } from "../../world/world.js";
+import type { Planned } from "../change/compare-before-adding.js";
+import { lackOfRoom } from "./room-to-stage.js";
+import { databaseBytesOf, withServedDatabase } from "./served-data.js";
+import type { Trial } from "./trial.js";
+
+export const stagingOfData = "the new data, staged beside the old";
+
+export function stagingTrials(planned: Planned, world: World, progress: StepContext["progress"]): Trial[] {
+  const { surveyed, plan } = planned;
+  const { spec, observation } = surveyed;
+  const steps = plan.stages.flatMap((stage) => stage.steps);
+  const warnings = new Map<string, string>();
+  async function perform(step: Step, inWorld = world): Promise<string | undefined> {
+    await kindOf(step).run(step, contextFor(step, inWorld), undefined);
+    return step.kind === "try-host" ? warnings.get(step.member) : undefined;
+  }
+  const contextFor = ({ member }: Step, inWorld: World): StepContext => ({
+    spec,
+    world: inWorld,
+    hostOf: (name) => observation.hosts[name],
+    urlOf: (name) => servingUrl(observation, memberNamed(spec, name)),
+    progress,
+    warn: (message) => warnings.set(member, message),
+  });
+  const lackOfPrograms = ({ member }: Step): string | undefined =>
+    steps.some((step) => step.member === member && (step.kind === "install-release" || step.kind === "prepare-host"))
+      ? "the restore would first prepare the host"
+      : undefined;
+
+  async function stage(
+    step: Step,
+    bytes: number,
+    paths: readonly string[],
+    inWorld = world,
+  ): Promise<string | undefined> {
+    const lack = lackOfRoom(surveyed, memberNamed(spec, step.member), bytes);
+    if (lack !== undefined) return lack;
+    try {
+      return await perform(step, inWorld);
+    } finally {
+      await world.host(step.member).act(paths.map((path): HostAction => ({ do: "remove", path })));
+    }
+  }
+
+  /** Without room on the survivor's disk, its data is still made and tried on this machine. */
+  function ofSurvivor(step: CopyData): Trial[] {
+    const served = withServedDatabase(world, surveyed);
+    const paths = [step.note.path, ...step.copies.map(({ to }) => to)];
+    const staging = stage(step, databaseBytesOf(surveyed, step.member), paths, served);
+    async function tryHere(): Promise<string | undefined> {
+      const lack = await staging.catch(() => null);
+      if (lack === null) return "its staging has failed";
+      const salvaged =
+        lack === undefined ? undefined : await served.salvage?.(memberNamed(spec, step.member), step.order);
+      await salvaged?.tryOut().finally(() => salvaged.remove());
+      return undefined;
+    }
+    return [
+      { what: "a cluster of one from its data, in a throw-away etcd", member: step.member, run: tryHere },
+      { what: stagingOfData, member: step.member, run: () => staging },
+    ];
+  }
+
+  return steps.flatMap((step): Trial[] => {
+    const { member } = step;
+    switch (step.kind) {
+      case "try-host":
+        return [{ what: "the new unit and its peers", member, run: async () => lackOfPrograms(step) ?? perform(step) }];
+      case "stage-data": {
+        const { snapshot, data, wal } = step.unpack;
+        const paths = [step.note.path, data, ...(wal === undefined ? [] : [wal])];
+        const run: Trial["run"] = async () =>
+          lackOfPrograms(step) ?? stage(step, 2 * snapshot.length + logBytes, paths);
+        return [{ what: stagingOfData, member, run }];
+      }
+      case "send-data": {
+        const bytes = step.files.reduce((sum, { length }) => sum + length, 0);
+        return [{ what: stagingOfData, member, run: () => stage(step, bytes, [step.note.path, ...step.staged]) }];
+      }
+      case "copy-data":
+        return ofSurvivor(step);
+      default:
+        return [];
+    }
+  });
+}

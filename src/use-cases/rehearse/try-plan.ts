@@ -1,0 +1,71 @@
+/** Tries on the members' places what the steps of a repair will do there, before the first member stops. */
+import type { HostAction } from "../../adapters/host/host.js";
+import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
+import { wasFound } from "../../cluster-file/target.js";
+import { reachableHost } from "../../engine/observe/observation.js";
+import { restoreFolders } from "../../engine/observe/restore-folders.js";
+import type { Goal } from "../../engine/plan/plan.js";
+import { kindOf, type Step } from "../../engine/steps/kinds.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
+import type { World } from "../../world/world.js";
+import type { Planned } from "../change/compare-before-adding.js";
+import { runTrials, type Trial, type TrialResults } from "./trial.js";
+import { firstStartTrial } from "./try-first-start.js";
+import { peerTrials } from "./try-peers.js";
+
+export const isRepair = (goal: Goal): boolean => goal === "restored" || goal === "recovered" || goal === "rebuilt";
+
+/** It leaves no file. A failure is a result. */
+export function tryPlan(planned: Planned, world: World): Promise<TrialResults> {
+  const { surveyed, plan } = planned;
+  const steps = plan.stages.flatMap((stage) => stage.steps);
+  const membersWith = (test: (step: Step) => boolean): MemberSpec[] =>
+    everyone(surveyed.spec).filter(
+      ({ name }) =>
+        reachableHost(surveyed.observation, name) !== undefined &&
+        steps.some((step) => step.member === name && test(step)),
+    );
+  const isOwners = platformKeeps(surveyed.spec, "settings") && wasFound(surveyed.spec);
+  return runTrials([
+    ...membersWith(movesData).map((member) => exchangeTrial(member, planned, world)),
+    ...(isOwners ? membersWith(switchesProcess).map((member) => stopTrial(member, world)) : []),
+    ...membersWith(joinsByLog).flatMap((member) => firstStartTrial(member, surveyed, world)),
+    ...peerTrials(planned, world),
+  ]);
+}
+
+const joinsByLog = (step: Step): boolean => step.kind === "start-member" && step.joinsByLog === true;
+
+const movesData = (step: Step): boolean =>
+  ["exchange-data", "remove-others", "move-aside"].includes(step.kind) || joinsByLog(step);
+
+const switchesProcess = (step: Step): boolean => kindOf(step).process !== undefined;
+
+const exchangeTrial = (member: MemberSpec, { surveyed }: Planned, world: World): Trial => ({
+  what: "the renames, owners and modes of the data",
+  member: member.name,
+  async run() {
+    const { user: owner, group } = surveyed.spec.service;
+    const host = reachableHost(surveyed.observation, member.name);
+    if (!wasFound(surveyed.spec) && host?.userExists !== true) return `the user ${owner} is yet to be created`;
+    const actions = restoreFolders(member, host, "scratch").map(({ path, entries, aside: scratch }): HostAction => ({
+      do: "try-exchange",
+      path,
+      entries,
+      scratch,
+      owner,
+      group,
+    }));
+    await world.host(member.name).act(actions);
+    return undefined;
+  },
+});
+
+const stopTrial = ({ name, unit }: MemberSpec, world: World): Trial => ({
+  what: "the stop and the start, as a dry run",
+  member: name,
+  async run() {
+    await world.host(name).act([{ do: "try-stop", unit }]);
+    return undefined;
+  },
+});

@@ -1,0 +1,120 @@
+/** Repairs and their rehearsals on StatefulSets in the shapes of other people's charts, with a real kubelet. */
+import { afterAll, describe, expect, test } from "vitest";
+import { needClients } from "../recovery/real-clients.js";
+import { said, Scene } from "./anywhere.js";
+import { createPodsLab, type PodOptions, type PodPlace } from "./by-pods.js";
+import { slowlyUntil } from "./place.js";
+import { imagePolicy, quotaOf } from "./pod-shapes.js";
+
+needClients();
+const site = await createPodsLab();
+afterAll(() => site.destroy());
+
+function sceneOf(namespace: string, options: PodOptions) {
+  const create = () => site.statefulSet(namespace, { nonRoot: true, localVolumes: true, ...options });
+  return new Scene(create, () => "etcd") as Scene & { place: PodPlace };
+}
+
+/** Each pod with its restarts and its image, and what is on the volumes beside etcd's own files. */
+async function tracesOf(place: PodPlace) {
+  const fields = "{.metadata.uid} {.status.containerStatuses[0].restartCount} {.spec.containers[0].image}";
+  const pods = await place.kubectl([
+    "get",
+    "pods",
+    `--output=jsonpath={range .items[*]}${fields}{.metadata.annotations}{end}`,
+  ]);
+  return [pods, await place.host.must(`find /srv/volumes/${place.name} -maxdepth 2 | sort`)];
+}
+
+async function untilAdmission(place: PodPlace, image: string, accepts: boolean) {
+  const dryRun = () => place.kubectl(["set", "image", "pod/etcd-0", `etcd=${image}`, "--dry-run=server"]);
+  await slowlyUntil("the policy", () =>
+    dryRun().then(
+      () => accepts,
+      () => !accepts,
+    ),
+  );
+}
+
+describe("with fsGroup, the WAL in the data directory, root by certificate, a quota and an image policy", () => {
+  const scene = sceneOf("shop", { walDir: "wal", tls: true, rootByCertificate: true, cpuLimit: "2" });
+
+  test("a restore that admission would stop is refused while every member serves", async () => {
+    const { place } = scene;
+    await place.host.must(`for member in ${place.volumeOf("*")}; do echo mine >$member/notes.txt; done`);
+    await scene.must("backup", "--vault", "v");
+    await place.apply([
+      quotaOf({ "limits.cpu": "8" }),
+      ...imagePolicy("shop", "image.matches('^(etcd|busybox):[0-9.]+$')"),
+    ]);
+    await untilAdmission(place, "other", false);
+    const before = await tracesOf(place);
+    const ended = await scene.run("restore", "--vault", "v", "--yes", "--json");
+    const { problems } = JSON.parse(ended.stdout.trim().split("\n").at(-1) ?? "");
+    expect([ended.code, problems.map(({ member }: { member: string }) => member)], said(ended)).toEqual([
+      1,
+      place.members,
+    ]);
+    expect(await tracesOf(place)).toEqual(before);
+  });
+
+  test("each rehearsal would work, and leaves no trace", async () => {
+    const { place } = scene;
+    await place.apply(imagePolicy("shop", "image.matches('^(etcd|busybox).*:')"));
+    await untilAdmission(place, "etcd:other", true);
+    const before = await tracesOf(place);
+    for (const words of [["restore", "--vault", "v"], ["recover"], ["rebuild", "etcd-1"]] as const) {
+      const [verb, ...args] = words;
+      const { stdout } = await scene.must(verb, ...args, "--rehearse", "--json");
+      const { wouldWork, tried } = JSON.parse(stdout);
+      expect([wouldWork, JSON.stringify(tried)], stdout).toEqual([true, expect.stringContaining("staged")]);
+    }
+    expect(await tracesOf(place)).toEqual(before);
+    expect(await place.keysOfAll()).toEqual([scene.keys, scene.keys, scene.keys]);
+  });
+
+  test("the restore works, and the owner's file stays", async () => {
+    await scene.place.putKeys(3, "later");
+    await scene.expectWhole(await scene.must("restore", "--vault", "v", "--yes"));
+    expect(await scene.place.host.must(`cat ${scene.place.volumeOf("*")}/notes.txt`)).toBe("mine\n".repeat(3));
+  });
+
+  test("`doctor --fix` recovers from a lost quorum", async () => {
+    await scene.place.loseQuorum();
+    await scene.expectWhole(await scene.fixWithLoss());
+  });
+});
+
+describe("with OrderedReady", () => {
+  const scene = sceneOf("line", { ordered: true });
+
+  test("`doctor --fix` loses nothing when pod 0 is damaged, and all pods were deleted", async () => {
+    const { place } = scene;
+    await place.damageDatabase("etcd-0");
+    await place.kubectl(["delete", "pods", "--all", "--now"]);
+    const restarts = () => place.kubectl(["get", "pods", "--output=jsonpath={..restartCount}"]);
+    await slowlyUntil("pod 0 to crash", async () => Number(await restarts()) > 0);
+    const ended = await scene.fix();
+    await scene.expectWhole(ended);
+    expect(ended.code, said(ended)).toBe(0);
+    const ready = ["wait", "statefulset/etcd", "--for=jsonpath={.status.readyReplicas}=3", "--timeout=300s"];
+    await place.kubectl(ready);
+  });
+});
+
+describe("with a stop hook that removes the member", () => {
+  const scene = sceneOf("chart", { scripted: true, subdirectory: true });
+
+  test("a restore keeps the hook from removing a member, and the next start from deleting the data", async () => {
+    await scene.must("backup", "--vault", "v");
+    await scene.expectWhole(await scene.must("restore", "--vault", "v", "--yes"));
+    expect(await scene.place.host.must("find /srv/volumes/chart -name member_removal.log")).toBe("");
+  });
+
+  test("`doctor --fix` rebuilds a voter that was added and never starts", async () => {
+    const { place } = scene;
+    await place.removeMember("etcd-2");
+    await place.insist("etcd-0", ["member", "add", "etcd-2", `--peer-urls=http://${place.addressOf("etcd-2")}:2380`]);
+    await scene.expectWhole(await scene.fix());
+  });
+});

@@ -1,0 +1,72 @@
+/** Rehearsals, and a restore that fails, on real members. etcdctl and the files judge. */
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { mkdirSync, rmSync } from "node:fs";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { op } from "../../src/adapters/etcd/keys/txn.js";
+import { open } from "../../src/index.js";
+import { said } from "../cli/quorate.js";
+import { DatabaseCluster } from "../maintenance/database-cluster.js";
+
+const cluster = new DatabaseCluster("3.6.16");
+const opened = () => open(join(cluster.folder, "cluster.yaml"));
+
+beforeAll(() => cluster.start());
+afterAll(() => cluster.leave());
+
+/** The members' processes, and their files outside of etcd's own directory. */
+function traces() {
+  const members = join(cluster.folder, ".quorate/trial/members");
+  const script = `pgrep -f -- "[-]-data-dir=?$0"; find "$0" -name member -prune -o -name lock -prune -o -print | sort`;
+  return execFileSync("sh", ["-c", script, members], { encoding: "utf8" });
+}
+
+test("without a backup, a restore would not work, and that is recorded", async () => {
+  const ended = await cluster.quorate("restore", "--rehearse");
+  expect(ended.code, said(ended)).toBe(1);
+  expect(await (await opened()).rehearsals()).toMatchObject([{ repair: "restore", wouldWork: false }]);
+});
+
+test("each repair would work while clients write; no member stops, and no file is left", async () => {
+  await cluster.etcdctl("put", "kept", "1");
+  await cluster.must("backup");
+  const [before, follower] = [traces(), await cluster.nameOf("follower")];
+  expect(before).toMatch(/^\d+\n\d+\n\d+\n\//);
+  const state = { isWriting: true };
+  const writing = cluster.withClient(async ({ kv }) => {
+    while (state.isWriting) await kv.txn({ success: [op.put("busy", "x")] });
+  });
+  try {
+    for (const words of [["restore"], ["recover"], ["rebuild", follower]]) await cluster.must(...words, "--rehearse");
+  } finally {
+    state.isWriting = false;
+    await writing;
+  }
+  expect(traces()).toBe(before);
+  expect(await cluster.etcdctl("get", "", "--prefix", "--keys-only")).toMatch(/^busy\s+kept\s+$/);
+  const last = await (await opened()).rehearsals();
+  expect(last.map(({ repair, wouldWork }) => `${repair} ${wouldWork}`)).toEqual([
+    "rebuild true",
+    "recover true",
+    "restore true",
+  ]);
+});
+
+test("a restore that fails after the members have stopped starts them again, with every write", async () => {
+  await cluster.etcdctl("put", "later", "2");
+  const staged = `${cluster.dataOf(await cluster.nameOf("follower"))}.aside-staged`;
+  const restoring = (await opened()).restore({
+    onEvent(event) {
+      if (event.type !== "run" || event.event.type !== "stage-started" || !event.event.title.startsWith("stop")) return;
+      rmSync(staged, { recursive: true });
+      mkdirSync(staged);
+    },
+  });
+  const members = Array(3).fill({ process: "serving", role: "voter", data: "own" });
+  await expect(restoring).rejects.toMatchObject({
+    result: { outcome: "failed", undone: true, undoable: false, members },
+  });
+  expect(await cluster.etcdctl("get", "later", "--print-value-only")).toBe("2\n");
+  await cluster.must("restore", "--yes");
+  expect(await cluster.etcdctl("get", "later")).toBe("");
+});
