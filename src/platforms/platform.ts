@@ -14,6 +14,8 @@ export interface Platform {
   readonly plans?: Plans;
   /** It has its own way to repair members, so quorate only reads, and prints those steps. */
   readonly repairsItself?: true;
+  /** It saves snapshots on a schedule, and has a command that restores one. */
+  readonly takesSnapshots?: true;
   /** It starts a member again that has lost its data, which may then bootstrap an empty cluster. */
   readonly restartsWithoutData?: true;
   /** Each member's host has an API server of Kubernetes that depends on that member. */

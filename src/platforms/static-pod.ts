@@ -3,7 +3,12 @@ import type { Command } from "../base/errors/remedy.js";
 import { joinedWord, known, line } from "./words.js";
 
 /** @param login etcdctl's flags for the certificates in the pod */
-export function inStaticPod(node: string | undefined, { argv }: Command, login: readonly string[]): Command {
-  const exec = ["kubectl", "-n", "kube-system", "exec", joinedWord("etcd-", known(node, "OTHER_NODE")), "--"];
+export function inStaticPod(
+  node: string | undefined,
+  { argv }: Command,
+  login: readonly string[],
+  kubectl: readonly string[] = ["kubectl"],
+): Command {
+  const exec = [...kubectl, "-n", "kube-system", "exec", joinedWord("etcd-", known(node, "OTHER_NODE")), "--"];
   return line(...exec, ...argv, "--endpoints", "https://127.0.0.1:2379", ...login);
 }

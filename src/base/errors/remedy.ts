@@ -62,8 +62,8 @@ export type Action =
   | { readonly kind: "set-peer-urls"; readonly member: string; readonly peerUrls?: readonly string[] }
   /** Forms the cluster anew from one member's data. Without `survivor`, the one with the newest data is meant. */
   | { readonly kind: "recover"; readonly survivor?: string | undefined }
-  /** From the newest backup, or from a snapshot or data directory. */
-  | { readonly kind: "restore"; readonly snapshot?: string | undefined }
+  /** From the newest backup, or from a snapshot or data directory. `member` is the one on whose host that is. */
+  | { readonly kind: "restore"; readonly snapshot?: string | undefined; readonly member?: string | undefined }
   | { readonly kind: "recover-space" | "disarm-alarms" }
   | { readonly kind: "compact"; readonly keep: number }
   | { readonly kind: "defragment"; readonly acceptsDowntime: boolean }

@@ -3,7 +3,7 @@ import { byHand, command, onlyIf, otherwise } from "../../../../base/errors/advi
 import type { Judge } from "../../finding.js";
 import { eventsOfLastRun, goesOn, spanOf } from "../log-events.js";
 import type { Ending } from "./ending.js";
-import { salvage } from "./salvage.js";
+import { alsoIf, salvage } from "./salvage.js";
 
 export const wrongArchitecture: Ending = {
   id: "wrong-architecture",
@@ -63,7 +63,7 @@ export const knownBug: Ending = {
   texts: ["assertion failed: tx closed", "unexpected removal of unknown remote peer", "removed all voters"],
   cause: "a bug of this version of etcd",
   remedy: "install the newest patch release of its minor version; never force a new cluster on a learner",
-  explain: ({ member, event, start }) => {
+  explain: ({ evidence, member, event, start }) => {
     const bug = event?.fields["bug"] ?? "";
     if (bug === "removed all voters")
       return {
@@ -72,7 +72,7 @@ export const knownBug: Ending = {
         certainty: "likely",
         remedies: [
           byHand`use force-new-cluster on the data of a voter instead`,
-          ...salvage(member).map((remedy) => onlyIf("only the learner's data is left", remedy)),
+          ...alsoIf("only the learner's data is left", salvage(evidence, member)),
         ],
       };
     const clause = `has hit ${bugs[bug] ?? "a bug of etcd"}`;

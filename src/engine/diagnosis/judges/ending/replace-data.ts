@@ -5,7 +5,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evi
 import { rosterOf } from "../peers/roster.js";
 import { roomFirst } from "../space/disk-full.js";
 import { foundersOf, isBeyondQuorum, othersOf, survivorIn } from "./others.js";
-import { salvage } from "./salvage.js";
+import { alsoIf, salvage } from "./salvage.js";
 import { hasRepairs } from "../../evidence/access.js";
 
 export interface Replacing {
@@ -28,24 +28,21 @@ function waysToData(evidence: ClusterEvidence, member: MemberEvidence, replacing
   if (others === "quorum") return [replace];
   if (hasRepairs(evidence.access))
     return others === "unknown" ? [replace, onlyIf("they have no quorum", { kind: "recover" })] : [{ kind: "recover" }];
-  const ofOwn = isEmpty === true ? [{ kind: "restore" } as const] : salvage(member);
+  const ofOwn = isEmpty === true ? [{ kind: "restore" } as const] : salvage(evidence, member);
   if (others === "none") return ofOwn;
   const survivor = survivorIn(evidence, member);
   // That is also so for one of two voters.
   if (survivor !== undefined && isBeyondQuorum(evidence, member)) return [{ kind: "recover", survivor }];
   if (others === "unknown" && foundersOf(member).length === 1 && rosterOf(evidence).length === 1)
     return [
-      ...ofOwn.map((remedy) => onlyIf("it is the only member, or the others are lost", remedy)),
+      ...alsoIf("it is the only member, or the others are lost", ofOwn),
       onlyIf("the others have a quorum", replace),
     ];
   if (others === "unknown")
-    return [
-      onlyIf("the others have a quorum", replace),
-      ...ofOwn.map((remedy) => onlyIf("the others are lost", remedy)),
-    ];
+    return [onlyIf("the others have a quorum", replace), ...alsoIf("the others are lost", ofOwn)];
   const rejoin = [byHand`bring a quorum of the others back`, replace];
   if (survivor !== undefined) return [...rejoin, onlyIf("that is impossible", { kind: "recover", survivor })];
-  return [...rejoin, ...ofOwn.map((remedy) => onlyIf("the others are lost", remedy))];
+  return [...rejoin, ...alsoIf("the others are lost", ofOwn)];
 }
 
 /** An empty directory may be the mount point of a disk that has all the data. */

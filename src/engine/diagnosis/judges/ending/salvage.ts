@@ -1,12 +1,12 @@
 /** What can be saved of a member's own data, without a cluster file and without other members. */
-import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
+import { byHand, command, onlyIf, otherwise } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { FilesEvidence } from "../../evidence/data-evidence.js";
-import { dataDirOf } from "../../site-of.js";
+import { dataDirOf, platformOf } from "../../site-of.js";
 import { isRebuiltFromWal } from "../copies.js";
 
-export function salvage(member: MemberEvidence): Remedy[] {
+export function salvage(evidence: ClusterEvidence, member: MemberEvidence): Remedy[] {
   const folder = dataDirOf(member)?.replace(/(?<=.)\/+$/, "");
   const files = member.data?.files;
   if (folder === undefined)
@@ -24,8 +24,16 @@ export function salvage(member: MemberEvidence): Remedy[] {
   if (files.database === undefined || files.database.appliedIndex === 0)
     return [byHand`keep its data`, { kind: "restore" }];
   const keys = command("quorate", "export", "keys", "--snapshot", folder, "--skip-hash-check");
+  const ofDatabase: Remedy = { kind: "restore", snapshot: folder, member: member.name };
+  const platform = platformOf(evidence);
+  const ofSnapshot = onlyIf<Remedy>(`a snapshot of ${platform.name} is recent enough`, {
+    kind: "restore",
+    member: member.name,
+  });
   return [
-    onlyIf("no backup is newer", { kind: "restore", snapshot: folder }),
+    ...(platform.takesSnapshots === true
+      ? [ofSnapshot, otherwise(ofDatabase)]
+      : [onlyIf("no backup is newer", ofDatabase)]),
     onlyIf("only the keys are needed", byHand`${keys} prints them`),
   ];
 }
@@ -45,3 +53,7 @@ function inDatabase({ database, commitIndex, damage }: FilesEvidence): string[] 
   const lacking = later > 0 ? `, and lacks ${later} later ${later === 1 ? "entry" : "entries"} of the log` : unknown;
   return [`its database is readable at revision ${database.revision}${lacking}`];
 }
+
+/** They keep their own conditions, without which alternatives would read as steps of one repair. */
+export const alsoIf = (condition: string, remedies: readonly Remedy[]): Remedy[] =>
+  remedies.map((remedy) => onlyIf(remedy.if === undefined ? condition : `${condition}, and ${remedy.if}`, remedy));
