@@ -86,6 +86,18 @@ export interface EnginePlace {
   readonly container: string;
   /** Its service in a project of Compose. */
   readonly service?: string | undefined;
+  /** Absent unless its labels name the files. */
+  readonly project?: ComposeProject | undefined;
+  /** As its settings or its image name it: USER or USER:GROUP. */
+  readonly user?: string | undefined;
+}
+
+/** What `docker compose` was given. The paths are on the engine's machine. */
+export interface ComposeProject {
+  readonly name: string;
+  readonly directory: string;
+  readonly files: readonly string[];
+  readonly envFiles: readonly string[];
 }
 
 export interface EngineAccess {

@@ -30,10 +30,13 @@ const inContainer = ({ name, place, settings, peer, storage }: WorkloadMember): 
 });
 
 /** Advice names containers and pods by it. */
-export const originAt = (place: ContainerPlace): Origin =>
-  place.kind === "pod"
-    ? { pod: place.pod, namespace: place.namespace, wrappers: ["kubectl"] }
-    : { container: place.service ?? place.container, wrappers: [place.service ? "compose" : "docker"] };
+export function originAt(place: ContainerPlace): Origin {
+  if (place.kind === "pod")
+    return { isFromRuntime: true, pod: place.pod, namespace: place.namespace, wrappers: ["kubectl"] };
+  const { container, service, project, user, engine } = place;
+  const wrappers = [service ? "compose" : "docker"];
+  return { isFromRuntime: true, container, service, project, user, engine: engine.program, wrappers };
+}
 
 export function issuerOf(cluster: Connection): Site["issuer"] {
   const tls = specBehind(cluster)?.tls;

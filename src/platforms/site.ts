@@ -1,4 +1,5 @@
 /** What a platform knows of a cluster when it advises: the real names, IDs and paths. */
+import type { ComposeProject } from "../cluster-file/workload.js";
 
 export interface Site {
   /** The ID of the platform where it is known beforehand, as from a cluster file. */
@@ -61,6 +62,13 @@ export interface Origin {
   readonly pod?: string | undefined;
   readonly namespace?: string | undefined;
   readonly controlGroup?: string | undefined;
+  /** As its unit or container names it: USER or USER:GROUP. */
+  readonly user?: string | undefined;
+  /** The pod or container is named by its runtime. A log may have a prefix or a service instead. */
+  readonly isFromRuntime?: true | undefined;
+  readonly engine?: "docker" | "podman" | undefined;
+  readonly service?: string | undefined;
+  readonly project?: ComposeProject | undefined;
   /** The command that prints how it is started. */
   readonly showCommand?: string | undefined;
 }

@@ -3,14 +3,17 @@ import { expect, test } from "vitest";
 import type { FoundContainer } from "../../src/adapters/host/host.js";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
+import { accessTo } from "../../src/engine/diagnosis/evidence/access.js";
 import { goalFor } from "../../src/engine/plan/goals/goals.js";
 import { hazards } from "../../src/engine/plan/hazards.js";
 import { noUpkeep } from "../../src/engine/plan/upkeep.js";
 import { stopAll } from "../../src/engine/recovery/situation.js";
-import { adviceFor, withAdviceFor } from "../../src/platforms/of-cluster.js";
+import { adviceFor, originAt, withAdviceFor } from "../../src/platforms/of-cluster.js";
 import { clustersOf } from "../../src/use-cases/workload/clusters.js";
 import { connectionOf } from "../../src/use-cases/workload/connection.js";
 import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { logOf } from "../doctor/sample-evidence.js";
 import { observationOf } from "../plan/observed.js";
 import { otherwise } from "../plan/world-of.js";
 import { container, memberFlags, pod } from "./found.js";
@@ -30,6 +33,30 @@ test("a pod is restarted by its name, in its namespace", async () => {
   expect(adviceFor(spec, { kind: "restart", members: ["etcd-1"] }).commands).toEqual([
     ["kubectl", "-n", "shop", "delete", "pod", "etcd-1"],
   ]);
+});
+
+test("a pod is named although its peer URL has neither its name nor its namespace", async () => {
+  const spec = await specOf(pods.map((name) => pod(name, { command: memberFlags(name, pods) })));
+  expect(adviceFor(spec, { kind: "read-log", member: "etcd-1" }).commands).toEqual([
+    ["kubectl", "-n", "shop", "logs", "--tail", "200", "etcd-1"],
+  ]);
+});
+
+const onVolume = "docker run --rm --volumes-from shop-kv-1 busybox";
+const up = "docker compose -p shop -f /srv/shop/compose.yaml up --detach --no-deps kv";
+
+test.each([
+  ["etcd:v3.5.30", "open /data/member/snap/db", "/data/member/snap/db", []],
+  ["bitnami/etcd:3.5", "mkdir: cannot create directory '/data'", "/data", [`${onVolume} mkdir -p /data`]],
+])("data of root under Compose and %s is given away on its volume", async (image, text, path, first) => {
+  const project = { name: "shop", directory: "/srv/shop", files: ["/srv/shop/compose.yaml"], envFiles: [] };
+  const engine = { program: "docker" } as const;
+  const place = { kind: "engine", engine, container: "shop-kv-1", service: "kv", project, user: "1001" } as const;
+  const spec = await specOf([container("a", { place, image, group: "shop", command: memberFlags("a", ["a"]) })]);
+  const log = logOf({ kind: "permission-denied", text, fields: { path } });
+  const member = { name: "a", settings: { "data-dir": "/data" }, origin: originAt(place), log };
+  const [finding] = diagnose({ at: 0, access: accessTo(spec), sources: [], members: [member] }).findings;
+  expect(finding?.commands.map((argv) => argv.join(" "))).toEqual([...first, `${onVolume} chown -R 1001 /data`, up]);
 });
 
 test("containers are stopped by their engine, since `quorate stop` needs a cluster file", async () => {

@@ -88,6 +88,7 @@ export function remediesFor({ members }: Site): Remedy[] {
     { kind: "raise-memory", member, limitBytes: 256 * 2 ** 20 },
     { kind: "read-log", member },
     { kind: "copy-data", member },
+    { kind: "own-data", member, directory: "/data/etcd" },
     { kind: "remove-member", member },
     { kind: "replace-member", member, isAlarmed: true },
     { kind: "set-peer-urls", member, peerUrls: ["https://10.0.0.9:2380"] },

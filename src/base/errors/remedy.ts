@@ -45,6 +45,14 @@ export type Action =
   | { readonly kind: "read-log"; readonly member: string }
   /** Both need the member to be stopped, and delete nothing. */
   | { readonly kind: "set-data-aside" | "copy-data"; readonly member: string }
+  /** etcd's user becomes the owner of `directory`, which is as the member's process sees it. */
+  | {
+      readonly kind: "own-data";
+      readonly member: string;
+      readonly directory: string;
+      /** The process could not create it. */
+      readonly isMissing?: true | undefined;
+    }
   /** For one that the member list does not have. After a recovery, `others` are the members by then, the survivor first. */
   | { readonly kind: "add-member"; readonly member: string; readonly others?: readonly string[] | undefined }
   /** It needs a quorum of the others, as `add-member` does. */

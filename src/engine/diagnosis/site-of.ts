@@ -65,12 +65,14 @@ function siteMember({ listed }: ClusterEvidence, member: MemberEvidence, peer?: 
   };
 }
 
-function originOf({ log, host, service }: MemberEvidence): Origin {
+function originOf({ log, host, service, origin }: MemberEvidence): Origin {
   const reached = host?.state === "reached" ? host : undefined;
-  const { unit, kind } = reached?.supervisor ?? {};
+  const { unit, kind, user } = reached?.supervisor ?? {};
   return {
     ...log?.origin,
-    wrappers: [...(log?.origin?.wrappers ?? []), ...(kind === undefined ? [] : [kind])],
+    ...origin,
+    user: origin?.user ?? user,
+    wrappers: [...(log?.origin?.wrappers ?? []), ...(origin?.wrappers ?? []), ...(kind === undefined ? [] : [kind])],
     unit: unit ?? log?.origin?.unit,
     controlGroup: reached?.limits?.controlGroup,
     showCommand: service?.showCommand,

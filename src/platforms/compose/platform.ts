@@ -1,7 +1,9 @@
-/** Services of Docker Compose. Their commands are run in the directory of the Compose file. */
+/** Services of Docker Compose. Where only a log is known, their commands are run in the directory of the Compose file. */
 import { namesText } from "../../base/errors/advice.js";
 import type { Command, Remedy } from "../../base/errors/remedy.js";
+import { docker, engineOf, onVolumes } from "../docker/platform.js";
 import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.js";
+import { numericUser, ownerCommands } from "../plain/owner.js";
 import type { Platform } from "../platform.js";
 import { flagsInside, isInPod, isWrappedBy, memberToAsk, peerHostOf } from "../signs.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
@@ -15,6 +17,7 @@ export const compose: Platform = {
   translate,
   etcdctl(command, site) {
     const member = memberToAsk(site, command);
+    if (member?.origin?.isFromRuntime === true) return docker.etcdctl?.(command, site);
     const service = known(member && serviceIn(member, site), "OTHER_SERVICE");
     return composeLine(
       "exec",
@@ -37,17 +40,34 @@ function isHostOfPrefix(member: SiteMember): boolean {
 /** Other programs, such as those that run a Procfile, also put "NAME |" before each line. */
 function isOfCompose(member: SiteMember): boolean {
   const prefix = member.origin?.container;
+  if (member.origin?.isFromRuntime === true) return member.origin.service !== undefined;
   if (!isWrappedBy(member, "compose")) return false;
   return prefix === undefined || withoutNumber(prefix) !== prefix || isHostOfPrefix(member);
 }
 
 const serviceIn = (member: SiteMember, { members }: Site): string | undefined =>
-  members.some(isHostOfPrefix) ? /^[a-z][\w-]*$/i.exec(peerHostOf(member) ?? "")?.[0] : undefined;
+  member.origin?.service ??
+  (members.some(isHostOfPrefix) ? /^[a-z][\w-]*$/i.exec(peerHostOf(member) ?? "")?.[0] : undefined);
 
 const composeLine = (...args: readonly Word[]): Command => line("docker", "compose", ...args);
 
+/** With these, a command works in any directory. */
+function projectFlags({ origin }: SiteMember): Word[] {
+  if (origin?.project === undefined) return [];
+  const { name, directory, files, envFiles } = origin.project;
+  const isBeside = files[0]?.replace(/\/[^/]*$/, "") === directory;
+  return [
+    "-p",
+    known(name, "PROJECT"),
+    ...(isBeside ? [] : ["--project-directory", known(directory, "DIRECTORY")]),
+    ...files.flatMap((file) => ["-f", known(file, "FILE")]),
+    ...envFiles.flatMap((file) => ["--env-file", known(file, "ENV_FILE")]),
+  ];
+}
+
 /** etcd's image has no shell, and the prefix in the log is not the whole name of the container. */
 export function onVolumesOfService(member: SiteMember, site: Site, ...args: readonly Word[]): Remedy {
+  if (member.origin?.isFromRuntime === true) return say`for ${member.name}, run ${onVolumes(member, site, ...args)}`;
   const run = line("docker", "run", "--rm", "--volumes-from", { blank: "CONTAINER" }, "busybox", ...args);
   const list = composeLine("ps", "--all", known(serviceIn(member, site), "SERVICE"));
   return say`run ${run}, with the container that ${list} shows for ${member.name}`;
@@ -55,7 +75,7 @@ export function onVolumesOfService(member: SiteMember, site: Site, ...args: read
 
 function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
   const on = (member: SiteMember, ...args: readonly string[]): Command =>
-    composeLine(...args, known(serviceIn(member, site), "SERVICE"));
+    line(engineOf(site), "compose", ...projectFlags(member), ...args, known(serviceIn(member, site), "SERVICE"));
   // `start` and `restart` would not read the file again.
   const up = (member: SiteMember): Command => on(member, "up", "--detach", "--no-deps");
   switch (remedy.kind) {
@@ -86,6 +106,11 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
       const member = memberAt(site, remedy.member);
       const program = remedy.kind === "copy-data" ? ["cp", "-a"] : ["mv"];
       return dataPathsInside(member, site).map((paths) => onVolumesOfService(member, site, ...program, ...paths));
+    }
+    case "own-data": {
+      const member = memberAt(site, remedy.member);
+      if (member.origin?.isFromRuntime === true) return docker.translate(remedy, site);
+      return ownerCommands(remedy, numericUser(member)).map((words) => onVolumesOfService(member, site, ...words));
     }
     case "restore":
       return restoreInPlace(remedy.snapshot, site);

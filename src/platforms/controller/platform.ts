@@ -36,6 +36,7 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
     case "restart":
     case "set-data-aside":
     case "copy-data":
+    case "own-data":
     case "add-member":
     case "remove-member":
     case "replace-member":

@@ -2,6 +2,7 @@
 import { namesText } from "../../base/errors/advice.js";
 import type { Command, Remedy } from "../../base/errors/remedy.js";
 import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.js";
+import { numericUser, ownDataBy } from "../plain/owner.js";
 import type { Platform } from "../platform.js";
 import { flagsInside, isInPod, isWrappedBy, memberToAsk } from "../signs.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
@@ -30,8 +31,10 @@ const containerIn = ({ origin }: SiteMember): string | undefined =>
 
 const containerOf = (member: SiteMember): Word => known(containerIn(member), "CONTAINER");
 
-const engineOf = ({ members }: Site): string =>
-  members.some(({ origin }) => origin?.controlGroup?.includes("libpod") === true) ? "podman" : "docker";
+export const engineOf = ({ members }: Site): string =>
+  members.some(({ origin }) => origin?.engine === "podman" || origin?.controlGroup?.includes("libpod") === true)
+    ? "podman"
+    : "docker";
 
 /** etcd's image has no shell, so another container works on its volumes. */
 export const onVolumes = (member: SiteMember, site: Site, ...args: readonly Word[]): Command =>
@@ -84,6 +87,10 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
       return dataPathsInside(member, site).map(
         (paths) => say`for ${member.name}, run ${onVolumes(member, site, ...program, ...paths)}`,
       );
+    }
+    case "own-data": {
+      const member = memberAt(site, remedy.member);
+      return ownDataBy(remedy, numericUser(member), (...words) => onVolumes(member, site, ...words));
     }
     case "restore":
       return restoreInPlace(remedy.snapshot, site);

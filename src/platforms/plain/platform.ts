@@ -10,6 +10,7 @@ import { addAddress, renewCa, renewCertificates } from "./certificates.js";
 import { liftCpuLimit } from "./cpu-limit.js";
 import { copyData, restore, setDataAside } from "./data.js";
 import { addMember, recover, promoteMember, removeMember, replaceMember, setPeerUrls } from "./members.js";
+import { ownData } from "./owner.js";
 
 export const plain: Platform = { id: "plain", name: "plain etcd", recognizes: () => true, translate: () => undefined };
 
@@ -44,6 +45,8 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
       return setDataAside(memberAt(site, remedy.member), site);
     case "copy-data":
       return copyData(memberAt(site, remedy.member), site);
+    case "own-data":
+      return ownData(remedy, site);
     case "add-member":
       return addMember(remedy, site);
     case "remove-member":

@@ -2,11 +2,12 @@
 import { namesText } from "../../base/errors/advice.js";
 import type { Command, Remedy } from "../../base/errors/remedy.js";
 import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.js";
+import { numericUser, ownerCommands } from "../plain/owner.js";
 import type { Platform } from "../platform.js";
 import { flagsInside, memberToAsk } from "../signs.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
 import { everyOf, inTurn, joinedWord, say } from "../words.js";
-import { holdPods, kubectl, onClaim, podName, podOf, setIn, setName } from "./pods.js";
+import { holdPods, kubectl, onClaim, podName, podOf, setIn, setName, type Volume } from "./pods.js";
 import { raisedCores } from "../plain/cpu-limit.js";
 
 export const statefulSet: Platform = {
@@ -39,6 +40,8 @@ function clientUrlOf(member: SiteMember, site: Site): string | undefined {
   });
   return urls[0];
 }
+
+const anyVolume: Volume = { claim: { blank: "CLAIM" }, mountPath: { blank: "MOUNT_PATH" } };
 
 const onlyOnClaims: Remedy = {
   ...say`check that the data is on a claim, since a pod that is deleted loses an emptyDir`,
@@ -86,8 +89,11 @@ function translate(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
     case "copy-data": {
       const member = withSharedPaths(memberAt(site, remedy.member), site);
       const program = remedy.kind === "copy-data" ? ["cp", "-a"] : ["mv"];
-      const volume = { claim: { blank: "CLAIM" }, mountPath: { blank: "MOUNT_PATH" } };
-      return dataPathsInside(member, site).map((paths) => onClaim(member, site, volume, ...program, ...paths));
+      return dataPathsInside(member, site).map((paths) => onClaim(member, site, anyVolume, ...program, ...paths));
+    }
+    case "own-data": {
+      const member = memberAt(site, remedy.member);
+      return ownerCommands(remedy, numericUser(member)).map((words) => onClaim(member, site, anyVolume, ...words));
     }
     case "restore":
       return restoreInPlace(remedy.snapshot, site);

@@ -14,12 +14,17 @@ export interface Pod {
 const podHost = /^(([a-z\d][a-z\d-]*)-(?:0|[1-9]\d*))\.[a-z\d][a-z\d-]*(?:\.([a-z\d][a-z\d-]*)(\.svc(?:\..+)?)?)?$/;
 
 /** Without ".svc", such a name could be any host's. */
-export function podOf(member: SiteMember, { members }: Site): Pod | undefined {
+export function podOf(member: SiteMember, site: Site): Pod | undefined {
+  const { isFromRuntime, pod, namespace: own } = member.origin ?? {};
+  if (isFromRuntime === true && pod !== undefined) return { name: pod, set: pod.replace(/-\d+$/, ""), namespace: own };
   const [, name, set, namespace, svc] = podHost.exec(peerHostOf(member) ?? "") ?? [];
   if (name === undefined || set === undefined) return undefined;
-  if (svc === undefined && !members.some(isInPod)) return undefined;
-  return { name, set, namespace: namespace ?? members.find(({ origin }) => origin?.namespace)?.origin?.namespace };
+  if (svc === undefined && !site.members.some(isInPod)) return undefined;
+  return { name, set, namespace: namespace ?? namespaceIn(site) };
 }
+
+const namespaceIn = ({ members }: Site): string | undefined =>
+  members.find(({ origin }) => origin?.namespace)?.origin?.namespace;
 
 /** @returns undefined unless all pods that are known are of one StatefulSet */
 export function setIn(site: Site): Pod | undefined {
@@ -32,7 +37,7 @@ export const podName = (member: SiteMember | undefined, site: Site, blank = "POD
 
 export const setName = (site: Site): Word => joinedWord("statefulset/", known(setIn(site)?.set, "NAME"));
 
-export const namespaceOf = (site: Site): Word => known(setIn(site)?.namespace, "NAMESPACE");
+export const namespaceOf = (site: Site): Word => known(setIn(site)?.namespace ?? namespaceIn(site), "NAMESPACE");
 
 export const kubectl = (site: Site, ...args: readonly Word[]): Command =>
   line("kubectl", ...contextOf(site), "-n", namespaceOf(site), ...args);

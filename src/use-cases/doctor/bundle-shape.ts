@@ -70,6 +70,19 @@ const event = object({
 /** It becomes an argument of an advised command. */
 const word = text.regex(/^\w[\w@.-]{0,254}$/, "not a name");
 
+const origin = optional({
+  wrappers: z.array(word).max(20),
+  unit: word,
+  container: word,
+  pod: word,
+  namespace: word,
+  user: text,
+  isFromRuntime: z.literal(true),
+  engine: z.enum(["docker", "podman"]),
+  service: text,
+  project: object({ name: text, directory: text, files: texts, envFiles: texts }),
+});
+
 const log = object({
   from: time.optional(),
   to: time.optional(),
@@ -77,13 +90,7 @@ const log = object({
   lacksZone: flag,
   lines: number,
   skipped: number,
-  origin: optional({
-    wrappers: z.array(word).max(20),
-    unit: word,
-    container: word,
-    pod: word,
-    namespace: word,
-  }).optional(),
+  origin: origin.optional(),
   events: z.array(event).max(mostEvents),
   tail: texts,
 });
@@ -98,7 +105,13 @@ const host = z.discriminatedUnion("state", [
     clockSkewMs: time.optional(),
     bootedAt: time.optional(),
     process: object({ state: text, pid: number.optional(), startedAt: time.optional() }),
-    supervisor: object({ kind: text, unit: text.optional(), state: text, log: timedLines }).optional(),
+    supervisor: object({
+      kind: text,
+      unit: text.optional(),
+      user: text.optional(),
+      state: text,
+      log: timedLines,
+    }).optional(),
     kernelLog: timedLines.optional(),
     limits: object({ controlGroup: text }).optional(),
     disk: object({ mount: text, freeBytes: number, isReadOnly: flag }).optional(),
@@ -191,6 +204,7 @@ const member = object({
   log: log.optional(),
   data: object({ path: text, content: text, files: files.optional() }).optional(),
   host: host.optional(),
+  origin: origin.optional(),
 });
 
 const verdict = object({

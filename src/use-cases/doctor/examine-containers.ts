@@ -169,9 +169,5 @@ async function readVolume(member: WorkloadMember, containers: Containers): Promi
   }
 }
 
-function withOrigin(member: MemberEvidence, place: ContainerPlace | undefined): MemberEvidence {
-  if (member.log === undefined || place === undefined) return member;
-  const ofPlace = originAt(place);
-  const origin = { ...ofPlace, wrappers: [...(member.log.origin?.wrappers ?? []), ...(ofPlace.wrappers ?? [])] };
-  return { ...member, log: { ...member.log, origin } };
-}
+const withOrigin = (member: MemberEvidence, place: ContainerPlace | undefined): MemberEvidence =>
+  place === undefined ? member : { ...member, origin: originAt(place) };

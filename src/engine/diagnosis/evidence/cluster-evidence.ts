@@ -4,7 +4,7 @@
  * hex. It holds no value of a key, no private key and no password.
  */
 import type { ReleasedAccess } from "../../../platforms/kubeadm/released.js";
-import type { Issuer } from "../../../platforms/site.js";
+import type { Issuer, Origin } from "../../../platforms/site.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
 import type {
   ApiEvidence,
@@ -106,6 +106,8 @@ export interface MemberEvidence {
   readonly log?: LogEvidence | undefined;
   readonly data?: DataEvidence | undefined;
   readonly host?: HostEvidence | undefined;
+  /** Its pod or container, as their runtime has it. It wins over the origin in its log. */
+  readonly origin?: Origin | undefined;
   /** From the cluster file. */
   readonly service?: ServiceEvidence | undefined;
   readonly installation?: InstallationEvidence | undefined;

@@ -65,6 +65,8 @@ export interface SupervisorEvidence {
   /** Such as "systemd", "process" or "kubelet". */
   readonly kind: string;
   readonly unit?: string | undefined;
+  /** With whom a unit starts etcd itself: USER or USER:GROUP. */
+  readonly user?: string | undefined;
   readonly state: "stopped" | "starting" | "running" | "failed" | "unknown";
   readonly restarts?: number | undefined;
   /** What it has logged about the member. */

@@ -56,8 +56,9 @@ function supervisionOf(
     const { name: unit, fact } = supervisor;
     const path = /^(?:append|file|truncate):(\/.+)$/.exec(fact.output)?.[1];
     const ofUnit: LogSource = path === undefined ? { kind: "unit", unit } : { kind: "file", path };
+    const user = container === undefined && fact.user ? [fact.user, fact.group].filter(Boolean).join(":") : undefined;
     return {
-      supervisor: { kind: "systemd", unit, state: observed.service.state, restarts: observed.service.restarts },
+      supervisor: { kind: "systemd", unit, user, state: observed.service.state, restarts: observed.service.restarts },
       logSource: container?.logId === undefined ? ofUnit : { kind: "container", id: container.logId },
       definitions: [fact.path, ...fact.dropIns],
     };

@@ -1,8 +1,8 @@
-import { byHand, command, withBlank } from "../../../../base/errors/advice.js";
+import { byHand, command } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ServiceEvidence } from "../../evidence/installation-evidence.js";
 import { dataDirOf } from "../../site-of.js";
-import type { Ending, Reason } from "./ending.js";
+import type { Ended, Ending, Reason } from "./ending.js";
 
 const isIn = (folder: string, path: string): boolean => path === folder || path.startsWith(`${folder}/`);
 
@@ -11,25 +11,29 @@ export const permissionDenied: Ending = {
   texts: ["permission denied"],
   cause: "the user that runs etcd may not open a file, often because root has made it",
   remedy: "give the file to that user",
-  explain: ({ member, event, start }) => {
+  explain: (ended) => {
+    const { member, event, start } = ended;
     const path = event?.fields["path"] ?? "";
     const known = member.service && deniedTo(member.service, path, start);
-    const folder = dataDirOf(member);
-    const isData = folder !== undefined && isIn(folder, path);
-    const allow = isData ? giveToUser(folder) : byHand`make the user that runs etcd able to open it`;
     const clause = known?.clause ?? `its user has no permission for ${path}`;
     return {
       clause,
       what: `on ${member.name}, ${known?.clause ?? `etcd has no permission for ${path}`}`,
-      remedies: known?.remedies ?? [allow, start],
+      remedies: known?.remedies ?? [allow(ended, path), start],
       restoreIsUseless: true,
     };
   },
 };
 
-function giveToUser(directory: string): Remedy {
-  const chown = withBlank(command("chown", "-R", "USER", directory));
-  return byHand`make the user that runs etcd the owner of its data with ${chown}`;
+/** The path is the process's, so in a container only its own settings have the directory. */
+function allow({ member, event }: Ended, path: string): Remedy {
+  const directories = [member.settings?.["data-dir"], member.settings?.["wal-dir"], dataDirOf(member)];
+  const directory = directories
+    .map((one) => one?.replace(/(?<=.)\/+$/, ""))
+    .find((one) => one !== undefined && one !== "" && isIn(one, path));
+  if (directory === undefined) return byHand`make the user that runs etcd able to open it`;
+  const isMissing = path === directory && event?.text.includes("mkdir") === true;
+  return { kind: "own-data", member: member.name, directory, ...(isMissing && { isMissing }) };
 }
 
 /** @param path file or folder that the service user may not read or write */

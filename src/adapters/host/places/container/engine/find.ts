@@ -1,7 +1,7 @@
 /** Finds the containers of Docker and Podman that run etcd, also those that are stopped. */
 import { hostname } from "node:os";
 import { QuorateError } from "../../../../../base/errors/errors.js";
-import type { EngineAccess } from "../../../../../cluster-file/workload.js";
+import type { ComposeProject, EngineAccess } from "../../../../../cluster-file/workload.js";
 import { fieldsOf } from "../../../observe/observe-sections.js";
 import type { FoundContainer } from "../container.js";
 import { missing, type Ended } from "../program.js";
@@ -75,7 +75,14 @@ function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
   const container = nameOf(inspected);
   const shared = Mounts.filter(({ Type, RW }) => RW !== false && (Type === "volume" || Type === "bind"));
   return {
-    place: { kind: "engine", engine: engine.access, container, service: Config.Labels?.["com.docker.compose.service"] },
+    place: {
+      kind: "engine",
+      engine: engine.access,
+      container,
+      service: Config.Labels?.["com.docker.compose.service"],
+      project: projectOf(inspected),
+      user: Config.User || undefined,
+    },
     group: Config.Labels?.["com.docker.compose.project"],
     scope: engine.access.ssh?.host ?? hostname(),
     isRunning: isRunning(inspected),
@@ -99,6 +106,13 @@ function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
       return linesIn(`${stdout.toString("utf8")}\n${stderr}`);
     },
   };
+}
+
+function projectOf({ Config }: Inspected): ComposeProject | undefined {
+  const label = (part: string): string | undefined => Config.Labels?.[`com.docker.compose.project${part}`] || undefined;
+  const [name, directory, files] = [label(""), label(".working_dir"), label(".config_files")?.split(",")];
+  if (name === undefined || directory === undefined || !files?.every((file) => file.startsWith("/"))) return undefined;
+  return { name, directory, files, envFiles: label(".environment_file")?.split(",") ?? [] };
 }
 
 /** The exit status of both programs for an option that they do not have. */
