@@ -50,15 +50,17 @@ function etcdctlAt(command: Command, site: Site, platform: Platform): Command {
     return { ...command, argv: [...command.argv, ...atOneMember(command, words, site)] };
   const whose = command.via === undefined ? "OTHER_MEMBER_URL" : "SURVIVOR_URL";
   const blank = { blank: command.avoids === undefined ? "URL" : whose };
+  const endpoint = command.endpoint ?? blank;
   const login = words.length > 0 ? words : certificateFlags(site);
   return {
     ...command,
-    ...(platform.etcdctl?.(command, site) ?? line(...command.argv, "--endpoints", blank, ...login)),
+    ...(platform.etcdctl?.(command, site) ?? line(...command.argv, "--endpoints", endpoint, ...login)),
   };
 }
 
-function atOneMember({ avoids, via }: Command, words: readonly string[], site: Site): readonly string[] {
+function atOneMember({ avoids, via, endpoint }: Command, words: readonly string[], site: Site): readonly string[] {
   const at = words.indexOf("--endpoints") + 1;
+  if (endpoint !== undefined) return words.with(at, endpoint);
   const ofOthers = site.members.flatMap(({ name, servingUrl }) => (name === avoids ? [] : (servingUrl ?? [])));
   const urls = via === undefined ? ofOthers : [memberAt(site, via).clientUrl ?? []].flat();
   // An advertised URL may not be reachable from here.

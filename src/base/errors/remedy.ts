@@ -66,8 +66,13 @@ export type Action =
       readonly id?: string | undefined;
       readonly isAlarmed?: boolean | undefined;
     }
-  /** `peerUrls` is absent where only the operator knows them. */
-  | { readonly kind: "set-peer-urls"; readonly member: string; readonly peerUrls?: readonly string[] }
+  /** `peerUrls` is absent where only the operator knows them. isAlone: there is no other member to ask, so it must serve. */
+  | {
+      readonly kind: "set-peer-urls";
+      readonly member: string;
+      readonly peerUrls?: readonly string[];
+      readonly isAlone?: true | undefined;
+    }
   /** Forms the cluster anew from one member's data. Without `survivor`, the one with the newest data is meant. */
   | { readonly kind: "recover"; readonly survivor?: string | undefined }
   /** From the newest backup, or from a snapshot or data directory. `member` is the one on whose host that is. */
@@ -111,6 +116,8 @@ export interface Command {
   readonly avoids?: string | undefined;
   /** The member at which etcdctl must be run, since no other serves. */
   readonly via?: string | undefined;
+  /** Where etcdctl must ask, since the endpoints that named the cluster may no longer lead to it. */
+  readonly endpoint?: string | undefined;
   /** It has a word in capitals that the operator must replace. */
   readonly hasBlank?: true | undefined;
 }

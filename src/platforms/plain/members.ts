@@ -1,7 +1,8 @@
 /** Changes of the member list with etcdctl, as etcd's guide to runtime reconfiguration has them. */
+import { withBlank } from "../../base/errors/advice.js";
 import type { Command, Remedy, RemedyOf } from "../../base/errors/remedy.js";
 import { memberAt, membersAt, type Site, type SiteMember } from "../site.js";
-import { known, line, say, type Word } from "../words.js";
+import { known, line, say, textOf, type Word } from "../words.js";
 
 /** etcdctl at the endpoint of another member. */
 const elsewhere = ({ name }: SiteMember, ...args: readonly Word[]): Command => ({
@@ -19,10 +20,19 @@ export function removeMember(member: SiteMember): Remedy {
 export const promoteMember = (member: SiteMember): Remedy =>
   say`run ${elsewhere(member, "member", "promote", known(member.id, "ID"))}`;
 
-export function setPeerUrls(member: SiteMember, peerUrls: readonly string[] | undefined): Remedy {
+export function setPeerUrls({ member: name, peerUrls, isAlone }: RemedyOf<"set-peer-urls">, site: Site): Remedy {
+  const member = memberAt(site, name);
   const args = ["update", known(member.id, "ID"), "--peer-urls", known(peerUrls?.join(","), "NEW_URL")];
-  return say`run ${elsewhere(member, "member", ...args)}`;
+  const update = elsewhere(member, "member", ...args);
+  if (isAlone !== true) return say`run ${update}`;
+  if (member.servingUrl !== undefined) return say`run ${{ ...update, via: name, endpoint: member.servingUrl }}`;
+  const local = member.settings?.["listen-client-urls"]?.split(",").find(isOnLoopback);
+  const endpoint = known(local, "NEW_CLIENT_URL");
+  const atItself: Command = { ...update, via: name, endpoint: textOf(endpoint) };
+  return say`once ${name} serves, run ${typeof endpoint === "string" ? atItself : withBlank(atItself)} on its host`;
 }
+
+const isOnLoopback = (url: string): boolean => /^https?:\/\/(?:127\.[\d.]+|localhost|\[::1\]):\d+\/?$/.test(url);
 
 export function leaveCluster({ member: name, id, isAlarmed }: RemedyOf<"replace-member">, site: Site): Remedy[] {
   const member = memberAt(site, name);

@@ -56,7 +56,7 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
     case "replace-member":
       return replaceMember(remedy, site);
     case "set-peer-urls":
-      return [setPeerUrls(memberAt(site, remedy.member), remedy.peerUrls)];
+      return [setPeerUrls(remedy, site)];
     case "recover":
       return recover(remedy.survivor, site);
     case "restore":

@@ -3,7 +3,10 @@ import type { Remedy } from "../../../../base/errors/remedy.js";
 import { installedOf } from "../of-observed.js";
 import { idleHostOf, startAgain } from "./cleared.js";
 import type { Ended, Ending, Reason } from "./ending.js";
+import { countVoters, foundersOf } from "./others.js";
 import { platformOf } from "../../site-of.js";
+
+const forGood = "its address has changed for good";
 
 export const addressNotLocal: Ending = {
   id: "address-not-local",
@@ -17,8 +20,10 @@ export const addressNotLocal: Ending = {
     if (idleHostOf(evidence, member) && installedOf(member)?.addresses.includes(address)) return isBack(ended, address);
     const isNamed = !Object.values(settings).some((value) => value.includes(address));
     const hasTls = Object.keys(settings).some((flag) => flag.endsWith("cert-file"));
+    const voters = countVoters(evidence, member) ?? foundersOf(member).length;
+    const update: Remedy = { kind: "set-peer-urls", member: name, ...(voters === 1 && { isAlone: true }) };
     const moved: Remedy[] = [
-      { kind: "set-peer-urls", member: name },
+      ...(voters === 1 ? [] : [update]),
       ...(hasTls ? [{ kind: "add-certificate-address", member: name } as const] : []),
       { kind: "change-settings", members: [name], change: `replace ${address} by the new address in every URL` },
     ];
@@ -34,8 +39,9 @@ export const addressNotLocal: Ending = {
           ? [onlyIf("its URL has a name, such as localhost", byHand`make that name resolve to an address of the host`)]
           : []),
         onlyIf("the host can have that address again", byHand`give it back: see ${command("ip", "address")} there`),
-        ...change.map((remedy) => onlyIf("its address has changed for good", remedy)),
+        ...change.map((remedy) => onlyIf(forGood, remedy)),
         start,
+        ...(voters === 1 && !isOwnFile ? [onlyIf(forGood, update)] : []),
       ],
       prevent: "give the hosts fixed addresses, and in a container listen at 0.0.0.0",
       restoreIsUseless: true,

@@ -7,7 +7,7 @@ import { survivorIn } from "../ending/others.js";
 import { lastingLinks, linkLine } from "../peers/failed-links.js";
 import { hasLeader } from "../peers/member-state.js";
 import { lackOfQuorum, outageOf } from "../peers/outage.js";
-import { namesOf, rosterOf, type Peer } from "../peers/roster.js";
+import { namesOf, placeOf, rosterOf, type Peer } from "../peers/roster.js";
 
 const ownUrls = ({ seen }: Peer): string[] => seen.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
 
@@ -25,7 +25,7 @@ export const listedUrlDiffers: Judge = {
     const members = namesOf(links.map(({ to }) => to));
     const moved = rosterOf(evidence).filter(({ name }) => members.includes(name));
     const [link] = links;
-    if (link === undefined) return [];
+    if (link === undefined) return ofOnlyMember(evidence);
     const consequences = ["peer-port-refused", "peer-unreachable", "peer-name-unresolved", "peer-down", "quorum-lost"];
     const [has, ones] = moved.length === 1 ? ["has a new peer URL", "one"] : ["have new peer URLs", "ones"];
     return [
@@ -44,6 +44,35 @@ export const listedUrlDiffers: Judge = {
     ];
   },
 };
+
+const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
+
+/** A name may lead to the other's address, and "localhost" is etcd's default for a flag that was removed. */
+function isElsewhere(own: string, listed: string | undefined): boolean {
+  const [to, from] = [placeOf(own), placeOf(listed)];
+  if (to === undefined || from === undefined || to.host === "localhost") return false;
+  return to.port !== from.port || (to.host !== from.host && isAddress(to.host) && isAddress(from.host));
+}
+
+/** No peer dials it, so nothing fails until one joins. With a cluster file, `up` corrects the list. */
+function ofOnlyMember(evidence: ClusterEvidence): Found[] {
+  const [only] = rosterOf(evidence);
+  if (only === undefined || evidence.listed?.length !== 1 || evidence.access.kind === "cluster-file") return [];
+  const { name, url, seen } = only;
+  const peerUrls = ownUrls(only);
+  if (seen.api?.state !== "serving" || !hasMoved(only) || !peerUrls.every((own) => isElsewhere(own, url))) return [];
+  return [
+    {
+      members: [name],
+      symptom: `no member can join ${name}`,
+      impact: "risk",
+      certainty: "likely",
+      what: `${name} has a new peer URL, and the member list still has the old one`,
+      evidence: [`${name} advertises ${peerUrls.join()}, not ${url}`],
+      remedies: [{ kind: "set-peer-urls", member: name, peerUrls, isAlone: true }],
+    },
+  ];
+}
 
 function mending(evidence: ClusterEvidence, moved: readonly Peer[]): Pick<Found, "remedies" | "loses"> {
   if (evidence.members.some((member) => hasLeader(member) === true))

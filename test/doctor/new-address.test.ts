@@ -1,0 +1,49 @@
+/** The only member has a new address, and no other member can change its entry in the member list. */
+import { expect, test } from "vitest";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
+import { healthy, logOf } from "./sample-evidence.js";
+
+const access = { ...healthy.access, etcdctlFlags: " --endpoints http://10.0.0.1:2379" };
+const old = "http://10.0.0.1:2380";
+
+test.each([
+  ["http://10.0.0.1:2379", "NEW_CLIENT_URL"],
+  ["http://10.0.0.1:2379,http://127.0.0.1:2379", "http://127.0.0.1:2379"],
+])("one that listened at %s is started first, and then asked at %s", (listeners, endpoint) => {
+  const settings = { "initial-cluster": `a=${old}`, "listen-client-urls": listeners };
+  const log = logOf({ kind: "address-not-local", fields: { address: "10.0.0.1" } });
+  const evidence = { at: 0, access, sources: [], members: [{ name: "a", id: "1a", settings, log }] };
+  expect(diagnose(evidence).findings[0]?.steps.map(({ text }) => text)).toEqual([
+    expect.stringContaining("give it back"),
+    expect.stringContaining("replace 10.0.0.1 by the new address"),
+    "start a",
+    expect.stringContaining(`etcdctl member update 1a --peer-urls NEW_URL --endpoints ${endpoint}\``),
+  ]);
+});
+
+function advertising(url: string): Diagnosis {
+  const status = { isLearner: false, raftTerm: 2, raftIndex: 9, revision: 5, databaseBytes: 20_480 };
+  const member: MemberEvidence = {
+    name: "a",
+    id: "1a",
+    settings: { "initial-advertise-peer-urls": url },
+    api: { state: "serving", url: "http://10.0.0.9:2379", leaderId: "1a", ...status },
+  };
+  const listed: ClusterEvidence["listed"] = [
+    { id: "1a", name: "a", isLearner: false, peerUrls: [old], clientUrls: [] },
+  ];
+  return diagnose({ ...healthy, access, listed, members: [member] });
+}
+
+test("one that serves under its old peer URL is not healthy", () => {
+  const update = "etcdctl member update 1a --peer-urls http://10.0.0.9:2380 --endpoints http://10.0.0.9:2379";
+  expect(advertising("http://10.0.0.9:2380").findings).toMatchObject([
+    { id: "listed-url-differs", impact: "risk", commands: [update.split(" ")] },
+  ]);
+});
+
+test.each([old, "http://a.example.org:2380", "http://localhost:2380"])("%s is no sign of a new address", (url) => {
+  expect(advertising(url).findings).toEqual([]);
+});
