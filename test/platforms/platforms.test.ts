@@ -88,6 +88,12 @@ test("a CPU limit is lifted on the slice that has it, not on the member's unit",
   ]);
 });
 
+test("Bitnami's chart is recovered without a login, which would need a quorum", () => {
+  expect(instructionsFor([{ kind: "recover", survivor: "kv-2" }], sites["bitnami-chart"]).commands).toEqual([
+    ["quorate", "recover", "--kube", "shop/kv"],
+  ]);
+});
+
 test("the operator's endpoints win over the platform's way to etcdctl", () => {
   const site = { ...sites.statefulset, etcdctlWords: ["--endpoints", "127.0.0.1:1"] };
   expect(instructionsFor([{ kind: "disarm-alarms" }], site).commands).toEqual([

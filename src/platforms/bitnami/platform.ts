@@ -2,6 +2,7 @@
  * Bitnami's image, in its chart or as a container. Its start script deletes the data of a member that was removed, and
  * takes only a wholly empty data directory for a new member.
  */
+import { onlyIf } from "../../base/errors/advice.js";
 import type { Remedy, RemedyOf } from "../../base/errors/remedy.js";
 import { compose, onVolumesOfService } from "../compose/platform.js";
 import { docker, onVolumes } from "../docker/platform.js";
@@ -11,8 +12,8 @@ import type { Platform } from "../platform.js";
 import { isWrappedBy, pathsOf } from "../signs.js";
 import { memberAt, type Site, type SiteMember } from "../site.js";
 import { etcdctlIn, statefulSet } from "../statefulset/platform.js";
-import { holdPods, kubectl, namespaceOf, onClaim, podName, setName } from "../statefulset/pods.js";
-import { joinedWord, line, say } from "../words.js";
+import { contextOf, holdPods, kubectl, namespaceOf, onClaim, podName, setIn, setName } from "../statefulset/pods.js";
+import { joinedWord, known, line, say } from "../words.js";
 
 const hasImage = ({ members }: Site): boolean =>
   members.some(
@@ -97,7 +98,7 @@ function inChart(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
         say`make the same change in the chart's values, so that an upgrade keeps it`,
       ];
     case "recover":
-      return [...saveSnapshot(remedy.survivor, site), ...newRelease(site)];
+      return recover(remedy.survivor, site);
     // The chart takes only a snapshot that has its hash.
     case "restore":
       return remedy.snapshot === undefined ? newRelease(site) : undefined;
@@ -106,7 +107,17 @@ function inChart(remedy: Remedy, site: Site): readonly Remedy[] | undefined {
   }
 }
 
-/** A member gives a snapshot without a quorum. */
+/** The chart sets a root password by default, and a login needs a quorum. quorate reads the claims instead. */
+function recover(survivor: string | undefined, site: Site): Remedy[] {
+  // Pods that quorate has found, and can repair, do not come here.
+  const hasNoClaims = site.members.some(({ origin }) => origin?.isFromRuntime === true);
+  if (hasNoClaims)
+    return [...saveSnapshot(survivor, site), ...newRelease(site)].map((one) => onlyIf("authentication is off", one));
+  const workload = joinedWord(namespaceOf(site), "/", known(setIn(site)?.set, "NAME"));
+  return [say`run ${line("quorate", "recover", "--kube", workload, ...contextOf(site))}`];
+}
+
+/** Without authentication, a member gives a snapshot without a quorum. */
 function saveSnapshot(survivor: string | undefined, site: Site): Remedy[] {
   const member = survivor === undefined ? undefined : memberAt(site, survivor);
   const pod = podName(member, site);
