@@ -99,6 +99,14 @@ describe("a failed ssh connection", () => {
     expect(error.details.where).toBe("db1");
   });
 
+  it.each([
+    ["a message that quorate does not know", "`ssh -l ann -p 2222 db1 true`"],
+    ["command-line: line 0: Bad configuration option: nosuchthing", "`ssh -G -l ann -p 2222 db1`"],
+    ["Unable to negotiate with 10.64.3.7 port 22", "`ssh -v -l ann -p 2222 db1`"],
+  ])("has the destination in its next step: %s", async (message, command) => {
+    expect((await failure(fakeSsh(fails(message)), { port: 2222 })).next).toContain(command);
+  });
+
   it("is reported with ssh's message", async () => {
     const message = "ssh: connect to host 10.64.3.7 port 23: Connection refused";
     expect((await failure(fakeSsh(fails(message)))).details.found).toBe(message);

@@ -73,5 +73,5 @@ async function observeLocked(
 function unreachableBefore(plan: Plan, name: string): QuorateError {
   const problem = plan.problems.find(({ member }) => member === name);
   const message = problem?.message ?? `the host of ${name} was unreachable when the plan was made`;
-  return new QuorateError("E_HOST_UNREACHABLE", message, { where: name });
+  return new QuorateError("E_HOST_UNREACHABLE", message, { where: name, next: problem?.next });
 }

@@ -2,10 +2,11 @@
  * Finds out why a shell could not be opened: because of ssh, sudo or the login shell. ssh exits with 255 for all errors
  * of its own, so its messages (in the C locale) decide which error it was.
  */
+import { commandText } from "../../../base/errors/instructions.js";
 import { QuorateError, type ErrorCode } from "../../../base/errors/errors.js";
 import { lostShell } from "../commands/command-failure.js";
 import type { Ending } from "../shell.js";
-import type { SshOptions, SshTarget } from "./ssh-target.js";
+import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
 import { deniedDetails, hostKeyDetails } from "./ssh-diagnosis.js";
 
 /** The first match counts. For example, ssh reports a changed key also as a failed verification. */
@@ -90,6 +91,7 @@ export async function explainSsh(
       where: target.host,
       found: words === "" ? `exit status ${ending.status}` : words,
       cause: ending.cause,
+      next: withDestination(code, target, options),
       ...details,
     });
 
@@ -129,6 +131,19 @@ export async function explainSsh(
       : fail("E_SSH_KEY_UNUSABLE", `the key ${encrypted} is encrypted and no agent holds it`, details);
   }
   return fail(code, message);
+}
+
+/** @returns undefined where the catalogue's next step has no command for this host */
+function withDestination(code: ErrorCode, target: SshTarget, { environment }: SshOptions): string | undefined {
+  const destination = sshDestination(target, environment).filter((word) => word !== "--");
+  const ssh = (...words: readonly string[]): string => commandText({ argv: ["ssh", ...words] });
+  if (code === "E_HOST_UNREACHABLE")
+    return `check that ${ssh(...destination, "true")} works from this machine, then run the same command again`;
+  if (code === "E_SSH_CONFIG")
+    return `correct what ssh names; ${ssh("-G", ...destination)} shows the effective configuration`;
+  if (code === "E_SSH_ALGORITHMS")
+    return `update the older of the two; ${ssh("-v", ...destination)} shows what each offers`;
+  return undefined;
 }
 
 /** ssh connected, but the host did not run quorate's command: because of nologin, a forced command or an rc file. */

@@ -178,10 +178,13 @@ export const rebuildHazards: HazardCheck = (context) => {
     return [refuse("E_LEARNER_WAITS", learner[0], `${learner[0]} is a learner; etcd allows one at a time`)];
   const placeless = placelessHazards(context).filter(({ member }) => member === rebuild);
   if (placeless.length > 0) return placeless;
-  if (now.reachable !== "yes")
+  if (now.reachable !== "yes") {
+    const host = context.observation.hosts[rebuild];
+    const message = `the host of ${rebuild} cannot be reached, so it cannot be rebuilt there`;
     return [
-      refuse("E_HOST_UNREACHABLE", rebuild, `the host of ${rebuild} cannot be reached, so it cannot be rebuilt there`),
+      refuse("E_HOST_UNREACHABLE", rebuild, message, host?.reach === "unreachable" ? host.error.next : undefined),
     ];
+  }
   if (isReturning(now) && !isBad(now)) return othersAgree(context, rebuild);
   if (!isBad(now)) return cleared.includes(rebuild) ? [] : [refuse("E_HASH_SPLIT", rebuild, unsettled(rebuild))];
   if (now.data === "absent" && now.process !== "up" && !isGivenUp(context.request, rebuild))
