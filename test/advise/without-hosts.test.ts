@@ -41,6 +41,29 @@ it("every advised command works without hosts, and repeats the flags", () => {
   expect(steps.filter((step) => step.includes("cluster file"))).toEqual([]);
 });
 
+const full = { dbSize: 2040n * mebibyte, dbSizeInUse: 900n * mebibyte };
+const verbsIn = (advice: readonly Advice[]): string[] => [
+  ...new Set(advice.flatMap(({ commands = [] }) => commands.map((argv) => argv.join(" ").replace(flags, "")))),
+];
+
+it("under the alarm NOSPACE, all advice about the size has one command", () => {
+  expect(verbsIn(adviceWith({ alarms: ["NOSPACE"], status: full }))).toEqual(["quorate recover-space"]);
+});
+
+it.each([
+  [1, [], ["quorate compact", "quorate defrag --accept-downtime"]],
+  [1, ["NOSPACE"], ["quorate recover-space"]],
+  [2, ["NOSPACE"], ["quorate recover-space --accept-downtime"]],
+])("%i voters with the alarms %j get the flag that their pause needs", (count, alarms, commands) => {
+  const cluster = healthyCluster((one) => ({ ...one, alarms, status: one.status && { ...one.status, ...full } }));
+  const advice = advise({
+    ...cluster,
+    members: cluster.members.slice(0, count),
+    listed: cluster.listed?.slice(0, count),
+  });
+  expect(verbsIn(advice.filter(({ id }) => /quota-near|fragmented|nospace/.test(id)))).toEqual(commands);
+});
+
 it.each([
   ["unknown", 0n, "quota-unknown"],
   ["disabled", -1n, "quota-high"],

@@ -9,9 +9,10 @@ import {
   withFile,
   withoutFile,
 } from "../../../../base/errors/advice.js";
+import type { ByHand, Command } from "../../../../base/errors/remedy.js";
 import { isFragmented, quotaOf } from "../../../observe/database.js";
 import { adviseIf, hasHosts, ofMembers, platformIn, setting, type Check } from "../advice.js";
-import type { AdvisedMember } from "../input.js";
+import type { AdvisedCluster, AdvisedMember } from "../input.js";
 
 const upkeep = "etcd.io/docs, op-guide/maintenance";
 const alerts = "etcd contrib/mixin/alerts; etcd.io/docs, op-guide/maintenance";
@@ -22,6 +23,20 @@ const askedOf = ({ settings = {} }: AdvisedMember): Parameters<typeof quotaOf>[0
 const megabytes = (bytes: bigint): string => `${bytes / mebibyte} MiB`;
 
 const raiseQuota = unlessKept("settings", [byHand`or raise quota-backend-bytes`], "or raise quota-backend-bytes");
+
+const votersOf = ({ listed, members }: AdvisedCluster): number =>
+  (listed?.filter(({ isLearner }) => !isLearner) ?? members).length;
+
+const downtimeIf = (isNeeded: boolean): string[] => (isNeeded ? ["--accept-downtime"] : []);
+
+const defrag = (cluster: AdvisedCluster): Command => quorate("defrag", ...downtimeIf(votersOf(cluster) < 3));
+
+const recoverSpace = (cluster: AdvisedCluster): ByHand =>
+  byHand`${quorate("recover-space", ...downtimeIf(votersOf(cluster) === 2))}`;
+
+/** The alarm of any member refuses all writes, and outlasts a compaction and a defragmentation. */
+const unlessAlarmed = (cluster: AdvisedCluster, usual: ByHand): ByHand =>
+  cluster.members.some(({ alarms }) => alarms.includes("NOSPACE")) ? recoverSpace(cluster) : usual;
 
 export const database: Check = (cluster) => [
   ...adviseIf(cluster, ({ alarms }) => alarms.includes("CORRUPT"), {
@@ -43,7 +58,7 @@ export const database: Check = (cluster) => [
     severity: "critical",
     what: "raised the alarm NOSPACE",
     why: "its database has reached the quota, and the whole cluster refuses writes until the alarm is disarmed",
-    do: [byHand`${quorate("recover-space")}`, joined("; ", raiseQuota)],
+    do: [recoverSpace(cluster), joined("; ", raiseQuota)],
     source: upkeep,
   }),
   ...ofMembers(cluster, ({ alarms }) => {
@@ -69,7 +84,7 @@ export const database: Check = (cluster) => [
       severity: size * 100n > quota * 95n ? "critical" : "warn",
       what: `its database has ${(size * 100n) / quota} % of its quota of ${megabytes(quota)}`,
       why: "at the quota the whole cluster refuses writes",
-      do: [byHand`${quorate("compact")} and ${quorate("defrag")}`, joined(", ", raiseQuota)],
+      do: [unlessAlarmed(cluster, byHand`${quorate("compact")} and ${defrag(cluster)}`), joined(", ", raiseQuota)],
       source: alerts,
     };
   }),
@@ -84,7 +99,7 @@ export const database: Check = (cluster) => [
       severity: "warn",
       what: `${(free * 100n) / status.dbSize} % of its database file of ${megabytes(status.dbSize)} is free`,
       why: "free pages count towards the quota, and are read and copied with every snapshot",
-      do: [byHand`${quorate("defrag")}: the members in turn, the leader last`],
+      do: [unlessAlarmed(cluster, byHand`${defrag(cluster)}: the members in turn, the leader last`)],
       source: alerts,
     };
   }),
