@@ -53,7 +53,11 @@ export interface Connection {
   readonly records?: string | undefined;
   /** The words that select this connection on a command line. They contain no secret. */
   readonly words?: readonly string[] | undefined;
+  readonly sudo?: Sudo | undefined;
 }
+
+/** Which advised commands begin with sudo. had: all, as the run did. needs: those for the member's host. */
+export type Sudo = "had" | "needs";
 
 /** etcdctl's `--dial-timeout`, `--command-timeout`, `--keepalive-time` and `--keepalive-timeout`. */
 export interface ConnectionTimeouts {

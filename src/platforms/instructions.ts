@@ -6,7 +6,7 @@ import { byVerbs } from "./own/platform.js";
 import { plainWay } from "./plain/platform.js";
 import { keeps, type Platform } from "./platform.js";
 import { certificateFlags } from "./signs.js";
-import { memberAt, type Site } from "./site.js";
+import { memberAt, type Site, type SiteMember } from "./site.js";
 import { line, say } from "./words.js";
 
 export const instructionsFor = (
@@ -24,7 +24,7 @@ export const instructionsFor = (
       if (own === undefined) return plainWay(remedy, site);
       return remedy.kind === "start" && remedy.isAwaited === true ? [...own, say`wait until it serves`] : own;
     },
-    complete: (command) => completed(command, site, platform),
+    complete: (command) => withSudo(completed(command, site, platform), site),
     applies: ({ access }) => access === undefined || (access === "with-file") === (site.access === "cluster-file"),
   });
 
@@ -33,6 +33,15 @@ function byRepairVerb(remedy: Remedy, site: Site): readonly Remedy[] | undefined
   if (remedy.kind === "add-member") return byVerbs({ kind: "recover" }, site);
   const hasVerb = ["replace-member", "promote-member", "recover", "restore"].includes(remedy.kind);
   return hasVerb ? byVerbs(remedy, site) : undefined;
+}
+
+/** Root may have no login for kubectl and helm, unless the run has reached pods with it. */
+function withSudo(command: Command, { sudo, members }: Site): Command {
+  const { argv, flags } = command;
+  const isOwnLogin =
+    ["kubectl", "helm"].includes(argv[0] ?? "") && !members.some(({ origin }) => origin?.isFromRuntime);
+  const isWanted = sudo === "had" || (sudo === "needs" && flags === undefined);
+  return isWanted && !isOwnLogin ? { ...command, argv: ["sudo", ...argv] } : command;
 }
 
 function completed(command: Command, site: Site, platform: Platform): Command {
@@ -50,12 +59,21 @@ function etcdctlAt(command: Command, site: Site, platform: Platform): Command {
     return { ...command, argv: [...command.argv, ...atOneMember(command, words, site)] };
   const whose = command.via === undefined ? "OTHER_MEMBER_URL" : "SURVIVOR_URL";
   const blank = { blank: command.avoids === undefined ? "URL" : whose };
-  const endpoint = command.endpoint ?? blank;
+  const endpoint = command.endpoint ?? advertisedUrl(command, site) ?? blank;
   const login = words.length > 0 ? words : certificateFlags(site);
   return {
     ...command,
     ...(platform.etcdctl?.(command, site) ?? line(...command.argv, "--endpoints", endpoint, ...login)),
   };
+}
+
+/** One on loopback would lead to whatever runs where the command is typed. */
+function advertisedUrl({ avoids, via }: Command, { members }: Site): string | undefined {
+  const mayServe = ({ name, isListed, isSilent, hasEnded }: SiteMember): boolean =>
+    name !== avoids && isListed !== false && isSilent !== true && hasEnded !== true;
+  const asked = members.filter((member) => (via === undefined ? mayServe(member) : member.name === via));
+  const urls = asked.flatMap(({ settings }) => settings?.["advertise-client-urls"]?.split(",") ?? []);
+  return urls.find((url) => /^https?:\/\/(?!127\.|localhost:|0\.0\.0\.0:)[\w.-]+:\d+$/.test(url));
 }
 
 function atOneMember({ avoids, via, endpoint }: Command, words: readonly string[], site: Site): readonly string[] {

@@ -16,6 +16,7 @@ export const siteOfCluster = (cluster: Connection): Site => ({
   canRepair: cluster.canRepair,
   owner: cluster.workload?.owner,
   quorateWords: cluster.words ?? [],
+  sudo: cluster.sudo,
   members: cluster.workload?.members.map(inContainer) ?? [],
   issuer: issuerOf(cluster),
 });

@@ -1,4 +1,5 @@
 /** What a platform knows of a cluster when it advises: the real names, IDs and paths. */
+import type { Sudo } from "../cluster-file/connection.js";
 import type { ComposeProject } from "../cluster-file/workload.js";
 
 export interface Site {
@@ -14,6 +15,7 @@ export interface Site {
   readonly quorateWords: readonly string[];
   readonly vaultWords?: readonly string[] | undefined;
   readonly etcdctlWords?: readonly string[] | undefined;
+  readonly sudo?: Sudo | undefined;
   /** Milliseconds since the epoch. Data that is set aside gets this time in its name. */
   readonly at?: number | undefined;
   readonly members: readonly SiteMember[];
@@ -40,11 +42,14 @@ export interface SiteMember {
   readonly version?: string | undefined;
   /** The member list has it. */
   readonly isListed?: boolean | undefined;
+  readonly isLearner?: boolean | undefined;
   readonly peerUrls?: readonly string[] | undefined;
   /** The endpoint at which it was asked. */
   readonly clientUrl?: string | undefined;
   /** It was asked, and gave no answer. */
   readonly isSilent?: boolean | undefined;
+  /** Its log or its host shows that its process has ended. */
+  readonly hasEnded?: boolean | undefined;
   /** Set while it answers there, and has a leader. */
   readonly servingUrl?: string | undefined;
   readonly dataDir?: string | undefined;
@@ -79,3 +84,7 @@ export const memberAt = ({ members }: Site, name: string): SiteMember =>
 /** @param names none means all */
 export const membersAt = (site: Site, names: readonly string[]): readonly SiteMember[] =>
   names.length === 0 ? site.members : names.map((name) => memberAt(site, name));
+
+/** `recover-space` pauses a single member without asking, and one of two only with --accept-downtime. */
+export const hasTwoVoters = ({ members }: Site): boolean =>
+  members.filter(({ isListed, isLearner }) => isListed === true && isLearner !== true).length === 2;

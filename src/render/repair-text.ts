@@ -1,9 +1,12 @@
 /** What `doctor --fix` does about a diagnosis, or why it does not. */
-import { adviceWord, namesText, wordsOfFlags } from "../base/errors/advice.js";
+import { namesText, wordsOfFlags } from "../base/errors/advice.js";
+import { commandText } from "../base/errors/instructions.js";
+import { hasRepairs } from "../engine/diagnosis/evidence/access.js";
 import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
 import type { NoRepair, Repair } from "../engine/diagnosis/repair.js";
-import { platformOf } from "../engine/diagnosis/site-of.js";
+import { platformOf, siteOf } from "../engine/diagnosis/site-of.js";
 import type { IdleHealing } from "../engine/diagnosis/advice/idle-healing.js";
+import { hasTwoVoters } from "../platforms/site.js";
 import type { TextLayout } from "./error-text.js";
 import { fitted, hanging } from "./wrap.js";
 
@@ -31,12 +34,24 @@ function actionText(repair: Repair): string {
 }
 
 /** The line below doctor's answer. */
-export function offerLines(repair: Repair | NoRepair, { access }: ClusterEvidence, layout: TextLayout): string[] {
-  if (repair.kind === "none") return [];
-  const downtime = repair.kind === "shrink" && repair.needsDowntime ? ["--accept-downtime"] : [];
-  const words = ["--fix", ...downtime, ...wordsOfFlags(access.flags)];
-  const text = `\`quorate doctor ${words.map(adviceWord).join(" ")}\` can ${actionText(repair)}`;
-  return hanging(`  ${layout.style.dim("fix".padEnd(10))}`, text, layout.width);
+export function offerLines(repair: Repair | NoRepair, evidence: ClusterEvidence, layout: TextLayout): string[] {
+  const text = offerText(repair, evidence);
+  return text === undefined ? [] : hanging(`  ${layout.style.dim("fix".padEnd(10))}`, text, layout.width);
+}
+
+function offerText(repair: Repair | NoRepair, evidence: ClusterEvidence): string | undefined {
+  if (repair.kind === "none")
+    return repair.reason === "no-hosts" && evidence.access.sudo === "needs"
+      ? `${fixText(evidence)} also reads this member's files, and makes the repairs that need root`
+      : undefined;
+  const pausesOneOfTwo = repair.kind === "recover-space" && hasTwoVoters(siteOf(evidence));
+  const needsDowntime = pausesOneOfTwo || (repair.kind === "shrink" && repair.needsDowntime);
+  return `${fixText(evidence, ...(needsDowntime ? ["--accept-downtime"] : []))} can ${actionText(repair)}`;
+}
+
+function fixText({ access }: ClusterEvidence, ...flags: readonly string[]): string {
+  const sudo = access.sudo === undefined ? [] : ["sudo"];
+  return commandText({ argv: [...sudo, "quorate", "doctor", "--fix", ...flags, ...wordsOfFlags(access.flags)] });
 }
 
 /** For a cluster that should heal itself, and would not. */
@@ -56,11 +71,18 @@ export function noRepairLines({ reason }: NoRepair, evidence: ClusterEvidence, {
     "not-certain": "The remedy is not safe under every cause that fits, so the choice is yours: see the steps above.",
     person: "This needs a person: take the steps above, and run the same command again.",
     owner: `${platformOf(evidence).name} repairs its members in its own way: take the steps above.`,
-    "no-hosts":
-      "This repair needs the cluster file, or root on the host of a unit or a static pod: take the steps above.",
+    "no-hosts": withoutHostsText(evidence),
   };
   const text = texts[reason];
   return text === undefined ? [] : ["", ...fitted([text], width)];
+}
+
+function withoutHostsText(evidence: ClusterEvidence): string {
+  if (evidence.access.sudo === "needs")
+    return `quorate repairs a member only as root: take the steps above, or run ${fixText(evidence)}.`;
+  if (hasRepairs(evidence.access))
+    return "This repair needs a host that quorate does not reach: take the steps above, or name every host with --ssh.";
+  return "quorate can stop and start only a unit, a container or a static pod whose host it reaches: take the steps above.";
 }
 
 /** The finding is in the diagnosis beside it, so its ID is enough. */

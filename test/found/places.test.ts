@@ -8,7 +8,8 @@ import type { Spec } from "../../src/cluster-file/spec.js";
 import { clusterTargetOf, placeOf } from "../../src/cluster-file/target.js";
 import { placelessHazards, reachHazards } from "../../src/engine/plan/hazards/reach.js";
 import type { HazardContext } from "../../src/engine/plan/hazards.js";
-import { findMember } from "../../src/use-cases/doctor/hosts/find-member.js";
+import { findMember, type FoundMember } from "../../src/use-cases/doctor/hosts/find-member.js";
+import { accessOverSsh } from "../../src/use-cases/found/access-over-ssh.js";
 import { placementOf, type Placement } from "../../src/use-cases/found/on-machine.js";
 import { openPlace } from "../../src/world/open-place.js";
 import { setUpAdopt } from "../adopt/adopting.js";
@@ -21,7 +22,7 @@ afterAll(() => setup.remove());
 const [address] = addresses;
 const first = (layout: typeof debian): ForeignHost => layout(setup.certificates)[0]!;
 
-async function placementOn(machine: ForeignHost, seen: object = {}): Promise<Placement> {
+function foundOn(machine: ForeignHost, seen: object = {}): Promise<FoundMember> {
   const fake = foreignWorld([machine]).world.host(address);
   const host: Host = {
     ...fake,
@@ -30,15 +31,25 @@ async function placementOn(machine: ForeignHost, seen: object = {}): Promise<Pla
       if (action?.do === "find-etcd") action.answer({ units: Object.keys(machine.units ?? {}), containers: [] });
     },
   };
-  const found = await findMember(host, { host: address, user: undefined, port: undefined }, undefined);
-  return placementOf(found, { kind: "local" }, "3.5.30");
+  return findMember(host, { host: address, user: undefined, port: undefined }, undefined);
 }
+
+const placementOn = async (machine: ForeignHost, seen?: object): Promise<Placement> =>
+  placementOf(await foundOn(machine, seen), { kind: "local" }, "3.5.30");
 
 async function memberOn(machine: ForeignHost): Promise<MachineMember> {
   const placement = await placementOn(machine);
   if (placement.kind !== "placed") throw new Error(JSON.stringify(placement.obstacle));
   return placement.member;
 }
+
+test("doctor advises repairs with --ssh only if every host has a member that they take", async () => {
+  const [unit, pod] = await Promise.all([foundOn(first(kubespray)), foundOn(first(kubeadmPod))]);
+  const process: FoundMember = { ...unit, member: { ...unit.member, supervisor: { kind: "none" } } };
+  const request = { ssh: ["root@a", "root@b"] };
+  expect(accessOverSsh(request, [unit, unit])).toMatchObject({ canRepair: true, flags: " --ssh root@a --ssh root@b" });
+  for (const found of [[unit], [unit, pod], [process, process]]) expect(accessOverSsh(request, found)).toBeUndefined();
+});
 
 describe("the place of a member", () => {
   test("is its owner's unit, with the same settings whether it runs or not", async () => {

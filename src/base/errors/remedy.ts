@@ -74,7 +74,12 @@ export type Action =
       readonly isAlone?: true | undefined;
     }
   /** Forms the cluster anew from one member's data. Without `survivor`, the one with the newest data is meant. */
-  | { readonly kind: "recover"; readonly survivor?: string | undefined }
+  | {
+      readonly kind: "recover";
+      readonly survivor?: string | undefined;
+      /** The members whose hosts are not reached. Only a person knows that they serve no clients elsewhere. */
+      readonly gone?: readonly string[] | undefined;
+    }
   /** From the newest backup, or from a snapshot or data directory. `member` is the one on whose host that is. */
   | { readonly kind: "restore"; readonly snapshot?: string | undefined; readonly member?: string | undefined }
   | { readonly kind: "recover-space" | "disarm-alarms" }

@@ -11,6 +11,7 @@ import { fitted } from "../../render/wrap.js";
 import type { Session } from "../session.js";
 import type { AccessFlags } from "./flags.js";
 import { connectionFromFlags, timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
+import { withSudoOfRun } from "./sudo.js";
 import { targetOfRun } from "./target.js";
 import { userLoginOf } from "./user.js";
 import { passwordVariables } from "./variables.js";
@@ -59,7 +60,10 @@ export function accessOf(session: Session, secrets: Pick<ClusterOptions, "sudoPa
   async function amend<C extends Connection>(ofFile: C): Promise<C> {
     nameFile(session, ofFile);
     const words = ofFile.words ?? fileWords(session);
-    const cluster = await withAccessFlags(session, words.length === 0 ? ofFile : { ...ofFile, words });
+    const cluster = await withAccessFlags(
+      session,
+      withSudoOfRun(session, words.length === 0 ? ofFile : { ...ofFile, words }),
+    );
     memoryOf(session).cluster = cluster;
     return cluster;
   }
@@ -148,7 +152,8 @@ const searchHere = async (session: Session): Promise<Chosen> =>
   (await import("../here/connection.js")).connectionHere(session);
 
 async function connectAndName(session: Session, choose: (session: Session) => Promise<Chosen>): Promise<Connection> {
-  const { connection, origin, title, notes } = await choose(session);
+  const { connection: chosen, origin, title, notes } = await choose(session);
+  const connection = withSudoOfRun(session, chosen);
   const isFileThere = existsSync(resolve(session.terminal.cwd, session.file));
   const found =
     (connection.workload ?? connection.machines)?.title ??

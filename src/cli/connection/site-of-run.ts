@@ -9,6 +9,7 @@ import type { Session } from "../session.js";
 import type { VaultOptions } from "../vault-options.js";
 import { clusterOfRun, fileWords } from "./access.js";
 import { wordsOf } from "./from-flags.js";
+import { isUnderSudo } from "./sudo.js";
 import { flagTarget } from "./target.js";
 
 /** Gives the remedies of what a verb has thrown their words. */
@@ -28,6 +29,7 @@ function siteOfRun(session: Session, { vault = [], signingKey }: VaultOptions): 
     access: usesFile ? "cluster-file" : "connection",
     quorateWords: [...(usesFile ? fileWords(session) : []), ...wordsOf(session.access)],
     vaultWords,
+    sudo: isUnderSudo(session) ? "had" : undefined,
     members: [],
   };
 }

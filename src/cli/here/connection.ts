@@ -36,11 +36,13 @@ async function connectionOfMember(session: Session, member: FoundHere): Promise<
     user: await userLoginOf(session, flags, flagsInVariables(terminal.env, flags)),
   });
   const isOwned = member.runner === "k3s" || member.runner === "rke2";
+  const obstacle = obstacleToRepair(member);
   return {
     ...connection,
+    ...((obstacle === "root" || (isOwned && !member.observed.root)) && { sudo: "needs" }),
     here: member.id,
     platform: isOwned ? member.runner : undefined,
-    canRepair: obstacleToRepair(member) === undefined,
+    canRepair: obstacle === undefined,
     words: wordsOf(flags),
   };
 }

@@ -13,6 +13,7 @@ import { timelineLines } from "../../render/timeline-text.js";
 import { demandWritable } from "../../use-cases/doctor/output-file.js";
 import { declareConnection, waysToRoot } from "../connection/flags.js";
 import { forRepair } from "../connection/for-repair.js";
+import { isUnderSudo } from "../connection/sudo.js";
 import type { FixFlags } from "../doctor/fix.js";
 import { isOnlyInputGiven, logInputs, namesCluster } from "../doctor/sources.js";
 import { millisecondsAgo, time } from "../moment-options.js";
@@ -199,7 +200,13 @@ async function examine(session: Session, from: string | undefined, flags: Doctor
   const options: DoctorOptions = { logs, dataDirs, ssh, unit, become, since, bundle, maskKeys };
   if (readsInput || (hasSources && !namesCluster(session))) {
     const { sudoPassword } = secretsOf(session, flags);
-    return doctorWithoutCluster({ ...options, from, cwd: session.terminal.cwd, sudoPassword });
+    return doctorWithoutCluster({
+      ...options,
+      from,
+      cwd: session.terminal.cwd,
+      sudoPassword,
+      sudo: isUnderSudo(session),
+    });
   }
   const { contextOf } = await import("../world.js");
   return doctor(contextOf(await forRepair(session), flags), { ...options, sampleMs: sample && sample * 1000 });

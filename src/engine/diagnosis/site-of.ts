@@ -4,6 +4,7 @@ import { platformAt } from "../../platforms/every-platform.js";
 import type { Platform } from "../../platforms/platform.js";
 import type { Origin, Site, SiteMember } from "../../platforms/site.js";
 import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
+import { isAbsent, lastingEnd } from "./judges/ending/runs.js";
 import { rosterOf, type Peer } from "./judges/peers/roster.js";
 
 export function siteOf(evidence: ClusterEvidence): Site {
@@ -21,6 +22,7 @@ export function siteOf(evidence: ClusterEvidence): Site {
     canRepair: access.canRepair,
     quorateWords: wordsOfFlags(access.flags),
     etcdctlWords: access.etcdctlFlags === undefined ? undefined : wordsOfFlags(access.etcdctlFlags),
+    sudo: access.sudo,
     at,
     issuer: access.issuer,
     isRestoring: evidence.unfinished?.restore !== undefined,
@@ -55,6 +57,8 @@ function siteMember({ listed }: ClusterEvidence, member: MemberEvidence, peer?: 
     id,
     version,
     isListed: listed === undefined ? undefined : entry !== undefined,
+    isLearner: peer?.isLearner,
+    hasEnded: isAbsent(member) || lastingEnd(member) !== undefined,
     peerUrls: entry?.peerUrls ?? settings?.["initial-advertise-peer-urls"]?.split(",") ?? stored?.peerUrls,
     clientUrl: api?.url || undefined,
     isSilent: api?.state === "silent",

@@ -4,6 +4,7 @@ import type { Connection } from "../../cluster-file/connection.js";
 import type { HostsRequest } from "../../cluster-file/machines.js";
 import { hostName, machineAt, targetsOf } from "../../use-cases/adopt/target.js";
 import { findMember } from "../../use-cases/doctor/hosts/find-member.js";
+import { sshWords } from "../../use-cases/found/access-over-ssh.js";
 import { openBareHost } from "../../world/open-hosts.js";
 import type { ClusterOptions } from "../context.js";
 import { findWorkload } from "../workloads/find-workload.js";
@@ -33,7 +34,7 @@ export async function findOnHosts(request: HostsRequest, options: HostsOptions):
       const found = await findWorkload({ container, helperImage }, options);
       return { ...found, login: { ...login, user: login?.user ?? found.login?.user } };
     }
-    const base = { name: defaultName, members: [], login, words: wordsFor(request) };
+    const base = { name: defaultName, members: [], login, words: sshWords(request) };
     return await connectionOnMachines(base, searches, { request, env });
   } finally {
     await Promise.allSettled(opened.map(({ host }) => host.close()));
@@ -50,9 +51,3 @@ const containerAt = (
   }: FoundOnMachine,
 ): string[] =>
   supervisor.kind === "container" && supervisor.fact?.name !== undefined ? [`${host}/${supervisor.fact.name}`] : [];
-
-const wordsFor = ({ ssh, unit, become }: HostsRequest): string[] => [
-  ...ssh.flatMap((host) => ["--ssh", host]),
-  ...(unit === undefined ? [] : ["--unit", unit]),
-  ...(become === undefined ? [] : ["--become", become]),
-];

@@ -8,7 +8,7 @@ import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import { accessToFiles } from "../../engine/diagnosis/evidence/access.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
 import { idleHealing } from "../../use-cases/inspect/idle-healing.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import type { Access, ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
 import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.js";
 import { timelineOf, type Timeline } from "../../engine/diagnosis/evidence/timeline.js";
@@ -18,7 +18,7 @@ import { examineFiles, type FileSources } from "../../use-cases/doctor/examine-f
 import type { ExaminedTargets } from "../../use-cases/doctor/hosts/examine-targets.js";
 import { demandWritable, writeOutput } from "../../use-cases/doctor/output-file.js";
 import type { ClusterOptions, Context } from "../context.js";
-import type { SshOptions } from "./examine-ssh.js";
+import type { ExaminedOverSsh, SshOptions } from "./examine-ssh.js";
 
 export interface DoctorOptions extends FileSources, Pick<SshOptions, "unit" | "become"> {
   /** Hosts that are in no cluster file: HOST, USER@HOST or USER@HOST:PORT, as for ssh. */
@@ -39,6 +39,8 @@ export interface DoctorWithoutClusterOptions
   extends Omit<DoctorOptions, "sampleMs" | "signal">, Pick<ClusterOptions, "cwd" | "sudoPassword"> {
   /** A bundle that was saved earlier. */
   readonly from?: string | undefined;
+  /** Advised commands begin with sudo. A bundle keeps its own advice. */
+  readonly sudo?: boolean | undefined;
 }
 
 export interface Examination {
@@ -70,7 +72,7 @@ export async function doctor(context: Context, options: DoctorOptions = {}): Pro
   const known = { ...ofCluster, ...(ofPlaces?.unfinished && { unfinished: ofPlaces.unfinished }), at: Date.now() };
   // Reading a large file would delay the timed requests.
   const ofFiles = await examineFiles(options, context.cwd, since);
-  const collected = [...(ofPlaces ? await collectedIn(ofPlaces) : []), ...ofHosts, ...ofFiles].reduce(
+  const collected = [...(await collectedIn(ofPlaces)), ...(await collectedIn(ofHosts)), ...ofFiles].reduce(
     withCollected,
     known,
   );
@@ -91,13 +93,16 @@ export async function doctorWithoutCluster(options: DoctorWithoutClusterOptions)
   const saved = from === undefined ? undefined : await readBundle(resolve(cwd, from));
   const since = timeOf(options.since, saved?.at ?? Date.now());
   const ofHosts = await askHosts({ options }, options, since);
-  const known = saved ?? noEvidence();
+  const access: Access = { ...(ofHosts?.access ?? accessToFiles), ...(options.sudo === true && { sudo: "had" }) };
+  const known = saved ?? { ...noEvidence(), access, ...(ofHosts?.access && { unfinished: ofHosts.unfinished }) };
   const ofFiles = await examineFiles(options, cwd, since);
-  return conclude([...ofHosts, ...ofFiles].reduce(withCollected, known), cwd, options).catch((error: unknown) => {
-    // The check of a bundle lets unknown fields pass, whatever they contain.
-    const isOfShape = error instanceof TypeError || error instanceof RangeError;
-    throw from !== undefined && isOfShape ? damagedBundle(resolve(cwd, from), error.message) : error;
-  });
+  return conclude([...(await collectedIn(ofHosts)), ...ofFiles].reduce(withCollected, known), cwd, options).catch(
+    (error: unknown) => {
+      // The check of a bundle lets unknown fields pass, whatever they contain.
+      const isOfShape = error instanceof TypeError || error instanceof RangeError;
+      throw from !== undefined && isOfShape ? damagedBundle(resolve(cwd, from), error.message) : error;
+    },
+  );
 }
 
 const hasOtherSources = ({ logs = [], dataDirs = [], ssh = [] }: DoctorOptions): boolean =>
@@ -154,10 +159,10 @@ async function askHosts(
   context: Pick<Context, "options">,
   { ssh = [], unit, become }: DoctorOptions,
   since: number | undefined,
-): Promise<Collected[]> {
-  if (ssh.length === 0) return [];
+): Promise<ExaminedOverSsh | undefined> {
+  if (ssh.length === 0) return undefined;
   const { examineSsh } = await import("./examine-ssh.js");
-  return collectedIn(await examineSsh(context, { ssh, unit, become, sinceMs: reachMs(since) }));
+  return examineSsh(context, { ssh, unit, become, sinceMs: reachMs(since) });
 }
 
 /** The machines on which the members were found. */
@@ -173,7 +178,9 @@ async function askPlaces(
   return (await import("./examine-ssh.js")).examineSsh(context, { ...target.machines.request, sinceMs });
 }
 
-async function collectedIn({ hosts, sources }: ExaminedTargets): Promise<Collected[]> {
+async function collectedIn(examined: ExaminedTargets | undefined): Promise<Collected[]> {
+  if (examined === undefined) return [];
+  const { hosts, sources } = examined;
   const { collectedOnHosts } = await import("../../use-cases/doctor/host-members.js");
   const collected = collectedOnHosts(hosts, Date.now());
   return [{ ...collected, sources: [...sources, ...collected.sources] }];

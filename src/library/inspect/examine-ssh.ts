@@ -1,17 +1,24 @@
 /** The hosts that `doctor` is given without a cluster file. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { HostsRequest } from "../../cluster-file/machines.js";
+import type { Access } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { hostName, machineAt, targetsOf } from "../../use-cases/adopt/target.js";
 import { deadlineFor, hostWithDeadline } from "../../use-cases/doctor/hosts/deadline.js";
 import type { HostOptions } from "../../use-cases/doctor/hosts/examine-host.js";
 import { examineTargets, type ExaminedTargets } from "../../use-cases/doctor/hosts/examine-targets.js";
+import { accessOverSsh } from "../../use-cases/found/access-over-ssh.js";
 import { openBareHost } from "../../world/open-hosts.js";
 import type { Context } from "../context.js";
 
 export type SshOptions = HostOptions & HostsRequest;
 
+export interface ExaminedOverSsh extends ExaminedTargets {
+  /** Present where the repairs work with the same flags. */
+  readonly access?: Access | undefined;
+}
+
 /** @throws QuorateError E_USAGE for a text that names no host. A host that fails is a part of the answer */
-export async function examineSsh({ options }: Pick<Context, "options">, asked: SshOptions): Promise<ExaminedTargets> {
+export async function examineSsh({ options }: Pick<Context, "options">, asked: SshOptions): Promise<ExaminedOverSsh> {
   const targets = targetsOf(asked.ssh).map((target) => {
     const spec = machineAt(target, asked);
     return {
@@ -21,7 +28,8 @@ export async function examineSsh({ options }: Pick<Context, "options">, asked: S
   });
   const clock = { now: Date.now, sleep: (ms: number) => pause(ms) };
   try {
-    return await examineTargets(targets, clock, { ...asked, unit: asked.unit?.replace(/\.service$/, "") });
+    const examined = await examineTargets(targets, clock, { ...asked, unit: asked.unit?.replace(/\.service$/, "") });
+    return { ...examined, access: accessOverSsh(asked, examined.found) };
   } finally {
     await Promise.allSettled(targets.map(({ host }) => host.close()));
   }

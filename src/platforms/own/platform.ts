@@ -46,7 +46,7 @@ export function byVerbs(remedy: Remedy, site: Site): readonly Remedy[] | undefin
     case "replace-member":
       return [byHand`run ${onMember(remedy.member, "rebuild")}, which copies the data of the others`];
     case "recover":
-      return [byHand`run ${quorate("recover")}`];
+      return [recoverWithout(remedy.gone ?? [])];
     case "restore":
       return [
         byHand`run ${quorate("restore", ...(remedy.snapshot === undefined ? [] : ["--snapshot", remedy.snapshot]))}`,
@@ -58,6 +58,14 @@ export function byVerbs(remedy: Remedy, site: Site): readonly Remedy[] | undefin
     default:
       return undefined;
   }
+}
+
+function recoverWithout(gone: readonly string[]): Remedy {
+  if (gone.length === 0) return byHand`run ${quorate("recover")}`;
+  const flags = gone.flatMap((name) => ["--gone", known(name, "MEMBER")]);
+  const recover: Command = { ...line("quorate", "recover", ...flags), flags: "quorate" };
+  const hosts = gone.length === 1 ? `the host of ${namesText(gone)} is` : `the hosts of ${namesText(gone)} are`;
+  return say`make sure that ${hosts} switched off or destroyed, and run ${recover}`;
 }
 
 /** The name of a member that the file does not have is outside text. */

@@ -4,7 +4,7 @@ import { repeatText } from "../../base/errors/instructions.js";
 import type { ByHand, Command, Remedy } from "../../base/errors/remedy.js";
 import { size } from "../../base/files/size-text.js";
 import type { Platform } from "../platform.js";
-import { memberAt, type Site } from "../site.js";
+import { hasTwoVoters, memberAt, type Site } from "../site.js";
 import { membersText, say } from "../words.js";
 import { addAddress, renewCa, renewCertificates } from "./certificates.js";
 import { liftCpuLimit } from "./cpu-limit.js";
@@ -65,7 +65,7 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
     case "disarm-alarms":
     case "compact":
     case "defragment": {
-      const args = verbFor(remedy);
+      const args = verbFor(remedy, site);
       return [say`run ${args === undefined ? etcdctl("alarm", "disarm") : onCluster(site, ...args)}`];
     }
     case "renew-certificates":
@@ -83,16 +83,16 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
 }
 
 /** The verb of quorate for a remedy that needs only endpoints. */
-function verbFor(remedy: Remedy): string[] | undefined {
-  if (remedy.kind === "recover-space") return ["recover-space"];
+function verbFor(remedy: Remedy, site: Site): string[] | undefined {
+  if (remedy.kind === "recover-space") return ["recover-space", ...(hasTwoVoters(site) ? ["--accept-downtime"] : [])];
   if (remedy.kind === "compact") return ["compact", "--keep", String(remedy.keep)];
   if (remedy.kind === "defragment") return ["defrag", ...(remedy.acceptsDowntime ? ["--accept-downtime"] : [])];
   return undefined;
 }
 
 /** Such a remedy where the operator has only files, and --preset finds the endpoint and the login on a host. */
-export function byPreset(remedy: Remedy, { access }: Site, preset: string): Remedy[] | undefined {
-  const args = access === "files" ? verbFor(remedy) : undefined;
+export function byPreset(remedy: Remedy, site: Site, preset: string): Remedy[] | undefined {
+  const args = site.access === "files" ? verbFor(remedy, site) : undefined;
   return args && [say`on a member's host, as root, run ${command("quorate", ...args, "--preset", preset)}`];
 }
 

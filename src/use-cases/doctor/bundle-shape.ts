@@ -236,6 +236,7 @@ export const evidenceShape: z.ZodType = object({
     kind: z.enum(["cluster-file", "connection", "files"]),
     flags,
     canRepair: flag.optional(),
+    sudo: z.enum(["had", "needs"]).optional(),
     etcdctlFlags: flags.optional(),
     platform: text.optional(),
     owner: text.optional(),

@@ -113,6 +113,16 @@ test("etcdctl gets the certificates of a cluster with TLS", async () => {
   expect(findings[0]?.next).toContain("--endpoints OTHER_MEMBER_URL --cacert /ca --cert /crt --key /key`");
 });
 
+test.each([
+  ["http://etcd2:2379", readyAt(1), "http://etcd2:2379"],
+  ["http://etcd2:2379", damage, "OTHER_MEMBER_URL"],
+  ["http://127.0.0.1:2379", readyAt(1), "OTHER_MEMBER_URL"],
+])("etcdctl asks another member at %s only if that may lead to one that runs: %#", async (url, last, endpoint) => {
+  const other = log(startOf("m2", { "advertise-client-urls": [url] }), last);
+  const { findings } = await answerTo(log(startOf("m1"), damage), other);
+  expect(findings[0]?.next).toContain(`member list --endpoints ${endpoint}\``);
+});
+
 test("etcdctl runs in a pod that only the settings name", async () => {
   const urlOf = (number: number) => `http://etcd-${number}.etcd.shop.svc:2380`;
   const settings = {

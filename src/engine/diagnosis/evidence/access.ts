@@ -29,6 +29,7 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
     kind: hasClusterFile(connection) ? "cluster-file" : "connection",
     ...(connection.canRepair === true && { canRepair: true }),
     flags: connectionFlags(connection),
+    ...(connection.sudo !== undefined && { sudo: connection.sudo }),
     // The URLs and certificates of members that were found may lead nowhere from this machine.
     ...(wasFound(connection) ? { owner: connection.workload?.owner } : { etcdctlFlags: flags.join("") }),
     platform: connection.platform,

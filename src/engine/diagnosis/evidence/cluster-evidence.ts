@@ -3,6 +3,7 @@
  * Every part is optional, and a missing part is unknown. Times are milliseconds since the epoch, and IDs are lower-case
  * hex. It holds no value of a key, no private key and no password.
  */
+import type { Sudo } from "../../../cluster-file/connection.js";
 import type { ReleasedAccess } from "../../../platforms/kubeadm/released.js";
 import type { Issuer, Origin } from "../../../platforms/site.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
@@ -71,6 +72,7 @@ export interface Access extends ReleasedAccess {
   /** The ID of the platform, where it was not recognized but known, as from a cluster file. */
   readonly platform?: string | undefined;
   readonly issuer?: Issuer | undefined;
+  readonly sudo?: Sudo | undefined;
 }
 
 /** One source that was read, or could not be. */

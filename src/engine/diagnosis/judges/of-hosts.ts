@@ -121,8 +121,8 @@ const hostUnreachable = judgeBySight({
   isGeneral: true,
   sight: (evidence) =>
     silentMembers(evidence).flatMap((member) => {
-      const { name, api, installation } = member;
-      if (installation?.state !== "unseen" || isSshFailure(api)) return [];
+      const { name, installation } = member;
+      if (installation?.state !== "unseen" || !isOutOfReach(member)) return [];
       return {
         members: [name],
         what: `${name} does not answer, and its host cannot be observed`,
@@ -132,9 +132,13 @@ const hostUnreachable = judgeBySight({
     }),
 });
 
+const isOutOfReach = ({ api, installation }: MemberEvidence): boolean =>
+  installation?.state === "unseen" && api?.state === "silent" && !isSshFailure(api);
+
 function withoutHost(evidence: ClusterEvidence, member: MemberEvidence): Remedy {
   if (areNodesKept(evidence)) return removalOf(evidence, member);
-  return evidence.members.some(isLed) ? byHand`see docs/guides/members.md#replace-a-host` : { kind: "recover" };
+  if (evidence.members.some(isLed)) return byHand`see docs/guides/members.md#replace-a-host`;
+  return { kind: "recover", gone: namesIn(silentMembers(evidence).filter(isOutOfReach)) };
 }
 
 export const hostJudges: readonly Judge[] = [

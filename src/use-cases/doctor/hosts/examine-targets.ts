@@ -25,6 +25,8 @@ export interface ExaminedTargets {
   readonly hosts: readonly ExaminedHost[];
   /** About the other targets. */
   readonly sources: readonly SourceReport[];
+  /** Of the targets that have a member. */
+  readonly found: readonly FoundMember[];
   readonly unfinished?: ClusterEvidence["unfinished"];
 }
 
@@ -72,6 +74,7 @@ export async function examineTargets(
   return {
     hosts: results.filter((result) => "host" in result),
     sources: results.filter((result) => "kind" in result),
+    found: reached.map(({ found }) => found),
     unfinished: await readUnfinished(reached, clock.now()),
   };
 }

@@ -27,7 +27,9 @@ function waysToData(evidence: ClusterEvidence, member: MemberEvidence, replacing
   const replace: Remedy = { kind: "replace-member", member: member.name, id, isAlarmed };
   if (others === "quorum") return [replace];
   if (hasRepairs(evidence.access))
-    return others === "unknown" ? [replace, onlyIf("they have no quorum", { kind: "recover" })] : [{ kind: "recover" }];
+    return others === "unknown" && !isBeyondQuorum(evidence, member)
+      ? [replace, onlyIf("they have no quorum", { kind: "recover" })]
+      : [{ kind: "recover" }];
   const ofOwn = isEmpty === true ? [{ kind: "restore" } as const] : salvage(evidence, member);
   if (others === "none") return ofOwn;
   const survivor = survivorIn(evidence, member);

@@ -8,7 +8,7 @@ import { isSshFailure } from "../of-access.js";
 import { lastingEnd } from "../ending/runs.js";
 import { isLinked, lastingLinks, linkLine } from "../peers/failed-links.js";
 import { hasLeader, runs } from "../peers/member-state.js";
-import { rosterOf, type Peer } from "../peers/roster.js";
+import { namesOf, rosterOf, type Peer } from "../peers/roster.js";
 
 export interface Absent {
   readonly peer: Peer;
@@ -50,9 +50,14 @@ export function lastResort(evidence: ClusterEvidence): Remedy {
   const running = rosterOf(evidence).filter(
     ({ seen, isLearner }) => !isLearner && runs(seen) !== false && hasLeader(seen) === false && !lastingEnd(seen),
   );
+  const gone = namesOf(absentVoters(evidence).flatMap(({ peer }) => (peer.seen.host?.state === "reached" ? [] : peer)));
   const remedy: Remedy =
     evidence.access.kind === "cluster-file"
       ? byHand`see ${quorate("recover", "--dry-run")}`
-      : { kind: "recover", survivor: survivorIn(evidence) ?? (running.length === 1 ? running[0]?.name : undefined) };
+      : {
+          kind: "recover",
+          survivor: survivorIn(evidence) ?? (running.length === 1 ? running[0]?.name : undefined),
+          gone,
+        };
   return onlyIf("that is impossible", remedy);
 }
