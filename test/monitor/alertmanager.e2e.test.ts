@@ -63,7 +63,10 @@ test("an alert fires, is renewed before it expires, returns after a restart of A
       severity: "warning",
       subject: "b",
     });
-    expect(first?.annotations).toMatchObject({ summary: expect.stringContaining("b is not"), next: "quorate status" });
+    expect(first?.annotations).toMatchObject({
+      summary: expect.stringContaining("b is not"),
+      next: `quorate status -f ${folder}/one.yaml`,
+    });
     await eventually(async () => Date.parse((await listed())[0]!.endsAt)).toBeGreaterThan(Date.parse(first!.endsAt));
     expect(monitor.lines.filter((line) => line.includes("did not accept"))).toEqual([
       expect.stringMatching(/HTTP status 4\d\d/),

@@ -44,6 +44,17 @@ describe("notifications", () => {
     expect([receiver.accepted, site.opened]).toEqual([[], 1]);
   });
 
+  test("an alert and the diagnosis name the file in their commands", async () => {
+    for (const name of ["b", "c"]) world.machine(name).powerOff();
+    const file = `-f ${at("one.yaml")}`;
+    await eventually(() => state().alerts.map(({ next }) => next)).toContain(`quorate status ${file}`);
+    const advice = () =>
+      state()
+        .diagnosis?.findings.map(({ next }) => next)
+        .join();
+    await eventually(advice).toContain(`quorate recover --gone b --gone c ${file}`);
+  });
+
   test("a restart repeats none, and a recovery during the restart is reported", async () => {
     world.machine("b").powerOff();
     await eventually(() => receiver.about("member-down")).toEqual(["firing b"]);
@@ -169,7 +180,7 @@ describe("the verdict", () => {
     const summary = "no quorum: 1 of 3 voters answers, 2 are needed";
     await eventually(state).toMatchObject({
       health: "down",
-      verdict: { summary, next: "run `quorate up`" },
+      verdict: { summary, next: `run \`quorate up -f ${at("one.yaml")}\`` },
       quorum: { answering: 1, live: 0 },
       alerts: expect.arrayContaining([
         expect.objectContaining({ message: `${summary}; etcd does not run on a and b` }),

@@ -16,6 +16,8 @@ export async function withMembersFound(ofFile: Connection, options: SearchOption
     ...written,
     name: sought.name ?? found.name,
     members: found.members,
+    // Advised commands of kubectl take their context from these.
+    words: found.words,
     login: { ...login, user: login?.user ?? found.login?.user },
   };
 }

@@ -1,6 +1,6 @@
 /** Finds the cluster files that the settings name, and reads them. */
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { asHealed, replacementsPath } from "../../adapters/records/healing.js";
 import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
@@ -84,5 +84,10 @@ export function readClusterFile(file: string, { cwd, env }: Pick<MonitorOptions,
   const text = decodeText(readNamed(cwd, file), file);
   const named: Record<string, FileState> = {};
   const inspect = (path: string): FileState => (named[path] = inspectFile(path));
-  return { text, named, connection: asHealed(readConnectionText(text, { file, cwd, env, inspect }).connection) };
+  const { connection } = readConnectionText(text, { file, cwd, env, inspect });
+  return { text, named, connection: asHealed({ ...connection, words: fileWords(file, cwd) }) };
 }
+
+/** What an advised command needs to find the file. Notifications are read elsewhere, so the path is whole. */
+export const fileWords = (file: string, cwd: string): string[] =>
+  resolve(cwd, file) === resolve(cwd, "cluster.yaml") ? [] : ["-f", resolve(cwd, file)];

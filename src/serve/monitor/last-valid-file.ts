@@ -10,7 +10,7 @@ import { digestOf } from "../../base/files/digest.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
 import { recordText } from "../../base/files/record-format.js";
-import type { ClusterFile } from "./cluster-files.js";
+import { fileWords, type ClusterFile } from "./cluster-files.js";
 import type { MonitorOptions } from "./monitor.js";
 
 const kind = "last valid cluster file";
@@ -39,7 +39,8 @@ export function readLastValid(
   const { text, named } = data;
   // A file that it names may be what makes it invalid now.
   const inspect = (one: string): FileState => named[one] ?? { kind: "missing" };
-  return { text, named, connection: asHealed(readConnectionText(text, { file, cwd, env, inspect }).connection) };
+  const { connection } = readConnectionText(text, { file, cwd, env, inspect });
+  return { text, named, connection: asHealed({ ...connection, words: fileWords(file, cwd) }) };
 }
 
 export async function writeLastValid(stateDir: string, file: string, { text, named }: ClusterFile): Promise<void> {

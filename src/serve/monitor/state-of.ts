@@ -4,6 +4,7 @@ import { connectionFlags, type Connection } from "../../cluster-file/connection.
 import type { Spec } from "../../cluster-file/spec.js";
 import { renews } from "../../cluster-file/maintenance.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
+import { fileWords } from "./cluster-files.js";
 import { driftOf } from "./drift.js";
 import { incidentViews } from "./heal/incidents.js";
 import { withoutLogins } from "./problems.js";
@@ -22,6 +23,7 @@ export function stateOf(watched: Watched): ClusterState {
     connection?.members.map(({ name, client: { url } }) => ({ name, url, role: "unknown", desired: true }));
   return {
     ...{ id, name, file, fileProblems, health: "unknown", ...api.fresh },
+    flags: connectionFlags(connection ?? { words: fileWords(file, watched.shared.cwd) }),
     ...(connection !== undefined && spec === undefined && { withoutHosts: { flags: connectionFlags(connection) } }),
     observed: { api: api.freshness, hosts: hosts.freshness, hashes: hashes.freshness, backups: backups.freshness },
     members: (members ?? []).map((one) => ({

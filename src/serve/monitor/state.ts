@@ -24,6 +24,8 @@ export interface ClusterState {
    * advised command.
    */
   readonly withoutHosts?: { readonly flags: string } | undefined;
+  /** What follows the verb of an advised command, such as " -f /srv/shop.yaml". */
+  readonly flags?: string | undefined;
   /** Why the cluster file cannot be used. The last usable one is still observed, but nothing is run. */
   readonly fileProblems: readonly ProblemView[];
   /** down: no member commits. unknown: not observed, not lately, without permission, or without any response. */

@@ -51,8 +51,8 @@ const insteadOf: Readonly<Record<string, string>> = {
 };
 
 /** The command of a condition, as it works for this cluster. */
-export const commandOf = ({ next }: Condition, { withoutHosts }: ClusterState): string =>
-  withoutHosts === undefined ? next : `${insteadOf[next] ?? next}${withoutHosts.flags}`;
+export const commandOf = ({ next }: Condition, { withoutHosts, flags = "" }: ClusterState): string =>
+  withoutHosts === undefined ? `${next}${flags}` : `${insteadOf[next] ?? next}${withoutHosts.flags}`;
 
 export const conditions: Readonly<Record<string, Condition>> = {
   "cluster-down": critical("quorate status", (state) => {

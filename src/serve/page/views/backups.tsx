@@ -13,7 +13,7 @@ export const Backups = ({ cluster, cluster: { backups, archive } }: ViewProps) =
         <Notice
           is="overdue"
           message={t("The last backup is too old.")}
-          next={`\`quorate backup${cluster.withoutHosts?.flags ?? ""}\``}
+          next={`\`quorate backup${cluster.flags ?? ""}\``}
         />
       )}
       {backups?.vaults.map(({ name, error }) => error && <Notice is="unreachable" message={`${name}: ${error}`} />)}
