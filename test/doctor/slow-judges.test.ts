@@ -5,6 +5,7 @@ import { slowJudges } from "../../src/engine/diagnosis/judges/slow/judges.js";
 import type { MetricsEvidence, StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
 import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
 import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
+import type { LogEvent } from "../../src/engine/diagnosis/evidence/log-evidence.js";
 import { logOf } from "./sample-evidence.js";
 
 const start = Date.parse("2026-03-01T12:00:00Z");
@@ -87,6 +88,17 @@ test("on a busy host, a member that waits for its first quorum is not blamed on 
   const member = { name: "m1", api, host };
   expect(named({ ...member, log: logOf({ kind: "start" }) })).toEqual([]);
   expect(named({ ...member, log: logOf({ kind: "start" }, { kind: "ready" }) })).toEqual(["too-little-cpu, likely"]);
+});
+
+test("a start of long ago shows no wait for a quorum, unless the member still logs one", () => {
+  const api = { state: "silent", kind: "deadline", why: "no answer in time" } as const;
+  const host = { state: "reached", process: { state: "running", cpuWaited: 0.6 } } as const;
+  const started = { kind: "start", last: start - 86_400_000 };
+  const namedWith = (...events: Partial<LogEvent>[]) =>
+    named({ name: "m1", api, host, log: { ...logOf(started, ...events), to: start } });
+  expect(namedWith()).toEqual(["too-little-cpu, likely"]);
+  expect(namedWith({ kind: "publish-failed", last: started.last + 7_000 })).toEqual(["too-little-cpu, likely"]);
+  expect(namedWith({ kind: "publish-failed", last: start - 5_000 })).toEqual([]);
 });
 
 test("a member that is only far from the operator is not slow", () => {

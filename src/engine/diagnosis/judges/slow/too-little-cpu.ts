@@ -2,7 +2,7 @@ import { byHand } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Finding, Found, Judge } from "../../finding.js";
-import { eventsOfLastRun } from "../log-events.js";
+import { eventsOfLastRun, isOngoing } from "../log-events.js";
 import { ratePerSecond } from "../metrics.js";
 import { someWaiting, waiting } from "./consequences.js";
 import { slowDisks } from "./disks.js";
@@ -52,7 +52,7 @@ function isHarmed(evidence: ClusterEvidence, member: MemberEvidence, { certainty
   const reads = readsOf(member);
   if (reads === undefined) {
     const isLate = certainty === "certain" && hasSlowRead(member);
-    const isTooSlow = isAwaited(member) && (certainty === "certain" || !isStarting(member));
+    const isTooSlow = isAwaited(member) && (certainty === "certain" || !isStarting(evidence, member));
     return isLate || isTooSlow || lateLeader(evidence, member)?.isPast === false;
   }
   if (certainty === "certain") return reads.usualMs >= 40 || (reads.raft?.medianMs ?? 0) >= 100;
@@ -62,9 +62,14 @@ function isHarmed(evidence: ClusterEvidence, member: MemberEvidence, { certainty
 /** It is too slow to be measured. */
 const isAwaited = ({ api }: MemberEvidence): boolean => api?.state === "silent" && api.kind === "deadline";
 
-/** Until it has reached a quorum, a member is unavailable, however much CPU it has. */
-const isStarting = (member: MemberEvidence): boolean =>
-  eventsOfLastRun(member, "start", "ready").at(-1)?.kind === "start";
+/**
+ * Until it has reached a quorum, a member is unavailable, however much CPU it has. Of a long log, the start and the end
+ * are read, and "ready" may lie between them. So only a line of the last seconds counts.
+ */
+function isStarting(evidence: ClusterEvidence, member: MemberEvidence): boolean {
+  const last = eventsOfLastRun(member, "start", "publish-failed", "ready").at(-1);
+  return last !== undefined && last.kind !== "ready" && isOngoing(evidence, member, last);
+}
 
 /** The one read of the verdict, which has more time than the timed ones. */
 function hasSlowRead({ api }: MemberEvidence): boolean {
