@@ -3,7 +3,7 @@ import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
-import type { Found, Judge } from "../../finding.js";
+import type { Consequence, Found, Judge } from "../../finding.js";
 import {
   eventsOfLastRun,
   goesOn,
@@ -135,6 +135,16 @@ const faults: readonly (readonly [Reason, fault: string, remedy: string])[] = [
   ],
 ];
 
+/** Older versions of Go send "bad certificate" for every fault of one. */
+const mayBeOfExpiry = ({ last: { fields } }: Rejections): boolean =>
+  fields["reason"] === "expired" || /remote error: tls: (?:expired|bad) certificate/.test(fields["error"] ?? "");
+
+/** What an expired certificate explains: nothing, once a handshake is rejected for another reason too. */
+export const rejectedForExpiry = (evidence: ClusterEvidence): Consequence[] =>
+  faults.flatMap(([reason]) => rejections(evidence, reason)).every(mayBeOfExpiry)
+    ? [{ id: "handshakes-rejected" }]
+    : [];
+
 export const handshakesRejected: Judge = {
   id: "handshakes-rejected",
   texts: ["rejected connection", "remote error: tls: bad certificate", "does not match any of DNSNames"],
@@ -144,14 +154,15 @@ export const handshakesRejected: Judge = {
     // The one that dials knows whose certificate it is.
     if (lastingLinks(evidence, ...faults.map(([reason]) => reason)).length > 0) return [];
     const all = faults.flatMap(([reason, fault, remedy]) =>
-      rejections(evidence, reason).map((rejected): Found => ({
-        ...findingOf(rejected),
-        what: `the other side, at ${rejected.last.fields["source"]}, cannot connect: ${fault}`,
-        remedies: [byHand`${remedy}`],
-      })),
+      rejections(evidence, reason).map((rejected) => ({ rejected, fault, remedy })),
     );
+    // An expiry has judges of its own, and must not hide another fault.
+    const first = all.find(({ rejected }) => !mayBeOfExpiry(rejected)) ?? all[0];
     const isNamed = rejections(evidence, "unnamed").length > 0 && lastingLinks(evidence, "closed").length > 0;
-    return isNamed ? [] : all.slice(0, 1);
+    if (isNamed || first === undefined) return [];
+    const { rejected, fault, remedy } = first;
+    const what = `the other side, at ${rejected.last.fields["source"]}, cannot connect: ${fault}`;
+    return [{ ...findingOf(rejected), what, remedies: [byHand`${remedy}`] }];
   },
 };
 

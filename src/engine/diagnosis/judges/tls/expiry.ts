@@ -4,6 +4,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evi
 import type { Found, Judge } from "../../finding.js";
 import { effectIn, installedOf, isSilent, namesIn } from "../of-observed.js";
 import { isLinked, type FailedLink } from "../peers/failed-links.js";
+import { rejectedForExpiry } from "../peers/handshakes.js";
 import { namesOf, rosterOf } from "../peers/roster.js";
 import { expiredByOwnLog } from "./own-expiry.js";
 import { aboutRefusals, dateIn, refusals, timeText } from "./refusals.js";
@@ -76,7 +77,7 @@ function aboutExpiry(
   const common = aboutRefusals(evidence, members, links);
   if (links.length > 0) return common;
   const failsClients = evidence.members.some((member) => isSilent(member) && members.includes(member.name));
-  const explains = [...(common.explains ?? []), { id: "handshakes-rejected" }];
+  const explains = [...(common.explains ?? []), ...rejectedForExpiry(evidence)];
   return { ...common, ...(failsClients && effectIn(evidence)), evidence: signs, explains };
 }
 

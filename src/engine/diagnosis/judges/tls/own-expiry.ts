@@ -3,6 +3,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evi
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Found } from "../../finding.js";
 import { eventsOfLastRun, ongoingEvents, spanOf } from "../log-events.js";
+import { rejectedForExpiry } from "../peers/handshakes.js";
 import { lackOfQuorum, outageOf } from "../peers/outage.js";
 
 /** gRPC waits up to two minutes between its dials. */
@@ -49,7 +50,7 @@ export function expiredByOwnLog(evidence: ClusterEvidence, member: MemberEvidenc
         `log of ${name}, ${sign.kind === "dial-failed" ? "dialling a peer" : "dialling itself"}: ${errorOf(sign)}`,
       ],
       remedies: [{ kind: "renew-certificates", members }],
-      explains: [...lackOfQuorum, { id: "handshakes-rejected" }, { id: "client-rejected" }, { id: "client-error" }],
+      explains: [...lackOfQuorum, ...rejectedForExpiry(evidence), { id: "client-rejected" }, { id: "client-error" }],
     },
   ];
 }
