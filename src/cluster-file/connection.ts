@@ -1,5 +1,6 @@
 /** All that is needed to talk to a cluster: endpoints and a login. */
 import { adviceWord } from "../base/errors/advice.js";
+import type { Sudo } from "../base/errors/remedy.js";
 import type { BackupSpec } from "./backup-spec.js";
 import type { HealSpec } from "./heal.js";
 import type { Login } from "./login.js";
@@ -55,9 +56,6 @@ export interface Connection {
   readonly words?: readonly string[] | undefined;
   readonly sudo?: Sudo | undefined;
 }
-
-/** Which advised commands begin with sudo. had: all, as the run did. needs: those for the member's host. */
-export type Sudo = "had" | "needs";
 
 /** etcdctl's `--dial-timeout`, `--command-timeout`, `--keepalive-time` and `--keepalive-timeout`. */
 export interface ConnectionTimeouts {

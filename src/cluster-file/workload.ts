@@ -1,4 +1,5 @@
 /** Members that run in containers or pods. They are found there, and no file describes them. Types only. */
+import type { ComposeProject } from "./compose-project.js";
 import type { Password } from "./login.js";
 import type { HostSpec } from "./spec.js";
 
@@ -90,14 +91,6 @@ export interface EnginePlace {
   readonly project?: ComposeProject | undefined;
   /** As its settings or its image name it: USER or USER:GROUP. */
   readonly user?: string | undefined;
-}
-
-/** What `docker compose` was given. The paths are on the engine's machine. */
-export interface ComposeProject {
-  readonly name: string;
-  readonly directory: string;
-  readonly files: readonly string[];
-  readonly envFiles: readonly string[];
 }
 
 export interface EngineAccess {

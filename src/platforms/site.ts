@@ -1,6 +1,6 @@
 /** What a platform knows of a cluster when it advises: the real names, IDs and paths. */
-import type { Sudo } from "../cluster-file/connection.js";
-import type { ComposeProject } from "../cluster-file/workload.js";
+import type { Sudo } from "../base/errors/remedy.js";
+import type { ComposeProject } from "../cluster-file/compose-project.js";
 
 export interface Site {
   /** The ID of the platform where it is known beforehand, as from a cluster file. */

@@ -127,6 +127,9 @@ export interface Command {
   readonly hasBlank?: true | undefined;
 }
 
+/** Which advised commands begin with sudo. had: all, as the run did. needs: those for the member's host. */
+export type Sudo = "had" | "needs";
+
 export interface Step {
   /** A clause without a full stop, with commands between backticks. It may contain outside text. */
   readonly text: string;

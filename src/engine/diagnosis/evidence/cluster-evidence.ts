@@ -3,7 +3,7 @@
  * Every part is optional, and a missing part is unknown. Times are milliseconds since the epoch, and IDs are lower-case
  * hex. It holds no value of a key, no private key and no password.
  */
-import type { Sudo } from "../../../cluster-file/connection.js";
+import type { Sudo } from "../../../base/errors/remedy.js";
 import type { ReleasedAccess } from "../../../platforms/kubeadm/released.js";
 import type { Issuer, Origin } from "../../../platforms/site.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";

@@ -1,7 +1,8 @@
 /** Finds the containers of Docker and Podman that run etcd, also those that are stopped. */
 import { hostname } from "node:os";
 import { QuorateError } from "../../../../../base/errors/errors.js";
-import type { ComposeProject, EngineAccess } from "../../../../../cluster-file/workload.js";
+import type { ComposeProject } from "../../../../../cluster-file/compose-project.js";
+import type { EngineAccess } from "../../../../../cluster-file/workload.js";
 import { fieldsOf } from "../../../observe/observe-sections.js";
 import type { FoundContainer } from "../container.js";
 import { missing, type Ended } from "../program.js";
