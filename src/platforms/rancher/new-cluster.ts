@@ -32,7 +32,7 @@ export function restore({ snapshot, member }: RemedyOf<"restore">, site: Site, l
 /** It refuses a reset while it has the URL of a server. A flag wins over its configuration, which so stays as it is. */
 function reset(name: string, { program, unit, rootFlags }: Layout, ...options: readonly Word[]): ByHand {
   const run = line(program, "server", "--cluster-reset", "--server=", ...rootFlags, ...options);
-  return say`on the server of ${name}, run ${run}, with the options except --server that ${line("systemctl", "cat", unit)} shows, and wait until it exits`;
+  return say`on the server of ${name}, run ${run}, with the options that ${line("systemctl", "cat", unit)} shows except --server, and wait until it exits`;
 }
 
 /** Its own restore takes only a file with a hash. The file with the member's name must stay, so only `member` moves. */
