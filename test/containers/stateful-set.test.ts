@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
+import { repairFor } from "../../src/engine/diagnosis/repair.js";
 import { quorate, type Said } from "../cli/memory-terminal.js";
 import { jsonLine, read } from "../doctor/logs/reading.js";
 import { healthy } from "../doctor/sample-evidence.js";
@@ -74,4 +75,12 @@ test.each([
   const statefulSet = { name: "etcd", namespace: "shop", replicas, firstOrdinal: 0 };
   const { findings } = diagnose({ at: healthy.at, access: healthy.access, sources: [], members, statefulSet });
   expect(findings.map((finding) => [finding.id, finding.commands[0]])).toEqual([[id, command]]);
+});
+
+test("pods that OrderedReady holds back are named, and `recover` is their repair", () => {
+  const supervisor = { kind: "kubelet", state: "failed", isHeldBack: true, log: [] };
+  const members = [{ name: "etcd-1", host: { state: "reached", process: { state: "absent" }, supervisor } }];
+  const evidence = { at: healthy.at, access: { ...healthy.access, canRepair: true }, sources: [], members } as never;
+  const repair = repairFor(diagnose(evidence), evidence);
+  expect(repair).toMatchObject({ kind: "recover", finding: { id: "pod-held-back", members: ["etcd-1"] } });
 });

@@ -108,6 +108,7 @@ const host = z.discriminatedUnion("state", [
     supervisor: object({
       kind: text,
       unit: text.optional(),
+      isHeldBack: flag.optional(),
       user: text.optional(),
       state: text,
       log: timedLines,

@@ -129,13 +129,19 @@ function hostOf(
   events: readonly HostLine[],
   isInScript: boolean,
 ): ReachedHost {
-  const { state, restarts, notes, memoryLimitBytes: memoryBytes } = now;
+  const { state, restarts, notes, isHeldBack, memoryLimitBytes: memoryBytes } = now;
   const isPodman = place.kind === "engine" && place.engine.program === "podman";
   const whileUp = isInScript ? "unknown" : "running";
   return {
     state: "reached",
     process: { state: state === "running" ? whileUp : "absent" },
-    supervisor: { kind: place.kind === "pod" ? "kubelet" : "container", state, restarts, log: [...events, ...notes] },
+    supervisor: {
+      kind: place.kind === "pod" ? "kubelet" : "container",
+      state,
+      restarts,
+      ...(isHeldBack && { isHeldBack }),
+      log: [...events, ...notes],
+    },
     limits: { controlGroup: `${isPodman ? "libpod " : ""}container ${place.container}`, memoryBytes },
   };
 }

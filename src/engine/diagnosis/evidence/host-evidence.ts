@@ -65,6 +65,8 @@ export interface SupervisorEvidence {
   /** Such as "systemd", "process" or "kubelet". */
   readonly kind: string;
   readonly unit?: string | undefined;
+  /** The member has no pod, since its StatefulSet waits for the pods before it. */
+  readonly isHeldBack?: boolean | undefined;
   /** With whom a unit starts etcd itself: USER or USER:GROUP. */
   readonly user?: string | undefined;
   readonly state: "stopped" | "starting" | "running" | "failed" | "unknown";

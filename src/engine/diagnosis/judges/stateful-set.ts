@@ -57,6 +57,29 @@ const scaledDown: Judge = {
   },
 };
 
+const podHeldBack: Judge = {
+  id: "pod-held-back",
+  texts: ["no such host"],
+  cause: "with OrderedReady, the StatefulSet creates no pod while one before it is not ready",
+  remedy: "`quorate recover` creates the missing pods, as the StatefulSet would",
+  judge(evidence) {
+    const held = evidence.members.filter(
+      ({ host }) => host?.state === "reached" && host.supervisor?.isHeldBack === true,
+    );
+    if (held.length === 0) return [];
+    const members = namesIn(held);
+    return [
+      {
+        ...withoutPods(evidence, members),
+        certainty: "certain",
+        what: `the StatefulSet creates no pod for ${namesText(members)} until the pods before are ready`,
+        evidence: ["its podManagementPolicy is OrderedReady"],
+        remedies: [{ kind: "recover" }],
+      },
+    ];
+  },
+};
+
 const podRefused: Judge = {
   id: "pod-refused",
   texts: ["FailedCreate", "exceeded quota"],
@@ -83,4 +106,4 @@ const podRefused: Judge = {
   },
 };
 
-export const statefulSetJudges: readonly Judge[] = [scaledDown, podRefused];
+export const statefulSetJudges: readonly Judge[] = [scaledDown, podHeldBack, podRefused];

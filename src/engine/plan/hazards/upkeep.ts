@@ -185,6 +185,17 @@ export const rebuildHazards: HazardCheck = (context) => {
       refuse("E_HOST_UNREACHABLE", rebuild, message, host?.reach === "unreachable" ? host.error.next : undefined),
     ];
   }
+  if (now.listed === "unknown") {
+    const advice = adviceFor(context.spec, byHand`run ${quorate("recover")}`);
+    return [
+      refuse(
+        "E_NO_QUORUM",
+        rebuild,
+        `no member gives the member list, so there is none to rebuild ${rebuild} from`,
+        advice,
+      ),
+    ];
+  }
   if (isReturning(now) && !isBad(now)) return othersAgree(context, rebuild);
   if (!isBad(now)) return cleared.includes(rebuild) ? [] : [refuse("E_HASH_SPLIT", rebuild, unsettled(rebuild))];
   if (now.data === "absent" && now.process !== "up" && !isGivenUp(context.request, rebuild))

@@ -33,6 +33,8 @@ export interface ContainerState extends Pick<ServiceFact, "state" | "invocation"
   /** How it last ended, and what keeps it from starting. */
   readonly notes: readonly HostLine[];
   readonly memoryLimitBytes: number | undefined;
+  /** It has no pod, since its StatefulSet waits for the pods before it. */
+  readonly isHeldBack?: true;
   readonly stopEffects?: readonly StopEffect[];
 }
 

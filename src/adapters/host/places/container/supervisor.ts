@@ -14,7 +14,7 @@ export const container: Supervisor = {
   switchesUser: false,
   startsAtBoot: false,
   knowsReadiness: false,
-  restartSeconds: 15,
+  restartSeconds: 20,
   render: () => ({ mode: "0600", text: "" }),
   unmetNeeds: () => [],
   contains: () => true,

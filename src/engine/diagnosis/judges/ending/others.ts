@@ -69,6 +69,8 @@ export function countVoters({ listed, access, members }: ClusterEvidence, member
   if (access.kind === "cluster-file") return members.length;
   const stored = member.data?.files?.voters.length ?? 0;
   if (stored > 0) return stored;
+  const ofOther = members.find(({ data }) => data?.files?.voters.some(({ name }) => name === member.name) === true);
+  if (ofOther !== undefined) return ofOther.data?.files?.voters.length;
   // A process that ends early has read only the first changes of the list.
   const served = new Set(eventsOf(member, "ready").map(({ run }) => run));
   const last = eventsOf(member, "voters").findLast(({ run }) => served.has(run));

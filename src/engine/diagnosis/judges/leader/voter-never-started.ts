@@ -34,13 +34,23 @@ export const voterNeverStarted: Judge = {
         certainty: hasStrayFiles ? "likely" : "certain",
         what: `${peer.name} was added as a voter, at ${peer.url ?? "an unknown URL"}, and has never joined`,
         evidence: [sign],
-        remedies: isDown ? [startStep(evidence, peer), lastResort(evidence)] : startOrRemove(evidence, peer),
+        remedies: isDown
+          ? [startStep(evidence, peer), lastResort(evidence)]
+          : (rebuilding(evidence, peer) ?? startOrRemove(evidence, peer)),
         prevent: "add members as learners, which do not count for the quorum",
         restoreIsUseless: true,
         explains: isDown ? lackOfQuorum : undefined,
       }));
   },
 };
+
+/** @returns undefined unless quorate has found the member with this peer URL, and can repair it */
+function rebuilding({ access, members }: ClusterEvidence, { url }: Peer): Remedy[] | undefined {
+  const isAtUrl = ({ host, settings }: MemberEvidence): boolean =>
+    host?.state === "reached" && settings?.["initial-advertise-peer-urls"]?.split(",").includes(url ?? "") === true;
+  const member = access.canRepair === true ? members.find(isAtUrl) : undefined;
+  return member && [{ kind: "add-member", member: member.name }];
+}
 
 /** The leader has added a peer while it ran, never heard of it, and then lost its quorum for good. */
 function inLogOf(evidence: ClusterEvidence, member: MemberEvidence): Found[] {

@@ -56,7 +56,7 @@ export interface PodContainer {
   readonly env?: readonly Variable[];
   readonly envFrom?: readonly { readonly prefix?: string; readonly configMapRef?: Named; readonly secretRef?: Named }[];
   readonly volumeMounts?: readonly VolumeMount[];
-  readonly resources?: { readonly limits?: { readonly memory?: string } };
+  readonly resources?: { readonly limits?: { readonly cpu?: string; readonly memory?: string } };
   readonly lifecycle?: { readonly preStop?: Hook };
   readonly securityContext?: SecurityContext;
 }

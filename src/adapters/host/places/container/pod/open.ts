@@ -43,6 +43,7 @@ async function setOf(kubectl: Kubectl, pod: string): Promise<StatefulSet | undef
 /** It counts as failed and not as stopped, since its StatefulSet may start it at any time. */
 const waitingState = ({ container }: MemberPod): ContainerState => ({
   state: "failed",
+  isHeldBack: true,
   invocation: "no pod",
   restarts: 0,
   notes: [{ at: undefined, text: "it has no pod: with OrderedReady, its StatefulSet waits for the pods before it" }],

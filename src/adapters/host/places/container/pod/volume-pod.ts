@@ -1,6 +1,7 @@
 /** A pod on the node and the volumes of a member, with no more rights than that member. */
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../../base/errors/errors.js";
+import { jsonIn } from "../../../../../base/files/json.js";
 import { helperCommand, helperName } from "../volume-shell.js";
 import { openShellBy, programTimeoutMs } from "../program.js";
 import type { HelperContainer, HelperRequest } from "../runtime.js";
@@ -16,10 +17,11 @@ export interface MemberPod {
 }
 
 /**
- * In the order in which to try them. A namespace with a quota admits no pod without limits, and the last is for one
- * whose LimitRange demands more.
+ * In the order in which to try them. A limit of CPU slows every transfer, but a quota may demand one. The last is for a
+ * LimitRange that demands more.
  */
 const sizes: readonly object[] = [
+  { requests: { cpu: "10m", memory: "16Mi" }, limits: { memory: "128Mi" } },
   { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "250m", memory: "128Mi" } },
   { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "50m", memory: "32Mi" } },
   {},
@@ -82,8 +84,9 @@ export async function helperNode(kubectl: Kubectl, pod: string): Promise<string 
 /** Creates the first that the namespace admits, unless another run has been faster. */
 async function createFitting(kubectl: Kubectl, name: string, manifests: readonly object[]): Promise<void> {
   const refusals: string[] = [];
-  for (const manifest of manifests) {
+  for (const [index, manifest] of manifests.entries()) {
     try {
+      if (index === 0 && (await getsCpuLimit(kubectl, manifest))) continue;
       await kubectl.create(manifest);
       return;
     } catch (error) {
@@ -96,6 +99,12 @@ async function createFitting(kubectl: Kubectl, name: string, manifests: readonly
     found: refusals.at(-2),
     next: "raise its ResourceQuota by one pod with 50m of CPU and 32Mi of memory for each member",
   });
+}
+
+/** The default of a LimitRange could take the room in the quota that the other helpers need. */
+async function getsCpuLimit(kubectl: Kubectl, manifest: object): Promise<boolean> {
+  const admitted = jsonIn((await kubectl.create(manifest, ["--dry-run=server", "--output=json"])) ?? "");
+  return (admitted as Partial<Pod> | undefined)?.spec?.containers[0]?.resources?.limits?.cpu !== undefined;
 }
 
 const whyUnscheduled = ({ status }: Pod): string | undefined =>
