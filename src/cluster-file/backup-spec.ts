@@ -14,6 +14,8 @@ export interface BackupSpec {
   readonly verify: boolean;
   /** Age at which the proof of the newest backup is repeated. */
   readonly verifyEveryMs?: number | undefined;
+  /** Time between two rehearsals of a restore that `quorate serve` starts. Absent: none. */
+  readonly rehearseEveryMs?: number | undefined;
   /** Whether `quorate serve` archives the changes between backups. */
   readonly archive: boolean;
   /** Absent: every backup is kept. */

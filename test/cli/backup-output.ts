@@ -29,6 +29,17 @@ const row = z.strictObject({
 const passedOver = z.array(z.strictObject({ member: text, reason: text, message: text }));
 const trouble = { overdue: z.array(text), problems };
 
+const rehearsalProblems = z.array(
+  z.strictObject({ code: text, member: text.optional(), message: text, found: text.optional(), next: text }),
+);
+
+export const rehearsal = {
+  ...{ repair: z.enum(["restore", "recover", "rebuild"]), cluster: text, at: text },
+  ...{ subject: text.optional(), wouldWork: flag, outageSeconds: number.optional(), untried: z.array(text) },
+  ...{ obstacles: rehearsalProblems, warnings: rehearsalProblems },
+  tried: z.array(z.strictObject({ what: text, members: z.array(text) })),
+};
+
 export const backupAnswers = {
   take: {
     backup: row.optional(),
@@ -42,7 +53,14 @@ export const backupAnswers = {
   verify: { name: text, proven, problems },
   controlPlane: { backup: text, node: text, files: z.array(text), leftOut: z.array(text) },
   prune: { dryRun: flag, decisions, problems },
-  list: { vaults: z.array(text), backups: z.array(row), due: z.enum(["backup", "proof"]).optional(), ...trouble },
+  list: {
+    vaults: z.array(text),
+    backups: z.array(row),
+    due: z.enum(["backup", "proof"]).optional(),
+    ...trouble,
+    rehearsals: z.array(z.strictObject(rehearsal)).optional(),
+    rehearsalsError: text.optional(),
+  },
   job: {
     scope: z.enum(["system", "user"]),
     units: z.array(z.strictObject({ path: text, text })).optional(),

@@ -6,7 +6,7 @@ import { examination, healing, measurement } from "./output-doctor.js";
 import { ifRemedies, problem } from "./output-instructions.js";
 import { fileEvents, keyAnswers, keyDifference } from "./output-keys.js";
 import { diagnosis, setAside } from "../recovery/output.js";
-import { backupAnswers } from "./backup-output.js";
+import { backupAnswers, rehearsal } from "./backup-output.js";
 
 const text = z.string();
 const maybe = text.nullable();
@@ -215,9 +215,6 @@ const deviation = z.strictObject({
   ...{ unknown: z.literal(true).optional(), transient: z.literal(true).optional() },
   unreadable: z.literal(true).optional(),
 });
-const rehearsalProblems = z.array(
-  z.strictObject({ code: text, member: text.optional(), message: text, found: text.optional(), next: text }),
-);
 const difference = z.strictObject({
   ...{ flag: text, now: text.optional(), later: text.optional(), members: texts },
 });
@@ -268,12 +265,7 @@ export const events = [
     ...{ measuredMs: z.number().optional(), expectedMs: z.number().optional() },
   }),
   answer({ type: z.literal("restore-plan"), ...plan }),
-  answer({
-    ...{ type: z.literal("rehearsal"), repair: z.enum(["restore", "recover", "rebuild"]), cluster: text, at: text },
-    ...{ subject: text.optional(), wouldWork: z.boolean(), outageSeconds: z.number().optional(), untried: texts },
-    ...{ obstacles: rehearsalProblems, warnings: rehearsalProblems },
-    tried: z.array(z.strictObject({ what: text, members: texts })),
-  }),
+  answer({ type: z.literal("rehearsal"), ...rehearsal }),
   answer({
     ...{ type: z.literal("members-left"), undone: z.boolean(), command: text },
     members: z.array(z.strictObject({ name: text, process: text, role: text, data: text })),

@@ -1,6 +1,7 @@
 /** `quorate backups`: the catalogue. */
 import { backups as listBackups } from "../../library/backups/backups.js";
 import { backupsTable, listingHints, troubleLines } from "../../render/backup-text.js";
+import { lastRehearsalLines } from "../../render/last-rehearsals-text.js";
 import { declareConnection } from "../connection/flags.js";
 import { backupsOrKeys } from "../parser/hints.js";
 import { exit } from "../session.js";
@@ -22,14 +23,19 @@ export const verb: Verb = {
       "RTO: how long the test restore took, until one member served. " +
         "RPO: for how long writes were in no backup, until the next one or until now. " +
         "For the newest backup it counts from the last archived change.\n" +
+        "\nThe last `quorate restore --rehearse` is shown below the table, and does not change the exit code.\n" +
         "\nExit codes: 0 all is well, 3 something is overdue, damaged or unreachable.",
     );
   },
 
   async run(session, _args, options: VaultOptions) {
-    const { vaults, backups, due, overdue, problems, cluster } = await listBackups(contextOf(session, options));
-    session.answer({ vaults, backups, due, overdue, problems });
-    session.print(...backupsTable(backups, vaults, Date.now(), session.layout));
+    const listed = await listBackups(contextOf(session, options));
+    const { vaults, backups, due, overdue, problems, cluster, rehearsals, rehearsalsError } = listed;
+    session.answer({ vaults, backups, due, overdue, problems, rehearsals, rehearsalsError });
+    session.print(
+      ...backupsTable(backups, vaults, Date.now(), session.layout),
+      ...lastRehearsalLines(listed, Date.now(), session.layout),
+    );
     session.note(...troubleLines({ overdue, problems }, session.layout));
     session.note(...listingHints({ backups, problems }, cluster, session.layout));
     return overdue.length + problems.length === 0 ? exit.done : exit.degraded;

@@ -1,18 +1,29 @@
 import type { BackupState } from "../../data/backup/state.js";
 import { backupState } from "../../use-cases/backup/backup-state.js";
+import { lastRehearsals, type LastRehearsals } from "../../use-cases/inspect/last-rehearsals.js";
 import type { Context } from "../context.js";
 
-export interface Backups extends BackupState {
+/** A rehearsal of `recover` or `rebuild` is listed only if it has found an obstacle. */
+export interface Backups extends BackupState, LastRehearsals {
   /** The URLs of the vaults that were read. */
   readonly vaults: readonly string[];
   /** Without a cluster file: `cluster` in the rows of the cluster at the endpoints, if its ID is known. */
   readonly cluster?: string | undefined;
 }
 
-/** The catalogue, newest first, and what is due. */
+/** The catalogue, newest first, what is due, and the last rehearsals. */
 export const backups = (context: Context): Promise<Backups> =>
-  context.inVaults(async (world) => {
+  context.inVaults(async (world, spec) => {
     const state = await backupState(world, { withOthers: true });
     const { vaults, cluster, connected } = await world.backups();
-    return { ...state, vaults: vaults.map(({ url }) => url), ...(connected && { cluster }) };
+    // Vaults that were named without a cluster belong to no records.
+    const last = (spec ?? cluster ?? connected) === undefined ? {} : await rehearsalsToList(context);
+    return { ...state, vaults: vaults.map(({ url }) => url), ...(connected && { cluster }), ...last };
   });
+
+async function rehearsalsToList(context: Context): Promise<LastRehearsals> {
+  const askForRecords = (): Promise<string> => context.inConnection((_, world) => world.recordsFolder());
+  const last = await lastRehearsals(await context.readConnection(), askForRecords);
+  const rehearsals = last.rehearsals?.filter(({ repair, wouldWork }) => repair === "restore" || !wouldWork);
+  return { ...last, rehearsals };
+}

@@ -4,23 +4,33 @@ import { platformKeeps } from "../../platforms/of-cluster.js";
 import { adviceOf, adviceOfConnection } from "../../use-cases/inspect/advise.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
 import { adviceOnHealing, idleHealing } from "../../use-cases/inspect/idle-healing.js";
+import { rehearsalAdvice } from "../../use-cases/inspect/rehearsal-advice.js";
+import { connectedWorld } from "../../world/connected.js";
 import type { Context } from "../context.js";
 
 /** Problems and risks of the cluster. Without a cluster file, a note says what was not checked. */
 export async function advise(context: Context): Promise<readonly Advice[]> {
   const connection = await context.readConnection();
   if (specBehind(connection) === undefined)
-    return withHealing(context.inConnection(adviceOfConnection), idleHealing(connection, context.file));
+    return context.inConnection((_, world) =>
+      together(
+        [adviceOfConnection(connection, world), rehearsalAdvice(connection, world)],
+        idleHealing(connection, context.file),
+      ),
+    );
   // An expired login of kubeadm is a cause to show, and no reason to fail.
   return context.inWorld({ observing: platformKeeps(connection, "certificates") }, (spec, world) =>
-    withHealing(adviceOf(spec, world), idleHealing(spec, context.file, { spec, world })),
+    together(
+      [adviceOf(spec, world), rehearsalAdvice(spec, connectedWorld(spec, world))],
+      idleHealing(spec, context.file, { spec, world }),
+    ),
   );
 }
 
-async function withHealing(
-  advising: Promise<readonly Advice[]>,
+async function together(
+  advising: readonly Promise<readonly Advice[]>[],
   asking: Promise<IdleHealing | undefined>,
 ): Promise<readonly Advice[]> {
-  const [advice, idle] = await Promise.all([advising, asking]);
-  return idle === undefined ? advice : mostSevereFirst([...advice, adviceOnHealing(idle)]);
+  const [advice, idle] = await Promise.all([Promise.all(advising), asking]);
+  return mostSevereFirst([...advice.flat(), ...(idle === undefined ? [] : [adviceOnHealing(idle)])]);
 }

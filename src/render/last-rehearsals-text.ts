@@ -1,0 +1,31 @@
+/** The last rehearsals in short, below the table of backups. */
+import type { Rehearsal } from "../adapters/records/rehearsal.js";
+import { obstacleText } from "../engine/diagnosis/advice/rehearsals.js";
+import type { LastRehearsals } from "../use-cases/inspect/last-rehearsals.js";
+import { shortSpan, signedLines } from "./backup-text.js";
+import type { TextLayout } from "./error-text.js";
+import { titleOf } from "./rehearsal-text.js";
+
+/** Nothing when there is none. @param now milliseconds since the epoch */
+export function lastRehearsalLines(
+  { rehearsals = [], rehearsalsError }: LastRehearsals,
+  now: number,
+  layout: TextLayout,
+): string[] {
+  const { style } = layout;
+  if (rehearsalsError !== undefined)
+    return ["", ...signedLines(style.yellow("!"), `The last rehearsal is unknown: ${rehearsalsError}`, layout)];
+  const lines = rehearsals.flatMap((one) => {
+    const when = `Rehearsed ${shortSpan(now - Date.parse(one.at))} ago`;
+    const sign = one.wouldWork ? style.green("✓") : style.red("✗");
+    return signedLines(sign, `${when}: the ${titleOf(one)} ${outcomeText(one)}`, layout);
+  });
+  return lines.length === 0 ? [] : ["", ...lines];
+}
+
+/** What follows the name of the repair in a sentence. */
+export function outcomeText(rehearsal: Rehearsal): string {
+  const { wouldWork, outageSeconds } = rehearsal;
+  if (!wouldWork) return `would not work: ${obstacleText(rehearsal)}`;
+  return outageSeconds === undefined ? "would work" : `would work, with an outage of about ${outageSeconds} s`;
+}
