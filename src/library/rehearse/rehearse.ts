@@ -7,6 +7,7 @@ import type { Problem } from "../../engine/plan/plan.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
 import { withAdviceFor } from "../../platforms/of-cluster.js";
 import { noTrials, problemOf } from "../../use-cases/rehearse/trial.js";
+import { demandNotAborted } from "../change/change.js";
 import type { Context } from "../context.js";
 import type { JobOptions } from "../job.js";
 import type { RestoreOptions } from "../restore/restore.js";
@@ -29,6 +30,8 @@ const noResults: readonly ErrorCode[] = ["E_USAGE", "E_INTERRUPTED", "E_LOCKED",
 export async function rehearse(context: Context, options: RehearseOptions = {}): Promise<Rehearsal> {
   const connection = await context.readConnection();
   const rehearsed = await rehearseChosen(context, options).catch((error: unknown): Rehearsed => {
+    // What fails after an abort is no obstacle.
+    demandNotAborted(options);
     const worded = withAdviceFor(connection, error);
     if (!(worded instanceof QuorateError) || noResults.includes(worded.code)) throw worded;
     return { problems: [], trials: { ...noTrials, obstacles: [problemOf(worded, undefined)] } };
