@@ -188,6 +188,8 @@ members:
   #every: 1h
   #verify: true
   #verify-every: 1d
+  # `quorate serve` tries whether a restore would work; no member stops.
+  #rehearse-every: 7d
   # `quorate serve` also keeps every change between backups.
   #archive: true
   #keep:

@@ -21,7 +21,7 @@ export const maintenanceShape = z.strictObject({
       ),
       z.overwrite(windowText),
     ),
-    "When scheduled drills and renewals may start, for example `Sat,Sun 02:00-04:00`. Default: at any time.",
+    "When scheduled drills, rehearsals and renewals may start, such as `Sat,Sun 02:00-04:00`. Default: any time.",
   ),
   zone: optional(
     z.string().check(z.refine(isZone, "a time zone, for example Asia/Tokyo")),

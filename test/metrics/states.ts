@@ -46,6 +46,13 @@ export const fullState: ClusterState = {
     ...{ overdue: false, latest: backup, list: [], vaults: [{ name: "v", error: "denied" }, { name: "w" }] },
     latestProven: { ...backup, proof: "proven", provenAt: now - 1_000, rtoMs: 2_500 },
   },
+  rehearsals: {
+    canRun: true,
+    last: [
+      { repair: "restore", at: now - 3_000, wouldWork: true, outageMs: 6_000, problems: [], untried: [] },
+      { repair: "rebuild", at: now - 9_000, wouldWork: false, problems: [], untried: [] },
+    ],
+  },
   archive: { running: true, lagRevisions: 5, lagMs: 250 },
   drills: (["violated", "held"] as const).map((verdict) => ({ name: "kill-leader", at: now, verdict, report: [] })),
   incidents: [{ id: "i", began: now, entries: [], left: "run `quorate doctor`" }],

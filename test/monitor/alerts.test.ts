@@ -10,6 +10,9 @@ const fresh = { at: 0, everyMs: 5_000, stale: false };
 const member = (part: Partial<MemberState>): Part => ({
   members: [{ name: "a", url: "", role: "leader", desired: true, healthy: true, ...part }],
 });
+const rehearsed = (wouldWork: boolean, canRun = true): Part => ({
+  rehearsals: { canRun, last: [{ repair: "restore", at: 0, wouldWork, problems: [], untried: [] }] },
+});
 const quiet: ClusterState = {
   ...{ id: "c", name: "c", file: "", health: "healthy", leaderChanges: 0, duty: { role: "active" } },
   ...{ fileProblems: [], members: [], runs: [], drills: [], schedules: [], alerts: [], settings: [] },
@@ -60,8 +63,18 @@ test.each<[string, Part]>([
   ["backup-damaged", { backups: { overdue: false, list: [], vaults: [{ name: "v", error: "altered" }] } }],
   ["archive-stopped", { archive: { running: false, error: "no space" } }],
   ["drill-violated", { drills: [{ name: "", at: 0, verdict: "violated", report: [] }] }],
+  ["rehearsal-failed", rehearsed(false)],
 ])("raises %s, and nothing else", (kind, part) => {
   expect(after(part, part, part)).toMatchObject([{ kind }]);
+});
+
+test.each<[string, Part, number]>([
+  ["ends with one that would work", rehearsed(true), 0],
+  ["ends where none can run any more", rehearsed(false, false), 0],
+  ["stays while the record cannot be read", { rehearsals: { canRun: true, error: "denied" } }, 1],
+])("the alert about a failed rehearsal %s", (_, then, count) => {
+  const failed = rehearsed(false);
+  expect(after(failed, failed, failed, then, then, then)).toHaveLength(count);
 });
 
 test("text of a host adds no header to a mail", () => {

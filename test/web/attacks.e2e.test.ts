@@ -10,7 +10,7 @@ import { startSite } from "./site.js";
 
 const body = { digest: "abc", name: "prod" };
 const apply = "/api/clusters/prod/apply";
-const actions = ["apply", "backup", "defragment", "drill"].map((action) => `/api/clusters/prod/${action}`);
+const actions = ["apply", "backup", "defragment", "drill", "rehearse"].map((action) => `/api/clusters/prod/${action}`);
 const reads = ["/api/events", "/api/events/prod", "/api/events/prod/a-run", "/api/clusters/prod/runs"];
 const sessionIn = ({ text }: { text: string }): string => (JSON.parse(text) as { session: string }).session;
 

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { freePorts } from "../support/free-ports.js";
 import { needProgram } from "../support/programs.js";
-import { expectText, newPage } from "./browser.js";
+import { expectText, expectUsable, newPage } from "./browser.js";
 import { launch, signIn } from "./chromium.js";
 import { startSite, unobserved } from "./site.js";
 
@@ -38,6 +38,27 @@ it("shows markup from hosts as text", async () => {
     for (const text of [word, bad]) await expectText(page, text);
     expect(await page.locator("main :is(img, script, a:not([href^='#/']))").count()).toBe(0);
   }
+});
+
+it("shows the obstacles of a rehearsal as text, also in Japanese on a phone", async () => {
+  const site = await startSite();
+  const page = await newPage(browser, site.url, { locale: "ja-JP", viewport: { width: 360, height: 740 } });
+  await signIn(page, site.url, site.viewer);
+  const bad = '"><img src=x onerror=alert(1)>';
+  const obstacle = { code: "E_NO_SPACE", severity: "refuse", member: bad, message: bad, next: `\`${bad}\`` } as const;
+  const last = {
+    repair: "restore",
+    at: 0,
+    subject: bad,
+    wouldWork: false,
+    problems: [obstacle],
+    untried: [bad],
+  } as const;
+  site.states[0] = { ...unobserved, rehearsals: { canRun: true, last: [last] } };
+  await page.goto(`${site.url}/#/clusters/prod/backups`);
+  for (const text of ["✕ 失敗の見込み", `${bad}: ${bad} (E_NO_SPACE)`]) await expectText(page, text);
+  expect(await page.locator("main :is(img, button)").count()).toBe(0);
+  await expectUsable(page, "obstacles");
 });
 
 it("shows markup in findings, logs, keys and past alerts as text", async () => {

@@ -98,6 +98,19 @@ it.each(["Back up", "Drill"])("starts the action %s", async (name) => {
   await expectText(page, /Result\s+✓ done/);
 });
 
+it("rehearses a restore from the view of backups, and shows the result there", async () => {
+  const page = await visit("operator");
+  await expectText(page, /Proven backup\s+(now|\d)/);
+  await page.getByRole("link", { name: "Backups" }).click();
+  await expectText(page, "No rehearsal of a restore is recorded.");
+  await page.getByRole("button", { name: "Rehearse a restore" }).click();
+  await agree(page);
+  await expectText(page, /Result\s+✓ done/);
+  await page.getByRole("link", { name: "Backups" }).click();
+  await expectText(page, /✓ would work[^]*Expected outage\s+\d/);
+  await expectUsable(page, "rehearsed");
+});
+
 it("defragments after a compaction", async () => {
   const spec = await loadSpec(at("cluster.yaml"));
   const api = await openClusterApi(spec);

@@ -27,6 +27,7 @@ export function judgeConnectionFile(file: ConnectionFile, context: FileContext):
     ...timeouts(file),
     ...healLimits(file.heal),
     ...backup({ file, spec, context }),
+    rehearsalsOfEndpoints(file),
     ...release({ file, spec }),
   ].filter((problem) => problem !== undefined);
 }
@@ -59,6 +60,13 @@ function endpoints(file: ConnectionFile): Problem[] {
     if (names.indexOf(name) === position) return [];
     return [{ code: "E_SPEC_DUPLICATE", path, message: `the endpoint ${name} is listed twice`, next: "remove one" }];
   });
+}
+
+function rehearsalsOfEndpoints({ endpoints: listed, backup: written }: ConnectionFile): Problem | undefined {
+  if (listed === undefined || written?.["rehearse-every"] === undefined) return undefined;
+  const message = "a rehearsal needs the members' hosts or containers, not only endpoints";
+  const next = "remove it, or name the members with `kube` or `container`";
+  return { code: "E_SPEC", path: ["backup", "rehearse-every"], atKey: true, message, next };
 }
 
 function metricsUrls(file: ConnectionFile): Problem | undefined {

@@ -18,6 +18,7 @@ export function resolveBackup(
     everyMs: parseDuration(written.every ?? ""),
     verify: written.verify !== "false",
     verifyEveryMs: parseDuration(written["verify-every"] ?? ""),
+    ...(written["rehearse-every"] !== undefined && { rehearseEveryMs: parseDuration(written["rehearse-every"]) }),
     archive: written.archive === "true",
     keep: keep && Object.fromEntries(Object.entries(keep).map(([rule, count]) => [rule, Number(count)])),
     compress: written.compress !== "none",

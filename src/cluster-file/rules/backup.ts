@@ -13,7 +13,7 @@ interface WithBackup extends Pick<Candidate, "context"> {
 
 export function backup({ file: { backup: written, hosts }, spec, context }: WithBackup): Problem[] {
   if (written === undefined || spec.backup === undefined) return [];
-  const { recipients, passphraseFile, caKey, controlPlane, keep, timeoutMs } = spec.backup;
+  const { recipients, passphraseFile, caKey, controlPlane, keep, timeoutMs, rehearseEveryMs = Infinity } = spec.backup;
   const problems: Problem[] = [];
   const report = (path: YamlPath, message: string, expected: string): void =>
     void problems.push({ code: "E_SPEC", path: ["backup", ...path], message, expected });
@@ -34,6 +34,7 @@ export function backup({ file: { backup: written, hosts }, spec, context }: With
   if (written.to?.length === 0) report(["to"], "no vault is listed", vaultForms);
   for (const field of ["every", "verify-every", "timeout"] as const)
     if ((parseDuration(written[field] ?? "") ?? Infinity) < 1_000) report([field], "this is too short", "1s or more");
+  if (rehearseEveryMs < 60_000) report(["rehearse-every"], "this is too short", "1m or more");
   if (timeoutMs > 86_400_000) report(["timeout"], "this is too long", "1d or less");
   if (keep !== undefined && !Object.values(keep).some((count) => count > 0))
     report(["keep"], "no rule keeps a backup", "for example { last: 24, daily: 7 }");

@@ -15,6 +15,10 @@ export const backupShape = z.strictObject({
   every: text("duration", "Time between backups, for example `1h`. Default: no schedule."),
   verify: text("flag", "Prove each new backup in a throw-away etcd. Default: true."),
   "verify-every": text("duration", "Prove the newest backup again when its proof is this old. Default: never."),
+  "rehearse-every": text(
+    "duration",
+    "Time between two rehearsals of a restore by `quorate serve`, at least 1m. Default: none.",
+  ),
   archive: text("flag", "Let `quorate serve` archive every change between backups. Default: false."),
   keep: optional(
     z.strictObject({

@@ -14,7 +14,7 @@ import type { Watched } from "./watched.js";
 import { isLocalCluster } from "../../cluster-file/local-cluster.js";
 
 export function stateOf(watched: Watched): ClusterState {
-  const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, archiver } = watched;
+  const { id, name, file, fileProblems, memory, api, hosts, hashes, backups, rehearsals, archiver } = watched;
   const { spec } = watched;
   const connection = watched.loaded?.connection;
   const { hosts: hostStates, certificates, advice, plan } = hosts.fresh ?? {};
@@ -30,10 +30,12 @@ export function stateOf(watched: Watched): ClusterState {
       ...{ ...one, learnerSince: memory.learners[one.name], host: hostStates?.[one.name] },
     })),
     certificates,
-    advice: advice && mostSevereFirst([...advice, ...(backups.fresh?.advice ?? [])]),
+    advice:
+      advice && mostSevereFirst([...advice, ...(backups.fresh?.advice ?? []), ...(rehearsals.fresh?.advice ?? [])]),
     archive: archiver.state,
     hashes: hashes.fresh,
     backups: backups.fresh?.state,
+    rehearsals: rehearsals.fresh?.state,
     diagnosis: watched.examiner.diagnosis,
     leaderChanges: memory.leaderChanges,
     alerts: memory.alerts,

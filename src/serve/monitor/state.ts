@@ -7,9 +7,11 @@ import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../../engine/diagnosis/finding.js";
 import type { ClusterVerdict, VerdictQuorum } from "../../engine/observe/verdict.js";
 import type { HealingState, Incident } from "./incident-state.js";
+import type { RehearsalsState } from "./rehearsal-state.js";
 import type { PlanView, ProblemView, RunRow } from "./views.js";
 
 export type * from "./incident-state.js";
+export type * from "./rehearsal-state.js";
 export type * from "./views.js";
 export type { Diagnosis, Finding };
 
@@ -51,6 +53,7 @@ export interface ClusterState {
   readonly runs: readonly RunRow[];
   /** Absent: the cluster file has no backups, or the vaults were not read yet. */
   readonly backups?: BackupsState | undefined;
+  readonly rehearsals?: RehearsalsState | undefined;
   /** Absent: the cluster file has no archive. */
   readonly archive?: ArchiveState | undefined;
   /** Newest first. */
@@ -227,7 +230,7 @@ export interface DrillState {
 }
 
 /** A backup includes its proof and retention. */
-export type Job = "backup" | "proof" | "drill" | "renewal";
+export type Job = "backup" | "proof" | "drill" | "renewal" | "rehearsal";
 
 export interface ScheduleState {
   readonly job: Job;

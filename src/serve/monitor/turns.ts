@@ -18,6 +18,7 @@ import { observeHostsState } from "./observe/hosts.js";
 import { diagnoseObserved } from "./observe/evidence.js";
 import { isAnswering, observeMetrics } from "./observe/metrics.js";
 import { drillsOf } from "./observe/drills.js";
+import { observeRehearsals } from "./observe/rehearsals.js";
 import { compareSeenMembers, observeWithoutHosts } from "./observe/without-hosts.js";
 import type { OpenCluster } from "./open-cluster.js";
 import { driftLine, hasDrifted } from "./drift.js";
@@ -160,6 +161,11 @@ export async function backupsTurn(watched: Watched): Promise<void> {
   await watched.backups.take(() =>
     watched.asking(({ connection, world }) => observeVaults(connection, world, watched.backups.value)),
   );
+}
+
+export async function rehearsalsTurn(watched: Watched): Promise<void> {
+  const hasTestedBackup = watched.backups.fresh?.state?.latestProven !== undefined;
+  await watched.rehearsals.take(() => watched.asking((cluster) => observeRehearsals(cluster, hasTestedBackup)));
 }
 
 export const journalsTurn = (watched: Watched): Promise<void> =>

@@ -3,7 +3,7 @@ import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
 import type { IncidentCause } from "./incident-state.js";
 
-export type Action = "apply" | "backup" | "defragment" | "drill";
+export type Action = "apply" | "backup" | "defragment" | "drill" | "rehearse";
 
 /** fix: the repair of `quorate doctor --fix`. */
 export type RunKind = Action | "fix";

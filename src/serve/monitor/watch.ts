@@ -17,6 +17,7 @@ import {
   metricsTurn,
   nodesTurn,
   recordsTurn,
+  rehearsalsTurn,
   runsTurn,
 } from "./turns.js";
 import type { Watched } from "./watched.js";
@@ -71,6 +72,7 @@ export function watch(watched: Watched, delayMs: number): void {
   observer("hashes", () => paces.hashes, hashesTurn);
   observer("backups", () => paces.backups, backupsTurn);
   withFile("backup-signs", () => paces.api, backupSignsTurn);
+  withFile("rehearsals", () => paces.api, rehearsalsTurn);
   withFile("runs", () => Math.min(paces.api, isRunning() ? liveRunMs : Infinity), runsTurn);
   withFile("records", () => (isRunning() ? paces.api : paces.standby), recordsTurn());
   withFile("journals", () => paces.standby, journalsTurn);

@@ -27,6 +27,7 @@ import type { VaultsState } from "./observe/backups.js";
 import { collectEvidence } from "./observe/evidence.js";
 import type { HostsState } from "./observe/hosts.js";
 import type { MetricsState } from "./observe/metrics.js";
+import type { ObservedRehearsals } from "./observe/rehearsals.js";
 import { Reading } from "./observe/reading.js";
 import { openCluster, type OpenCluster } from "./open-cluster.js";
 import { fileProblemsOf, messageOf } from "./problems.js";
@@ -64,6 +65,7 @@ export class Watched {
   listing: MemberListing | undefined;
   readonly hashes: Reading<HashState>;
   readonly backups: Reading<VaultsState>;
+  readonly rehearsals: Reading<ObservedRehearsals>;
   readonly archiver: Archiver = new Archiver(this);
   readonly healer: Healer = new Healer(this);
   drills: readonly DrillState[] | undefined;
@@ -110,6 +112,7 @@ export class Watched {
     });
     this.hashes = new Reading(paces.hashes);
     this.backups = new Reading(paces.backups);
+    this.rehearsals = new Reading(paces.api);
     this.kept = new KeptWorld((connection) => openCluster(shared, connection, { observing: true }));
     if (given !== undefined) this.loaded = { connection: given, text: "", named: {} };
     this.reload();

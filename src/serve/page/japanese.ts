@@ -1,8 +1,10 @@
 /** Every text of the page, in English and Japanese. */
 import { incidentWords } from "./japanese-incidents.js";
+import { rehearsalWords } from "./japanese-rehearsals.js";
 
 export const japanese = {
   ...incidentWords,
+  ...rehearsalWords,
 
   // Signing in, and the frame
   "Sign in": "サインイン",

@@ -9,7 +9,7 @@ import { atLeast, sameOrigin } from "./guards.js";
 import type { RunKind } from "./protocol.js";
 import { clusterView, fleetView, updates } from "./updates.js";
 
-const actions: readonly RunKind[] = ["apply", "backup", "defragment", "drill", "fix"];
+const actions: readonly RunKind[] = ["apply", "backup", "defragment", "drill", "rehearse", "fix"];
 const credentials = z.object({ token: z.string() });
 const consent = z.object({
   digest: z.string().check(z.regex(/^\w{1,64}$/)),

@@ -1,6 +1,13 @@
-/** Metrics about the safety of the data: hashes, backups, the archive and drills. */
+/** Metrics about the safety of the data: hashes, backups, the archive, drills and rehearsals. */
 import { drillVerdicts } from "../../../adapters/records/drill-report.js";
-import { age, labelled, ofCluster, oneOf, seconds, whileFresh } from "./metric.js";
+import type { RehearsalState } from "../state.js";
+import { age, labelled, ofCluster, oneOf, seconds, whileFresh, type Metric, type Value } from "./metric.js";
+
+/** Without samples where no rehearsal can run, since none could replace an old result. */
+const ofRehearsal = (name: string, help: string, read: (last: RehearsalState) => Value): Metric =>
+  labelled(name, help, ({ rehearsals }) =>
+    rehearsals?.canRun === true ? rehearsals.last?.map((last) => [{ repair: last.repair }, read(last)]) : [],
+  );
 
 export const dataMetrics = [
   ...whileFresh("hashes", [
@@ -34,4 +41,9 @@ export const dataMetrics = [
     oneOf("verdict", drillVerdicts, last?.verdict),
   ),
   ofCluster("drill_timestamp_seconds", "When the last drill began.", ({ drills: [last] }) => seconds(last?.at)),
+  ofRehearsal("rehearsal_would_work", "Whether the last rehearsal found no obstacle.", ({ wouldWork }) => wouldWork),
+  ofRehearsal("rehearsal_timestamp_seconds", "When the last rehearsal ended.", ({ at }) => seconds(at)),
+  ofRehearsal("rehearsal_outage_seconds", "The outage that it expects, if the repair would work.", ({ outageMs }) =>
+    seconds(outageMs),
+  ),
 ];

@@ -3,7 +3,7 @@ import { expiryLimits, type ExpiryLimit } from "../../../use-cases/certificates/
 import { driftLine } from "../drift.js";
 import { entryLine } from "../heal/incidents.js";
 import { isOutage } from "../outage.js";
-import type { Alert, CertificateState, ClusterState, MemberState } from "../state.js";
+import type { Alert, CertificateState, ClusterState, MemberState, RehearsalState } from "../state.js";
 
 /** A message: the condition holds. false: it does not. undefined: unknown, so an alert neither starts nor ends. */
 export type Finding = string | false | undefined;
@@ -41,6 +41,11 @@ const above = (value: number | undefined, limit: number | undefined, message: st
 function withCauses(message: string, verdict: ClusterState["verdict"], member?: string): string {
   const causes = (verdict?.causes ?? []).filter(({ members }) => member === undefined || members.includes(member));
   return [message, ...causes.map(({ what }) => what)].join("; ");
+}
+
+function rehearsalFailure({ repair, problems: [first] }: RehearsalState): string {
+  const obstacle = [first?.member, first?.message].filter((part) => part !== undefined);
+  return [`the last rehearsal of ${repair} found an obstacle`, ...obstacle].join(": ");
 }
 
 /** By the command of a condition: the one to use where it needs hosts. */
@@ -162,6 +167,10 @@ export const conditions: Readonly<Record<string, Condition>> = {
     const last = drills.find(({ verdict }) => verdict !== "inconclusive");
     return last && last.verdict === "violated" && `the last drill violated a guarantee: ${last.name}`;
   }),
+  "rehearsal-failed": warning("quorate advise", ({ rehearsals }) =>
+    // Where no rehearsal can run, none could end the alert.
+    rehearsals?.last?.map((one) => [one.repair, rehearsals.canRun && !one.wouldWork && rehearsalFailure(one)]),
+  ),
   healing: {
     ...warning("quorate doctor", ({ incidents: [newest] = [] }) => {
       const last = newest?.entries.findLast(({ kind, reason }) => kind !== "noticed" && reason.id !== "run");

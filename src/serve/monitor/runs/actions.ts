@@ -7,17 +7,25 @@ import type { Watched } from "../watched.js";
 import { backup } from "./backup-tasks.js";
 import { fixCommand, fixTask } from "./fix-task.js";
 import { apply, defragment, drill } from "./goal-tasks.js";
+import { rehearsalCommand, rehearsalTask } from "./rehearsal-task.js";
 import { inOwnWorld, runTask, type PlannedTask, type Task } from "./task.js";
 
-const actions: Readonly<Record<Action, { readonly command: string; readonly task: Task }>> = {
+interface Kind {
+  readonly command: string;
+  readonly task: Task;
+}
+
+const actions: Readonly<Record<Exclude<Action, "rehearse">, Kind>> = {
   apply: { command: "quorate up", task: apply },
   defragment: { command: "quorate defrag", task: defragment },
   backup: { command: "quorate backup", task: backup },
   drill: { command: "quorate drill", task: drill },
 };
 
-const kindOf = (watched: Watched, action: RunKind, acceptsLoss = false): (typeof actions)[Action] =>
-  action === "fix" ? { command: fixCommand, task: fixTask(watched, acceptsLoss) } : actions[action];
+function kindOf(watched: Watched, action: RunKind, acceptsLoss = false): Kind {
+  if (action === "fix") return { command: fixCommand, task: fixTask(watched, acceptsLoss) };
+  return action === "rehearse" ? { command: rehearsalCommand, task: rehearsalTask(watched) } : actions[action];
+}
 
 export async function prepare(watched: Watched, action: RunKind): Promise<Prepared> {
   const { connection } = watched.demandFile();

@@ -4,6 +4,7 @@ import { renews } from "../../../cluster-file/maintenance.js";
 import { issuerOf, platformKeeps } from "../../../platforms/of-cluster.js";
 import { dueBackup, dueProof } from "../runs/backup-tasks.js";
 import { drill, renewal } from "../runs/goal-tasks.js";
+import { rehearsalCommand, rehearsalTask } from "../runs/rehearsal-task.js";
 import type { Task } from "../runs/task.js";
 import type { Job } from "../state.js";
 import type { Watched } from "../watched.js";
@@ -12,13 +13,15 @@ export interface JobKind {
   readonly job: Job;
   /** What does the same on the command line. */
   readonly command: string;
-  readonly task: Task;
-  /** It changes the cluster, so it starts only in the maintenance window. */
+  task(watched: Watched): Task;
+  /** It changes the cluster or loads its disks, so it starts only in the maintenance window. */
   readonly inWindow?: true;
   /** undefined: the file does not schedule it. */
   everyMs(connection: Connection): number | undefined;
   /** When anybody last did it, as observed: 0 for never, undefined when it has to wait for an observation. */
   doneAt(watched: Watched): number | undefined;
+  /** It stays due, and does not start now. */
+  isHeld?(watched: Watched): boolean;
   /** @returns the time at which it is due, whatever the window says, if it would be too late at `plannedAt` */
   urgentAt?(watched: Watched, plannedAt: number): number | undefined;
 }
@@ -46,19 +49,29 @@ function renewalBeforeExpiry(watched: Watched, plannedAt: number): number | unde
   return late.length === 0 ? undefined : Math.min(...late.map(({ dueAt }) => dueAt));
 }
 
+const hasIncident = ({ healer }: Watched): boolean => healer.incidents.open !== undefined;
+
+/** It waits for the first backup and its test restore. A record that cannot be read fails the job. */
+function rehearsedAt({ rehearsals, backups }: Watched): number | undefined {
+  const [records, vaults] = [rehearsals.value?.state, backups.value];
+  if (records === undefined || vaults?.state?.latest === undefined) return undefined;
+  if (vaults.state.latestProven === undefined && vaults.due === "proof") return undefined;
+  return records.last?.find(({ repair }) => repair === "restore")?.at ?? 0;
+}
+
 export const jobs: readonly JobKind[] = [
   {
-    ...{ job: "backup", command: "quorate backup", task: dueBackup },
+    ...{ job: "backup", command: "quorate backup", task: () => dueBackup },
     everyMs: ({ backup }) => backup?.everyMs,
     doneAt: ({ backups }) => backups.value && (backups.value.state?.latest?.at ?? 0),
   },
   {
-    ...{ job: "proof", command: "quorate backup verify", task: dueProof },
+    ...{ job: "proof", command: "quorate backup verify", task: () => dueProof },
     everyMs: ({ backup }) => backup?.verifyEveryMs ?? (backup?.verify === true ? backup.everyMs : undefined),
     doneAt: ({ backups: { value } }) => (value?.due === "proof" ? 0 : value?.state?.latestProven?.provenAt),
   },
   {
-    ...{ job: "renewal", command: "quorate certs renew", task: renewal, inWindow: true },
+    ...{ job: "renewal", command: "quorate certs renew", task: () => renewal, inWindow: true },
     everyMs: (connection) =>
       renews(connection) && specBehind(connection)?.tls !== undefined && !platformKeeps(connection, "certificates")
         ? hourMs
@@ -67,8 +80,16 @@ export const jobs: readonly JobKind[] = [
     urgentAt: renewalBeforeExpiry,
   },
   {
-    ...{ job: "drill", command: "quorate drill", task: drill, inWindow: true },
+    ...{ job: "drill", command: "quorate drill", task: () => drill, inWindow: true },
     everyMs: (connection) => specBehind(connection)?.drill?.everyMs,
     doneAt: ({ drills, memory }) => drills && Math.max(drills[0]?.at ?? 0, memory.drilledAt ?? 0),
+  },
+  {
+    ...{ job: "rehearsal", command: rehearsalCommand, inWindow: true },
+    task: (watched) => rehearsalTask(watched, () => hasIncident(watched)),
+    everyMs: ({ backup }) => backup?.rehearseEveryMs,
+    doneAt: rehearsedAt,
+    // An incident begins only after its trouble has lasted for a while.
+    isHeld: (watched) => hasIncident(watched) || watched.api.fresh?.health !== "healthy",
   },
 ];

@@ -18,10 +18,11 @@ export async function runDue(watched: Watched): Promise<void> {
   }
 }
 
-function mayStart(watched: Watched, { job }: JobKind): boolean {
+function mayStart(watched: Watched, kind: JobKind): boolean {
+  if (kind.isHeld?.(watched) === true) return false;
   const { duty, busy, fileProblems, signal, runs } = watched;
   if (duty?.role !== "active" || busy !== undefined || fileProblems.length > 0 || signal.aborted) return false;
-  const isDue = schedulesOf(watched).some((one) => one.job === job && (one.nextAt ?? Infinity) <= Date.now());
+  const isDue = schedulesOf(watched).some((one) => one.job === kind.job && (one.nextAt ?? Infinity) <= Date.now());
   return isDue && runs.rows.every(({ outcome }) => outcome !== "running");
 }
 
@@ -29,7 +30,7 @@ async function runJob(watched: Watched, { job, task, command }: JobKind): Promis
   const at = Date.now();
   watched.job = job;
   watched.changed();
-  const ended = await runTask(watched, task, `${command} (serve: schedule)`, {}).catch(
+  const ended = await runTask(watched, task(watched), `${command} (serve: schedule)`, {}).catch(
     (error: unknown): Ended | undefined => {
       if (watched.signal.aborted) return undefined;
       watched.log("warn", `the scheduled ${job} did not start: ${messageOf(error)}`);

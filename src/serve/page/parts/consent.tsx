@@ -15,6 +15,7 @@ const actionNames = {
   backup: "Back up",
   defragment: "Defragment",
   drill: "Drill",
+  rehearse: "Rehearse a restore",
   fix: "Fix",
 } as const;
 

@@ -19,6 +19,7 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "resolved",
     "on",
     "usable",
+    "would work",
   ],
   warn: [
     "slow",
@@ -50,6 +51,7 @@ const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
     "expired",
     "not ready",
     "unusable",
+    "would not work",
   ],
 };
 export const signs = { good: "✓", warn: "▲", bad: "✕", dim: "○" } as const;

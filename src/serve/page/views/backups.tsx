@@ -1,12 +1,14 @@
 import { bytes, duration, ifKnown } from "../format.js";
 import { Freshness } from "../parts/freshness.js";
 import { Card, Facts, Table, when } from "../parts/layout.js";
+import { Rehearsals } from "../parts/rehearsals.js";
 import { Notice, Status } from "../parts/status.js";
 import { t } from "../words.js";
 import type { ViewProps } from "./view.js";
 
-export const Backups = ({ cluster, cluster: { backups, archive } }: ViewProps) => (
+export const Backups = ({ cluster, live, cluster: { backups, archive } }: ViewProps) => (
   <>
+    <Rehearsals cluster={cluster} live={live} />
     <Card title="Backups">
       <Freshness cluster={cluster} source="backups" />
       {backups?.overdue && (

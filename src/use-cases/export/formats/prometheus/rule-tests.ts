@@ -11,6 +11,7 @@ const examples: Labels = {
   source: "hosts",
   task: "backup",
   spare: "d",
+  repair: "restore",
 };
 
 /** @param ruleFile path of the rule file, relative to the file of the tests */

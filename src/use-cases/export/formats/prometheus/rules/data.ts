@@ -1,4 +1,4 @@
-/** Corruption, backups, the archive and drills. */
+/** Corruption, backups, the archive, drills and rehearsals. */
 import { perCluster, when, type AlertRule } from "../rule.js";
 
 export const dataRules: readonly AlertRule[] = [
@@ -58,5 +58,16 @@ export const dataRules: readonly AlertRule[] = [
     runbook:
       "Run `quorate drills`, and `quorate drills RUN` for the findings. After a lost write or a stale read, run " +
       "`quorate hash-check`. The alert ends with the next `quorate drill` that is not violated.",
+  },
+  {
+    ...{ alert: "QuorateRehearsalFailed", severity: "warning", minutes: 1 },
+    expr: "max by (cluster, repair) (quorate_rehearsal_would_work == 0)",
+    fires: { quorate_rehearsal_would_work: 0 },
+    quiet: [{ quorate_rehearsal_would_work: 1 }],
+    summary: "the last rehearsal of <repair> found an obstacle",
+    runbook:
+      "The repair would not work if it were needed now. Run `quorate advise` as the user of `quorate serve`; it " +
+      "names the obstacle, its remedy, and the command that repeats the rehearsal. The alert ends with the next " +
+      "rehearsal of this repair that finds no obstacle.",
   },
 ];

@@ -1,0 +1,48 @@
+/** The last rehearsals in the operator's records, whoever has run them. */
+import type { Rehearsal, RehearsalProblem } from "../../../adapters/records/rehearsal.js";
+import { adviseOnRehearsals, canRehearse } from "../../../engine/diagnosis/advice/rehearsals.js";
+import { lastRehearsals } from "../../../use-cases/inspect/last-rehearsals.js";
+import type { OpenCluster } from "../open-cluster.js";
+import { withoutLogins } from "../problems.js";
+import type { AdviceState, ProblemView, RehearsalState, RehearsalsState } from "../state.js";
+
+export interface ObservedRehearsals {
+  readonly state: RehearsalsState;
+  /** What `quorate advise` says about them. */
+  readonly advice: readonly AdviceState[];
+}
+
+export async function observeRehearsals(
+  { connection, world }: OpenCluster,
+  hasTestedBackup: boolean,
+): Promise<ObservedRehearsals> {
+  const last = await lastRehearsals(connection, () => world.recordsFolder());
+  return {
+    state: { canRun: canRehearse(connection), last: last.rehearsals?.map(rehearsalState), error: last.rehearsalsError },
+    advice: adviseOnRehearsals(connection, { ...last, hasTestedBackup, now: Date.now() }),
+  };
+}
+
+const rehearsalState = (rehearsal: Rehearsal): RehearsalState => ({
+  repair: rehearsal.repair,
+  at: Date.parse(rehearsal.at),
+  subject: rehearsal.subject,
+  wouldWork: rehearsal.wouldWork,
+  outageMs: rehearsal.outageSeconds === undefined ? undefined : rehearsal.outageSeconds * 1_000,
+  problems: [
+    ...rehearsal.obstacles.map((one) => problemView(one, "refuse")),
+    ...rehearsal.warnings.map((one) => problemView(one, "warn")),
+  ],
+  untried: rehearsal.untried,
+});
+
+function problemView(problem: RehearsalProblem, severity: ProblemView["severity"]): ProblemView {
+  const { code, member, message, found, next } = problem;
+  return {
+    code,
+    severity,
+    member,
+    message: withoutLogins(found === undefined ? message : `${message}: ${found}`),
+    next,
+  };
+}

@@ -1,0 +1,101 @@
+/** `quorate restore --rehearse`, for the page and for its schedule. */
+import type { Rehearsal } from "../../../adapters/records/rehearsal.js";
+import { QuorateError } from "../../../base/errors/errors.js";
+import { sha256Of } from "../../../base/files/digest.js";
+import type { Spec } from "../../../cluster-file/spec.js";
+import { lockedBy } from "../../../engine/apply/lock.js";
+import type { Context } from "../../../library/context.js";
+import { rehearse } from "../../../library/rehearse/rehearse.js";
+import { outcomeText } from "../../../render/last-rehearsals-text.js";
+import { titleOf } from "../../../render/rehearsal-text.js";
+import { lockHolders } from "../../../use-cases/change/locking.js";
+import type { OpenCluster } from "../open-cluster.js";
+import type { StepView } from "../state.js";
+import type { Watched } from "../watched.js";
+import { journalled } from "./journalled.js";
+import { repairContext } from "./repair-context.js";
+import type { Ended, PlannedTask, RunContext, Task } from "./task.js";
+
+export const rehearsalCommand = "quorate restore --rehearse";
+
+/** @param mustYield asked while it runs; true interrupts it, so that it holds up no repair */
+export function rehearsalTask(watched: Watched, mustYield: () => boolean = () => false): Task {
+  return {
+    plan: async ({ connection }) =>
+      planOf(await repairContext(watched, connection, { command: "quorate serve" }).readSpec()),
+    async run(cluster, run, admit) {
+      const context = repairContext(watched, cluster.connection, { command: run.command, text: run.file });
+      if (!admit(planOf(await context.readSpec()))) return undefined;
+      await demandUnlocked(context);
+      const yielding = new AbortController();
+      function look(): void {
+        if (mustYield()) yielding.abort(new QuorateError("E_CHANGED", "the rehearsal gave way to an incident"));
+      }
+      const timer = setInterval(look, watched.shared.paces.api);
+      try {
+        return await rehearseInJournal(cluster, context, run, yielding);
+      } finally {
+        clearInterval(timer);
+        watched.wake("rehearsals");
+      }
+    },
+  };
+}
+
+/**
+ * An obstacle is a result and has its own alert, so the job counts as done.
+ * @throws QuorateError E_LOCKED, or the reason of `yielding`: there is no result, and the journal ends as interrupted
+ */
+async function rehearseInJournal(
+  cluster: OpenCluster,
+  context: Context,
+  run: RunContext,
+  yielding: AbortController,
+): Promise<Ended> {
+  const signal = AbortSignal.any([run.signal, yielding.signal]);
+  let result: Rehearsal | undefined;
+  const ended = await journalled(cluster, { ...run, signal }, async (note) => {
+    result = await rehearse(context, { signal }).catch((error: unknown) => {
+      if (error instanceof QuorateError && error.code === "E_LOCKED") yielding.abort(error);
+      throw error;
+    });
+    for (const line of linesOf(result)) note(line);
+    const [first] = result.obstacles;
+    return first && new QuorateError(first.code, first.message, { next: first.next });
+  });
+  if (result !== undefined) return { ...ended, ok: true, message: `a restore ${outcomeText(result)}` };
+  yielding.signal.throwIfAborted();
+  return ended;
+}
+
+/**
+ * A rehearsal takes the lock only after it has fetched and started the backup, which is too much to repeat until the
+ * lock is free. A host that cannot be asked is left to the rehearsal. @throws QuorateError E_LOCKED
+ */
+async function demandUnlocked(context: Context): Promise<void> {
+  const [held] = await context.inWorld({ observing: true }, lockHolders).catch(() => []);
+  if (held !== undefined) throw lockedBy(held.member, held.holder);
+}
+
+function planOf({ name, members }: Spec): PlannedTask {
+  const step = (member: string, title: string): StepView => ({
+    ...{ member, title },
+    ...{ sign: "~", risk: "none", removes: [], diffs: [] },
+  });
+  const steps = [
+    step(name, "start the latest restore-tested backup in a throw-away etcd on this machine"),
+    ...members.map((member) => step(member.name, "try what a restore needs, stage the data, and remove it again")),
+  ];
+  const quorum = "the quorum is not affected";
+  const stages = [{ title: "rehearse a restore", quorum, steps }];
+  return {
+    plan: { summary: "No member stops, and no key is written.", refused: false, quorum, stages, problems: [] },
+    digest: sha256Of(JSON.stringify(steps)),
+  };
+}
+
+const linesOf = (rehearsal: Rehearsal): string[] => [
+  ...rehearsal.tried.map(({ what }) => `tried: ${what}`),
+  ...rehearsal.untried.map((what) => `not tried: ${what}`),
+  `the ${titleOf(rehearsal)} ${outcomeText(rehearsal)}`,
+];

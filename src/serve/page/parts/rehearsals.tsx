@@ -1,0 +1,58 @@
+/** The last rehearsal of each repair, with its obstacles. */
+import type { JSX } from "preact";
+import type { RehearsalState } from "../../web/protocol.js";
+import { duration } from "../format.js";
+import type { ViewProps } from "../views/view.js";
+import { t } from "../words.js";
+import { ActionButton } from "./consent.js";
+import { Card, Facts, Message, when } from "./layout.js";
+import { Notice, problemNotice, Status } from "./status.js";
+
+const repairNames = { restore: "Restore", recover: "Recovery", rebuild: "Rebuild" } as const;
+
+export function Rehearsals({ cluster: { rehearsals }, live }: Omit<ViewProps, "item">): JSX.Element | null {
+  if (rehearsals === undefined) return null;
+  const { canRun, last, error } = rehearsals;
+  if (!canRun && last?.length === 0) return null;
+  return (
+    <Card title="Rehearsals">
+      {error !== undefined && <Notice is="unknown" message={error} />}
+      {last?.every(({ repair }) => repair !== "restore") && (
+        <p class="dim">{t("No rehearsal of a restore is recorded.")}</p>
+      )}
+      {last?.map((one) => (
+        <Result key={one.repair} rehearsal={one} />
+      ))}
+      {canRun && (
+        <div class="row">
+          <ActionButton live={live} action="rehearse" />
+        </div>
+      )}
+    </Card>
+  );
+}
+
+function Result({ rehearsal }: { rehearsal: RehearsalState }): JSX.Element {
+  const { repair, at, subject, wouldWork, outageMs, problems, untried } = rehearsal;
+  return (
+    <div class="stack">
+      <h3>{t(repairNames[repair])}</h3>
+      <Facts
+        of={{
+          Result: <Status is={wouldWork ? "would work" : "would not work"} />,
+          Time: when(at),
+          ...(subject !== undefined && { "Rehearsed with": <span lang="en">{subject}</span> }),
+          ...(outageMs !== undefined && { "Expected outage": outageMs === 0 ? t("none") : duration(outageMs) }),
+          ...(untried.length > 0 && {
+            "Not tried": untried.map((text) => (
+              <p>
+                <Message text={text} />
+              </p>
+            )),
+          }),
+        }}
+      />
+      {problems.map(problemNotice)}
+    </div>
+  );
+}
