@@ -31,7 +31,10 @@ export function adviseOnRehearsals(connection: Connection, input: AdvisedRehears
     ...(rehearsalsError === undefined ? [] : [unknown(rehearsalsError)]),
     ...(canRehearse(connection) && input.hasTestedBackup ? unrehearsed(connection, input) : []),
   ];
-  return drafts.map((draft) => inWords(draft, siteOfCluster(connection)));
+  const { file, workload, words } = connection;
+  // The words of a workload lead to its members, but not to the records and the vaults of its file.
+  const site = siteOfCluster({ ...connection, words: workload && file !== undefined ? ["-f", file] : words });
+  return drafts.map((draft) => inWords(draft, site));
 }
 
 /** The first obstacle, and how many follow. */
