@@ -21,7 +21,7 @@ export const maintenanceShape = z.strictObject({
       ),
       z.overwrite(windowText),
     ),
-    "When scheduled drills, rehearsals and renewals may start, such as `Sat,Sun 02:00-04:00`. Default: any time.",
+    "When scheduled drills, rehearsals and renewals may start, such as `Sat,Sun 02:00-04:00`. Default: always.",
   ),
   zone: optional(
     z.string().check(z.refine(isZone, "a time zone, for example Asia/Tokyo")),
