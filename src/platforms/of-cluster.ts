@@ -16,10 +16,18 @@ export const siteOfCluster = (cluster: Connection): Site => ({
   canRepair: cluster.canRepair,
   owner: cluster.workload?.owner,
   quorateWords: cluster.words ?? [],
+  kubectlWords: kubectlWordsOfFile(cluster),
   sudo: cluster.sudo,
   members: cluster.workload?.members.map(inContainer) ?? [],
   issuer: issuerOf(cluster),
 });
+
+export function kubectlWordsOfFile({ file, workload }: Connection): string[] | undefined {
+  const place = workload?.members[0]?.place;
+  if (file === undefined || place?.kind !== "pod") return undefined;
+  const flags = { "--context": place.kubectl.context, "--kubeconfig": place.kubectl.kubeconfig };
+  return Object.entries(flags).flatMap(([flag, value]) => (value === undefined ? [] : [flag, value]));
+}
 
 const inContainer = ({ name, place, settings, peer, storage }: WorkloadMember): SiteMember => ({
   name,

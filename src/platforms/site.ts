@@ -14,6 +14,8 @@ export interface Site {
   /** What a command must repeat to reach the cluster, and the vaults. etcdctl's are absent without an endpoint. */
   readonly quorateWords: readonly string[];
   readonly vaultWords?: readonly string[] | undefined;
+  /** Set where quorate's do not have them, as when a file names the context. */
+  readonly kubectlWords?: readonly string[] | undefined;
   readonly etcdctlWords?: readonly string[] | undefined;
   readonly sudo?: Sudo | undefined;
   /** Milliseconds since the epoch. Data that is set aside gets this time in its name. */

@@ -30,13 +30,6 @@ test("a failed rehearsal is a warning with the obstacle, its remedy, and the com
   ]);
 });
 
-test("pods of a connection file are rehearsed through that file, which names their records", () => {
-  const workload = { members: [] } as unknown as Connection["workload"];
-  expect(advise({ ...pods, workload, file: "/srv/shop.yaml" }, {})).toMatchObject([
-    { commands: [["quorate", "restore", "--rehearse", "-f", "/srv/shop.yaml"]] },
-  ]);
-});
-
 test.each([
   ["recover", "a", "`quorate recover --rehearse`"],
   ["rebuild", "b", "`quorate rebuild b --rehearse`"],

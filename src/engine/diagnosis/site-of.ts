@@ -22,6 +22,7 @@ export function siteOf(evidence: ClusterEvidence): Site {
     canRepair: access.canRepair,
     quorateWords: wordsOfFlags(access.flags),
     etcdctlWords: access.etcdctlFlags === undefined ? undefined : wordsOfFlags(access.etcdctlFlags),
+    kubectlWords: access.kubectlFlags === undefined ? undefined : wordsOfFlags(access.kubectlFlags),
     sudo: access.sudo,
     at,
     issuer: access.issuer,

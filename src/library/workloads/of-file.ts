@@ -16,8 +16,8 @@ export async function withMembersFound(ofFile: Connection, options: SearchOption
     ...written,
     name: sought.name ?? found.name,
     members: found.members,
-    // Advised commands of kubectl take their context from these.
-    words: found.words,
+    // Those of the workload lead to its members, but not to the records and the vaults of the file.
+    words: written.words ?? (written.file === undefined ? found.words : ["-f", written.file]),
     login: { ...login, user: login?.user ?? found.login?.user },
   };
 }

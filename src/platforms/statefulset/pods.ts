@@ -43,7 +43,8 @@ export const kubectl = (site: Site, ...args: readonly Word[]): Command =>
   line("kubectl", ...contextOf(site), "-n", namespaceOf(site), ...args);
 
 /** kubectl has the same flags for them as quorate. */
-export const contextOf = ({ quorateWords: words }: Site): string[] =>
+export const contextOf = ({ kubectlWords, quorateWords: words }: Site): readonly string[] =>
+  kubectlWords ??
   words.flatMap((word, index) => (["--context", "--kubeconfig"].includes(word) ? words.slice(index, index + 2) : []));
 
 /** A rolling update would also restart members that the quorum needs. */

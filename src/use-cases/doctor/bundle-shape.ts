@@ -239,6 +239,7 @@ export const evidenceShape: z.ZodType = object({
     canRepair: flag.optional(),
     sudo: z.enum(["had", "needs"]).optional(),
     etcdctlFlags: flags.optional(),
+    kubectlFlags: flags.optional(),
     platform: text.optional(),
     owner: text.optional(),
     issuer: object({ hasOwnCa: flag, canIssue: flag }).optional(),

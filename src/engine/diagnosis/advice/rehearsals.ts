@@ -31,9 +31,7 @@ export function adviseOnRehearsals(connection: Connection, input: AdvisedRehears
     ...(rehearsalsError === undefined ? [] : [unknown(rehearsalsError)]),
     ...(canRehearse(connection) && input.hasTestedBackup ? unrehearsed(connection, input) : []),
   ];
-  const { file, workload, words } = connection;
-  // The words of a workload lead to its members, but not to the records and the vaults of its file.
-  const site = siteOfCluster({ ...connection, words: workload && file !== undefined ? ["-f", file] : words });
+  const site = siteOfCluster(connection);
   return drafts.map((draft) => inWords(draft, site));
 }
 

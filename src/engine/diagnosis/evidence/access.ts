@@ -4,7 +4,7 @@ import { connectionFlags, hasClusterFile, type Connection } from "../../../clust
 import type { Login } from "../../../cluster-file/login.js";
 import { wasFound } from "../../../cluster-file/target.js";
 import { releasedKeysOf } from "../../../platforms/kubeadm/released.js";
-import { issuerOf } from "../../../platforms/of-cluster.js";
+import { issuerOf, kubectlWordsOfFile } from "../../../platforms/of-cluster.js";
 import type { Access } from "./cluster-evidence.js";
 
 export const accessToFiles: Access = { kind: "files", flags: "" };
@@ -25,10 +25,12 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
   };
   const flags = Object.entries(values).flatMap(([flag, value]) => (value ? [` --${flag} ${adviceWord(value)}`] : []));
   if (login.insecureSkipTlsVerify === true) flags.push(" --insecure-skip-tls-verify");
+  const kubectlWords = kubectlWordsOfFile(connection);
   return {
     kind: hasClusterFile(connection) ? "cluster-file" : "connection",
     ...(connection.canRepair === true && { canRepair: true }),
     flags: connectionFlags(connection),
+    ...(kubectlWords !== undefined && { kubectlFlags: connectionFlags({ words: kubectlWords }) }),
     ...(connection.sudo !== undefined && { sudo: connection.sudo }),
     // The URLs and certificates of members that were found may lead nowhere from this machine.
     ...(wasFound(connection) ? { owner: connection.workload?.owner } : { etcdctlFlags: flags.join("") }),

@@ -69,6 +69,8 @@ export interface Access extends ReleasedAccess {
   readonly flags: string;
   /** The same for etcdctl; absent when no endpoint is known. */
   readonly etcdctlFlags?: string | undefined;
+  /** The same for kubectl, where `flags` names a file. */
+  readonly kubectlFlags?: string | undefined;
   /** The ID of the platform, where it was not recognized but known, as from a cluster file. */
   readonly platform?: string | undefined;
   readonly issuer?: Issuer | undefined;
