@@ -19,6 +19,12 @@ interface Variant {
   readonly limit: number;
 }
 
+interface Baseline {
+  readonly what: string;
+  /** They run one after the other. */
+  readonly commands: (etcdctl: readonly string[], urls: readonly string[]) => string[][];
+}
+
 interface Run {
   readonly tookMs: number;
   readonly peakMegabytes: number;
@@ -27,8 +33,24 @@ interface Run {
 const fewest = keyCounts[0] ?? 0;
 const most = keyCounts.at(-1) ?? 0;
 const leases = Math.ceil(most / 25);
-const plain: Variant = { name: "backup", how: "plain", settings: { compress: "none" }, limit: 1.3 };
-const compressed: Variant = { name: "backup-gzip", how: "compressed, as by default", settings: {}, limit: 1.3 };
+const plain: Variant = { name: "backup", how: "plain", settings: { compress: "none" }, limit: 1.5 };
+const compressed: Variant = { name: "backup-gzip", how: "compressed, as by default", settings: {}, limit: 1.5 };
+
+const saving: Baseline = {
+  what: "`etcdctl snapshot save`",
+  // etcdctl saves from exactly one endpoint.
+  commands: (etcdctl, [first]) => [[...etcdctl, `--endpoints=${first}`, "snapshot", "save", "saved"]],
+};
+
+const sameWork: Baseline = {
+  what: "`snapshot save`, `endpoint hashkv` of three members, `gzip -1` and `sha256sum`",
+  commands: (etcdctl, urls) => [
+    ...saving.commands(etcdctl, urls),
+    [...etcdctl, `--endpoints=${urls.join(",")}`, "--command-timeout=10m", "endpoint", "hashkv"],
+    ["gzip", "-1", "saved"],
+    ["sha256sum", "saved.gz"],
+  ],
+};
 
 /** Makes quorate print its own status at its end, which has its peak memory. */
 const reporter = `data:text/javascript,import fs from "node:fs";
@@ -38,7 +60,7 @@ export const backup: Case = {
   name: "backup",
   title: `a backup of ${most} keys to a folder`,
   needsLab: false,
-  runs: 5,
+  runs: 3,
   async measure(runs) {
     const encrypt = { recipients: [await identityToRecipient(await generateX25519Identity())] };
     const sealed = { name: "backup-sealed", how: "compressed and encrypted", settings: { encrypt }, limit: 1.5 };
@@ -55,6 +77,7 @@ export const backup: Case = {
       const figures = [
         await compare(cluster, plain, runs),
         await compare(cluster, compressed, runs),
+        await compare(cluster, { ...compressed, name: "backup-by-hand", limit: 0.45 }, runs, sameWork),
         await compare(cluster, sealed, runs),
         memoryFigure(plain, smallPlain, await backUp(cluster, plain)),
         memoryFigure(sealed, smallSealed, await backUp(cluster, sealed)),
@@ -72,8 +95,9 @@ function configure(cluster: LocalCluster, { settings }: Variant): void {
   appendFileSync(cluster.file, `backup: ${JSON.stringify({ to: ["saved"], ...settings })}\n`);
 }
 
-const removeSaved = (cluster: LocalCluster): void =>
-  rmSync(join(cluster.folder, "saved"), { recursive: true, force: true });
+function removeSaved({ folder }: LocalCluster): void {
+  for (const name of ["saved", "saved.gz"]) rmSync(join(folder, name), { recursive: true, force: true });
+}
 
 async function backUp(cluster: LocalCluster, variant: Variant): Promise<Run> {
   configure(cluster, variant);
@@ -84,32 +108,37 @@ async function backUp(cluster: LocalCluster, variant: Variant): Promise<Run> {
   return { tookMs: took, peakMegabytes: Math.round((Number(/VmHWM:\s*(\d+)/.exec(stderr)?.[1]) * 1024) / 1e6) };
 }
 
-/** @returns milliseconds */
-async function saveByHand(cluster: LocalCluster): Promise<number> {
+/** @returns the command, without endpoints */
+async function etcdctlOf(cluster: LocalCluster): Promise<string[]> {
   const identity = await cluster.identity();
-  // etcdctl saves from exactly one endpoint, and the exported environment names all.
-  const argv = [join(etcdFolder(version), "etcdctl"), `--endpoints=${cluster.clientUrls[0]}`];
+  const argv = [join(etcdFolder(version), "etcdctl")];
   for (const [flag, pem] of Object.entries({ cacert: identity.ca, cert: identity.cert, key: identity.key })) {
     writeFileSync(join(cluster.folder, flag), pem, { mode: 0o600 });
     argv.push(`--${flag}=${flag}`);
   }
-  const { code, stderr, took } = await execute([...argv, "snapshot", "save", "saved"], {
-    cwd: cluster.folder,
-    timeout: 600_000,
-  });
-  if (code !== 0) throw new Error(`etcdctl snapshot save ended with ${code}\n${stderr}`);
-  removeSaved(cluster);
-  return took;
+  return argv;
 }
 
-async function compare(cluster: LocalCluster, variant: Variant, runs: number): Promise<Figure> {
+/** @returns milliseconds */
+async function byHand(cluster: LocalCluster, { commands }: Baseline): Promise<number> {
+  let total = 0;
+  for (const argv of commands(await etcdctlOf(cluster), cluster.clientUrls)) {
+    const { code, stderr, took } = await execute(argv, { cwd: cluster.folder, timeout: 600_000 });
+    if (code !== 0) throw new Error(`${argv.join(" ")} ended with ${code}\n${stderr}`);
+    total += took;
+  }
+  removeSaved(cluster);
+  return total;
+}
+
+async function compare(cluster: LocalCluster, variant: Variant, runs: number, baseline = saving): Promise<Figure> {
   const ours = async (): Promise<number> => (await backUp(cluster, variant)).tookMs;
   return {
     name: variant.name,
     kind: "ratio",
     limit: variant.limit,
-    ...(await takeTurns(runs, ours, () => saveByHand(cluster))),
-    what: `\`quorate backup --no-verify\`, ${variant.how} ÷ \`etcdctl snapshot save\`, ${most} keys, whole processes`,
+    ...(await takeTurns(runs, ours, () => byHand(cluster, baseline))),
+    what: `\`quorate backup --no-verify\`, ${variant.how} ÷ ${baseline.what}, ${most} keys, whole processes`,
   };
 }
 

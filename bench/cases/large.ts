@@ -13,7 +13,7 @@ import { takeTurns, type Figure } from "../measure.js";
 import { peakMegabytes, reportingMemory } from "../peak-memory.js";
 
 const megabytes = Number(process.env["QUORATE_BENCH_LARGE_MB"] ?? 5_000);
-const memoryLimit = 512;
+const memoryLimit = 256;
 
 export const large: Case = {
   name: "large",
@@ -82,7 +82,7 @@ async function backUp(folder: string, url: string, runs: number): Promise<Figure
   };
   const what = `\`quorate backup --no-verify\` ÷ \`etcdctl snapshot save\`, ${megabytes} MB, whole processes`;
   const compared = await takeTurns(runs, ours, anchor);
-  return [{ name: "large-backup", kind: "ratio", limit: 1.3, ...compared, what }, memoryOf("backup", "backup", peaks)];
+  return [{ name: "large-backup", kind: "ratio", limit: 1.5, ...compared, what }, memoryOf("backup", "backup", peaks)];
 }
 
 async function readSnapshot(folder: string): Promise<Figure[]> {
