@@ -1,7 +1,6 @@
 /** The last rehearsals in short, below the table of backups. */
-import type { Rehearsal } from "../adapters/records/rehearsal.js";
+import type { LastRehearsals, Rehearsal } from "../adapters/records/rehearsal.js";
 import { obstacleText } from "../engine/diagnosis/advice/rehearsals.js";
-import type { LastRehearsals } from "../use-cases/inspect/last-rehearsals.js";
 import { shortSpan, signedLines } from "./backup-text.js";
 import type { TextLayout } from "./error-text.js";
 import { titleOf } from "./rehearsal-text.js";

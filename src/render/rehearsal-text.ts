@@ -6,6 +6,7 @@ import { fitted, hanging } from "./wrap.js";
 
 export function titleOf({ repair, subject, cluster }: Rehearsal): string {
   if (repair === "rebuild") return `rebuild of ${subject ?? `a member of ${cluster}`}`;
+  if (repair === "restore" && subject?.endsWith(` of ${cluster}`) === true) return `restore of ${subject}`;
   return `${repair === "restore" ? "restore" : "recovery"} of ${cluster}${subject ? ` from ${subject}` : ""}`;
 }
 

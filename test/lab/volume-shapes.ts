@@ -73,7 +73,7 @@ export function podOf(
       containers: [{ ...container, env: start === "variables" ? variables : [] }],
       volumes: volumeMounts.map(({ name }) => ({ name, persistentVolumeClaim: { claimName: name } })),
     },
-  } as Pod;
+  };
 }
 
 /**

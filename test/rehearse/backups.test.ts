@@ -44,7 +44,7 @@ test("without a rehearsal, the text says nothing and the list is empty", async (
 test("a restore that would work has its age and its outage", async () => {
   await record(passed({ at: hoursAgo(5) }));
   expect(await belowTable()).toBe(
-    "✓ Rehearsed 5h ago: the restore of shop from backup 0007 of shop would work,\n  with an outage of about 6 s\n",
+    "✓ Rehearsed 5h ago: the restore of backup 0007 of shop would work, with an\n  outage of about 6 s\n",
   );
 });
 

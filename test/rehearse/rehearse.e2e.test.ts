@@ -62,7 +62,7 @@ test("a restore that fails after the members have stopped starts them again, wit
       mkdirSync(staged);
     },
   });
-  const members = Array(3).fill({ process: "serving", role: "voter", data: "own" });
+  const members = Array.from({ length: 3 }, () => ({ process: "serving", role: "voter", data: "own" }));
   await expect(restoring).rejects.toMatchObject({
     result: { outcome: "failed", undone: true, undoable: false, members },
   });

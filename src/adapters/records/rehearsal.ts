@@ -38,3 +38,10 @@ export interface Tried {
   /** Empty for what was tried on this machine. */
   readonly members: readonly string[];
 }
+
+export interface LastRehearsals {
+  /** The last one of each repair, newest first. Absent: unknown. */
+  readonly rehearsals?: readonly Rehearsal[] | undefined;
+  /** Why their record cannot be read. */
+  readonly rehearsalsError?: string | undefined;
+}

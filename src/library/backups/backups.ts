@@ -1,6 +1,7 @@
 import type { BackupState } from "../../data/backup/state.js";
 import { backupState } from "../../use-cases/backup/backup-state.js";
-import { lastRehearsals, type LastRehearsals } from "../../use-cases/inspect/last-rehearsals.js";
+import type { LastRehearsals } from "../../adapters/records/rehearsal.js";
+import { lastRehearsals } from "../../use-cases/inspect/last-rehearsals.js";
 import type { Context } from "../context.js";
 
 /** A rehearsal of `recover` or `rebuild` is listed only if it has found an obstacle. */

@@ -1,15 +1,8 @@
 /** The last rehearsals of a cluster, for the reports that show them beside other things. */
 import { recordsOf } from "../../adapters/records/healing.js";
-import type { Rehearsal } from "../../adapters/records/rehearsal.js";
+import type { LastRehearsals } from "../../adapters/records/rehearsal.js";
 import { readRehearsals } from "../../adapters/records/rehearsals.js";
 import type { Connection } from "../../cluster-file/connection.js";
-
-export interface LastRehearsals {
-  /** The last one of each repair, newest first. Absent: unknown. */
-  readonly rehearsals?: readonly Rehearsal[] | undefined;
-  /** Why their record cannot be read. */
-  readonly rehearsalsError?: string | undefined;
-}
 
 /**
  * Never rejects: a damaged record must not hide the backups.

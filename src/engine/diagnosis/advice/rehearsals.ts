@@ -38,7 +38,7 @@ export function adviseOnRehearsals(connection: Connection, input: AdvisedRehears
 /** The first obstacle, and how many follow. */
 export function obstacleText({ obstacles: [first, ...more] }: Rehearsal): string {
   if (first === undefined) return "no obstacle is recorded";
-  const member = first.member === undefined ? "" : `${first.member}: `;
+  const member = first.member === undefined || first.message.startsWith(`${first.member}: `) ? "" : `${first.member}: `;
   const others = more.length === 0 ? "" : `, and ${more.length} more`;
   return `${member}${first.message} (${first.code})${others}`;
 }
