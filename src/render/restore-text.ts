@@ -15,10 +15,10 @@ const uploadSpeed = 110_000;
 
 /** Milliseconds. Each member restores once and starts once; the constants are trials, elections and the final check. */
 export function expectedMs({ members }: Spec, prepared: PreparedRestore): number | undefined {
-  const { snapshot, measuredMs, fence } = prepared;
+  const { snapshot, measuredMs, restartMs = 0, fence } = prepared;
   if (snapshot === undefined || measuredMs === undefined) return undefined;
   if (isLocalCluster({ members })) return 3_000 + members.length * measuredMs;
-  return 15_000 + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
+  return 15_000 + restartMs + (fence === true ? 2 : 1) * measuredMs + (members.length * snapshot.length) / uploadSpeed;
 }
 
 function lossText(reverting: Reverting): string {

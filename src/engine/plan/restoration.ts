@@ -67,6 +67,8 @@ export interface PreparedRestore
   extends Pick<Restoration, "record" | "own">, Partial<Pick<Restoration, "snapshot" | "fence">> {
   /** Milliseconds that the restore into a throw-away etcd took; absent when a restore continues. */
   readonly measuredMs?: number;
+  /** What the runtime of the members adds to a stop and a start. The time of a control plane is not estimated. */
+  readonly restartMs?: number;
   /** What becomes of the keys of the v2 API, in words. */
   readonly v2Outcome?: string | undefined;
   readonly hasLater?: boolean | undefined;

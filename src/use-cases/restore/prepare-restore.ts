@@ -1,5 +1,6 @@
 /** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
 import { randomBytes } from "node:crypto";
+import { supervisorOf } from "../../adapters/host/places/supervisors.js";
 import { judgeCopies } from "../../engine/copies/judge-copies.js";
 import { servedCopy } from "../../engine/copies/served-copy.js";
 import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
@@ -8,7 +9,7 @@ import { latestRestore, type RestoreRecord } from "../../engine/observe/restore-
 import type { PreparedRestore } from "../../engine/plan/restoration.js";
 import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
 import { compareVersions } from "../../base/versions/versions.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
+import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import { contentOf, fitSnapshot } from "./fit-snapshot.js";
 import { prepareV2Keys } from "./prepare-v2-keys.js";
@@ -103,6 +104,7 @@ export async function prepareRestore(
     v2Outcome: v2.outcome,
     own: own.filter((id) => id !== undefined),
     measuredMs,
+    restartMs: platformOfCluster(spec).hasControlPlane === true ? 0 : 1_000 * (supervisorOf(spec).restartSeconds ?? 0),
     fence: choices.fence === true,
     hasLater: fetched.hasLater,
     oldRevision: live[0]?.revision,
