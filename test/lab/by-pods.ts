@@ -12,7 +12,7 @@ import { createInstalledLab } from "./kept-disks.js";
 import type { Lab } from "./lab.js";
 import { inside, namespaceOf } from "./network.js";
 import { Place, quoted, tlsPath, volumePath, type PlaceOptions } from "./place.js";
-import { chartScripts, etcdWithShell, hookDirectory } from "./pod-shapes.js";
+import { chartScripts, etcdWithShell, hookDirectory, waitingScript } from "./pod-shapes.js";
 import { podsNode } from "./pods-node.js";
 
 export interface PodOptions extends PlaceOptions {
@@ -26,6 +26,8 @@ export interface PodOptions extends PlaceOptions {
   readonly localVolumes?: boolean;
   /** etcd is started and stopped by the `chartScripts`. */
   readonly scripted?: boolean;
+  /** Its start waits for the name of every member, and only pods that run have one. */
+  readonly waitsForNames?: boolean;
   /** Each member's limit. */
   readonly cpuLimit?: string;
 }
@@ -103,7 +105,8 @@ export class PodPlace extends Place<PodOptions> {
   }
 
   get image(): Image {
-    return (this.options.scripted === true ? etcdWithShell : etcdImage)(this.version);
+    const { scripted, waitsForNames } = this.options;
+    return (scripted === true || waitsForNames === true ? etcdWithShell : etcdImage)(this.version);
   }
 
   async create(): Promise<void> {
@@ -119,7 +122,7 @@ export class PodPlace extends Place<PodOptions> {
     if (password !== undefined) objects.push(secret("etcd", { "etcd-root-password": password }));
     if (scripted === true)
       objects.push({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "scripts" }, data: chartScripts });
-    objects.push(...this.members.map((member) => this.#storageOf(member)), service, this.#statefulSet());
+    objects.push(...this.members.map((member) => this.#storageOf(member)), this.#service(), this.#statefulSet());
     await this.apply(objects);
     await this.#untilRolledOut();
     await this.finishBootstrap();
@@ -136,7 +139,7 @@ export class PodPlace extends Place<PodOptions> {
   }
 
   async reapply(): Promise<void> {
-    await this.apply([service, this.#statefulSet()]);
+    await this.apply([this.#service(), this.#statefulSet()]);
     await this.kubectl(["rollout", "restart", "statefulset/etcd"]);
     await this.#untilRolledOut();
     await this.untilServing();
@@ -210,6 +213,18 @@ export class PodPlace extends Place<PodOptions> {
     return { apiVersion: "v1", kind: "PersistentVolume", metadata: { name: `${this.name}-${member}` }, spec };
   }
 
+  #service(): object {
+    const publishNotReadyAddresses = this.options.waitsForNames !== true;
+    const spec = { clusterIP: "None", publishNotReadyAddresses, selector: labels, ports };
+    return { apiVersion: "v1", kind: "Service", metadata: { name: "etcd", labels }, spec };
+  }
+
+  #command(): string[] {
+    const { scripted, waitsForNames } = this.options;
+    if (waitsForNames === true) return ["/bin/sh", "-c", waitingScript(this.members.map((one) => this.addressOf(one)))];
+    return [scripted === true ? `${hookDirectory}/start.sh` : "/usr/local/bin/etcd"];
+  }
+
   #statefulSet(): object {
     const { tls, ordered, nonRoot, scripted } = this.options;
     const asUser = { runAsNonRoot: true, runAsUser: user, fsGroup: user, seccompProfile: { type: "RuntimeDefault" } };
@@ -236,7 +251,7 @@ export class PodPlace extends Place<PodOptions> {
   }
 
   #container(): object {
-    const { tls, password, ordered, nonRoot, scripted, cpuLimit: cpu } = this.options;
+    const { tls, password, ordered, nonRoot, scripted, waitsForNames, cpuLimit: cpu } = this.options;
     const preStop = scripted === true ? [`${hookDirectory}/prestop.sh`] : this.options.preStop;
     const settings = { ...this.settingsOf("$(POD_NAME)"), "listen-metrics-urls": "http://0.0.0.0:2381" };
     const env: object[] = [{ name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } }];
@@ -253,12 +268,12 @@ export class PodPlace extends Place<PodOptions> {
     return {
       name: "etcd",
       image: this.image.name,
-      command: [scripted === true ? `${hookDirectory}/start.sh` : "/usr/local/bin/etcd"],
+      command: this.#command(),
       ports: ports.map(({ name, port }) => ({ name, containerPort: port })),
       env,
       volumeMounts,
       lifecycle: preStop && { preStop: { exec: { command: preStop } } },
-      readinessProbe: { ...probe, periodSeconds: 2, timeoutSeconds: 5 },
+      readinessProbe: waitsForNames === true ? undefined : { ...probe, periodSeconds: 2, timeoutSeconds: 5 },
       resources: {
         // Without a request, a pod gets almost no CPU while the control plane is busy, and doctor reports that.
         requests: { cpu: "300m" },
@@ -274,12 +289,6 @@ const ports = [
   { name: "client", port: 2379 },
   { name: "peer", port: 2380 },
 ];
-const service = {
-  apiVersion: "v1",
-  kind: "Service",
-  metadata: { name: "etcd", labels },
-  spec: { clusterIP: "None", publishNotReadyAddresses: true, selector: labels, ports },
-};
 
 function secret(name: string, stringData: Record<string, string>): object {
   return { apiVersion: "v1", kind: "Secret", metadata: { name }, stringData };

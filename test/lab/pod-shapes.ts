@@ -61,3 +61,9 @@ if grep -qs removed "$note"; then rm -rf "$ETCD_DATA_DIR"/* "$note"; fi
 exec etcd
 `,
 };
+
+export const waitingScript = (names: readonly string[]): string => `for name in ${names.join(" ")}; do
+  until nslookup -type=a "$name." >/dev/null; do sleep 1; done
+done
+exec etcd
+`;

@@ -118,3 +118,13 @@ describe("with a stop hook that removes the member", () => {
     await scene.expectWhole(await scene.fix());
   });
 });
+
+describe("with a start script that waits for the name of every member", () => {
+  const scene = sceneOf("names", { waitsForNames: true });
+
+  test("the survivor of a recovery starts while the others are stopped, and no name is left", async () => {
+    await scene.place.loseQuorum();
+    await scene.expectWhole(await scene.fixWithLoss());
+    expect(await scene.place.kubectl(["get", "endpointslices", "--output=name"])).not.toContain("quorate");
+  });
+});

@@ -135,6 +135,10 @@ export interface StatefulSet {
   readonly status?: { readonly currentRevision?: string; readonly updateRevision?: string };
 }
 
+export interface Service {
+  readonly spec: { readonly clusterIP?: string; readonly publishNotReadyAddresses?: boolean };
+}
+
 export interface KubernetesEvent {
   readonly type?: string;
   readonly reason?: string;

@@ -6,9 +6,10 @@ import type { ContainerState, SetState } from "../container.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
 import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
 import { Forward } from "./forward.js";
+import { KeptName, type ServiceReader } from "./kept-name.js";
 import { helperPod, type MemberPod } from "./volume-pod.js";
 import { Kubectl } from "./kubectl.js";
-import type { KubernetesEvent, Pod, StatefulSet } from "./objects.js";
+import type { KubernetesEvent, Pod, Service, StatefulSet } from "./objects.js";
 import { effectsOfHook, stateOf, statusOf } from "./pod-state.js";
 import { PodSwitch } from "./pod-switch.js";
 import { hasRollout, waitingPod } from "./stateful-set.js";
@@ -17,6 +18,7 @@ interface Readings {
   readonly pods: SharedReading<readonly Pod[]>;
   readonly set: SharedReading<StatefulSet | undefined>;
   readonly warnings: SharedReading<readonly KubernetesEvent[]>;
+  readonly service: ServiceReader;
 }
 
 /** @param places of one namespace */
@@ -28,16 +30,26 @@ export function openPods(places: readonly PodPlace[], env: NodeJS.ProcessEnv): M
     pods: new SharedReading(() => kubectl.get(...places.map(({ pod }) => `pod/${pod}`))),
     set: new SharedReading(() => setOf(kubectl, first.pod)),
     warnings: new SharedReading(() => kubectl.get("events", "--field-selector=type=Warning")),
+    service: serviceReader(kubectl),
   };
   return new Map(places.map((place) => [place, new PodContainer(place, kubectl, readings)]));
 }
 
-/** Milliseconds for which a reading of the StatefulSet serves. quorate never changes it. */
+/** Milliseconds for which a reading of the StatefulSet or its Service serves. quorate never changes them. */
 const setAgeMs = 20_000;
 
 async function setOf(kubectl: Kubectl, pod: string): Promise<StatefulSet | undefined> {
   const name = /^(.+)-\d+$/.exec(pod)?.[1];
   return name === undefined ? undefined : (await kubectl.get<StatefulSet>(`statefulset/${name}`))[0];
+}
+
+function serviceReader(kubectl: Kubectl): ServiceReader {
+  const readings = new Map<string, SharedReading<Service[]>>();
+  return async (name) => {
+    const reading = readings.get(name) ?? new SharedReading(() => kubectl.get<Service>(`service/${name}`));
+    readings.set(name, reading);
+    return (await reading.get(setAgeMs))[0];
+  };
 }
 
 /** It counts as failed and not as stopped, since its StatefulSet may start it at any time. */
@@ -56,6 +68,7 @@ class PodContainer implements OpenedContainer {
   readonly #kubectl: Kubectl;
   readonly #readings: Readings;
   readonly #switch: PodSwitch;
+  readonly #name: KeptName;
   readonly #forwards = new Map<string, Forward>();
   #isClosed = false;
 
@@ -64,6 +77,7 @@ class PodContainer implements OpenedContainer {
     this.#kubectl = kubectl;
     this.#readings = readings;
     this.#switch = new PodSwitch(kubectl);
+    this.#name = new KeptName(kubectl, readings.service);
   }
 
   async state(): Promise<ContainerState> {
@@ -117,17 +131,23 @@ class PodContainer implements OpenedContainer {
 
   /** kubelet takes the grace period from the pod. */
   async stop(): Promise<void> {
-    await this.#switch.stop(await this.#read(maxAge.state));
+    const member = await this.#read(maxAge.state);
+    await this.#name.keep(member);
+    await this.#switch.stop(member);
     this.#readings.pods.forget();
   }
 
   async start(): Promise<void> {
-    await this.#switch.start(await this.#read(maxAge.state));
+    const member = await this.#read(maxAge.state);
+    // In this order, a run that is killed in between leaves no name behind.
+    await this.#name.release(member);
+    await this.#switch.start(member);
     this.#readings.pods.forget();
   }
 
   async tryStop(): Promise<void> {
-    await this.#switch.try(await this.#read(maxAge.route));
+    const member = await this.#read(maxAge.route);
+    await Promise.all([this.#switch.try(member), this.#name.try(member)]);
   }
 
   /** A brief connection often ends with a reset, for which kubectl ends all others. So those have another forward. */
