@@ -84,3 +84,21 @@ test("pods that OrderedReady holds back are named, and `recover` is their repair
   const repair = repairFor(diagnose(evidence), evidence);
   expect(repair).toMatchObject({ kind: "recover", finding: { id: "pod-held-back", members: ["etcd-1"] } });
 });
+
+test.each([
+  ["foreign", "restore"],
+  ["member", "recover"],
+])("where every pod's database is invalid and its directory is %s, the cluster is down: %s", async (content, kind) => {
+  const log = await read(jsonLine(0, "panic", "failed to open database", { error: "invalid database" }));
+  const members = ["etcd-0", "etcd-1", "etcd-2"].map((name) => ({
+    ...log.members[0],
+    name,
+    data: { path: "/data", content },
+    origin: { isFromRuntime: true, pod: name, namespace: "shop" },
+  }));
+  const statefulSet = { name: "etcd", namespace: "shop", replicas: 3, firstOrdinal: 0 };
+  const access = { ...healthy.access, canRepair: true };
+  const verdict = { ...healthy.verdict, state: "down", members: [] };
+  const evidence = { at: healthy.at, access, sources: [], members, statefulSet, verdict } as never;
+  expect(repairFor(diagnose(evidence), evidence)).toMatchObject({ kind, finding: { impact: "down" } });
+});

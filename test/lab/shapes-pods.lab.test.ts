@@ -1,6 +1,7 @@
 /** Repairs and their rehearsals on StatefulSets in the shapes of other people's charts, with a real kubelet. */
 import { afterAll, describe, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
+import { harm } from "../truth/catalogue/harms.js";
 import { said, Scene } from "./anywhere.js";
 import { createPodsLab, type PodOptions, type PodPlace } from "./by-pods.js";
 import { slowlyUntil } from "./place.js";
@@ -126,5 +127,12 @@ describe("with a start script that waits for the name of every member", () => {
     await scene.place.loseQuorum();
     await scene.expectWhole(await scene.fixWithLoss());
     expect(await scene.place.kubectl(["get", "endpointslices", "--output=name"])).not.toContain("quorate");
+  });
+
+  test("`doctor --fix` restores the backup when every database and every WAL begins with noise", async () => {
+    const { place } = scene;
+    await scene.must("backup");
+    await harm(place, "destroyed", place.members);
+    await scene.expectWhole(await scene.fixWithLoss());
   });
 });

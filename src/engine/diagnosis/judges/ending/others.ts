@@ -55,8 +55,17 @@ const hasLostCopy = (member: MemberEvidence): boolean =>
 export const foundersOf = ({ settings }: MemberEvidence): string[] =>
   initialMembers(settings?.["initial-cluster"]).map(({ name }) => name);
 
-/** Where no member could be asked: every member that any log names has ended on damaged data. */
+/** Their runtime has found these members, and nothing names another. */
+function areAllFound({ members, statefulSet, listed }: ClusterEvidence, member: MemberEvidence): boolean {
+  if (listed !== undefined || members.length < 2 || !members.every(({ origin }) => origin?.isFromRuntime)) return false;
+  const founders = foundersOf(member);
+  if (founders.length < 2) return statefulSet?.replicas === members.length;
+  return founders.every((name) => members.some((one) => one.name === name));
+}
+
+/** Where no member could be asked: every member that its runtime or any log names has ended on damaged data. */
 function areAllLost(evidence: ClusterEvidence, member: MemberEvidence): boolean {
+  if (areAllFound(evidence, member) && evidence.members.every(hasLostCopy)) return true;
   const roster = rosterOf(evidence);
   if (evidence.verdict !== undefined || roster.length < 3) return false;
   const isSeen = (name: string): boolean => roster.some((peer) => peer.name === name);

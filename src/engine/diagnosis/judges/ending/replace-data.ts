@@ -5,7 +5,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evi
 import { rosterOf } from "../peers/roster.js";
 import { roomFirst } from "../space/disk-full.js";
 import { foundersOf, isBeyondQuorum, othersOf, survivorIn } from "./others.js";
-import { alsoIf, salvage } from "./salvage.js";
+import { alsoIf, hasNothingLeft, salvage } from "./salvage.js";
 import { hasRepairs } from "../../evidence/access.js";
 
 export interface Replacing {
@@ -26,10 +26,12 @@ function waysToData(evidence: ClusterEvidence, member: MemberEvidence, replacing
   const others = othersOf(evidence, member);
   const replace: Remedy = { kind: "replace-member", member: member.name, id, isAlarmed };
   if (others === "quorum") return [replace];
-  if (hasRepairs(evidence.access))
+  if (hasRepairs(evidence.access)) {
+    if (others === "none" && evidence.members.every(hasNothingLeft)) return [{ kind: "restore" }];
     return others === "unknown" && !isBeyondQuorum(evidence, member)
       ? [replace, onlyIf("they have no quorum", { kind: "recover" })]
       : [{ kind: "recover" }];
+  }
   const ofOwn = isEmpty === true ? [{ kind: "restore" } as const] : salvage(evidence, member);
   if (others === "none") return ofOwn;
   const survivor = survivorIn(evidence, member);

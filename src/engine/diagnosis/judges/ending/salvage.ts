@@ -5,6 +5,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evi
 import type { FilesEvidence } from "../../evidence/data-evidence.js";
 import { dataDirOf, platformOf } from "../../site-of.js";
 import { isRebuiltFromWal } from "../copies.js";
+import { lastingEnd } from "./runs.js";
 
 export function salvage(evidence: ClusterEvidence, member: MemberEvidence): Remedy[] {
   const folder = dataDirOf(member)?.replace(/(?<=.)\/+$/, "");
@@ -36,6 +37,14 @@ export function salvage(evidence: ClusterEvidence, member: MemberEvidence): Reme
       : [onlyIf("no backup is newer", ofDatabase)]),
     onlyIf("only the keys are needed", byHand`${keys} prints them`),
   ];
+}
+
+/** Its database has no valid meta page, so none can be mended, and its WAL cannot be read from the cluster's start. */
+export function hasNothingLeft(member: MemberEvidence): boolean {
+  if (lastingEnd(member)?.text.includes("invalid database") !== true) return false;
+  const { content, files } = member.data ?? {};
+  if (files === undefined) return content === "foreign";
+  return files.database === undefined && files.wal?.beginsWithCluster === false;
 }
 
 /** What its files still hold, as evidence. */
