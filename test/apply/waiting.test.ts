@@ -188,6 +188,15 @@ describe("an effect", () => {
     expect([away.code, away.message, away.details.where]).toEqual(["E_HOST_UNREACHABLE", "timed out", "b"]);
   });
 
+  it("of a start that neither fails nor serves shows the log", async () => {
+    const all = stubs({ facts: () => facts(stopped) });
+    const host = { reach: "reachable", service: { logTail: ["ping: bad address"] } };
+    const watcher = Object.assign(all.watcher, { readLog: async () => host });
+    await expect(waitForEffect(start, ["peer"], { ...all, watcher, keepsQuorum: false })).rejects.toMatchObject({
+      details: { found: "ping: bad address" },
+    });
+  });
+
   it("is checked ten times a second when only the host is observed", async () => {
     const { world, watcher, clock, notes, emit } = stubs({ facts: () => facts(clock.now > 200 ? {} : stopped) });
     await waitForEffect(start, ["host"], { world, watcher, emit, keepsQuorum: false });

@@ -85,7 +85,7 @@ export async function waitForEffect(step: Step, sources: readonly FactSource[], 
     const open = missing(step, watcher.facts()).filter((source) => sources.includes(source));
     if (open.length === 0) return;
     const now = world.clock.elapsed();
-    if (now - started > timeoutMs) throw noEffect(step, watcher, now - started);
+    if (now - started > timeoutMs) throw await noEffect(step, watcher, now - started);
     const network = open.filter((source) => source !== "host");
     const around = network.includes("cluster");
     await Promise.all(
@@ -143,7 +143,15 @@ function throwIfGivenUp(member: string, watcher: Watcher): void {
 const logOf = (member: string, watcher: Watcher): string =>
   reachableHost(watcher.observation(), member)?.service.logTail.join("\n") ?? "";
 
-function noEffect(step: Step, watcher: Watcher, waited: number): QuorateError {
+/** A start script that waits has not failed, so its log must be asked for. */
+async function logAfter(step: Step, watcher: Watcher): Promise<string> {
+  const known = logOf(step.member, watcher);
+  if (known !== "" || kindOf(step).process !== "starts") return known;
+  const host = await watcher.readLog(step.member);
+  return host?.reach === "reachable" ? host.service.logTail.slice(-20).join("\n") : "";
+}
+
+async function noEffect(step: Step, watcher: Watcher, waited: number): Promise<QuorateError> {
   const host = watcher.host(step.member);
   if (host?.reach === "unreachable")
     return new QuorateError(host.error.code, host.error.message, { ...host.error.details, where: step.member });
@@ -156,5 +164,5 @@ function noEffect(step: Step, watcher: Watcher, waited: number): QuorateError {
     return JSON.stringify(now?.[field]) !== JSON.stringify(expected?.[field]);
   });
   const message = `"${kindOf(step).title(step)}" did not take full effect within ${Math.round(waited / 1000)} s; still not as expected: ${differing.join(", ")}`;
-  return new QuorateError("E_NO_EFFECT", message, { where: step.member, found: logOf(step.member, watcher) });
+  return new QuorateError("E_NO_EFFECT", message, { where: step.member, found: await logAfter(step, watcher) });
 }

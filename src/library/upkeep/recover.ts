@@ -49,9 +49,10 @@ async function repairAll(cases: Omit<Cases, "repaired">, choice: CaseChoice): Pr
   demandMembers(spec, options.replaceData ?? [], "--replace-data");
   demandSameName(spec.name, options);
   const repaired: RecoverResult[] = [];
+  const onAgain = (): void => void options.onEvent?.({ type: "planning-again" });
   for (;;) {
     const once = (): Promise<AppliedCase | Fenced> => repairNext({ ...cases, repaired }, choice);
-    const applied = await (options.planAgain === false ? once() : planAgain(once));
+    const applied = await (options.planAgain === false ? once() : planAgain(once, onAgain));
     if (applied.kind === "fenced") return applied;
     if (applied.kind === "ended") return applied.result;
     repaired.push(applied.result);

@@ -5,11 +5,11 @@
 import { isIPv6 } from "node:net";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import type { Kubectl } from "./kubectl.js";
-import type { Pod, Service } from "./objects.js";
+import type { Pod, ServiceObject } from "./objects.js";
 import type { MemberPod } from "./volume-pod.js";
 
 /** @returns undefined when there is none */
-export type ServiceReader = (name: string) => Promise<Service | undefined>;
+export type ServiceReader = (name: string) => Promise<ServiceObject | undefined>;
 
 export class KeptName {
   readonly #kubectl: Kubectl;

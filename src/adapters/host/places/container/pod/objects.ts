@@ -135,7 +135,7 @@ export interface StatefulSet {
   readonly status?: { readonly currentRevision?: string; readonly updateRevision?: string };
 }
 
-export interface Service {
+export interface ServiceObject {
   readonly spec: { readonly clusterIP?: string; readonly publishNotReadyAddresses?: boolean };
 }
 

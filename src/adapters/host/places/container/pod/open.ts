@@ -9,7 +9,7 @@ import { Forward } from "./forward.js";
 import { KeptName, type ServiceReader } from "./kept-name.js";
 import { helperPod, type MemberPod } from "./volume-pod.js";
 import { Kubectl } from "./kubectl.js";
-import type { KubernetesEvent, Pod, Service, StatefulSet } from "./objects.js";
+import type { KubernetesEvent, Pod, ServiceObject, StatefulSet } from "./objects.js";
 import { effectsOfHook, stateOf, statusOf } from "./pod-state.js";
 import { PodSwitch } from "./pod-switch.js";
 import { hasRollout, waitingPod } from "./stateful-set.js";
@@ -44,9 +44,9 @@ async function setOf(kubectl: Kubectl, pod: string): Promise<StatefulSet | undef
 }
 
 function serviceReader(kubectl: Kubectl): ServiceReader {
-  const readings = new Map<string, SharedReading<Service[]>>();
+  const readings = new Map<string, SharedReading<ServiceObject[]>>();
   return async (name) => {
-    const reading = readings.get(name) ?? new SharedReading(() => kubectl.get<Service>(`service/${name}`));
+    const reading = readings.get(name) ?? new SharedReading(() => kubectl.get<ServiceObject>(`service/${name}`));
     readings.set(name, reading);
     return (await reading.get(setAgeMs))[0];
   };
