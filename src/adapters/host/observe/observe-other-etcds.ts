@@ -36,6 +36,8 @@ export function processesIn(sections: Sections): ProcessFact[] {
     const controlGroup = body.toString("utf8").split("\n")[0] ?? "";
     const argv = arguments_.toString("utf8").replace(/\n$/, "").split("\0");
     if (argv.at(-1) === "") argv.pop();
+    // It has ended while it was read, so the rest is incomplete too.
+    if (argv.length === 0) return [];
     const folder = bodyOf(sections.all("folder"), pid)?.toString("utf8").replace(/\n$/, "") ?? "";
     const variables = bodyOf(sections.all("variables"), pid)?.toString("utf8") ?? "";
     return {
