@@ -45,6 +45,11 @@ demand_movable() {
 
 # On a new host, the repair itself creates the folders first.
 [ -d "${scratch%/*}/" ] || exit 0
+# Trials come before the cluster's lock, so those of two runs take turns here. Not every file system can lock a folder.
+if [ -r "${scratch%/*}/" ]; then
+  exec 7<"${scratch%/*}/"
+  flock 7 2>/dev/null || true
+fi
 clean_up
 trap clean_up EXIT
 create_and_enter_own_folder "$scratch"
