@@ -1,7 +1,7 @@
 /** Rehearsals, and a restore that fails, on real members. etcdctl and the files judge. */
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { mkdirSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { op } from "../../src/adapters/etcd/keys/txn.js";
 import { open } from "../../src/index.js";
@@ -30,7 +30,8 @@ test("without a backup, a restore would not work, and that is recorded", async (
 test("each repair would work while clients write; no member stops, and no file is left", async () => {
   await cluster.etcdctl("put", "kept", "1");
   await cluster.must("backup");
-  const [before, follower] = [traces(), await cluster.nameOf("follower")];
+  const before = traces();
+  const follower = await cluster.nameOf("follower");
   expect(before).toMatch(/^\d+\n\d+\n\d+\n\//);
   const state = { isWriting: true };
   const writing = cluster.withClient(async ({ kv }) => {
@@ -69,4 +70,29 @@ test("a restore that fails after the members have stopped starts them again, wit
   expect(await cluster.etcdctl("get", "later", "--print-value-only")).toBe("2\n");
   await cluster.must("restore", "--yes");
   expect(await cluster.etcdctl("get", "later")).toBe("");
+});
+
+test("a restore that is killed after the rehearsal's survey keeps its staged data", async () => {
+  const killedRestore = `const { open } = await import(${JSON.stringify(new URL("../../dist/index.js", import.meta.url))});
+    await (await open("cluster.yaml")).restore({ onEvent({ event }) {
+      if (event?.type === "stage-started" && event.title.startsWith("stop")) process.kill(process.pid, "SIGKILL");
+    } });`;
+  const staged = `${cluster.dataOf(await cluster.nameOf("follower"))}.aside-staged`;
+  const rehearsal = await (
+    await opened()
+  ).rehearse({
+    onEvent({ type }) {
+      if (type !== "restore-chosen") return;
+      spawnSync(process.execPath, ["--input-type=module", "--eval", killedRestore], { cwd: cluster.folder });
+    },
+  });
+  expect(rehearsal.obstacles).toMatchObject([{ code: "E_UNFINISHED" }]);
+  expect(existsSync(staged)).toBe(true);
+  await cluster.must("restore", "--yes");
+});
+
+test("a rehearsal replaces a damaged record", async () => {
+  writeFileSync(join(cluster.folder, ".quorate/trial/rehearsals.json"), '[{"repair": "res');
+  await cluster.must("recover", "--rehearse");
+  expect(await (await opened()).rehearsals()).toMatchObject([{ repair: "recover", wouldWork: true }]);
 });

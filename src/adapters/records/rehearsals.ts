@@ -1,6 +1,6 @@
 /** The last rehearsal of each repair, in the operator's records. */
 import { join } from "node:path";
-import { readRecordFile } from "../../base/files/record-file.js";
+import { readRecordAsItIs, readRecordFile } from "../../base/files/record-file.js";
 import { listIn, writeRecord } from "./folder-ledger.js";
 import type { Rehearsal } from "./rehearsal.js";
 
@@ -8,7 +8,9 @@ import type { Rehearsal } from "./rehearsal.js";
 export const readRehearsals = (folder: string): Rehearsal[] =>
   listIn(readRecordFile("rehearsals.json", join(folder, "rehearsals.json")));
 
+/** It replaces a file that is damaged: a rehearsal can be made again. @throws QuorateError E_RECORD_FORMAT */
 export function recordRehearsal(folder: string, rehearsal: Rehearsal): Promise<void> {
-  const others = readRehearsals(folder).filter(({ repair }) => repair !== rehearsal.repair);
+  const stored = readRecordAsItIs("rehearsals.json", join(folder, "rehearsals.json"));
+  const others = listIn<Rehearsal>(stored).filter(({ repair }) => repair !== rehearsal.repair);
   return writeRecord(folder, "rehearsals.json", [rehearsal, ...others]);
 }

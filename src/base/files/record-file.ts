@@ -15,7 +15,11 @@ export function readRecordFile(kind: RecordKind, path: string): StoredRecord | u
   return record;
 }
 
+/** @returns no value when the file is missing or damaged @throws QuorateError E_RECORD_FORMAT when it is too new */
+export const readRecordAsItIs = (kind: RecordKind, path: string): StoredRecord =>
+  parseRecord(kind, textNow(path) ?? "", path);
+
 /** Call this before a record is replaced or removed. @throws QuorateError E_RECORD_FORMAT when it is too new */
 export function refuseNewerRecord(kind: RecordKind, path: string): void {
-  parseRecord(kind, textNow(path) ?? "", path);
+  readRecordAsItIs(kind, path);
 }

@@ -1,7 +1,5 @@
 /** Each repair as far as its consent, and then its staging. */
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { Problem } from "../../engine/plan/plan.js";
@@ -10,6 +8,7 @@ import { planRecovery } from "../../use-cases/recover/recover.js";
 import { joinTrials } from "../../use-cases/rehearse/stage-join.js";
 import { stagingTrials } from "../../use-cases/rehearse/stage-plan.js";
 import { joinedResults, noTrials, runTrials, type TrialResults } from "../../use-cases/rehearse/trial.js";
+import { demandNoUnfinishedRepair } from "../../use-cases/rehearse/unfinished-repair.js";
 import { withLock } from "../../use-cases/rehearse/with-lock.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import { demandNotAborted, prepare } from "../change/change.js";
@@ -86,25 +85,18 @@ export const rehearseRebuild = (context: Context, options: JobOptions & { member
 /** @throws QuorateError E_UNFINISHED, E_LOCKED, E_INTERRUPTED */
 async function stage(context: Context, prepared: Prepared, options: JobOptions): Promise<Rehearsed> {
   const { plan, survey: surveyed } = prepared;
-  const { problems, before } = plan;
+  const { problems } = plan;
   if (prepared.kind !== "plan" || !hasHosts(prepared.site)) return { problems, trials: noTrials };
-  // Its staged data lies where that of the rehearsal would.
-  if (
-    Object.values(before.members).some(({ restore: begun }) => begun) ||
-    (before.recovery?.phase ?? "done") !== "done"
-  )
-    throw new QuorateError("E_UNFINISHED", "a restore or a recovery is unfinished", {
-      remedies: [byHand`${quorate("doctor", "--fix")} continues it`],
-    });
   demandNotAborted(options);
   const { world } = prepared.site;
   const progress = progressOf(options) ?? (() => undefined);
   const staged = await inPhase(options, "transfer", () =>
-    withLock(surveyed, world, context.command, () =>
-      inWorkFolder((folder) =>
+    withLock(surveyed, world, context.command, async () => {
+      await demandNoUnfinishedRepair(surveyed, world);
+      return inWorkFolder((folder) =>
         runTrials([...stagingTrials({ surveyed, plan }, world, progress), ...joinTrials(surveyed, world, folder)]),
-      ),
-    ),
+      );
+    }),
   );
   demandNotAborted(options);
   const trials = joinedResults(prepared.trials ?? noTrials, staged);
