@@ -16,7 +16,10 @@ export function printDiagnosis(session: Session, event: JobEvent): void {
   if (event.type !== "diagnosed") return;
   const { recovery, repairs } = event;
   session.event(diagnosisJson(recovery.plan.cluster, recovery));
-  session.print(...(repairs > 0 ? [""] : []), ...diagnosisLines(recovery, session.layout, flagsOfRun(session)));
+  session.print(
+    ...(repairs > 0 ? ["", "After the repair:"] : []),
+    ...diagnosisLines(recovery, session.layout, flagsOfRun(session)),
+  );
 }
 
 export function printSurvivor(session: Session, { plan, survivor }: Pick<RecoverResult, "plan" | "survivor">): void {

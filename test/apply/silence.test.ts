@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { EventBody } from "../../src/engine/apply/events.js";
+import { holdsUp } from "../../src/engine/apply/explain-failure.js";
 import { Silence } from "../../src/engine/apply/silence.js";
 import type { Step } from "../../src/engine/steps/kinds.js";
 
@@ -29,4 +30,14 @@ it("names the open steps within every ten seconds, or else the stage, and nothin
 it("names a cause once while members start", async () => {
   const said = await saidDuring("start-member", () => vi.advanceTimersByTimeAsync(20_000));
   expect(said).toEqual(["still waiting: the stage", "b refuses a", "still waiting: the stage"]);
+});
+
+it.each([
+  ["process-failed", ["a"], true],
+  ["certificate-refused", ["b"], true],
+  ["not-running", ["b"], false],
+  ["unfinished-recovery", ["a", "b"], false],
+  ["learner-not-promoted", ["a"], false],
+])("while the run waits for a, %s of %j is named: %s", (id, members, isNamed) => {
+  expect(holdsUp({ id, members }, ["a"])).toBe(isNamed);
 });

@@ -96,7 +96,7 @@ export async function apply(options: AnyRun): Promise<Report> {
   };
   const silence = new Silence({
     emit,
-    findCause: async () => (isOnHosts(options) ? causeNow(options.spec, options.world) : undefined),
+    findCause: async (awaited) => (isOnHosts(options) ? causeNow(options.spec, options.world, awaited) : undefined),
   });
   const holder = holderOf(options.command, run, begun);
   const lock = await keeper.lock(holder);
@@ -165,6 +165,12 @@ export async function apply(options: AnyRun): Promise<Report> {
   }
 }
 
+/** What a failed run does while it has the lock. A restore is undone by a plan of its own, after the run. */
+const putBackByGoal: Partial<Record<Plan["goal"], typeof withdrawRecovery>> = {
+  running: putControlPlanesBack,
+  recovered: withdrawRecovery,
+};
+
 interface Run {
   readonly lock: RunLock;
   readonly signal: AbortSignal | undefined;
@@ -208,8 +214,9 @@ async function runStages(
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     await emitRest(unconfirmed, new Map(), stageContext);
-    const putBack = plan.goal === "recovered" ? withdrawRecovery : putControlPlanesBack;
-    const last = hasHosts(stageContext) ? await putBack(plan, stagesDone, error, stageContext, earlier) : error;
+    const putBack = putBackByGoal[plan.goal];
+    const last =
+      putBack && hasHosts(stageContext) ? await putBack(plan, stagesDone, error, stageContext, earlier) : error;
     last.putInWords((remedies) => adviceFor(stageContext.spec, ...remedies));
     return { outcome: "failed", failure: failureOf(last), stagesDone };
   }

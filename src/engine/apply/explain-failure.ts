@@ -18,9 +18,17 @@ export async function explainFailure(error: unknown, spec: Spec, world: World): 
   return error.changed(`${error.message}. ${text}`, instructions);
 }
 
-/** @returns why members are not connected, in words; undefined when that is not known */
-export async function causeNow(spec: Spec, world: World): Promise<string | undefined> {
-  const causes = await causesNow(spec, world);
+/** What a run brings about by itself on its way. */
+const ofTheRun = ["unfinished-restore", "unfinished-recovery", "learner-not-promoted"];
+
+/** The others may be down because their turn has not come. */
+export const holdsUp = ({ id, members }: Pick<Cause, "id" | "members">, awaited: readonly string[]): boolean =>
+  !ofTheRun.includes(id) &&
+  (lasting.includes(id) || members.length === 0 || members.some((name) => awaited.includes(name)));
+
+/** @returns why the awaited members are not connected, in words; undefined when that is not known */
+export async function causeNow(spec: Spec, world: World, awaited: readonly string[]): Promise<string | undefined> {
+  const causes = (await causesNow(spec, world)).filter((cause) => holdsUp(cause, awaited));
   return causes.length === 0 ? undefined : explainCauses(causes, "MEMBER").text;
 }
 

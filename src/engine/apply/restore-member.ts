@@ -45,12 +45,12 @@ export async function putBack(one: Begun, error: unknown, stageContext: HostStag
  * @param failed the position of the stage that has failed
  */
 export async function putControlPlanesBack(
-  { goal, stages, before }: Plan,
+  { stages, before }: Plan,
   failed: number,
   error: QuorateError,
   { world }: HostStageContext,
 ): Promise<QuorateError> {
-  if (goal !== "running" || !curable.includes(error.code)) return error;
+  if (!curable.includes(error.code)) return error;
   const membersOf = (some: readonly Stage[], wanted: Step["kind"]): string[] =>
     some.flatMap(({ steps }) => steps.filter(({ kind }) => kind === wanted).map(({ member }) => member));
   const stopped = membersOf(stages.slice(0, failed), "stop-control-plane");

@@ -18,7 +18,7 @@ function awaitsMembers(step: Step): boolean {
 export interface SilenceOptions {
   readonly emit: Emit;
   /** Why started members do not serve; undefined when that is not known. */
-  readonly findCause: () => Promise<string | undefined>;
+  readonly findCause: (awaited: readonly string[]) => Promise<string | undefined>;
 }
 
 /** Its timer runs beside the world's clock: a step may wait for a host or a download without ever using that. */
@@ -28,7 +28,7 @@ export class Silence {
   readonly #open = new Map<string, { readonly member: string; readonly title: string }>();
   #timer: NodeJS.Timeout | undefined;
   #subject = "";
-  #awaitsMembers = false;
+  #awaited: readonly string[] = [];
   #cause: string | undefined;
   #isAsking = false;
 
@@ -46,7 +46,7 @@ export class Silence {
   /** Reports while the work lasts. @param stage its title is named while no step is open */
   async during<T>({ title, steps }: Pick<Stage, "title" | "steps">, work: () => Promise<T>): Promise<T> {
     this.#subject = title;
-    this.#awaitsMembers = steps.some(awaitsMembers);
+    this.#awaited = steps.filter(awaitsMembers).flatMap((step) => ("members" in step ? step.members : [step.member]));
     this.#cause = undefined;
     this.#timer = setInterval(() => this.#report(), longestSilenceMs).unref();
     try {
@@ -64,13 +64,13 @@ export class Silence {
       return `${title} (${members.join(", ")})`;
     });
     this.#options.emit({ type: "waiting", message: `still waiting: ${parts.join("; ") || this.#subject}` });
-    if (this.#awaitsMembers && !this.#isAsking) void this.#reportCause();
+    if (this.#awaited.length > 0 && !this.#isAsking) void this.#reportCause();
   }
 
   async #reportCause(): Promise<void> {
     const timer = this.#timer;
     this.#isAsking = true;
-    const cause = await this.#options.findCause().catch(() => undefined);
+    const cause = await this.#options.findCause(this.#awaited).catch(() => undefined);
     this.#isAsking = false;
     if (timer !== this.#timer || cause === undefined || cause === this.#cause) return;
     this.#cause = cause;
