@@ -6,6 +6,7 @@ import { operatorPath, type FileContext } from "../file-context.js";
 import { kubeadmPaths } from "../kubeadm.js";
 import { canonical, resolveEndpoint } from "./endpoint.js";
 import type { MemberEntry } from "./entries.js";
+import { stateRoot } from "../state-root.js";
 
 /** Client ports of a local cluster's members; the peer port is the next one. */
 export const localPorts = [2379, 22379, 32379, 42379, 52379, 62379, 12379] as const;
@@ -81,7 +82,7 @@ function pathsOf(file: ClusterFile, entry: MemberEntry, stateDir: string, contex
     certificates: at("certificates", join(own, "certificates"), usual.certificates),
     binaries: at("binaries", join(stateDir, "bin"), "/opt/etcd"),
     unit: at("unit", join(own, "run"), usual.unit),
-    state: at("state", join(own, "state"), `/var/lib/quorate/${file.name}`),
+    state: at("state", join(own, "state"), `${stateRoot}/${file.name}`),
     ...(written.links !== undefined && { links: written.links }),
     ...(written["ca-copy"] !== undefined && { caCopy: written["ca-copy"] }),
   };

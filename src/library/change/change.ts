@@ -76,7 +76,10 @@ export async function prepare(
   const found = planned ?? (await settledPlan(spec, change.world, planning, closer));
   const { surveyed: survey } = found;
   const { plan: secured, world } = await secureReleases(found, change.world, progressOf(options));
-  const trials = needsTrials(secured, options) ? await tryPlan({ surveyed: survey, plan: secured }, world) : undefined;
+  const stealsLock = options.stealLock ?? false;
+  const trials = needsTrials(secured, options)
+    ? await tryPlan({ surveyed: survey, plan: secured }, world, { command: context.command, stealsLock })
+    : undefined;
   const plan = withObstacles(secured, trials?.obstacles ?? []);
   let file = rewrite;
   return preparedOf({
@@ -92,7 +95,7 @@ export async function prepare(
       if (rewrite !== undefined && rewrite !== written) await replaceClusterFile(spec.file, rewrite);
       file ??= written;
     },
-    run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, steal: options.stealLock ?? false }),
+    run: (run) => apply({ ...planning, ...run, spec, world, survey, plan, file, steal: stealsLock }),
   });
 }
 

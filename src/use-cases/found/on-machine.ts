@@ -10,6 +10,7 @@ import type { FoundMember } from "../doctor/hosts/find-member.js";
 import { settingsOf } from "../doctor/hosts/settings.js";
 import { clientUrlsOf } from "../here/endpoints.js";
 import { layoutFaultOf, type LayoutFault } from "./layout-fault.js";
+import { stateRoot } from "../../cluster-file/state-root.js";
 
 /**
  * Why a member has no place. supervisor: quorate cannot stop and start what runs it. managed: quorate has written its
@@ -42,7 +43,7 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
     ...runner,
     data,
     walDir,
-    state: `/var/lib/quorate/repairs@${runner.unit ?? runner.platform}`,
+    state: `${stateRoot}/repairs@${runner.unit ?? runner.platform}`,
     ...ownerOf(search, data),
   };
   return { kind: "placed", member };

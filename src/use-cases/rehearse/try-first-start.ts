@@ -37,14 +37,8 @@ export function firstStartTrial(member: MemberSpec, { spec, observation }: Surve
       await world.host(name).act([cleanUp]);
     }
     if (log === undefined) return undefined;
-    throw new QuorateError(
-      "E_MEMBER_FAILED",
-      `to join, etcd has to run once outside of its unit, and does not start so`,
-      {
-        found: log,
-        next: "correct what its log shows, or set initial-advertise-peer-urls on every member",
-      },
-    );
+    const message = "to join, etcd has to run once outside of its unit, and does not start so";
+    throw new QuorateError("E_JOIN_TRIAL", message, { found: log });
   }
   return [{ what: "the owner's etcd in a temporary unit", member: name, run }];
 }

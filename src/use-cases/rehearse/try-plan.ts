@@ -12,11 +12,20 @@ import type { Planned } from "../change/compare-before-adding.js";
 import { runTrials, type Trial, type TrialResults } from "./trial.js";
 import { firstStartTrial } from "./try-first-start.js";
 import { peerTrials } from "./try-peers.js";
+import { withLock } from "./with-lock.js";
 
 export const isRepair = (goal: Goal): boolean => goal === "restored" || goal === "recovered" || goal === "rebuilt";
 
-/** It leaves no file. A failure is a result. */
-export function tryPlan(planned: Planned, world: World): Promise<TrialResults> {
+/**
+ * It leaves no file. A failure is a result.
+ * @param run its command line, for the lock; a run that will steal the lock does not do so before consent
+ * @throws QuorateError E_LOCKED
+ */
+export function tryPlan(
+  planned: Planned,
+  world: World,
+  run: { readonly command: string; readonly stealsLock: boolean },
+): Promise<TrialResults> {
   const { surveyed, plan } = planned;
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const membersWith = (test: (step: Step) => boolean): MemberSpec[] =>
@@ -26,12 +35,16 @@ export function tryPlan(planned: Planned, world: World): Promise<TrialResults> {
         steps.some((step) => step.member === name && test(step)),
     );
   const isOwners = platformKeeps(surveyed.spec, "settings") && wasFound(surveyed.spec);
-  return runTrials([
+  const firstStarts = membersWith(joinsByLog).flatMap((member) => firstStartTrial(member, surveyed, world));
+  const trials = [
     ...membersWith(movesData).map((member) => exchangeTrial(member, planned, world)),
     ...(isOwners ? membersWith(switchesProcess).map((member) => stopTrial(member, world)) : []),
-    ...membersWith(joinsByLog).flatMap((member) => firstStartTrial(member, surveyed, world)),
+    ...firstStarts,
     ...peerTrials(planned, world),
-  ]);
+  ];
+  // The temporary unit has one name, by which a run removes what a killed one has left.
+  const needsLock = firstStarts.length > 0 && !run.stealsLock;
+  return needsLock ? withLock(surveyed, world, run.command, () => runTrials(trials)) : runTrials(trials);
 }
 
 const joinsByLog = (step: Step): boolean => step.kind === "start-member" && step.joinsByLog === true;

@@ -1,7 +1,8 @@
-/** A rehearsal stages data where a repair would, so it excludes other runs as a repair does. */
+/** A trial or a rehearsal that works where a repair would excludes other runs as a repair does. */
 import { posix } from "node:path";
 import type { HostAction } from "../../adapters/host/host.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
+import { stateRoot } from "../../cluster-file/state-root.js";
 import { runName } from "../../engine/apply/apply.js";
 import { holderOf, takeLock } from "../../engine/apply/lock.js";
 import { reachableHost } from "../../engine/observe/observation.js";
@@ -40,6 +41,6 @@ async function isUntouched(member: MemberSpec, { observation }: Survey, world: W
 
 function removalOfState({ paths: { state } }: MemberSpec): HostAction[] {
   const parent = posix.dirname(state);
-  const ofParent: HostAction[] = parent === "/var/lib/quorate" ? [{ do: "remove", path: parent, ifEmpty: true }] : [];
+  const ofParent: HostAction[] = parent === stateRoot ? [{ do: "remove", path: parent, ifEmpty: true }] : [];
   return [{ do: "remove", path: state }, ...ofParent];
 }
