@@ -34,9 +34,15 @@ const rehearsalProblems = z.array(
 );
 
 export const rehearsal = {
-  ...{ repair: z.enum(["restore", "recover", "rebuild"]), cluster: text, at: text },
-  ...{ subject: text.optional(), wouldWork: flag, outageSeconds: number.optional(), untried: z.array(text) },
-  ...{ obstacles: rehearsalProblems, warnings: rehearsalProblems },
+  repair: z.enum(["restore", "recover", "rebuild"]),
+  cluster: text,
+  at: text,
+  subject: text.optional(),
+  wouldWork: flag,
+  outageSeconds: number.optional(),
+  untried: z.array(text),
+  obstacles: rehearsalProblems,
+  warnings: rehearsalProblems,
   tried: z.array(z.strictObject({ what: text, members: z.array(text) })),
 };
 

@@ -267,7 +267,9 @@ export const events = [
   answer({ type: z.literal("restore-plan"), ...plan }),
   answer({ type: z.literal("rehearsal"), ...rehearsal }),
   answer({
-    ...{ type: z.literal("members-left"), undone: z.boolean(), command: text },
+    type: z.literal("members-left"),
+    undone: z.boolean(),
+    command: text,
     members: z.array(z.strictObject({ name: text, process: text, role: text, data: text })),
   }),
   answer({ type: z.literal("restore-undoable"), command: text }),

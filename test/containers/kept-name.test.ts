@@ -9,7 +9,8 @@ function memberWith(script: string) {
   return { pod: { metadata: { name: "etcd-0", uid: "u" }, spec, status: { podIP: "fd00::5" } }, container };
 }
 
-const [waiting, plain] = [memberWith("until ping -c 1 etcd-1; do :; done; etcd"), memberWith("exec etcd")];
+const waiting = memberWith("until ping -c 1 etcd-1; do :; done; etcd");
+const plain = memberWith("exec etcd");
 
 test.each([
   [{ clusterIP: "None" }, [{ addressType: "IPv6", endpoints: [{ addresses: ["fd00::5"], hostname: "etcd-0" }] }]],

@@ -89,7 +89,10 @@ async function sceneOf(shape: Shape) {
       stdio: "pipe",
     });
   return {
-    ...{ folder, member, host, etcdctl },
+    folder,
+    member,
+    host,
+    etcdctl,
     /** A path of the pod, as this process finds it. */
     outside(path: string) {
       const mount = container!.volumeMounts!.findLast(({ mountPath }) => `${path}/`.startsWith(`${mountPath}/`))!;

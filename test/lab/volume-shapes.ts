@@ -43,11 +43,16 @@ export function podOf(
 ): Pod {
   const [client, peer] = ports.map((port) => `http://127.0.0.1:${port}`);
   const settings = Object.entries({
-    ...{ name: "etcd-0", "data-dir": `${root}/${layout.data}`, "initial-cluster": `etcd-0=${peer}` },
+    name: "etcd-0",
+    "data-dir": `${root}/${layout.data}`,
+    "initial-cluster": `etcd-0=${peer}`,
     ...(layout.wal !== undefined && { "wal-dir": `${root}/${layout.wal}` }),
-    ...{ "listen-client-urls": client, "advertise-client-urls": client },
-    ...{ "listen-peer-urls": peer, "initial-advertise-peer-urls": peer },
-    ...{ "heartbeat-interval": "10", "election-timeout": "100" },
+    "listen-client-urls": client,
+    "advertise-client-urls": client,
+    "listen-peer-urls": peer,
+    "initial-advertise-peer-urls": peer,
+    "heartbeat-interval": "10",
+    "election-timeout": "100",
   });
   const flags = settings.map(([flag, value]) => `--${flag}=${value}`);
   const variables = settings.map(([flag, value]) => ({

@@ -11,7 +11,8 @@ import { startReceiver, type Receiver } from "./receiver.js";
 import { eventually, startMonitor, type Started } from "./started.js";
 
 const cluster = new DatabaseCluster("3.5.30");
-const [file, records] = [join(cluster.folder, "cluster.yaml"), join(cluster.folder, ".quorate/trial")];
+const file = join(cluster.folder, "cluster.yaml");
+const records = join(cluster.folder, ".quorate/trial");
 let receiver: Receiver;
 let monitor: Started;
 const schedule = () => monitor.state().schedules.find(({ job }) => job === "rehearsal");

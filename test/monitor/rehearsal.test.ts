@@ -87,8 +87,13 @@ describe("the task", () => {
     }
     const settings = { pace: { api: "100ms" } };
     const watched = new Watched(world.spec.file, {
-      ...{ settings, cwd: site.folder, env: {}, stateDir: join(site.folder, ".serve"), paces: pacesOf(settings) },
-      ...{ channels: [], limits: { surveys: limitOf(1), examinations: limitOf(1), jobs: limitOf(1) } },
+      settings,
+      cwd: site.folder,
+      env: {},
+      stateDir: join(site.folder, ".serve"),
+      paces: pacesOf(settings),
+      channels: [],
+      limits: { surveys: limitOf(1), examinations: limitOf(1), jobs: limitOf(1) },
       open: async (spec) => ({ ...(await site.open(spec)), backups }),
       log: () => undefined,
       emit: () => undefined,

@@ -79,8 +79,12 @@ async function demandUnlocked(context: Context): Promise<void> {
 
 function planOf({ name, members }: Spec): PlannedTask {
   const step = (member: string, title: string): StepView => ({
-    ...{ member, title },
-    ...{ sign: "~", risk: "none", removes: [], diffs: [] },
+    member,
+    title,
+    sign: "~",
+    risk: "none",
+    removes: [],
+    diffs: [],
   });
   const steps = [
     step(name, "start the latest restore-tested backup in a throw-away etcd on this machine"),

@@ -53,7 +53,8 @@ const hasIncident = ({ healer }: Watched): boolean => healer.incidents.open !== 
 
 /** It waits for the first backup and its test restore. A record that cannot be read fails the job. */
 function rehearsedAt({ rehearsals, backups }: Watched): number | undefined {
-  const [records, vaults] = [rehearsals.value?.state, backups.value];
+  const records = rehearsals.value?.state;
+  const vaults = backups.value;
   if (records === undefined || vaults?.state?.latest === undefined) return undefined;
   if (vaults.state.latestProven === undefined && vaults.due === "proof") return undefined;
   return records.last?.find(({ repair }) => repair === "restore")?.at ?? 0;
@@ -61,17 +62,24 @@ function rehearsedAt({ rehearsals, backups }: Watched): number | undefined {
 
 export const jobs: readonly JobKind[] = [
   {
-    ...{ job: "backup", command: "quorate backup", task: () => dueBackup },
+    job: "backup",
+    command: "quorate backup",
+    task: () => dueBackup,
     everyMs: ({ backup }) => backup?.everyMs,
     doneAt: ({ backups }) => backups.value && (backups.value.state?.latest?.at ?? 0),
   },
   {
-    ...{ job: "proof", command: "quorate backup verify", task: () => dueProof },
+    job: "proof",
+    command: "quorate backup verify",
+    task: () => dueProof,
     everyMs: ({ backup }) => backup?.verifyEveryMs ?? (backup?.verify === true ? backup.everyMs : undefined),
     doneAt: ({ backups: { value } }) => (value?.due === "proof" ? 0 : value?.state?.latestProven?.provenAt),
   },
   {
-    ...{ job: "renewal", command: "quorate certs renew", task: () => renewal, inWindow: true },
+    job: "renewal",
+    command: "quorate certs renew",
+    task: () => renewal,
+    inWindow: true,
     everyMs: (connection) =>
       renews(connection) && specBehind(connection)?.tls !== undefined && !platformKeeps(connection, "certificates")
         ? hourMs
@@ -80,12 +88,17 @@ export const jobs: readonly JobKind[] = [
     urgentAt: renewalBeforeExpiry,
   },
   {
-    ...{ job: "drill", command: "quorate drill", task: () => drill, inWindow: true },
+    job: "drill",
+    command: "quorate drill",
+    task: () => drill,
+    inWindow: true,
     everyMs: (connection) => specBehind(connection)?.drill?.everyMs,
     doneAt: ({ drills, memory }) => drills && Math.max(drills[0]?.at ?? 0, memory.drilledAt ?? 0),
   },
   {
-    ...{ job: "rehearsal", command: rehearsalCommand, inWindow: true },
+    job: "rehearsal",
+    command: rehearsalCommand,
+    inWindow: true,
     task: (watched) => rehearsalTask(watched, () => hasIncident(watched)),
     everyMs: ({ backup }) => backup?.rehearseEveryMs,
     doneAt: rehearsedAt,

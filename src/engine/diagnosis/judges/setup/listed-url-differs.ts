@@ -49,7 +49,8 @@ const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
 
 /** A name may lead to the other's address, and "localhost" is etcd's default for a flag that was removed. */
 function isElsewhere(own: string, listed: string | undefined): boolean {
-  const [to, from] = [placeOf(own), placeOf(listed)];
+  const to = placeOf(own);
+  const from = placeOf(listed);
   if (to === undefined || from === undefined || to.host === "localhost") return false;
   return to.port !== from.port || (to.host !== from.host && isAddress(to.host) && isAddress(from.host));
 }

@@ -111,7 +111,9 @@ function foundOf(engine: Engine, inspected: Inspected): FoundContainer {
 
 function projectOf({ Config }: Inspected): ComposeProject | undefined {
   const label = (part: string): string | undefined => Config.Labels?.[`com.docker.compose.project${part}`] || undefined;
-  const [name, directory, files] = [label(""), label(".working_dir"), label(".config_files")?.split(",")];
+  const name = label("");
+  const directory = label(".working_dir");
+  const files = label(".config_files")?.split(",");
   if (name === undefined || directory === undefined || !files?.every((file) => file.startsWith("/"))) return undefined;
   return { name, directory, files, envFiles: label(".environment_file")?.split(",") ?? [] };
 }

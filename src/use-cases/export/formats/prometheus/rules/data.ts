@@ -60,7 +60,9 @@ export const dataRules: readonly AlertRule[] = [
       "`quorate hash-check`. The alert ends with the next `quorate drill` that is not violated.",
   },
   {
-    ...{ alert: "QuorateRehearsalFailed", severity: "warning", minutes: 1 },
+    alert: "QuorateRehearsalFailed",
+    severity: "warning",
+    minutes: 1,
     expr: "max by (cluster, repair) (quorate_rehearsal_would_work == 0)",
     fires: { quorate_rehearsal_would_work: 0 },
     quiet: [{ quorate_rehearsal_would_work: 1 }],
