@@ -148,6 +148,20 @@ describe("a restore", () => {
     expect(codes(await restore(world, { meanwhile: async () => void (await restore(world)) }))).toEqual(["E_CHANGED"]);
   });
 
+  it("goes ahead although a member that crash-loops has failed again since it was planned", async () => {
+    const world = await running();
+    for (const { supervisor } of world.machines) supervisor.stop();
+    const { supervisor } = world.machine("b");
+    supervisor.start(supervisor.unit.name);
+    const fail = (): void => {
+      supervisor.stop();
+      supervisor.sabotage = ["panic"];
+      supervisor.start(supervisor.unit.name);
+      supervisor.sabotage = undefined;
+    };
+    await expectRestored(world, await restore(world, { meanwhile: fail }));
+  });
+
   it("moves another cluster's data aside only when the member is named", async () => {
     const world = await running();
     const { files, member, supervisor } = world.machine("b");

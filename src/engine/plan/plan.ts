@@ -21,6 +21,8 @@ export interface Plan {
   readonly problems: readonly Problem[];
 }
 
+export const isRepair = (goal: Goal): boolean => goal === "restored" || goal === "recovered" || goal === "rebuilt";
+
 export interface Stage {
   readonly title: string;
   /** Steps of different members run side by side; steps of one member in order. */

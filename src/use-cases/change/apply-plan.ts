@@ -1,6 +1,8 @@
 /** The library's `apply`. It takes a plan and the survey from which the plan was made. */
 import { apply, type ApplyOptions, type Report } from "../../engine/apply/apply.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
+import { isRepair } from "../../engine/plan/plan.js";
+import { withCrashLoopsAsIn } from "./crash-loops.js";
 import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey.js";
 
 export interface ApplyPlanOptions
@@ -23,7 +25,10 @@ export async function applyPlan(options: ApplyPlanOptions): Promise<Report> {
     spec,
     versions: survey.versions,
     expected: expectationOf(survey, { goal: plan.goal, only: options.only, remove: options.remove }),
-    replan: async (observation) => planOf({ ...survey, spec, observation }, { ...options, goal: plan.goal, suffix }),
+    async replan(now) {
+      const observation = isRepair(plan.goal) ? withCrashLoopsAsIn(survey.observation, now) : now;
+      return planOf({ ...survey, spec, observation }, { ...options, goal: plan.goal, suffix });
+    },
   });
 }
 

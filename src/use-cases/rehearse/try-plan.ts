@@ -4,7 +4,6 @@ import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { restoreFolders } from "../../engine/observe/restore-folders.js";
-import type { Goal } from "../../engine/plan/plan.js";
 import { kindOf, type Step } from "../../engine/steps/kinds.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
@@ -13,8 +12,6 @@ import { runTrials, type Trial, type TrialResults } from "./trial.js";
 import { firstStartTrial } from "./try-first-start.js";
 import { peerTrials } from "./try-peers.js";
 import { withLock } from "./with-lock.js";
-
-export const isRepair = (goal: Goal): boolean => goal === "restored" || goal === "recovered" || goal === "rebuilt";
 
 /**
  * It leaves no file. A failure is a result.
