@@ -104,7 +104,7 @@ module.exports = {
     between(
       "adapters-in-one-place",
       "only the composition root opens real vaults and starts a throw-away etcd",
-      "^src/(?!world/open(-scratch-etcd)?\\.ts$)",
+      "^src/(?!world/open-(backups|scratch-etcd)\\.ts$)",
       "^src/data/backup/(open-store|scratch-etcd)\\.ts$",
     ),
     between(

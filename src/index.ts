@@ -55,7 +55,7 @@ export { collectCertificates } from "./use-cases/certificates/certificates.js";
 export type { CertificateRow, Certificates } from "./use-cases/certificates/certificate-rows.js";
 export { applyDrill, listDrills, planDrill, type DrillOptions } from "./use-cases/drill/drill.js";
 export type { DrillReport } from "./adapters/records/drill-report.js";
-export { openBackups } from "./world/open.js";
+export { openBackups } from "./world/open-backups.js";
 export { backupRound, type Round } from "./use-cases/backup/backup-round.js";
 export { takeBackup, type Taken, type TakeOptions } from "./use-cases/backup/take-backup.js";
 export { verifyBackup, type Verified } from "./use-cases/backup/verify-backup.js";

@@ -9,7 +9,8 @@ import type { Spec } from "../cluster-file/spec.js";
 import { platformKeeps } from "../platforms/of-cluster.js";
 import { explainAccess } from "../use-cases/inspect/explain-access.js";
 import { explainExpiry } from "../use-cases/inspect/explain-no-quorum.js";
-import { openBackups, openClusterApi, openConnection, openWorld, type ConnectionApi } from "../world/open.js";
+import { openBackups } from "../world/open-backups.js";
+import { openClusterApi, openConnection, openWorld, type ConnectionApi } from "../world/open.js";
 import { clusterSource, type Access } from "./cluster-source.js";
 import type { ClusterOptions, Context } from "./context.js";
 
@@ -23,7 +24,7 @@ export function fileContext(file: string, options: ContextOptions): Context {
   const { usesFile, namedBy, readConnection, readSpec, withLogin } = clusterSource(file, { ...options, cwd, env });
   const inConnection: Context["inConnection"] = async (work) => {
     const connection = await readConnection();
-    const world = await openConnection(connection, { backup, env });
+    const world = await openConnection(connection, { backup, env, sudoPassword: options.sudoPassword });
     return closeAfter(connection, world, () => work(connection, world));
   };
   /** Named vaults need no cluster. So variables that name one, but cannot be used, must not keep them closed. */

@@ -1,5 +1,4 @@
 /** The composition root: the only file that names real adapters. Modules that load slowly are loaded at first use. */
-import { setTimeout as pause } from "node:timers/promises";
 import { openLedger } from "../adapters/records/folder-ledger.js";
 import { openSeenClusters } from "../adapters/records/seen-clusters.js";
 import { demandLinux, demandProc } from "../base/files/demand-linux.js";
@@ -21,16 +20,16 @@ import { plainListeners } from "../cluster-file/plaintext.js";
 import { specBehind, type Connection } from "../cluster-file/connection.js";
 import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from "../cluster-file/spec.js";
 import { placeOf, wasFound } from "../cluster-file/target.js";
-import type { Clock } from "../base/time/clock.js";
-import type { Connected, Store, StoreOptions } from "../data/backup/store.js";
+import type { StoreOptions } from "../data/backup/store.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
-import { followingStore } from "../data/backup/following-store.js";
 import { platformKeeps, platformOfCluster } from "../platforms/of-cluster.js";
 import { clusterIdOf } from "./cluster-id.js";
 import { readNodeLogins } from "./node-logins.js";
+import { backupsForRepair, openBackups, openBackupsOfEndpoints } from "./open-backups.js";
+import { clock } from "./real-clock.js";
 import { openEndpoints, transportTimeouts } from "./open-endpoints.js";
 import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
-import type { BackupWorld, ConnectedWorld, ConnectionWorld, World } from "./world.js";
+import type { ConnectedWorld, ConnectionWorld, World } from "./world.js";
 import { invariant } from "../base/errors/errors.js";
 import { milliseconds } from "../base/time/monotonic.js";
 
@@ -98,7 +97,7 @@ export async function openClusterApi(connection: Connection): Promise<Connection
  */
 export async function openConnection(
   connection: Connection,
-  options: Pick<OpenOptions, "backup" | "env"> = {},
+  options: Pick<OpenOptions, "backup" | "env" | "sudoPassword"> = {},
 ): Promise<ConnectedWorld & Pick<World, "close">> {
   const spec = specBehind(connection);
   const api = await openClusterApi(connection);
@@ -109,13 +108,19 @@ export async function openConnection(
   const backup = { env, ...options.backup };
   const hasName = (spec ?? connection.workload) !== undefined;
   const vaults = hasName ? openBackups(backup, connection) : openBackupsOfEndpoints(backup, connection, askId);
+  const isFound = spec === undefined && (connection.workload ?? connection.machines) !== undefined;
+  const ofMembers = isFound
+    ? (await import("./member-programs.js")).openMemberPrograms(connection, options.sudoPassword)
+    : undefined;
   return {
     ...vaults,
     ...api,
+    ...(ofMembers && { scratchEtcd: scratchEtcdFrom(chosenRelease(connection), env, ofMembers) }),
     clusterId,
     recordsFolder: async () => spec?.stateDir ?? connection.records ?? clusterFolder(env, await clusterId()),
     async close() {
       await vaults.close();
+      await ofMembers?.close();
       await api.close();
     },
   };
@@ -176,58 +181,11 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   return world;
 }
 
-/** Unless vaults are named, members on machines have the backups that were taken through their endpoints. */
-function backupsForRepair(
-  spec: Spec,
-  options: OpenOptions,
-  cluster: World["cluster"],
-): BackupWorld & Pick<World, "close"> {
-  const { backup = {}, env = process.env } = options;
-  if (spec.machines === undefined || backup.from !== undefined) return openBackups(backup, spec);
-  const endpoints = { ...spec, records: undefined };
-  return openBackupsOfEndpoints(backup, endpoints, () => clusterIdOf(spec, cluster, openSeenClusters(env)));
-}
-
 /** The members are those that are found, so none becomes a former one. */
 const ledgerOf = (spec: Spec): World["ledger"] => ({
   ...openLedger(spec.stateDir),
   ...(wasFound(spec) && { knownMembers: async () => [], places: async () => [] }),
 });
-
-/** Open only the vaults: those of `options.from`, or else those of the spec. Nothing is connected or created yet. */
-export function openBackups(options: StoreOptions, cluster?: Connection): BackupWorld & Pick<World, "close"> {
-  const spec = cluster && specBehind(cluster);
-  let store: Promise<Store> | undefined;
-  async function openStore(): Promise<Store> {
-    const { storeOf, workloadStoreOf } = await import("../data/backup/open-store.js");
-    return cluster?.workload ? workloadStoreOf(options, cluster, cluster.workload) : storeOf(options, spec);
-  }
-  return {
-    clock,
-    backups: () => (store ??= openStore()),
-    scratchEtcd: scratchEtcdFrom(spec && releaseForTrials(spec), spec === undefined ? options.env : undefined),
-    close: async () => (await store?.catch(() => undefined))?.close(),
-  };
-}
-
-/** The cluster's ID is asked for at the first use. Without an answer, the vaults can still be read. */
-function openBackupsOfEndpoints(
-  options: StoreOptions,
-  connection: Connection,
-  askId: () => Promise<string>,
-): BackupWorld & Pick<World, "close"> {
-  let store: Promise<Store> | undefined;
-  async function storeFor(connected: Connected): Promise<Store> {
-    const { connectionStoreOf, forCluster } = await import("../data/backup/open-store.js");
-    return forCluster(await (store ??= connectionStoreOf(options, connection)), options, connection, connected);
-  }
-  return {
-    clock,
-    backups: followingStore(connection.name, askId, storeFor, clock),
-    scratchEtcd: scratchEtcdFrom(chosenRelease(connection), options.env),
-    close: async () => (await store?.catch(() => undefined))?.close(),
-  };
-}
 
 /** @param identity "client" issues or renews the client certificate when necessary; "storedClient" never does */
 async function clusterApi(
@@ -289,10 +247,3 @@ const nodeOpener =
   ({ sudoPassword }: OpenOptions) =>
   async ({ name, host }: MemberSpec): Promise<Host> =>
     (await import("./open-hosts.js")).openBareHost(name, host, sudoPassword);
-
-const clock: Clock = {
-  now: () => Date.now(),
-  elapsed: milliseconds,
-  // An abort ends the sleep without an error.
-  sleep: (milliseconds, signal) => pause(milliseconds, undefined, { signal }).catch(() => undefined),
-};

@@ -15,7 +15,8 @@ import { takeBackup } from "../../src/use-cases/backup/take-backup.js";
 import { hashCheck, health } from "../../src/use-cases/inspect/health.js";
 import { clusterKeys } from "../../src/use-cases/keys/cluster-keys.js";
 import { compareKeys } from "../../src/use-cases/keys/compare-keys.js";
-import { openBackups, openClusterApi } from "../../src/world/open.js";
+import { openBackups } from "../../src/world/open-backups.js";
+import { openClusterApi } from "../../src/world/open.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 

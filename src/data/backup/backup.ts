@@ -35,6 +35,8 @@ export interface Catalogue {
   readonly unreachable: readonly VaultProblem[];
   /** Without a cluster file: those of other clusters. A restored cluster has a new ID, so its past is among them. */
   readonly others?: Pick<Catalogue, "backups" | "refused">;
+  /** As in `Store`. */
+  readonly isOfOnePlace?: true;
 }
 
 /** Whether it was taken with `--allow-stale` from a member that was not known to have the cluster's data. */

@@ -33,6 +33,7 @@ export async function readCatalogue(store: Store, { recent = false } = {}): Prom
   );
   const entries = (await Promise.all(reading)).flatMap((some) => some ?? []);
   const own = { ...gathered(entries.filter(({ isOther }) => !isOther)), unreachable };
+  if (store.isOfOnePlace === true) return { ...own, isOfOnePlace: true };
   return store.connected === undefined ? own : { ...own, others: gathered(entries.filter(({ isOther }) => isOther)) };
 }
 

@@ -19,7 +19,7 @@ export function chooseBackup(catalogue: Catalogue, which = "proven"): Backup {
   const { backups, refused, unreachable } = namesOther ? ownAndOthers(catalogue) : ownOrOthers(catalogue);
   const found = backups.filter((backup) => fits(backup) && (isNamed || !isStale(backup)));
   const choices = new Set(found.map(({ name, manifest }) => (isNamed ? name : manifest.cluster)));
-  if (choices.size > 1)
+  if (choices.size > 1 && (isNamed || catalogue.isOfOnePlace !== true))
     throw new QuorateError("E_BACKUP_ABSENT", `"${which}" is ambiguous: ${[...choices].join(", ")}`, {
       remedies: [byHand`give the whole name of a backup; ${onVaults("backups")} lists them`],
     });

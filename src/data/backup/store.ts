@@ -17,6 +17,8 @@ export interface Store {
   readonly records: string | undefined;
   /** Present for a cluster without a cluster file. Its `cluster` is undefined while it does not answer. */
   readonly connected?: Connected | undefined;
+  /** All its backups are of the same members, whichever ID a restore has given them. */
+  readonly isOfOnePlace?: true;
   close(): Promise<void>;
 }
 

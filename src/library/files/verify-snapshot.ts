@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { proveSnapshot, type VerifiedSnapshot } from "../../use-cases/files/verify-snapshot.js";
-import { openBackups } from "../../world/open.js";
+import { openBackups } from "../../world/open-backups.js";
 import type { Context } from "../context.js";
 import type { ReadingChoice } from "./snapshot-file.js";
 import { withUnpacked } from "./unpacked.js";

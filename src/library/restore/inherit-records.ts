@@ -12,7 +12,7 @@ import { readContext } from "../../data/backup/fetch.js";
 import { adoptSigningKey } from "../../data/backup/signing-key.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import { inheritCa } from "../../use-cases/certificates/inherit-ca.js";
-import { openBackups } from "../../world/open.js";
+import { openBackups } from "../../world/open-backups.js";
 import type { Context } from "../context.js";
 import type { JobOptions } from "../job.js";
 import { createFile } from "../write-cluster-file.js";

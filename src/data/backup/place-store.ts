@@ -1,0 +1,18 @@
+/**
+ * Members on machines have two default backup locations. `backup --ssh` writes to that of their place, and a backup
+ * through their endpoints to the one that all clusters without a file share.
+ */
+import { isStale, type Catalogue } from "./backup.js";
+import { readCatalogue } from "./catalogue.js";
+import type { Store } from "./store.js";
+
+/** @returns the store that has the cluster's newest backup; the shared one when that of the place has none */
+export async function storeWithNewest(ofPlace: Store, shared: Store): Promise<Store> {
+  const inPlace = await readCatalogue(ofPlace);
+  if (inPlace.backups.length + inPlace.refused.length === 0) return shared;
+  // Without the cluster's ID, the shared backups may be those of any cluster.
+  if (shared.cluster === undefined) return ofPlace;
+  return newestIn(await readCatalogue(shared)) > newestIn(inPlace) ? shared : ofPlace;
+}
+
+const newestIn = ({ backups }: Catalogue): string => backups.find((one) => !isStale(one))?.manifest.takenAt ?? "";

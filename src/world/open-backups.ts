@@ -1,0 +1,66 @@
+/** Opens the backup locations that belong to a target. */
+import { openSeenClusters } from "../adapters/records/seen-clusters.js";
+import { chosenRelease } from "../cluster-file/connection-backup.js";
+import { specBehind, type Connection } from "../cluster-file/connection.js";
+import type { Spec } from "../cluster-file/spec.js";
+import { followingStore } from "../data/backup/following-store.js";
+import type { Connected, Store, StoreOptions } from "../data/backup/store.js";
+import { clusterIdOf } from "./cluster-id.js";
+import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
+import { clock } from "./real-clock.js";
+import type { BackupWorld, World } from "./world.js";
+
+/** Open only the vaults: those of `options.from`, or else those of the spec. Nothing is connected or created yet. */
+export function openBackups(options: StoreOptions, cluster?: Connection): BackupWorld & Pick<World, "close"> {
+  const spec = cluster && specBehind(cluster);
+  let store: Promise<Store> | undefined;
+  async function openStore(): Promise<Store> {
+    const { storeOf, workloadStoreOf } = await import("../data/backup/open-store.js");
+    return cluster?.workload ? workloadStoreOf(options, cluster, cluster.workload) : storeOf(options, spec);
+  }
+  return {
+    clock,
+    backups: () => (store ??= openStore()),
+    scratchEtcd: scratchEtcdFrom(spec && releaseForTrials(spec), spec === undefined ? options.env : undefined),
+    close: async () => (await store?.catch(() => undefined))?.close(),
+  };
+}
+
+/** The cluster's ID is asked for at the first use. Without an answer, the vaults can still be read. */
+export function openBackupsOfEndpoints(
+  options: StoreOptions,
+  connection: Connection,
+  askId: () => Promise<string>,
+): BackupWorld & Pick<World, "close"> {
+  let store: Promise<Store> | undefined;
+  async function storeFor(connected: Connected): Promise<Store> {
+    const { connectionStoreOf, forCluster } = await import("../data/backup/open-store.js");
+    return forCluster(await (store ??= connectionStoreOf(options, connection)), options, connection, connected);
+  }
+  return {
+    clock,
+    backups: followingStore(connection.name, askId, storeFor, clock),
+    scratchEtcd: scratchEtcdFrom(chosenRelease(connection), options.env),
+    close: async () => (await store?.catch(() => undefined))?.close(),
+  };
+}
+
+/** Unless vaults are named, members on machines have the backups of their place, or those of their endpoints. */
+export function backupsForRepair(
+  spec: Spec,
+  options: { readonly backup?: StoreOptions; readonly env?: NodeJS.ProcessEnv },
+  cluster: World["cluster"],
+): BackupWorld & Pick<World, "close"> {
+  const { backup = {}, env = process.env } = options;
+  if (spec.machines === undefined || backup.from !== undefined) return openBackups(backup, spec);
+  const endpoints = { ...spec, records: undefined };
+  const shared = openBackupsOfEndpoints(backup, endpoints, () => clusterIdOf(spec, cluster, openSeenClusters(env)));
+  let chosen: Promise<Store> | undefined;
+  async function choose(): Promise<Store> {
+    const { connectionStoreOf } = await import("../data/backup/open-store.js");
+    const { storeWithNewest } = await import("../data/backup/place-store.js");
+    const ofPlace = await connectionStoreOf({ env, ...backup }, { ...spec, records: spec.stateDir });
+    return storeWithNewest({ ...ofPlace, isOfOnePlace: true }, await shared.backups());
+  }
+  return { ...shared, backups: () => (chosen ??= choose()) };
+}

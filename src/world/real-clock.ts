@@ -1,0 +1,10 @@
+import { setTimeout as pause } from "node:timers/promises";
+import type { Clock } from "../base/time/clock.js";
+import { milliseconds } from "../base/time/monotonic.js";
+
+export const clock: Clock = {
+  now: () => Date.now(),
+  elapsed: milliseconds,
+  // An abort ends the sleep without an error.
+  sleep: (milliseconds, signal) => pause(milliseconds, undefined, { signal }).catch(() => undefined),
+};
