@@ -10,7 +10,7 @@ export function runsEtcd(
   if (isEtcd(command[0])) return true;
   const words = wordsIn(command);
   const hasImage = /(?:^|[/-])etcd(?:-wrapper)?(?:[:@]|$)/.test(image.slice(image.lastIndexOf("/") + 1));
-  if (hasImage) return words.some(isEtcd) || !/\b(?:etcdctl|etcdutl|sleep)\b/.test(command.join(" "));
+  if (hasImage) return words.some(isEtcd) || !/^tail\b|\b(?:etcdctl|etcdutl|sleep)\b/.test(command.join(" "));
   // In `--store etcd`, it is the value of another program's flag.
   const program = words.findIndex((word, at) => isEtcd(word) && !/^--[\w-]+$/.test(words[at - 1] ?? ""));
   if (program !== -1 && words.slice(program).some((word) => memberFlag.test(word))) return true;

@@ -22,6 +22,7 @@ test.each([
   ["etcd:3.5", ["sh", "-c", "etcdctl member list; exec etcd --name a"], true],
   ["etcd:3.5", ["etcdctl", "snapshot", "save", "/b"], false],
   ["etcd:3.5", ["sleep", "infinity"], false],
+  ["etcd:3.5", ["tail", "-F", "/dev/null"], false],
   ["etcdkeeper:1", ["./etcdkeeper"], false],
   ["etcd/exporter:1", [], false],
   ["etcd:3.5", ["etcd", "grpc-proxy", "start"], false],

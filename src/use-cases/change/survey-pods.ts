@@ -27,7 +27,10 @@ export function podsIn(spec: Spec, observation: Observation, remembered: string 
   const version = running ?? ofImage ?? remembered;
   if (version === undefined) throw withoutVersion(spec, observation);
   const isLogged = spec.workload?.members.some(({ loggedVersion }) => loggedVersion === version) === true;
-  const ofStopped = isLogged ? "a member's log" : "the image's tag";
+  const hasProgram =
+    spec.machines?.members.some(({ place }) => place.program !== undefined && !place.container) === true;
+  const ofDefinition = hasProgram ? "the members' program" : "the image's tag";
+  const ofStopped = isLogged ? "a member's log" : ofDefinition;
   const source = running !== undefined ? "what the cluster runs" : ofImage !== undefined ? ofStopped : "as before";
   return { version, source, settings: settingsIn(starts[0]?.flags ?? {}, version) };
 }

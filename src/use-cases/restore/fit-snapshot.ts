@@ -94,7 +94,9 @@ async function trySnapshot(
 ): Promise<{ keys: number; measuredMs: number }> {
   const begun = world.clock.elapsed();
   const v2Keys = servesV2(spec, version) ? fetched.v2Keys : undefined;
-  const scratch = await world.scratchEtcd(file, version, [], bumpFlags(bump), v2Keys);
+  // Its source has just checked the digest, which is much of the tool's work.
+  const restoreFlags = [...bumpFlags(bump), "--skip-hash-check"];
+  const scratch = await world.scratchEtcd(file, version, [], restoreFlags, v2Keys);
   const measuredMs = world.clock.elapsed() - begun;
   const failed = failsAs("E_SCRATCH_ETCD", "the restored data could not be read", fetched.title);
   try {
@@ -132,7 +134,7 @@ async function demandUsable({ spec, world, fetched, content, version }: Fitting)
       fetched,
       why,
       platformKeeps(spec, "versions")
-        ? "give the manifests an image of that line, or choose an earlier backup"
+        ? `let the members run etcd ${lineOf(clusterVersion)} or later, or choose an earlier backup`
         : inFile,
     );
   }
