@@ -69,9 +69,9 @@ function damageOf({ damage, log, store, snapshot }: Found, hasDatabase: boolean)
   if (damage === undefined) return undefined;
   const { kind, detail } = damage;
   // The files that etcd has made in an empty folder are sound.
-  if (kind === "lost-disk") return undefined;
+  if (kind === "lost-disk" && log?.end.segment !== "") return undefined;
   if (kind === "unknown-format") return { part: kind, detail };
-  if (kind === "damaged-wal" && log?.damage === undefined)
+  if (kind === "lost-disk" || (kind === "damaged-wal" && log?.damage === undefined))
     return { part: "no-log", detail: "there is no file of a log" };
   if (kind === "damaged-wal" || kind === "lost-snapshot") return { part: "log", detail };
   const applied = store?.consistentIndex ?? 0n;

@@ -110,6 +110,8 @@ function damageOf(log: RaftLog, start: bigint, { store, damage: ofDatabase }: St
   const { damage, end, firstIndex, lastIndex } = log;
   if (damage?.unknown === true) return { kind: "unknown-format", detail: `its log has ${damage.what}` };
   if (ofDatabase !== undefined || store === undefined) return ofDatabase;
+  if (end.segment === "" && damage === undefined && store.consistentIndex === 0n && store.revision <= 1n)
+    return { kind: "lost-disk", detail: "it was started on an empty directory, and has no log" };
   if (damage?.torn === false || end.segment === "")
     return { kind: "damaged-wal", detail: damage?.what ?? "it has no segment" };
   if (firstIndex > start + 1n) {

@@ -137,10 +137,16 @@ async function askCluster(
 ): Promise<Asked> {
   const { examineCluster, examineConnection } = await import("../../use-cases/doctor/examine-cluster.js");
   if (specBehind(connection) === undefined)
-    return context.inConnection(async (given, world) => ({
-      evidence: await examineConnection(given, world, { sampleMs, signal, sinceMs: reachMs(since) }),
-      healing: await idleHealing(connection, context.file),
-    }));
+    return context.inConnection(async (given, world) => {
+      const { lastBackupOf } = await import("../../use-cases/doctor/last-backup.js");
+      // First, so that no backup is later than what the members report.
+      const lastBackup = context.options.vaults?.from === undefined ? await lastBackupOf(given, world) : undefined;
+      const evidence = await examineConnection(given, world, { sampleMs, signal, sinceMs: reachMs(since) });
+      return {
+        evidence: { ...evidence, ...(lastBackup && { lastBackup }) },
+        healing: await idleHealing(connection, context.file),
+      };
+    });
   // The command line has put the file into the words already.
   const fileFlag =
     context.file === "cluster.yaml" || connection.words?.includes(context.file) === true

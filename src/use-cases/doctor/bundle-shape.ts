@@ -260,6 +260,7 @@ export const evidenceShape: z.ZodType = object({
     firstOrdinal: number,
     refusal: text.optional(),
   }).optional(),
+  lastBackup: object({ at: time, revision: counter }).optional(),
   usage: object({
     total: object(amounts),
     isWhole: flag,

@@ -43,6 +43,8 @@ export interface ClusterEvidence {
   readonly unfinished?: Readonly<Partial<Record<"restore" | "recovery", readonly string[]>>> | undefined;
   readonly usage?: UsageEvidence | undefined;
   readonly statefulSet?: StatefulSetEvidence | undefined;
+  /** The newest one that the operator's records have of this workload. */
+  readonly lastBackup?: { readonly at: number; readonly revision: number } | undefined;
   /** The names of keys are not the real ones, so no command may contain one. */
   readonly areKeysMasked?: boolean | undefined;
 }

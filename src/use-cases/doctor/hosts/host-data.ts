@@ -30,9 +30,14 @@ export async function readHostData(
     databaseBytes: observed.databaseBytes,
     holders: observed.dataUsers?.map((user) => user.pid),
   };
-  if (found.kind !== "member") return { data, sources: [] };
-  const known = { id: found.memberId, clusterId: found.clusterId, data };
-  if (pid !== undefined || data.holders !== undefined) return { ...known, sources: [] };
+  // Without a WAL, only the database shows whether keys are left.
+  const hasOnlyDatabase = found.kind === "foreign" && observed.databaseBytes !== undefined;
+  if (found.kind !== "member" && !hasOnlyDatabase) return { data, sources: [] };
+  const identity = found.kind === "member" ? { id: found.memberId, clusterId: found.clusterId } : undefined;
+  const known = { ...identity, data };
+  // In a crash loop without a WAL, no process gets as far as a write.
+  const isIdle = hasOnlyDatabase && observed.service.restarts > 0;
+  if (!isIdle && (pid !== undefined || data.holders !== undefined)) return { ...known, sources: [] };
   const report = (state: SourceReport["state"], why?: string): SourceReport[] => [
     { kind: "data", of: name, state, why },
   ];
@@ -40,7 +45,7 @@ export async function readHostData(
     const sizes = await new MemberFiles(host, place).list();
     if ([...sizes.values()].some((bytes) => bytes > mostBytes))
       return { ...known, sources: report("skipped", "it is large; run quorate doctor --data-dir on its host") };
-    const files = await readSteadyFiles(hostWithDeadline(host, mostMs, noGrace), place, found.memberId, version);
+    const files = await readSteadyFiles(hostWithDeadline(host, mostMs, noGrace), place, identity?.id, version);
     if (files === undefined) return { ...known, sources: report("skipped", "its files changed while they were read") };
     return { ...known, data: { ...data, files }, sources: report("read") };
   } catch (error) {
@@ -53,7 +58,7 @@ export async function readHostData(
 async function readSteadyFiles(
   host: Host,
   place: DataPlace,
-  memberId: string,
+  memberId: string | undefined,
   version: string | undefined,
 ): Promise<FilesEvidence | undefined> {
   const files = new MemberFiles(host, place);

@@ -4,7 +4,7 @@ import { judgeCopies } from "../../../copies/judge-copies.js";
 import { quorumOf } from "../../../observe/quorum.js";
 import { copyOf } from "../../copies-in.js";
 import { eventsOf } from "../log-events.js";
-import { rosterOf } from "../peers/roster.js";
+import { rosterOf, type Peer } from "../peers/roster.js";
 import { isServing, lastingEnd } from "./runs.js";
 import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
 
@@ -63,10 +63,18 @@ function areAllFound({ members, statefulSet, listed }: ClusterEvidence, member: 
   return founders.every((name) => members.some((one) => one.name === name));
 }
 
+/** A log also names the members from before a rebuild or a restore, whose peer URLs others have now. */
+const withoutPredecessors = (roster: readonly Peer[]): Peer[] =>
+  roster.filter(
+    ({ seen, url }) =>
+      seen.log !== undefined ||
+      !roster.some((other) => other.seen.log !== undefined && url !== undefined && other.url === url),
+  );
+
 /** Where no member could be asked: every member that its runtime or any log names has ended on damaged data. */
 function areAllLost(evidence: ClusterEvidence, member: MemberEvidence): boolean {
   if (areAllFound(evidence, member) && evidence.members.every(hasLostCopy)) return true;
-  const roster = rosterOf(evidence);
+  const roster = withoutPredecessors(rosterOf(evidence));
   if (evidence.verdict !== undefined || roster.length < 3) return false;
   const isSeen = (name: string): boolean => roster.some((peer) => peer.name === name);
   return foundersOf(member).every(isSeen) && roster.every(({ seen }) => hasLostCopy(seen));

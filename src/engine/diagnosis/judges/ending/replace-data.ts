@@ -4,6 +4,7 @@ import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { rosterOf } from "../peers/roster.js";
 import { roomFirst } from "../space/disk-full.js";
+import { isAllDataGone } from "./all-data-gone.js";
 import { foundersOf, isBeyondQuorum, othersOf, survivorIn } from "./others.js";
 import { alsoIf, hasNothingLeft, salvage } from "./salvage.js";
 import { hasRepairs } from "../../evidence/access.js";
@@ -27,7 +28,8 @@ function waysToData(evidence: ClusterEvidence, member: MemberEvidence, replacing
   const replace: Remedy = { kind: "replace-member", member: member.name, id, isAlarmed };
   if (others === "quorum") return [replace];
   if (hasRepairs(evidence.access)) {
-    if (others === "none" && evidence.members.every(hasNothingLeft)) return [{ kind: "restore" }];
+    const areAllDestroyed = others === "none" && evidence.members.every(hasNothingLeft);
+    if (areAllDestroyed || isAllDataGone(evidence)) return [{ kind: "restore" }];
     return others === "unknown" && !isBeyondQuorum(evidence, member)
       ? [replace, onlyIf("they have no quorum", { kind: "recover" })]
       : [{ kind: "recover" }];

@@ -1,4 +1,6 @@
-import { byHand, namesText } from "../../../../base/errors/advice.js";
+import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
+import { hasRepairs } from "../../evidence/access.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
 import type { Found, Judge } from "../../finding.js";
@@ -7,6 +9,11 @@ import { ageMs, eventsOf, lastEvent, spanOf } from "../log-events.js";
 
 /** After this time, the new data is what clients rely on. */
 const dayMs = 86_400_000;
+
+const waysBack: readonly Remedy[] = [
+  onlyIf("the old volumes still exist", byHand`stop the clients and etcd, and start it on them`),
+  otherwise({ kind: "restore" }),
+];
 
 export const startedEmpty: Judge = {
   id: "started-empty",
@@ -21,8 +28,11 @@ export const startedEmpty: Judge = {
       return event === undefined ? [] : [{ member, event }];
     });
     const [first] = anew;
-    if (first === undefined) return neverWritten(evidence);
-    const members = anew.map(({ member }) => member.name);
+    if (first === undefined) return behindBackup(evidence) ?? neverWritten(evidence);
+    // Only one of the members that have begun together leads.
+    const areAllAnew = evidence.members.every((member) => restartedEmpty(member) !== undefined);
+    const members = (areAllAnew ? evidence.members : anew.map(({ member }) => member)).map(({ name }) => name);
+    const byHandOnly = byHand`unless that was meant: stop the clients and etcd, and start it on the old volume, or restore a backup`;
     return [
       {
         ...spanOf(anew.map(({ event }) => event)),
@@ -33,9 +43,7 @@ export const startedEmpty: Judge = {
         isPast: (ageMs(evidence, first.member, first.event) ?? 0) > dayMs,
         what: `${namesText(members)} had served before, and then began a new cluster on an empty directory`,
         evidence: [`log of ${first.member.name}: no data was in ${dataDirOf(first.member) ?? "its directory"}`],
-        remedies: [
-          byHand`unless that was meant: stop the clients and etcd, and start it on the old volume, or restore a backup`,
-        ],
+        remedies: areAllAnew && hasRepairs(evidence.access) ? waysBack : [byHandOnly],
         prevent: "set --initial-cluster-state=existing once the cluster has formed",
       },
     ];
@@ -44,15 +52,42 @@ export const startedEmpty: Judge = {
 
 /** A member that joins begins without data too, but does not found a cluster, whose first term with a leader is 2. */
 export function newBeginning(member: MemberEvidence): LogEvent | undefined {
+  const began = restartedEmpty(member);
+  const hasFounded = eventsOf(member, "became-leader").some(
+    ({ run, fields }) => run === began?.run && fields["term"] === "2",
+  );
+  return hasFounded ? began : undefined;
+}
+
+/** It has served before, and its present run began without data. */
+function restartedEmpty(member: MemberEvidence): LogEvent | undefined {
   const began = lastEvent(member, "began-empty");
   if (began === undefined) return undefined;
   const served = eventsOf(member, "ready").map(({ run }) => run);
-  const hasFounded = eventsOf(member, "became-leader").some(
-    ({ run, fields }) => run === began.run && fields["term"] === "2",
-  );
   // The old data may have been put back since.
   const isCurrent = began.run === served.at(-1);
-  return hasFounded && isCurrent && served.some((run) => run < began.run) ? began : undefined;
+  return isCurrent && served.some((run) => run < began.run) ? began : undefined;
+}
+
+/** A cluster's revision never goes down. New containers have no log that would show their empty start. */
+function behindBackup({ members, lastBackup }: ClusterEvidence): Found[] | undefined {
+  const revisions = members.flatMap(({ api }) => (api?.state === "serving" && api.leaderId ? [api.revision] : []));
+  const revision = Math.max(...revisions);
+  const haveAllAnswered = revisions.length > 0 && revisions.length === members.length;
+  if (lastBackup === undefined || !haveAllAnswered || revision >= lastBackup.revision) return undefined;
+  const takenAt = `${new Date(lastBackup.at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+  return [
+    {
+      members: members.map(({ name }) => name),
+      symptom: "etcd serves, but its earlier keys are gone",
+      impact: "member",
+      certainty: "likely",
+      what: "the cluster has begun anew on empty volumes, or on older data",
+      evidence: [`it is at revision ${revision}, and was at ${lastBackup.revision} in its backup of ${takenAt}`],
+      remedies: [...waysBack, onlyIf("that was meant", byHand`run ${quorate("backup")}, which ends this finding`)],
+      prevent: "keep the volumes when the containers are replaced",
+    },
+  ];
 }
 
 function neverWritten({ members }: ClusterEvidence): Found[] {

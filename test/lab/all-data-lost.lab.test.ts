@@ -1,0 +1,73 @@
+/** Every member loses its data. doctor advises a restore, which finds the backup without being told where it is. */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { needClients } from "../recovery/real-clients.js";
+import { expectWhole } from "../truth/catalogue/checks.js";
+import { putKeys } from "../truth/catalogue/etcdctl.js";
+import { harm, harms } from "../truth/catalogue/harms.js";
+import { said, Scene } from "./anywhere.js";
+import { createDockerLab, type DockerLab } from "./by-docker.js";
+import { slowlyUntil } from "./place.js";
+import { SetUpCluster } from "./set-ups/cluster.js";
+import { kubespray, tutorial } from "./set-ups/on-hosts.js";
+import { Shell } from "./set-ups/shell.js";
+
+needClients();
+
+const firstAdvice = (stdout: string) => JSON.parse(stdout).diagnosis.findings[0]?.commands[0]?.slice(0, 2);
+
+describe.each([
+  { state: "existing", setUp: kubespray },
+  { state: "new", setUp: tutorial },
+])("in units with the initial cluster state $state, over ssh", ({ state, setUp }) => {
+  let cluster: SetUpCluster;
+  let keys = {};
+  beforeAll(async () => {
+    cluster = await SetUpCluster.of(setUp);
+  }, 300_000);
+  afterAll(() => cluster.destroy());
+
+  // The second backup has another cluster ID than the first, and than the cluster that the empty members form.
+  test.each(["destroyed", "data removed"] as const)("%s", async (how) => {
+    const shell = Shell.ofOperator(cluster);
+    const first = cluster.memberAt(0);
+    keys = { ...keys, ...(await putKeys(cluster, first, `kept-${how.length}`, 5)) };
+    expect((await shell.quorate("backup")).code).toBe(0);
+    if (how === "data removed" && state === "new") {
+      await cluster.stop(cluster.members);
+      for (const member of cluster.members) harms[how](cluster.dataOf(member));
+      await cluster.start(cluster.members);
+      for (const member of cluster.members)
+        await slowlyUntil("a leader", async () => (await cluster.etcdctl(member, ["get", "/"])).code === 0);
+    } else await harm(cluster, how, cluster.members);
+    const examined = await shell.quorate("doctor", "--json");
+    expect(firstAdvice(examined.stdout), examined.stdout).toEqual(["quorate", "restore"]);
+    const restored = await shell.quorate("restore", "--yes");
+    expect(restored.code, said(restored)).toBe(0);
+    await expectWhole(cluster, keys);
+  });
+});
+
+describe("in a Compose project", () => {
+  let site: DockerLab;
+  beforeAll(async () => {
+    site = await createDockerLab();
+  }, 300_000);
+  afterAll(() => site.destroy());
+  const scene = new Scene(
+    () => site.compose("shop"),
+    ({ name }) => name,
+  );
+
+  test("the volumes are removed with the containers, and clients write to the new cluster", async () => {
+    await scene.write("second");
+    await scene.must("backup");
+    await scene.place.remove();
+    await scene.place.reapply();
+    await scene.place.putKeys(1, "later");
+    const examined = await scene.run("doctor", "--json");
+    expect(examined.code).toBe(3);
+    expect(firstAdvice(examined.stdout), examined.stdout).toEqual(["quorate", "restore"]);
+    await scene.expectWhole(await scene.must("restore", "--yes"));
+    await scene.must("doctor");
+  });
+});
