@@ -4,6 +4,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { Chunks, Vault } from "../../adapters/vault/vault.js";
 import { decrypted, encrypted } from "./age-payload.js";
 import { tapped } from "./blocks.js";
+import { digestedInThread } from "./digest-in-thread.js";
 import { fanOut } from "./fan-out.js";
 import { gunzipped, gzipped } from "./gzip.js";
 import type { Part } from "./manifest.js";
@@ -24,18 +25,27 @@ export async function writePart(
   failures = new Map<Vault, QuorateError>(),
   contentDigest?: () => string,
 ): Promise<{ part: Part; failures: Map<Vault, QuorateError> }> {
-  const [envelope, hash] = [await keys.envelope(), createHash("sha256")];
+  const envelope = await keys.envelope();
   const part = { name: `${name}${settings.compress ? ".gz" : ""}${envelope ? ".age" : ""}`, size: 0, plainSize: 0 };
   let stream = tapped(content, ({ length }) => (part.plainSize += length));
   if (settings.compress) stream = gzipped(stream);
   if (envelope !== undefined) stream = encrypted(stream, envelope);
-  const known = settings.compress || envelope !== undefined ? undefined : contentDigest;
-  stream = tapped(stream, (chunk) => {
-    if (known === undefined) hash.update(chunk);
-    part.size += chunk.length;
-  });
-  await fanOut(vaults, part.name, stream, failures);
-  return { part: { ...part, sha256: known?.() ?? hash.digest("hex") }, failures };
+  stream = tapped(stream, ({ length }) => (part.size += length));
+  const isAsItCame = !settings.compress && envelope === undefined;
+  const stored =
+    isAsItCame && contentDigest ? { stream, digest: contentDigest } : digested(stream, contentDigest !== undefined);
+  await fanOut(vaults, part.name, stored.stream, failures);
+  return { part: { ...part, sha256: stored.digest() }, failures };
+}
+
+/** @param isThreadBusy with the digest of the content */
+function digested(content: Chunks, isThreadBusy: boolean): { stream: Chunks; digest: () => string } {
+  if (isThreadBusy) {
+    let digest = "";
+    return { stream: digestedInThread(content, (hex) => (digest = hex)), digest: () => digest };
+  }
+  const hash = createHash("sha256");
+  return { stream: tapped(content, (chunk) => hash.update(chunk)), digest: () => hash.digest("hex") };
 }
 
 const damaged = ({ url }: Vault, { name }: Part, how: string): QuorateError =>
