@@ -182,3 +182,19 @@ describe("a member", () => {
     expect(() => specOfWorkload(connection, connection.workload, "/r")).toThrow(expect.objectContaining({ code }));
   });
 });
+
+test.each([
+  ["only its short name", (name: string) => `http://${name}:2380`, "http://etcd-1.etcd:2380"],
+  ["nothing", () => undefined, "http://etcd-1.etcd:2380"],
+  ["a new address", (name: string) => `http://${name}.moved:2380`, "http://etcd-1.moved:2380"],
+])("the peer URL of a pod that advertises %s", async (_, advertised, url) => {
+  const names = ["etcd-0", "etcd-1", "etcd-2"];
+  const cluster = names.map((name) => `${name}=http://${name}.etcd:2380`).join();
+  const pods = names.map((name) => {
+    const own = advertised(name) === undefined ? [] : [`--initial-advertise-peer-urls=${advertised(name)}`];
+    const shared = ["--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://clients:2379"];
+    return pod(name, { command: ["etcd", `--name=${name}`, `--initial-cluster=${cluster}`, ...shared, ...own] });
+  });
+  const { peer, client } = (await connect(...pods)).workload!.members[1]!;
+  expect([peer.urls[0], client.urls[0]]).toEqual([url, url.replace("2380", "2379")]);
+});

@@ -10,6 +10,7 @@ import type { FoundMember } from "../doctor/hosts/find-member.js";
 import { settingsOf } from "../doctor/hosts/settings.js";
 import { clientUrlsOf } from "../here/endpoints.js";
 import { layoutFaultOf, type LayoutFault } from "./layout-fault.js";
+import { initialPeerUrl, isQualifiedFormOf } from "../../cluster-file/flags/listed-peer-url.js";
 import { stateRoot } from "../../cluster-file/state-root.js";
 
 /**
@@ -52,8 +53,11 @@ export function placementOf(search: FoundMember, machine: HostSpec, version?: st
 export const hasOwnUnit = ({ variables }: DiscoveredMember): boolean => "QUORATE_CONFIG" in variables;
 
 /** People remove this flag after the first start. The member list has the URL then. */
-export const writtenPeerUrl = ({ flags }: DiscoveredMember): string | undefined =>
-  urlsIn(valueOf(flags, "initial-advertise-peer-urls")).map(urlText)[0];
+export function writtenPeerUrl({ flags }: DiscoveredMember): string | undefined {
+  const [advertised] = urlsIn(valueOf(flags, "initial-advertise-peer-urls")).map(urlText);
+  const entry = initialPeerUrl(valueOf(flags, "name"), valueOf(flags, "initial-cluster"));
+  return entry !== undefined && isQualifiedFormOf(entry, advertised ?? "") ? entry : advertised;
+}
 
 type Runner = Pick<MachineMember, "place" | "platform" | "title" | "unit" | "manifest">;
 

@@ -10,6 +10,7 @@ import type { World } from "../../world/world.js";
 import type { Planned } from "../change/compare-before-adding.js";
 import { runTrials, type Trial, type TrialResults } from "./trial.js";
 import { firstStartTrial } from "./try-first-start.js";
+import { peerUrlTrials } from "./try-peer-urls.js";
 import { peerTrials } from "./try-peers.js";
 import { withLock } from "./with-lock.js";
 
@@ -37,6 +38,7 @@ export function tryPlan(
     ...membersWith(movesData).map((member) => exchangeTrial(member, planned, world)),
     ...(isOwners ? membersWith(switchesProcess).map((member) => stopTrial(member, world)) : []),
     ...firstStarts,
+    ...peerUrlTrials(surveyed),
     ...peerTrials(planned, world),
   ];
   // The temporary unit has one name, by which a run removes what a killed one has left.

@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { isAnyAddress } from "../../cluster-file/any-address.js";
+import { initialPeerUrl, isQualifiedFormOf } from "../../cluster-file/flags/listed-peer-url.js";
 import { addressIn, bitnamiNotes } from "../../cluster-file/found-spec.js";
 import { tidy } from "../../cluster-file/spec.js";
 import type { ContainerListener, ContainerStorage, WorkloadMember } from "../../cluster-file/workload.js";
@@ -60,7 +61,8 @@ function listenerOf(
   const shared = others.flatMap((other) => urlsIn(other, advertised));
   const own = urlsIn(start, advertised).filter((url) => !shared.includes(url));
   const isDialled = (url: string): boolean => kind === "peer" || !isAnyAddress(addressIn(url).host);
-  const [named] = own.filter(isDialled);
+  const [written] = own.filter(isDialled);
+  const named = kind === "peer" ? listedUrlOf(start, others, written) : written;
   const listening = urlsIn(start, listened);
   // A listener on the container's loopback is the last that can be reached from outside.
   const outward = listening.filter((url) => isAnyAddress(addressIn(url).host));
@@ -72,6 +74,17 @@ function listenerOf(
   const isAlone = kind === "peer" && others.length === 0 && start.hasAllSettings;
   const first = named ?? (isAlone ? usual : `${new URL(listener).protocol}//${host}:${port}`);
   return { urls: [first, ...own.filter((url) => url !== first)], port, ...(isBound && { host: bound }) };
+}
+
+/** A single member needs no entry, and its `initial-cluster` may be etcd's default. */
+function listedUrlOf(
+  start: ContainerStart,
+  others: readonly ContainerStart[],
+  written: string | undefined,
+): string | undefined {
+  const entry = initialPeerUrl(start.settings["name"], start.settings["initial-cluster"]);
+  if (entry === undefined || others.length === 0) return written;
+  return written === undefined || isQualifiedFormOf(entry, written) ? entry : written;
 }
 
 function storageOf({ found, settings, hasAllSettings, isBitnami }: ContainerStart): ContainerStorage | undefined {

@@ -1,12 +1,13 @@
 /** How a member gets sound data again: from the others, or else from what is left of its own. */
-import { byHand, onlyIf, otherwise } from "../../../../base/errors/advice.js";
+import { byHand, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { rosterOf } from "../peers/roster.js";
 import { roomFirst } from "../space/disk-full.js";
 import { isAllDataGone } from "./all-data-gone.js";
 import { foundersOf, isBeyondQuorum, othersOf, survivorIn } from "./others.js";
-import { alsoIf, hasNothingLeft, salvage } from "./salvage.js";
+import { alsoIf, hasNothingLeft, hasOnlyRemains, salvage } from "./salvage.js";
+import { newBeginning } from "./started-empty.js";
 import { hasRepairs } from "../../evidence/access.js";
 
 export interface Replacing {
@@ -22,14 +23,23 @@ export function replaceData(evidence: ClusterEvidence, member: MemberEvidence, r
   return [...roomFirst(member), ...waysToData(evidence, member, replacing)];
 }
 
+const fromBackupOrRemains: readonly Remedy[] = [
+  { kind: "restore" },
+  onlyIf("there is no backup", byHand`${quorate("recover")} tries to save keys from the damaged databases`),
+];
+
 function waysToData(evidence: ClusterEvidence, member: MemberEvidence, replacing: Replacing): Remedy[] {
   const { id, isAlarmed, isEmpty } = replacing;
   const others = othersOf(evidence, member);
   const replace: Remedy = { kind: "replace-member", member: member.name, id, isAlarmed };
+  // Their quorum is that of a cluster without the keys, which only this member may still have.
+  const areOthersAnew = evidence.members.some((other) => other !== member && newBeginning(other) !== undefined);
+  if (areOthersAnew && isEmpty !== true && hasRepairs(evidence.access)) return [{ kind: "recover" }];
   if (others === "quorum") return [replace];
   if (hasRepairs(evidence.access)) {
     const areAllDestroyed = others === "none" && evidence.members.every(hasNothingLeft);
     if (areAllDestroyed || isAllDataGone(evidence)) return [{ kind: "restore" }];
+    if (others === "none" && evidence.members.every(hasOnlyRemains)) return [...fromBackupOrRemains];
     return others === "unknown" && !isBeyondQuorum(evidence, member)
       ? [replace, onlyIf("they have no quorum", { kind: "recover" })]
       : [{ kind: "recover" }];

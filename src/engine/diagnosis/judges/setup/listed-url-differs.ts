@@ -1,5 +1,6 @@
 import { byHand, command, namesText, onlyIf, withBlank } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
+import { isQualifiedFormOf } from "../../../../cluster-file/flags/listed-peer-url.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
 import { dataDirOf } from "../../site-of.js";
@@ -11,8 +12,11 @@ import { namesOf, placeOf, rosterOf, type Peer } from "../peers/roster.js";
 
 const ownUrls = ({ seen }: Peer): string[] => seen.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
 
-const hasMoved = (peer: Peer): boolean =>
-  peer.url !== undefined && ownUrls(peer).length > 0 && !ownUrls(peer).includes(peer.url);
+function hasMoved(peer: Peer): boolean {
+  const { url } = peer;
+  if (url === undefined || ownUrls(peer).length === 0) return false;
+  return !ownUrls(peer).some((own) => own === url || isQualifiedFormOf(url, own));
+}
 
 /** etcd reads initial-advertise-peer-urls only at its first start. The two may also differ harmlessly, as name and address. */
 export const listedUrlDiffers: Judge = {
