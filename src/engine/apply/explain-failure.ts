@@ -1,6 +1,7 @@
 /** Adds the cause to the failure of a wait, from the logs of all members. */
 import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import type { Cause } from "../observe/verdict.js";
 import { explainCauses } from "../diagnosis/explain.js";
 import { gatherEvidence } from "../diagnosis/evidence/gather.js";
@@ -14,8 +15,10 @@ export async function explainFailure(error: unknown, spec: Spec, world: World): 
   if (!(error instanceof QuorateError) || !symptoms.includes(error.code)) return error;
   const causes = await causesNow(spec, world);
   if (causes.length === 0 && error.code !== "E_NOT_CONNECTED") return error;
-  const { text, ...instructions } = explainCauses(causes, error.details.where ?? "MEMBER");
-  return error.changed(`${error.message}. ${text}`, instructions);
+  const member = error.details.where ?? "MEMBER";
+  const { text, ...instructions } = explainCauses(causes, member);
+  const advice = causes.length > 0 ? instructions : adviceFor(spec, { kind: "read-log", member });
+  return error.changed(`${error.message}. ${text}`, advice);
 }
 
 /** What a run brings about by itself on its way. */

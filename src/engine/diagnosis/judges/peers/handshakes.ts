@@ -52,7 +52,9 @@ function rejections(evidence: ClusterEvidence, reason: Reason): Rejections[] {
     const isPeer = port === "unknown" ? isFromPeer || undefined : port === "peer";
     const mayBeStray = isPeer === false || (isPeer === undefined && reason === "plaintext");
     const isComplaint = isExcerptOf(member, events) && (!mayBeStray || linesIn(events) >= leastOfExcerpt);
-    if (reason !== "unnamed" && linesIn(events) < leastLines && !isComplaint) return [];
+    // With --ssh, quorate's own probe comes from the member's host, with the certificate of another member.
+    const isFromItself = source === placeOf(member.settings?.["initial-advertise-peer-urls"])?.host;
+    if ((reason !== "unnamed" || isFromItself) && linesIn(events) < leastLines && !isComplaint) return [];
     return { member, events, last, isPeer };
   });
 }

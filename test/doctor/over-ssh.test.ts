@@ -1,4 +1,4 @@
-/** The first advice where at most one member has keys left, with access to the hosts and none to the API. */
+/** What doctor says with the logs and files of the hosts, and no answer of the API. */
 import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 
@@ -46,4 +46,14 @@ test("a damaged member is not rebuilt from two that have begun an empty cluster"
   };
   const members = [member("a", [event("damaged-log", 2)], files), member("b", anew), member("c", anew)];
   expect(firstCommand(members)).toEqual(["quorate", "recover"]);
+});
+
+test.each([
+  ["a", []],
+  ["b", ["handshakes-rejected"]],
+])("one connection to a from the host %s, with a certificate that lacks that address: %j", (source, ids) => {
+  const rejected = { ...event("rejected", 1, { reason: "unnamed", port: "peer", source, error: "tls" }), last: 0 };
+  const only = { ...member("a", [rejected]), settings: { "initial-advertise-peer-urls": "https://a:2380" } };
+  const { findings } = diagnose({ at: 0, access: { kind: "files", flags: "" }, sources: [], members: [only] } as never);
+  expect(findings.map(({ id }) => id)).toEqual(ids);
 });
