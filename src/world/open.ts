@@ -170,6 +170,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
         : await world.release.fetch(order.version, thisArch());
       return salvage(programs.path, world.host(member.name), member, order, copyDatabase);
     },
+    withJoiningData: async (...given) => (await import("../data/salvage/joining-data.js")).withJoiningData(...given),
     release: openRelease(spec.release, process.env, options.notice),
     ledger,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),

@@ -10,7 +10,7 @@ import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
 import type { Ledger } from "../adapters/records/ledger.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
-import type { Salvaged, SalvageOrder } from "../data/salvage/order.js";
+import type { Joining, Salvaged, SalvagedFile, SalvageOrder } from "../data/salvage/order.js";
 import type { Clock } from "../base/time/clock.js";
 
 /** The part of the world that is needed to read and prove backups. */
@@ -80,6 +80,15 @@ export interface World {
    * @throws QuorateError E_CHANGED, E_HOST_*, E_RELEASE_*, E_SCRATCH_ETCD, E_SNAPSHOT
    */
   salvage?(member: MemberSpec, order: SalvageOrder, copyDatabase?: (to: string) => Promise<void>): Promise<Salvaged>;
+  /**
+   * Make a new member's data on this machine, from a snapshot of another. The files exist while `use` runs.
+   * @throws QuorateError E_CHANGED, E_SNAPSHOT
+   */
+  withJoiningData?(
+    source: Member,
+    joining: Joining,
+    use: (files: readonly SalvagedFile[]) => Promise<void>,
+  ): Promise<void>;
   /** Path of the local socket for this port; undefined when it is reached directly. @throws QuorateError E_SSH_* */
   through?: Through;
   /** Check that this member could be reached if it were fenced. @throws QuorateError E_FENCE */

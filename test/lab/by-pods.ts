@@ -28,6 +28,8 @@ export interface PodOptions extends PlaceOptions {
   readonly scripted?: boolean;
   /** Its start waits for the name of every member, and only pods that run have one. */
   readonly waitsForNames?: boolean;
+  /** It advertises its pod's name alone, which no other pod can resolve. */
+  readonly advertisesShortName?: boolean;
   /** Each member's limit. */
   readonly cpuLimit?: string;
 }
@@ -253,7 +255,13 @@ export class PodPlace extends Place<PodOptions> {
   #container(): object {
     const { tls, password, ordered, nonRoot, scripted, waitsForNames, cpuLimit: cpu } = this.options;
     const preStop = scripted === true ? [`${hookDirectory}/prestop.sh`] : this.options.preStop;
-    const settings = { ...this.settingsOf("$(POD_NAME)"), "listen-metrics-urls": "http://0.0.0.0:2381" };
+    const settings = {
+      ...this.settingsOf("$(POD_NAME)"),
+      "listen-metrics-urls": "http://0.0.0.0:2381",
+      ...(this.options.advertisesShortName === true && {
+        "initial-advertise-peer-urls": `${this.scheme}://$(POD_NAME):2380`,
+      }),
+    };
     const env: object[] = [{ name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } }];
     for (const [flag, value] of Object.entries(settings))
       env.push({ name: `ETCD_${flag.toUpperCase().replaceAll("-", "_")}`, value });

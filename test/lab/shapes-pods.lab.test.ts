@@ -136,3 +136,17 @@ describe("with a start script that waits for the name of every member", () => {
     await scene.expectWhole(await scene.fixWithLoss());
   });
 });
+
+describe("with pods that advertise a name which only they can resolve", () => {
+  const scene = sceneOf("short", { advertisesShortName: true });
+
+  test("a damaged member joins again", async () => {
+    await scene.place.damageDatabase("etcd-1");
+    await scene.expectWhole(await scene.must("rebuild", "etcd-1", "--yes"));
+  });
+
+  test("two members join the survivor of a recovery", async () => {
+    await scene.place.loseQuorum();
+    await scene.expectWhole(await scene.fixWithLoss());
+  });
+});

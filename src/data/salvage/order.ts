@@ -1,4 +1,13 @@
 /** What is to be made of one member's files, and the result. Types only. */
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+
+/** A member that has been added, and has never started. */
+export interface Joining {
+  readonly clusterId: string;
+  readonly memberId: string;
+  /** The member list that has it. */
+  readonly listed: readonly ListedMember[];
+}
 
 /** Plain data, since it is part of a plan. Numbers are decimal. */
 export interface SalvageOrder {

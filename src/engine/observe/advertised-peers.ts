@@ -4,8 +4,10 @@
  */
 import type { HostObservation } from "../../adapters/host/host.js";
 import { isAnyAddress } from "../../cluster-file/any-address.js";
+import { isQualifiedFormOf } from "../../cluster-file/flags/listed-peer-url.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { clusterTargetOf, hasPlace } from "../../cluster-file/target.js";
+import type { WorkloadMember } from "../../cluster-file/workload.js";
 import { startOf } from "./member-start.js";
 
 export const advertisingFlag = "initial-advertise-peer-urls";
@@ -31,6 +33,12 @@ export function unadvertisedPeers(
   const areAllRead = spec.members.every((member) => hasPlace(spec, member));
   return lacking.length === 0 || areAllRead ? undefined : { members: lacking, mayLead: false };
 }
+
+/** The other members of a workload that advertise a short name, which only they themselves may be able to resolve. */
+export const advertisingShortNames = ({ workload }: Spec, joiner: string): WorkloadMember[] =>
+  (workload?.members ?? []).filter(
+    ({ name, peer, settings }) => name !== joiner && isQualifiedFormOf(peer.urls[0], settings[advertisingFlag] ?? ""),
+  );
 
 function advertisesLoopback(member: MemberSpec, host: HostObservation | undefined): boolean {
   const flags = startOf(member, host?.reach === "reachable" ? host : undefined)?.flags ?? {};

@@ -3,24 +3,24 @@
  * So it gets an empty one with the IDs of its new entry, as etcd itself writes before it has heard from the leader.
  */
 import { posix } from "node:path";
-import { ifEtcdFails, type ListedMember } from "../../adapters/etcd/cluster.js";
+import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
 import { firstSegment, segmentFrames } from "../../adapters/etcd/wal/write-log.js";
 import type { HostAction } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { sha256Of } from "../../base/files/digest.js";
 import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
-import { unadvertisedPeers } from "../observe/advertised-peers.js";
+import type { Joining, SalvagedFile } from "../../data/salvage/order.js";
+import { advertisingShortNames, unadvertisedPeers } from "../observe/advertised-peers.js";
 import { restoreFolders } from "../observe/restore-folders.js";
 import { ownersProgramOf, startOnce } from "./first-start.js";
+import { receiving } from "./send-data.js";
 import type { StepContext } from "./step.js";
 
 const deadline = 5_000;
 
-interface NewEntry {
-  readonly clusterId: string;
-  readonly memberId: string;
-  /** The member list that has it. */
-  readonly listed: readonly ListedMember[];
+interface NewEntry extends Joining {
+  /** The member whose list that is. */
+  readonly source: Member;
 }
 
 /** Gives the member its first data, so that a start with its owner's settings joins. */
@@ -28,25 +28,31 @@ export async function giveFirstLog(name: string, context: StepContext): Promise<
   const { spec, world, hostOf } = context;
   const member = memberNamed(spec, name);
   const entry = await newEntryOf(name, context);
+  if (world.withJoiningData !== undefined && advertisingShortNames(spec, name).length > 0)
+    return world.withJoiningData(entry.source, entry, (files) =>
+      world.host(name).act(exchangeActions(member, { files }, context)),
+    );
   const program = unadvertisedPeers(spec, hostOf, name) === undefined ? undefined : ownersProgramOf(spec, member);
-  await world.host(name).act(exchangeActions(member, program === undefined ? entry : undefined, context));
+  await world.host(name).act(exchangeActions(member, program === undefined ? { entry } : {}, context));
   if (program !== undefined) await startOnce(member, program, entry.listed, context);
 }
 
 /**
  * The log arrives whole or not at all, and whatever a start has left in its place is kept beside it.
- * @param entry undefined: the directories are left empty
+ * @param content an entry for an empty log, or files; with neither, the directories are left empty
  */
 function exchangeActions(
   member: MemberSpec,
-  entry: NewEntry | undefined,
+  content: { readonly entry?: NewEntry; readonly files?: readonly SalvagedFile[] },
   { spec, world, hostOf }: StepContext,
 ): HostAction[] {
+  const { entry, files = [] } = content;
   const observed = hostOf(member.name);
   const ending = new Date(world.clock.now()).toISOString().replace(/[:.]/g, "-");
   const folders = restoreFolders(member, observed?.reach === "reachable" ? observed : undefined, ending);
   const owner = { owner: spec.service.user, group: spec.service.group };
-  const [ofData = "", ofLog] = folders.map(({ staged }) => posix.join(staged, "new"));
+  const stagedFolders = folders.map(({ staged }) => staged);
+  const [ofData = "", ofLog] = stagedFolders.map((staged) => posix.join(staged, "new"));
   const log = ofLog ?? posix.join(ofData, "member/wal");
   const made = [ofData, posix.join(ofData, "member"), posix.join(ofData, "member/snap"), log];
   const clear = folders.map(({ staged }): HostAction => ({ do: "remove", path: staged }));
@@ -55,6 +61,7 @@ function exchangeActions(
     ...clear,
     ...made.map((path): HostAction => ({ do: "make-directory", path, mode: "0700", ...owner })),
     ...(entry === undefined ? [] : [{ ...emptyLog(entry), path: posix.join(log, firstSegment), ...owner }]),
+    ...files.map((file) => receiving(stagedFolders, file, owner)),
     ...folders.map((folder): HostAction => ({ do: "exchange-data", ...folder, ...owner })),
     ...clear,
   ];
@@ -75,7 +82,7 @@ async function newEntryOf(name: string, { spec, world, urlOf }: StepContext): Pr
     const listing = await api.memberList(deadline).catch(ifEtcdFails(undefined));
     const listed = listing?.members ?? [];
     const entry = listed.find((one) => one.name === "" && one.peerUrls.includes(peer.url));
-    if (entry !== undefined) return { clusterId: status.clusterId, memberId: entry.id, listed };
+    if (entry !== undefined) return { clusterId: status.clusterId, memberId: entry.id, listed, source: api };
   }
   throw new QuorateError("E_CHANGED", `no member with a leader lists a new entry for ${name}`, { where: name });
 }

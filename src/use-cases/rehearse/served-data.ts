@@ -1,11 +1,7 @@
 /** The database of a member that serves. Its file keeps changing, so a rehearsal asks for a snapshot. */
-import { stat, truncate } from "node:fs/promises";
-import { EtcdError } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { digestBytes } from "../../base/files/snapshot-digest.js";
-import { writeStream } from "../../base/files/write-stream.js";
+import type { Member } from "../../adapters/etcd/cluster.js";
 import { memberNamed } from "../../cluster-file/spec.js";
-import { watchedSnapshot } from "../../data/backup/watched-snapshot.js";
+import { saveDatabase, saveSnapshot } from "../../data/salvage/served-database.js";
 import { reachableHost, servingIn, servingUrl } from "../../engine/observe/observation.js";
 import type { World } from "../../world/world.js";
 import type { Survey } from "../change/survey.js";
@@ -15,20 +11,12 @@ export function databaseBytesOf({ observation }: Survey, member: string): number
   return Number(status?.dbSize ?? reachableHost(observation, member)?.databaseBytes ?? 0);
 }
 
+const apiOf = (member: string, { spec, observation }: Survey, world: World): Member =>
+  world.cluster.member(servingUrl(observation, memberNamed(spec, member)));
+
 /** @throws QuorateError E_SNAPSHOT */
-export async function saveSnapshotOf(
-  member: string,
-  { spec, observation }: Survey,
-  world: World,
-  to: string,
-): Promise<void> {
-  const api = world.cluster.member(servingUrl(observation, memberNamed(spec, member)));
-  await writeStream(to, watchedSnapshot(api, {})).catch((error: Error) => {
-    const next =
-      error instanceof EtcdError ? "log in as a user with the role root" : "give TMPDIR room for the database";
-    throw new QuorateError("E_SNAPSHOT", `no snapshot of ${member} could be saved: ${error.message}`, { next });
-  });
-}
+export const saveSnapshotOf = (member: string, surveyed: Survey, world: World, to: string): Promise<void> =>
+  saveSnapshot(apiOf(member, surveyed, world), to);
 
 /** The world in which the survivor of a supposed loss gives its database in this way. */
 export function withServedDatabase(world: World, surveyed: Survey): World {
@@ -36,10 +24,6 @@ export function withServedDatabase(world: World, surveyed: Survey): World {
   const salvage = world.salvage.bind(world);
   return {
     ...world,
-    salvage: (member, order) =>
-      salvage(member, order, async (to) => {
-        await saveSnapshotOf(member.name, surveyed, world, to);
-        await truncate(to, (await stat(to)).size - digestBytes);
-      }),
+    salvage: (member, order) => salvage(member, order, (to) => saveDatabase(apiOf(member.name, surveyed, world), to)),
   };
 }
