@@ -195,6 +195,6 @@ test.each([
     const shared = ["--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://clients:2379"];
     return pod(name, { command: ["etcd", `--name=${name}`, `--initial-cluster=${cluster}`, ...shared, ...own] });
   });
-  const { peer, client } = (await connect(...pods)).workload!.members[1]!;
+  const { peer, client } = (await connect(...pods)).workload.members[1]!;
   expect([peer.urls[0], client.urls[0]]).toEqual([url, url.replace("2380", "2379")]);
 });

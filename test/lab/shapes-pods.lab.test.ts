@@ -145,6 +145,26 @@ describe("with pods that advertise a name which only they can resolve", () => {
     await scene.expectWhole(await scene.must("rebuild", "etcd-1", "--yes"));
   });
 
+  test("a rehearsal works on a node whose CPU is all requested", async () => {
+    const { place } = scene;
+    const requests = "--output=jsonpath={.items[*].spec.containers[*].resources.requests.cpu}";
+    const millicores = (text: string) => (text.endsWith("m") ? Number.parseInt(text, 10) : 1000 * Number(text));
+    const taken = (await place.kubectl(["get", "pods", "--all-namespaces", requests])).split(" ").map(millicores);
+    const all = await place.kubectl(["get", "nodes", "--output=jsonpath={.items[0].status.allocatable.cpu}"]);
+    const cpu = `${taken.reduce((left, one) => left - one, millicores(all))}m`;
+    const filler = {
+      name: "filler",
+      image: "busybox:1.37",
+      command: ["sleep", "1d"],
+      resources: { requests: { cpu } },
+    };
+    await place.apply([
+      { apiVersion: "v1", kind: "Pod", metadata: { name: "filler" }, spec: { containers: [filler] } },
+    ]);
+    await place.kubectl(["wait", "pod/filler", "--for=condition=Ready", "--timeout=300s"]);
+    await scene.must("recover", "--rehearse").finally(() => place.kubectl(["delete", "pod/filler", "--now"]));
+  });
+
   test("two members join the survivor of a recovery", async () => {
     await scene.place.loseQuorum();
     await scene.expectWhole(await scene.fixWithLoss());

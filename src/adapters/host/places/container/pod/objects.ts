@@ -17,6 +17,7 @@ export interface Pod {
   readonly status?: {
     readonly observedGeneration?: number;
     readonly phase?: string;
+    readonly reason?: string;
     readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
     readonly message?: string;
     readonly podIP?: string;

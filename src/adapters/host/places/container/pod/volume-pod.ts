@@ -27,6 +27,14 @@ const sizes: readonly object[] = [
   {},
 ];
 
+/** For a node whose pods have requested all that it has. */
+const withoutRequests: readonly object[] = [
+  { requests: { cpu: "0", memory: "0" }, limits: { memory: "128Mi" } },
+  { requests: { cpu: "0", memory: "0" }, limits: { cpu: "250m", memory: "128Mi" } },
+];
+
+const isNodeFull = ({ status }: Pod): boolean => status?.reason === "OutOfcpu" || status?.reason === "OutOfmemory";
+
 /** The scheduler may first have to bind a claim. */
 const unscheduledMs = 20_000;
 
@@ -51,11 +59,15 @@ export function helperPod(
   return {
     async start(user) {
       const member = await read();
-      const manifests = sizes.map((resources) => manifestOf(name, member, request, user, resources));
+      let choices = sizes;
       for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pause(300)) {
         const [helper] = await kubectl.get<Pod>(`pod/${name}`);
+        const manifests = choices.map((resources) => manifestOf(name, member, request, user, resources));
         if (helper === undefined) await createFitting(kubectl, name, manifests);
-        else if (isOver(helper, request)) await remove();
+        else if (isNodeFull(helper) && choices === sizes && !isOver(helper, request)) {
+          choices = withoutRequests;
+          await remove();
+        } else if (isOver(helper, request)) await remove();
         else if (helper.status?.phase === "Running") return;
         else if (performance.now() - begun > unscheduledMs && whyUnscheduled(helper) !== undefined)
           await refuseUnscheduled(helper, remove);
