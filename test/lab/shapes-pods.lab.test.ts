@@ -158,11 +158,11 @@ describe("with pods that advertise a name which only they can resolve", () => {
       command: ["sleep", "1d"],
       resources: { requests: { cpu } },
     };
-    await place.apply([
-      { apiVersion: "v1", kind: "Pod", metadata: { name: "filler" }, spec: { containers: [filler] } },
-    ]);
-    await place.kubectl(["wait", "pod/filler", "--for=condition=Ready", "--timeout=300s"]);
-    await scene.must("recover", "--rehearse").finally(() => place.kubectl(["delete", "pod/filler", "--now"]));
+    const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "filler" }, spec: { containers: [filler] } };
+    const inSystem = (words: string[], input?: string) => place.kubectl([...words, "--namespace=kube-system"], input);
+    await inSystem(["apply", "--filename=-"], JSON.stringify(pod));
+    await inSystem(["wait", "pod/filler", "--for=condition=Ready", "--timeout=300s"]);
+    await scene.must("recover", "--rehearse").finally(() => inSystem(["delete", "pod/filler", "--now"]));
   });
 
   test("two members join the survivor of a recovery", async () => {
