@@ -31,6 +31,18 @@ describe("the command line", () => {
     expect((await quorate(["certs", "issue"])).err).toContain("see `quorate help certs issue`");
   });
 
+  it.each([
+    ["--free-above=100", "Expected a whole percentage from 0 to 99"],
+    ["--free-above=0.5", "Expected a whole percentage from 0 to 99"],
+    ["--free-above=%", "Expected a whole percentage from 0 to 99"],
+    ["--size-above=100M", "Expected 100MiB (powers of 1024) or 100MB"],
+    ["--size-above=0 --force", "--force defragments every member, so it takes no threshold"],
+  ])("refuses `defrag %s`", async (flags, message) => {
+    const { code, err } = await quorate(["defrag", ...flags.split(" ")], { width: 200 });
+    expect(code).toBe(1);
+    expect(err).toContain(message);
+  });
+
   it("accepts `member list` as another name of `status`", async () => {
     expect((await quorate(["member", "list"])).err).toContain("E_NO_FILE");
   });

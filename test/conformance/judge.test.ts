@@ -220,6 +220,17 @@ describe("deviationsFrom", () => {
     );
   });
 
+  it.each([
+    [100n, 70, 0, 0],
+    [100n, 50, 400, 0],
+    [100n, 50, 200, 1],
+    [290n, 1, 0, 0],
+  ])("judges %s of 300 MiB in use by a threshold of %i per cent and %i MiB", (used, freePercent, size, count) => {
+    const observation = withStatus({ dbSize: 300n << 20n, dbSizeInUse: used << 20n });
+    const threshold = { freePercent, sizeBytes: size * 2 ** 20 };
+    expect(judge(observation, "defragmented", { threshold })).toHaveLength(count);
+  });
+
   it.each<Goal>(["compacted", "keys-written"])("does not wait for a member that is down for the goal %s", (goal) => {
     expect(judge(withEndpoint({ state: "silent", why: "deadline", kind: "deadline" }), goal)).toEqual([]);
   });

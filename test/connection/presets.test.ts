@@ -56,6 +56,22 @@ it.each<[Preset, string[]]>([
   expect(found(preset, empty(paths))).toEqual(["https://127.0.0.1:2379", ...paths]);
 });
 
+it("talos: takes the client certificate of Talos itself, and names loopback for both address families", () => {
+  const paths = trio("/system/secrets/etcd", "ca", "admin");
+  const files = empty([...paths, ...trio("/system/secrets/etcd", "ca", "server")]);
+  expect(found("talos", files)).toEqual(["https://localhost:2379", ...paths]);
+});
+
+it("talos: says what a pod needs when the certificates are missing", () => {
+  expect(() => found("talos", {})).toThrow(
+    expect.objectContaining({
+      code: "E_DISCOVERY",
+      message: expect.stringMatching(/no talos node with etcd: there is no .*\/system\/secrets\/etcd\/ca.crt/),
+      next: expect.stringMatching(/as user 60 in a pod .* host's network and \/system\/secrets\/etcd mounted/),
+    }),
+  );
+});
+
 it("k3s: follows data-dir, and etcd's own configuration", () => {
   const paths = trio("/data/server/tls/etcd", "server-ca", "server-client");
   const files = {

@@ -1,12 +1,12 @@
 /**
- * The Containerfile and the example CronJob. Its pod runs under a real kubelet without a control plane, so folders of the
- * host stand for its ConfigMap, Secret and claim. A real API server checks the example as it is.
+ * The Containerfile and the example CronJobs. Their pods run under a real kubelet without a control plane, so folders
+ * of the host stand for the ConfigMap, Secret and claim. A real API server checks the examples as they are.
  */
 import { generateKeyPairSync } from "node:crypto";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { afterAll, expect, onTestFinished, test } from "vitest";
-import { parseAllDocuments } from "yaml";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { parse, parseAllDocuments } from "yaml";
 import { kubeletProgram, needClients, startApiServer } from "../recovery/real-clients.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { realEtcd } from "../support/real-etcd.js";
@@ -14,10 +14,12 @@ import { testAuthority } from "../support/test-certificates.js";
 import { builtExecutable } from "./executable.js";
 import { must } from "./execute.js";
 import { project } from "./folders.js";
+import { startFragmentedMembers } from "./fragmented-members.js";
 import { createLab, tutorialHosts } from "./lab.js";
 
 interface PodSpec {
-  readonly containers: readonly { readonly image: string }[];
+  readonly containers: readonly { readonly image: string; readonly args: readonly string[] }[];
+  readonly securityContext: object;
   readonly volumes: readonly { readonly name: string; readonly emptyDir?: object }[];
 }
 interface CronJob {
@@ -32,6 +34,8 @@ const [configMap, claim, cronJob] = parseAllDocuments(example).map((document) =>
   CronJob,
 ];
 const podSpec = cronJob.spec.jobTemplate.spec.template.spec;
+const defragJob = parse(await readFile(join(project, "examples/kubernetes/defrag-cronjob.yaml"), "utf8")) as CronJob;
+const defragPod = defragJob.spec.jobTemplate.spec.template.spec;
 
 const executable = await builtExecutable();
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 1), containers: true });
@@ -97,32 +101,43 @@ async function buildImage(image: string): Promise<void> {
 }
 
 /** How kubelet says that the container of the pod has ended. */
-async function exitCodeOfBackup(): Promise<string> {
+async function exitCodeOf(pod: string): Promise<string> {
   const script = `require("https").get("https://${host.address}:10250/pods", { rejectUnauthorized: false }, (got) => got.pipe(process.stdout))`;
   const { stdout } = await lab.run([process.execPath, "-e", script]);
   const pods = JSON.parse(stdout) as { items: { metadata: { name: string }; status: object }[] };
-  const status = JSON.stringify(pods.items.find(({ metadata }) => metadata.name.startsWith("backup"))?.status);
+  const status = JSON.stringify(pods.items.find(({ metadata }) => metadata.name.startsWith(pod))?.status);
   return /"exitCode":(\d+)/.exec(status)?.[1] ?? status;
 }
 
-test("the pod of the CronJob stores a proven backup, without root and on a read-only file system", async () => {
+/** Runs the pod to its end, which must be a success. @returns its log */
+async function runPod(name: string, spec: PodSpec): Promise<string> {
+  const volumes = spec.volumes.map((volume) =>
+    "emptyDir" in volume || "hostPath" in volume
+      ? volume
+      : { name: volume.name, hostPath: { path: `/srv/${volume.name}` } },
+  );
+  await putPod(name, { ...spec, volumes });
+  await eventually(() => exitCodeOf(name)).toMatch(/^\d+$/);
+  const log = await host.must(`cat /var/log/pods/default_${name}-*/*/0.log`);
+  expect(await exitCodeOf(name), log).toBe("0");
+  return log;
+}
+
+beforeAll(async () => {
   await startEtcdUnderKubelet();
   await buildImage(podSpec.containers[0]!.image);
+  // As fsGroup leaves them.
+  await host.must("cd /srv; mkdir -m 2770 backups; chgrp -R 65532 backups secrets; chmod 0440 secrets/*");
+}, 600_000);
+
+test("the pod of the CronJob stores a proven backup, without root and on a read-only file system", async () => {
   const login = "--cacert ca.crt --cert client.crt --key client.key";
   await eventually(() =>
     host.must(`cd /srv/secrets; etcdctl ${login} --endpoints https://127.0.0.1:2379 put /a kept`),
   ).toBe("OK\n");
   for (const [name, text] of Object.entries(configMap.data))
     await put(`srv/config/${name}`, text.replace("etcd.example", "127.0.0.1"));
-  // As fsGroup leaves them.
-  await host.must("cd /srv; mkdir -m 2770 backups; chgrp -R 65532 backups secrets; chmod 0440 secrets/*");
-  const volumes = podSpec.volumes.map((volume) =>
-    volume.emptyDir === undefined ? { name: volume.name, hostPath: { path: `/srv/${volume.name}` } } : volume,
-  );
-  await putPod("backup", { ...podSpec, volumes });
-  await eventually(exitCodeOfBackup).toMatch(/^\d+$/);
-  const log = await host.must("cat /var/log/pods/default_backup-*/backup/0.log");
-  expect(await exitCodeOfBackup(), log).toBe("0");
+  await runPod("backup", podSpec);
   const quorate = (words: string): Promise<string> =>
     host.must(
       `/srv/release/quorate-*64 ${words} --vault /srv/backups/vault --signing-key /srv/secrets/signing-key.pem`,
@@ -131,7 +146,59 @@ test("the pod of the CronJob stores a proven backup, without root and on a read-
   expect(await quorate("backup cat /a")).toContain("kept");
 });
 
-test("an API server accepts the example, and its pod under the restricted Pod Security Standard", async () => {
+test("the other CronJob defragments the members over its threshold, in turn and the leader last", async () => {
+  const members = await startFragmentedMembers(host);
+  const { leader, follower, spared } = members;
+  const before = await members.files();
+  // Only its share of free space keeps the third member below the threshold.
+  expect(before[spared]!.bytes).toBeGreaterThan(2e6);
+  expect(before[spared]!.freePercent).toBeLessThan(50);
+  const container = defragPod.containers[0]!;
+  const args = container.args.map((word) =>
+    word.replace("https://etcd.example:2379", members.urlOf(leader)).replace("--size-above=100MB", "--size-above=2MB"),
+  );
+  const earlier = (await members.defragmentations()).length;
+  const log = await runPod("defrag", { ...defragPod, containers: [{ ...container, args }] });
+
+  const after = await members.files();
+  for (const name of [follower, leader]) expect(after[name]!.bytes, log).toBeLessThan(before[name]!.bytes / 2);
+  expect(after[spared]!.bytes, log).toBeGreaterThanOrEqual(before[spared]!.bytes);
+  expect((await members.defragmentations()).slice(earlier), log).toEqual([
+    `${follower} starts`,
+    `${follower} ends`,
+    `${leader} starts`,
+    `${leader} ends`,
+  ]);
+  expect(after[leader]!.leads).toBe(false);
+  expect(await members.keys()).toEqual(Array.from({ length: 30 }, (_, index) => `kept/${index + 1}`).sort());
+});
+
+test("that pod finds etcd with --preset talos, in a directory with the names, owner and modes of Talos", async () => {
+  const secrets = "/system/secrets/etcd";
+  await host.must(`set -e; mkdir -p ${secrets}; cd ${secrets}
+    cp /srv/secrets/ca.crt .; cp /srv/secrets/client.crt admin.crt; cp /srv/secrets/client.key admin.key
+    chmod 0400 *; chmod 0700 .; chown -R 60:60 .`);
+  const container = {
+    ...defragPod.containers[0]!,
+    // This etcd has one member, and a small file.
+    args: ["defrag", "--yes", "--preset=talos", "--force", "--accept-downtime"],
+    volumeMounts: [
+      { name: "secrets", mountPath: secrets, readOnly: true },
+      { name: "work", mountPath: "/tmp" },
+    ],
+  };
+  const volumes = [
+    { name: "secrets", hostPath: { path: secrets } },
+    { name: "work", emptyDir: {} },
+  ];
+  const securityContext = { ...defragPod.securityContext, runAsUser: 60 };
+  const etcdLog = (): Promise<string> => host.must("cat /var/log/pods/default_etcd-*/etcd/*.log");
+  expect(await etcdLog()).not.toContain("finished defragment");
+  await runPod("talos", { ...defragPod, securityContext, containers: [container], volumes });
+  expect(await etcdLog()).toContain("finished defragment");
+});
+
+test("an API server accepts the examples, and their pods under the restricted Pod Security Standard", async () => {
   const etcd = await realEtcd({ version: "3.5.30" });
   onTestFinished(() => etcd.remove());
   const files = { ca: etcd.authority!.caFile, cert: etcd.client!.certFile, key: etcd.client!.keyFile };
@@ -148,7 +215,11 @@ test("an API server accepts the example, and its pod under the restricted Pod Se
     "/apis/batch/v1/namespaces/etcd/cronjobs": cronJob,
     "/api/v1/namespaces/etcd/pods": { metadata: { name: "backup" }, spec: podSpec },
   };
-  for (const [path, object] of Object.entries(objects)) {
+  const ofDefrag = {
+    "/apis/batch/v1/namespaces/etcd/cronjobs": defragJob,
+    "/api/v1/namespaces/etcd/pods": { metadata: { name: "defrag" }, spec: defragPod },
+  };
+  for (const [path, object] of [...Object.entries(objects), ...Object.entries(ofDefrag)]) {
     const { status, body } = await request(`${path}?fieldValidation=Strict`, object);
     expect(status, body).toBe(201);
   }

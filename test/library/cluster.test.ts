@@ -37,6 +37,16 @@ it.each([false, "no", undefined])("changes nothing when `confirm` returns %s", a
   expect(actions()).toBe(0);
 });
 
+it.each([
+  { freeAbovePercent: 100 },
+  { freeAbovePercent: 0.5 },
+  { sizeAboveBytes: -1 },
+  { sizeAboveBytes: Number.NaN },
+  { sizeAboveBytes: 0, force: true },
+])("refuses to defragment with %o", async (options) => {
+  await expect(cluster.defrag(options)).rejects.toMatchObject({ code: "E_USAGE" });
+});
+
 it("neither asks nor changes anything in a dry run", async () => {
   expect((await cluster.up({ dryRun: true, confirm: () => false })).outcome).toBe("planned");
   expect(actions()).toBe(0);

@@ -22,6 +22,14 @@ describe.each(onVersion("3.6.16"))("a fragmented cluster of etcd %s", (version) 
     expect(ended.stdout).toMatch(/^Nothing to do: no member of trial has enough free space/);
   });
 
+  test("is left alone while it is below the operator's threshold, although it is over the usual one", async () => {
+    await cluster.must("compact", "--keep", "0", "--yes");
+    const ended = await cluster.quorate("defrag", "--free-above", "99%", "--yes");
+    expect(ended.code, said(ended)).toBe(0);
+    expect(ended.stdout).toMatch(/^Nothing to do: no member of trial has enough free space/);
+    expect((await cluster.quorate("status")).stdout).toContain("much of its database file is free");
+  });
+
   test("is defragmented member by member, the leader last and after a transfer of leadership", async () => {
     await cluster.must("compact", "--keep", "0", "--yes");
     const leader = await cluster.nameOf("leader");

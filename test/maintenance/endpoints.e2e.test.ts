@@ -94,6 +94,8 @@ test("one endpoint is enough where the advertised URLs can be dialled, even if i
       code: "E_NO_SPARE",
       message: expect.stringContaining("m1 does not serve"),
     });
+    // A scheduled run is no success then, also when no file exceeds its threshold.
+    expect((await two.defrag({ freeAbovePercent: 50 })).outcome).toBe("degraded");
   } finally {
     await etcd.remove();
   }

@@ -26,6 +26,16 @@ describe("a database file", () => {
     expect(isFragmented(spec, status)).toBe(expected);
   });
 
+  it.each([
+    ["just over half free", sampleSpec(), sizes(200, 99), "yes"],
+    ["exactly half free", sampleSpec(), sizes(200, 100), "no"],
+    ["just over the size", sampleSpec(), sizes(11, 1), "yes"],
+    ["exactly of the size", sampleSpec(), sizes(10, 1), "no"],
+    ["below the size, and near its quota", withQuota(String(mib(10))), sizes(9, 1), "yes"],
+  ] as const)("exceeds a threshold of 50 per cent and 10 MiB or not: %s", (_, spec, status, expected) => {
+    expect(isFragmented(spec, status, { freePercent: 50, sizeBytes: 10 * 2 ** 20 })).toBe(expected);
+  });
+
   it("is compared with its quota: from the cluster file, from the member, or etcd's 2 GiB", () => {
     expect(isBelowQuota(sampleSpec(), sizes(2047, 1))).toBe("yes");
     expect(isBelowQuota(sampleSpec(), sizes(2048, 1))).toBe("no");

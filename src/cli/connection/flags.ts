@@ -4,7 +4,7 @@ import type { HostsRequest } from "../../cluster-file/machines.js";
 import type { WorkloadRequest } from "../../cluster-file/workload.js";
 import { collect, seconds } from "../verb.js";
 
-export const presets = ["kubeadm", "k3s", "rke2"] as const;
+export const presets = ["kubeadm", "k3s", "rke2", "talos"] as const;
 
 export const waysToRoot = ["none", "sudo", "sudo-password"] as const;
 

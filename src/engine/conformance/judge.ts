@@ -47,8 +47,8 @@ const asFileSays: Check = (expected, evidence) => {
   );
 };
 
-const files: Check<Connection> = (_expected, { observation }) => [
-  ...fragmentDeviations(observation),
+const files: Check<Connection> = (expected, { observation }) => [
+  ...fragmentDeviations(expected, observation),
   ...unseenFileDeviations(observation),
 ];
 

@@ -54,9 +54,13 @@ export const dataDeviations = ({ differing = [] }: Evidence): Deviation[] =>
 const freeShare = 45n;
 const smallFile = 100n * 1024n * 1024n;
 
-export const fragmentDeviations = ({ etcd }: Observation): Deviation[] =>
+/** The operator's threshold only excuses a file: under writes, even a new one may exceed a low threshold. */
+export const fragmentDeviations = ({ threshold }: Expectation<Connection>, { etcd }: Observation): Deviation[] =>
   servingIn(etcd).flatMap(({ name, status: { dbSize, dbSizeInUse } }) => {
-    if (dbSize <= smallFile || (dbSize - dbSizeInUse) * 100n <= dbSize * freeShare) return [];
+    const isWithin = (percent: bigint, bytes: bigint): boolean =>
+      dbSize <= bytes || (dbSize - dbSizeInUse) * 100n <= dbSize * percent;
+    if (isWithin(freeShare, smallFile)) return [];
+    if (threshold !== undefined && isWithin(BigInt(threshold.freePercent), BigInt(threshold.sizeBytes))) return [];
     return [deviates(name, "a database file that is mostly in use", `${dbSizeInUse} of ${dbSize} bytes in use`)];
   });
 

@@ -7,8 +7,16 @@ import type { TriState } from "./facts.js";
 
 /** etcd's default quota in bytes (server/etcdserver DefaultQuotaBytes). */
 const defaultQuota = 2n << 30n;
-/** File size in bytes up to which defragmenting is not worth the pause, unless the quota is near. */
-const worthwhile = 100n << 20n;
+
+/** What a database file must exceed for defragmenting to be worth the pause. */
+export interface DefragThreshold {
+  /** The share of the file that is free, as a whole number. */
+  readonly freePercent: number;
+  /** The size of the file. It does not count when the quota is near. */
+  readonly sizeBytes: number;
+}
+
+export const usualThreshold: DefragThreshold = { freePercent: 45, sizeBytes: 100 * 2 ** 20 };
 
 /** Bytes that must be free on the disk of its data before quorate starts a member. */
 export const dataRoom: number = 512 * 2 ** 20;
@@ -40,14 +48,14 @@ export function quotaOf(spec: Asked, { dbSizeQuota }: Pick<Sizes, "dbSizeQuota">
   return dbSizeQuota > 0n ? dbSizeQuota : defaultQuota;
 }
 
-/** More than 45 per cent of the file is free, and either the file is large or the quota is near. */
-export function isFragmented(spec: Asked, status: Sizes): TriState {
+/** Much of the file is free, and either the file is large or the quota is near. */
+export function isFragmented(spec: Asked, status: Sizes, threshold: DefragThreshold = usualThreshold): TriState {
   if (status.dbSize === 0n) return "unknown";
   const free = status.dbSize - status.dbSizeInUse;
-  if (free * 100n <= status.dbSize * 45n) return "no";
+  if (free * 100n <= status.dbSize * BigInt(threshold.freePercent)) return "no";
   const quota = quotaOf(spec, status);
   const near = quota !== undefined && status.dbSize * 100n > quota * 80n;
-  return status.dbSize > worthwhile || near ? "yes" : "no";
+  return status.dbSize > BigInt(threshold.sizeBytes) || near ? "yes" : "no";
 }
 
 /** The data in use exceeds 80 per cent of the quota, so defragmenting helps only for a short time. */

@@ -1,4 +1,5 @@
 import type { ByHand } from "../../base/errors/remedy.js";
+import type { DefragThreshold } from "../observe/database.js";
 import { withMember, type Facts } from "../observe/facts.js";
 import type { KeySummary } from "../steps/write-keys.js";
 
@@ -6,6 +7,8 @@ import type { KeySummary } from "../steps/write-keys.js";
 export interface Upkeep {
   /** Defragment every member, even if little of its file is free or its version has a known fault. */
   readonly force: boolean;
+  /** The operator's own threshold for defragmenting, with the names of the members that exceed it. */
+  readonly threshold?: (DefragThreshold & { readonly exceededBy: readonly string[] }) | undefined;
   /** Revision (decimal) up to which to compact; "" when nothing is to be compacted. */
   readonly compactTo: string;
   /** Why `compactTo` is not the revision that was asked for; absent when it is. */

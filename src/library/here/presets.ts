@@ -1,6 +1,6 @@
 /**
- * Finds etcd on a node of kubeadm, k3s or RKE2, in the files that these write, for `--preset` and for the search of this
- * machine. It dials nothing and needs no shell, so it also works in a pod.
+ * Finds etcd on a node of kubeadm, k3s, RKE2 or Talos, in the files that these write, for `--preset` and for the search
+ * of this machine. It dials nothing and needs no shell, so it also works in a pod.
  */
 import { readdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -18,7 +18,7 @@ import { flagOf, podIn } from "../../use-cases/control-plane/saved-pods.js";
 
 type Rancher = keyof RancherData;
 
-export type Preset = "kubeadm" | Rancher;
+export type Preset = "kubeadm" | "talos" | Rancher;
 
 /** The names are those of etcdctl's flags. */
 export interface PresetFlags {
@@ -32,15 +32,34 @@ export interface PresetFlags {
 
 const usualUrl = "https://127.0.0.1:2379";
 
+/** `EtcdPKIPath` in Talos' pkg/machinery/constants. Only its owner, `EtcdUserID` 60, may read it. */
+const talosSecrets = "/system/secrets/etcd";
+
+const onNode = "on a node of the control plane";
+const inTalosPod = `as user 60 in a pod ${onNode}, with the host's network and ${talosSecrets} mounted`;
+
 /** @param root the folder that has etc/ and var/ @throws QuorateError E_DISCOVERY */
 export function findPreset(preset: Preset, root = "/"): PresetFlags {
-  const found = preset === "kubeadm" ? ofKubeadm(root) : ofRancher(preset, root);
+  const found = flagsOf(preset, root);
   const missing = [found.cacert, found.cert, found.key].find((path) => path !== undefined && !exists(path));
   if (missing === undefined) return found;
   throw new QuorateError("E_DISCOVERY", `this is no ${preset} node with etcd: there is no ${missing}`, {
-    next: "run it on a node of the control plane, or use --endpoints, --cacert, --cert and --key",
+    next: `run it ${preset === "talos" ? inTalosPod : onNode}, or use --endpoints, --cacert, --cert and --key`,
   });
 }
+
+function flagsOf(preset: Preset, root: string): PresetFlags {
+  if (preset === "kubeadm") return ofKubeadm(root);
+  return preset === "talos" ? ofTalos(root) : ofRancher(preset, root);
+}
+
+/** etcd's listener on loopback is on 127.0.0.1 or on ::1, and its certificate has the name for both. */
+const ofTalos = (root: string): PresetFlags => ({
+  endpoints: ["https://localhost:2379"],
+  cacert: join(root, talosSecrets, "ca.crt"),
+  cert: join(root, talosSecrets, "admin.crt"),
+  key: join(root, talosSecrets, "admin.key"),
+});
 
 function ofKubeadm(root: string): PresetFlags {
   const manifest = [kubeadmPaths.manifest, stoppedManifest(kubeadmPaths.manifest)]
@@ -84,7 +103,7 @@ const etcdShape = z.object({
 });
 
 /** config.yaml and its drop-ins, of which a later one wins. */
-function configurationFiles(preset: Preset, root: string): string[] {
+function configurationFiles(preset: Rancher, root: string): string[] {
   const main = join(root, "etc/rancher", preset, "config.yaml");
   const folder = `${main}.d`;
   if (!exists(folder)) return [main];
@@ -179,8 +198,9 @@ function reading<T>(path: string, work: () => T): T {
     return work();
   } catch (cause) {
     const isDenied = (cause as NodeJS.ErrnoException).code === "EACCES";
+    const asOwner = path.includes(talosSecrets) ? `run it ${inTalosPod}` : "run the same command with sudo";
     throw new QuorateError("E_DISCOVERY", `${path} cannot be read (${whyUnreadable(cause)})`, {
-      next: isDenied ? "run the same command with sudo" : undefined,
+      next: isDenied ? asOwner : undefined,
       cause,
     });
   }

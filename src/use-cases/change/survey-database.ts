@@ -5,8 +5,8 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { factsOf } from "../../engine/observe/facts-of.js";
 import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import { isTight } from "../../engine/observe/database.js";
-import { endpointsIn, servingUrl } from "../../engine/observe/observation.js";
+import { isFragmented, isTight, type DefragThreshold } from "../../engine/observe/database.js";
+import { endpointsIn, servingIn, servingUrl } from "../../engine/observe/observation.js";
 import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
 import { noUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
 import { safeRevision } from "./safe-revision.js";
@@ -15,6 +15,8 @@ import type { World } from "../../world/world.js";
 
 export interface DatabaseSurveyOptions {
   readonly force?: boolean;
+  /** Replaces the usual threshold for defragmenting. */
+  readonly threshold?: DefragThreshold;
   /** Number of the newest revisions to keep. */
   readonly keep?: bigint;
   /** Revision up to which to compact. */
@@ -42,7 +44,15 @@ export async function surveyDatabase<C extends Connection = Spec>(
     historyOf(surveyed, world, options),
     rebuild === "" ? undefined : suspicionOf(surveyed, world, rebuild, force),
   ]);
-  return { ...surveyed, upkeep: { ...noUpkeep, force, rebuild, ...history, ...suspicion } };
+  const files = options.threshold && filesOver(surveyed, options.threshold);
+  return { ...surveyed, upkeep: { ...noUpkeep, force, rebuild, ...files, ...history, ...suspicion } };
+}
+
+function filesOver({ spec, observation }: Survey<Connection>, threshold: DefragThreshold): Pick<Upkeep, "threshold"> {
+  const exceededBy = servingIn(observation.etcd)
+    .filter(({ status }) => isFragmented(spec, status, threshold) === "yes")
+    .map(({ name }) => name);
+  return { threshold: { ...threshold, exceededBy } };
 }
 
 async function historyOf(

@@ -293,5 +293,7 @@ export const expectationOf = (surveyed: Survey, { goal = "running", only, remove
   restored: resultOf(surveyed.restoration),
   recovered: surveyed.diagnosis,
   clusterId: surveyed.formed?.clusterId,
-  ...{ rebuild: surveyed.upkeep?.rebuild, compactTo: surveyed.upkeep?.compactTo },
+  rebuild: surveyed.upkeep?.rebuild,
+  compactTo: surveyed.upkeep?.compactTo,
+  threshold: surveyed.upkeep?.threshold,
 });

@@ -11,7 +11,7 @@ export const defragment: Rule<Connection> = (request, now) =>
   inTurn(request, now, ({ name }) => isWorthIt(request, now, name));
 
 export const isWorthIt = ({ upkeep = noUpkeep }: PlanRequest<Connection>, now: Facts, name: string): boolean =>
-  upkeep.force || now.members[name]?.fragmented === "yes";
+  upkeep.force || (upkeep.threshold?.exceededBy.includes(name) ?? now.members[name]?.fragmented === "yes");
 
 /** On a full cluster every member is defragmented: compaction alone does not make a database file smaller. */
 export const defragmentAll: Rule<Connection> = (request, now) =>
