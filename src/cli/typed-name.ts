@@ -1,7 +1,6 @@
 /** Consent by typing the cluster's name, for what must not happen to the wrong cluster. */
 import type { Command } from "commander";
 import type { Connection } from "../cluster-file/connection.js";
-import type { Spec } from "../cluster-file/spec.js";
 import { adviceWord } from "../base/errors/advice.js";
 import { QuorateError } from "../base/errors/errors.js";
 import type { Context } from "../library/context.js";
@@ -35,7 +34,7 @@ function demandSame(session: Session, { name: cluster, file }: Connection, name:
 }
 
 /** Check the cluster's name before anything is observed. @throws QuorateError E_NOT_CONFIRMED */
-export function demandName(session: Session, spec: Spec, { yes, name }: NameOptions): void {
+export function demandName(session: Session, spec: Connection, { yes, name }: NameOptions): void {
   if (name !== undefined) demandSame(session, spec, name);
   if (yes === true ? name === undefined : !session.terminal.interactive || session.json)
     throw new QuorateError("E_NOT_CONFIRMED", "the cluster's name was not given; this change was not made", {
@@ -46,7 +45,7 @@ export function demandName(session: Session, spec: Spec, { yes, name }: NameOpti
 /** @param warning one sentence about what is going to happen @throws QuorateError E_NOT_CONFIRMED */
 export async function demandTypedName(
   session: Session,
-  spec: Spec,
+  spec: Connection,
   { yes }: NameOptions,
   warning: string,
 ): Promise<void> {

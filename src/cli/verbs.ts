@@ -27,6 +27,7 @@ export const tasks: readonly Task[] = [
       entry("plan", "show what `up` would do", () => import("./verbs/plan.js")),
       entry("up, apply", "create or change the cluster as the file says", () => import("./verbs/up.js")),
       entry("upgrade", "upgrade or downgrade etcd", () => import("./verbs/upgrade.js")),
+      entry("migrate", "move from Bitnami's chart to etcd's official image", () => import("./verbs/migrate.js")),
       entry("undo", "go back to the cluster file from before a run", () => import("./verbs/undo.js")),
       entry("restart", "restart members as they are, one after the other", () => import("./verbs/restart.js")),
       entry("stop", "stop every member; the data is kept", () => import("./verbs/stop.js")),

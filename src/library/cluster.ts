@@ -32,6 +32,8 @@ export interface Cluster {
   restart(options: job.RestartOptions): Promise<job.ChangeResult>;
   /** Change the version of etcd by a safe path, and write it into the cluster file. */
   upgrade(options: job.UpgradeOptions): Promise<job.ChangeResult>;
+  /** Move a StatefulSet of Bitnami's chart to etcd's official image, or back. Needs `name` or `confirm`. */
+  migrate(options: job.MigrateOptions): Promise<job.MigrateResult>;
   /** Apply the cluster file from before a run, and write it back. */
   undo(options?: job.UndoOptions): Promise<job.ChangeResult>;
 

@@ -14,6 +14,7 @@ import type { HeldLock } from "../use-cases/change/locking.js";
 import type { Survey } from "../use-cases/change/survey.js";
 import type { PastRun } from "../use-cases/change/undo.js";
 import type { Copy } from "../use-cases/doctor/copy-before-repair.js";
+import type { MigrationPlan, MigrationStep } from "../use-cases/migrate/report.js";
 import type { PlannedRecovery } from "../use-cases/recover/recover.js";
 import type { ChangeResult } from "./change/result.js";
 import type { Examination } from "./inspect/doctor.js";
@@ -88,5 +89,9 @@ export type JobEvent =
   | { readonly type: "signing-key-created"; readonly path: string }
   /** isNew: false when an earlier rotation is continued. */
   | { readonly type: "next-ca"; readonly isNew: boolean }
+  /** migrate: the plan, which may have obstacles, each thing that was done, and the reason of a long wait. */
+  | { readonly type: "migration-planned"; readonly plan: MigrationPlan }
+  | { readonly type: "migration-step"; readonly step: MigrationStep }
+  | { readonly type: "migration-waits"; readonly why: string }
   | { readonly type: "revoked"; readonly revocation: Revocation }
   | { readonly type: "lock-holders"; readonly holders: readonly HeldLock[] };

@@ -61,6 +61,7 @@ import { fix } from "./upkeep/fix.js";
 import { rebuild } from "./upkeep/rebuild.js";
 import { recover } from "./upkeep/recover.js";
 import { recoverSpace } from "./upkeep/recover-space.js";
+import { migrate } from "./workloads/migrate.js";
 
 /**
  * Check a cluster file or a connection file, and return the calls for its cluster. Nothing is connected yet.
@@ -157,6 +158,7 @@ export function clusterOf(calls: Calls): Cluster {
     destroy: bindChange("destroy", destroy),
     restart: bindChange("restart", restart),
     upgrade: bindChange("upgrade", upgrade),
+    migrate: bind("migrate", migrate),
     undo: bindChange("undo", undo),
     health: bind("health", health),
     watchHealth: bind("watchHealth", watchHealth),

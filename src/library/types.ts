@@ -10,6 +10,7 @@ export type { ClientExport, ExportedClient } from "../use-cases/export/clients/c
 export type { FolderChoice } from "../use-cases/files/restore-to-folder.js";
 export type { RestoredFolders } from "../use-cases/files/restored-folders.js";
 export type { VerifiedSnapshot } from "../use-cases/files/verify-snapshot.js";
+export type { MigrateResult, MigrationPlan, MigrationStep } from "../use-cases/migrate/report.js";
 export type { FollowOptions } from "./backups/archive.js";
 export type { ArchiveStatus } from "./backups/archive-status.js";
 export type { BackupOptions } from "./backups/backup.js";
@@ -58,3 +59,4 @@ export type { FixOptions, FixResult } from "./upkeep/fix.js";
 export type { RebuildOptions, RebuildResult } from "./upkeep/rebuild.js";
 export type { RecoverOptions, RecoverResult } from "./upkeep/recover.js";
 export type { RecoverSpaceOptions, RecoverSpaceResult } from "./upkeep/recover-space.js";
+export type { MigrateOptions } from "./workloads/migrate.js";

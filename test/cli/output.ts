@@ -5,6 +5,7 @@ import { unseen, verdict } from "./output-verdict.js";
 import { examination, healing, measurement } from "./output-doctor.js";
 import { ifRemedies, problem } from "./output-instructions.js";
 import { fileEvents, keyAnswers, keyDifference } from "./output-keys.js";
+import { migrationEvents } from "./output-migrate.js";
 import { diagnosis, setAside } from "../recovery/output.js";
 import { backupAnswers, rehearsal } from "./backup-output.js";
 
@@ -259,6 +260,7 @@ export const events = [
   answer({ type: z.literal("exported"), ...exportedClient }),
   keyDifference,
   ...fileEvents,
+  ...migrationEvents,
   answer({
     ...{ type: z.literal("restore"), source: text, token: text, clusterId: text, revision: text, bumpedTo: text },
     ...{ keys: z.number(), version: text, continues: z.boolean() },

@@ -11,6 +11,7 @@ const functions: Readonly<Record<string, readonly (keyof typeof library)[]>> = {
   plan: ["survey", "plan"],
   up: ["settledPlan", "apply"],
   upgrade: ["upgradeTarget", "withVersion"],
+  migrate: ["connect"],
   undo: ["wayBack"],
   restart: ["plan", "apply"],
   stop: ["plan", "apply"],

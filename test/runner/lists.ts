@@ -79,6 +79,7 @@ export const aloneFiles: readonly string[] = [
   lab("kubeadm-members"),
   lab("kubeadm-quorum"),
   lab("kubeadm-restore"),
+  lab("migrate-pods"),
   lab("kubeadm-sight"),
   lab("last-release-pods"),
   lab("places-kubeadm"),

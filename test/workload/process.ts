@@ -15,6 +15,7 @@ export interface ProcessOptions extends Omit<WorkloadOptions, "endpoints" | "tls
   readonly endpoints: readonly string[];
   /** Files in PEM, read at each new connection; none without TLS, and only the CA for clients without a certificate. */
   readonly files?: { readonly ca: string; readonly cert?: string; readonly key?: string } | undefined;
+  readonly user?: { readonly name: string; readonly password: string } | undefined;
   /** Where to write the history, as JSON. By default, it is not written. */
   readonly history?: string | undefined;
 }
@@ -41,10 +42,11 @@ async function run(): Promise<void> {
   const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
   const first = await lines.next();
   if (first.done === true) return;
-  const { endpoints, files, history: file, ...options } = JSON.parse(first.value) as ProcessOptions;
+  const { endpoints, files, user, history: file, ...options } = JSON.parse(first.value) as ProcessOptions;
   let current = endpoints;
   const load = await startWorkload({
     ...options,
+    ...(user && { user: { name: user.name, password: async () => user.password } }),
     endpoints: () => current,
     tls: async () =>
       files && {

@@ -34,6 +34,7 @@ export const recordFormats = {
 
   "manifest of binaries": 1,
   "bundle of doctor": 1,
+  "record of a migration": 1,
 } as const;
 
 export type RecordKind = keyof typeof recordFormats;

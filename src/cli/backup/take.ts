@@ -56,7 +56,7 @@ const etcdAdvice =
   "The backup is stored. A proof needs that etcd, with its etcdutl or etcdctl, on PATH or from `release` in a file. " +
   "--no-verify leaves the proof out.";
 
-function keyAdvice(path: string, connection: Connection): string {
+export function keyAdvice(path: string, connection: Connection): string {
   const how = specBehind(connection) ? "`quorate state export` includes it" : "there, name it with --signing-key";
   return `A restore needs the new signing key ${path}. Keep a copy on another machine; ${how}.`;
 }

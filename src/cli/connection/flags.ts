@@ -139,6 +139,13 @@ export function declareWorkload(command: Command): Command {
   return add(command, [...placeOptions(), ...few]);
 }
 
+/** For what only a StatefulSet has. */
+export function declarePods(command: Command): Command {
+  const names = ["kube", "context", "kubeconfig", "cacert", "cert", "key"];
+  const few = [...workloadOptions(), ...endpointOptions()].filter((option) => names.includes(option.name()));
+  return add(command, few);
+}
+
 /** The login by password, which also works with a cluster file. */
 export const declareUser = (command: Command): Command => add(command, [userOption(), ...passwordOptions()]);
 

@@ -31,7 +31,7 @@ export const backup = (context: Context, options: BackupOptions = {}): Promise<R
   });
 
 /** @returns calls `report` if the key has been made since. The backup itself reports a cluster that does not answer */
-async function watchSigningKey(world: ConnectedWorld, report: (path: string) => void): Promise<() => void> {
+export async function watchSigningKey(world: ConnectedWorld, report: (path: string) => void): Promise<() => void> {
   const path = await world.recordsFolder().then(signingKeyPath, () => undefined);
   const wasAbsent = path !== undefined && !existsSync(path);
   return () => void (wasAbsent && existsSync(path) && report(path));

@@ -1,6 +1,9 @@
 /** The container of one member, in a pod or of Docker or Podman. Types only. */
 import type { ContainerPlace } from "../../../../cluster-file/workload.js";
 import type { HostLine, ServiceFact, StopEffect } from "../../host.js";
+import type { SetEditor } from "./set-editor.js";
+
+export type * from "./set-editor.js";
 
 /** A container that runs etcd, or would if it were started. All of it is outside text. */
 export interface FoundContainer {
@@ -58,6 +61,8 @@ export interface Container {
   readEvents(): Promise<readonly HostLine[]>;
   /** It needs no pod. @returns undefined when there is no StatefulSet for it */
   readSet?(): Promise<SetState | undefined>;
+  /** Only for a migration. @returns undefined when there is no StatefulSet for it */
+  editSet?(): Promise<SetEditor | undefined>;
   /** It stays stopped until `start`. May return before its process has ended. */
   stop(graceSeconds: number): Promise<void>;
   start(): Promise<void>;

@@ -1,8 +1,8 @@
-/** The members' pods. Their StatefulSet and their claims are never changed, but a pod that it holds back is created. */
+/** The members' pods. Only `editSet` changes their StatefulSet. A pod that it holds back is created. */
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import type { ContainerPlace, PodPlace } from "../../../../../cluster-file/workload.js";
 import type { HostLine } from "../../../host.js";
-import type { ContainerState, SetState } from "../container.js";
+import type { ContainerState, SetEditor, SetState } from "../container.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
 import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
 import { Forward } from "./forward.js";
@@ -19,11 +19,12 @@ interface Readings {
   readonly set: SharedReading<StatefulSet | undefined>;
   readonly warnings: SharedReading<readonly KubernetesEvent[]>;
   readonly service: ServiceReader;
+  readonly places: readonly [PodPlace, ...PodPlace[]];
 }
 
 /** @param places of one namespace */
 export function openPods(places: readonly PodPlace[], env: NodeJS.ProcessEnv): Map<ContainerPlace, OpenedContainer> {
-  const [first] = places;
+  const [first, ...others] = places;
   if (first === undefined) return new Map();
   const kubectl = new Kubectl(first.kubectl, first.namespace, env);
   const readings: Readings = {
@@ -31,11 +32,12 @@ export function openPods(places: readonly PodPlace[], env: NodeJS.ProcessEnv): M
     set: new SharedReading(() => setOf(kubectl, first.pod)),
     warnings: new SharedReading(() => kubectl.get("events", "--field-selector=type=Warning")),
     service: serviceReader(kubectl),
+    places: [first, ...others],
   };
   return new Map(places.map((place) => [place, new PodContainer(place, kubectl, readings)]));
 }
 
-/** Milliseconds for which a reading of the StatefulSet or its Service serves. quorate never changes them. */
+/** Milliseconds for which a reading of the StatefulSet or its Service serves. No repair changes them. */
 const setAgeMs = 20_000;
 
 async function setOf(kubectl: Kubectl, pod: string): Promise<StatefulSet | undefined> {
@@ -127,6 +129,12 @@ class PodContainer implements OpenedContainer {
       .toSorted((a, b) => (a.lastTimestamp ?? "").localeCompare(b.lastTimestamp ?? ""))
       .findLast(({ reason }) => reason === "FailedCreate")?.message;
     return { name, namespace, replicas: set.spec.replicas ?? 1, firstOrdinal: set.spec.ordinals?.start ?? 0, refusal };
+  }
+
+  async editSet(): Promise<SetEditor | undefined> {
+    const set = await this.#readings.set.get(maxAge.route);
+    const { StatefulSetEditor } = await import("./edit-set.js");
+    return set && new StatefulSetEditor(this.#kubectl, set.metadata.name, this.#readings.places);
   }
 
   /** kubelet takes the grace period from the pod. */

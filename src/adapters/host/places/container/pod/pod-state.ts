@@ -6,6 +6,7 @@
  * container and starts no other.
  */
 import { jsonIn } from "../../../../../base/files/json.js";
+import { isRemovingHook, onlySleeps } from "../../../../../platforms/bitnami/stop-hook.js";
 import type { HostLine, StopEffect } from "../../../host.js";
 import type { ContainerState } from "../container.js";
 import { lastingMs } from "../runtime.js";
@@ -70,13 +71,10 @@ export function stateOf(pod: Pod, container: PodContainer, now: number): Contain
 
 export function effectsOfHook({ lifecycle }: PodContainer): StopEffect[] {
   const hook = lifecycle?.preStop;
-  const command = hook?.exec?.command?.join(" ") ?? "";
-  if (hook === undefined || hook.sleep !== undefined || onlySleeps.test(command)) return [];
-  return [{ kind: bitnamiHooks.includes(command) ? "removing-hook" : "hook" }];
+  const command = hook?.exec?.command;
+  if (hook === undefined || hook.sleep !== undefined || onlySleeps(command)) return [];
+  return [{ kind: isRemovingHook(command) ? "removing-hook" : "hook" }];
 }
-
-const onlySleeps = /^(?:(?:\S*\/)?(?:ba)?sh -c )?(?:\S*\/)?sleep [\d.]+s?$/;
-const bitnamiHooks = ["/opt/bitnami/scripts/etcd/prestop.sh", "/scripts/prestop-hook.sh"];
 
 function stateWhileDown(pod: Pod, container: PodContainer, startedAfter = -1): ContainerState["state"] {
   const status = statusOf(pod, container);

@@ -52,6 +52,10 @@ export function waitingPod(set: StatefulSet, present: readonly Pod[], name: stri
   return set.spec.podManagementPolicy === "Parallel" || !hasFirst || isHeldBack ? undefined : pods[index];
 }
 
+/** Whether the pod was made from the newest template that the controller has seen. */
+export const isCurrent = ({ status }: StatefulSet, { metadata }: Pod): boolean =>
+  status?.updateRevision !== undefined && metadata.labels?.[revisionLabel] === status.updateRevision;
+
 /** Whether the controller is still to replace one of these pods. */
 export function hasRollout(set: StatefulSet, present: readonly Pod[]): boolean {
   const newest = set.status?.updateRevision;

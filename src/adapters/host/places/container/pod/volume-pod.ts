@@ -20,7 +20,7 @@ export interface MemberPod {
  * In the order in which to try them. A limit of CPU slows every transfer, but a quota may demand one. The last is for a
  * LimitRange that demands more.
  */
-const sizes: readonly object[] = [
+export const sizes: readonly object[] = [
   { requests: { cpu: "10m", memory: "16Mi" }, limits: { memory: "128Mi" } },
   { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "250m", memory: "128Mi" } },
   { requests: { cpu: "10m", memory: "16Mi" }, limits: { cpu: "50m", memory: "32Mi" } },
@@ -28,17 +28,18 @@ const sizes: readonly object[] = [
 ];
 
 /** For a node whose pods have requested all that it has. */
-const withoutRequests: readonly object[] = [
+export const withoutRequests: readonly object[] = [
   { requests: { cpu: "0", memory: "0" }, limits: { memory: "128Mi" } },
   { requests: { cpu: "0", memory: "0" }, limits: { cpu: "250m", memory: "128Mi" } },
 ];
 
-const isNodeFull = ({ status }: Pod): boolean => status?.reason === "OutOfcpu" || status?.reason === "OutOfmemory";
+export const isNodeFull = ({ status }: Pod): boolean =>
+  status?.reason === "OutOfcpu" || status?.reason === "OutOfmemory";
 
 /** The scheduler may first have to bind a claim. */
 const unscheduledMs = 20_000;
 
-const labels = { "app.kubernetes.io/managed-by": "quorate" };
+export const labels = { "app.kubernetes.io/managed-by": "quorate" };
 
 /**
  * Runs its arguments, and goes on reading their output when quorate has been killed. Otherwise kubectl would die of
@@ -94,7 +95,7 @@ export async function helperNode(kubectl: Kubectl, pod: string): Promise<string 
 }
 
 /** Creates the first that the namespace admits, unless another run has been faster. */
-async function createFitting(kubectl: Kubectl, name: string, manifests: readonly object[]): Promise<void> {
+export async function createFitting(kubectl: Kubectl, name: string, manifests: readonly object[]): Promise<void> {
   const refusals: string[] = [];
   for (const [index, manifest] of manifests.entries()) {
     try {
@@ -141,7 +142,7 @@ function isOver({ metadata, spec, status }: Pod, { image }: HelperRequest): bool
   return status?.phase === "Succeeded" || metadata.deletionTimestamp !== undefined;
 }
 
-function failureOf({ status }: Pod): string | undefined {
+export function failureOf({ status }: Pod): string | undefined {
   const { waiting, terminated } = status?.containerStatuses?.[0]?.state ?? {};
   if (status?.phase === "Failed") return status.message ?? terminated?.reason ?? "it has failed";
   return /Err|Invalid|BackOff/.test(waiting?.reason ?? "") ? (waiting?.message ?? waiting?.reason) : undefined;

@@ -1,0 +1,82 @@
+/** Starts an image where the members run, and as their user. That also pulls it before any member stops. */
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "../../../../../base/errors/errors.js";
+import { programTimeoutMs } from "../program.js";
+import type { Kubectl } from "./kubectl.js";
+import type { Pod } from "./objects.js";
+import { createFitting, failureOf, isNodeFull, labels, sizes, withoutRequests, type MemberPod } from "./volume-pod.js";
+
+/** @returns the version that `PROGRAM --version` prints on each node @throws QuorateError E_MIGRATE, E_CONTAINER */
+export async function versionsInImage(
+  kubectl: Kubectl,
+  members: readonly MemberPod[],
+  image: string,
+  program: string,
+): Promise<string[]> {
+  const byNode = new Map(members.map((member) => [member.pod.spec.nodeName, member]));
+  byNode.delete(undefined);
+  const versions: string[] = [];
+  for (const member of byNode.values()) versions.push(await versionBeside(kubectl, member, image, program));
+  return versions;
+}
+
+async function versionBeside(kubectl: Kubectl, member: MemberPod, image: string, program: string): Promise<string> {
+  const name = `quorate-image-${member.pod.metadata.name}`;
+  const own = Object.entries(labels).map(([label, value]) => `--selector=${label}=${value}`);
+  const remove = (): Promise<string> =>
+    kubectl.run(["delete", "pods", `--field-selector=metadata.name=${name}`, ...own]);
+  const run = async (choices: readonly object[]): Promise<Pod | undefined> => {
+    await remove();
+    const manifests = choices.map((resources) => manifestOf(name, member, image, [program, "--version"], resources));
+    await createFitting(kubectl, name, manifests);
+    return untilEnded(kubectl, name);
+  };
+  try {
+    const first = await run(sizes);
+    const pod = first !== undefined && isNodeFull(first) ? await run(withoutRequests) : first;
+    const output = pod?.status?.phase === "Succeeded" ? await kubectl.run(["logs", name]) : "";
+    const version = /^etcd Version: (\S+)/m.exec(output)?.[1];
+    if (version !== undefined) return version;
+    throw new QuorateError("E_MIGRATE", `${program} of ${image} does not run on the node ${member.pod.spec.nodeName}`, {
+      found: pod === undefined ? "its pod has not ended" : (failureOf(pod) ?? "it prints no version of etcd"),
+      next: "name an image of etcd that this node can pull; no member was stopped",
+    });
+  } finally {
+    await remove();
+  }
+}
+
+async function untilEnded(kubectl: Kubectl, name: string): Promise<Pod | undefined> {
+  for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pause(700)) {
+    const [pod] = await kubectl.get<Pod>(`pod/${name}`);
+    if (pod !== undefined && (pod.status?.phase === "Succeeded" || failureOf(pod) !== undefined)) return pod;
+  }
+  return undefined;
+}
+
+/** It has none of the member's labels, so no Service leads to it. */
+function manifestOf(name: string, member: MemberPod, image: string, command: string[], resources: object): object {
+  const { metadata, spec } = member.pod;
+  const { imagePullPolicy, securityContext } = member.container;
+  return {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: {
+      name,
+      labels,
+      ownerReferences: [{ apiVersion: "v1", kind: "Pod", name: metadata.name, uid: metadata.uid }],
+    },
+    spec: {
+      containers: [{ name: "trial", image, imagePullPolicy, command, securityContext, resources }],
+      nodeName: spec.nodeName,
+      tolerations: [{ operator: "Exists" }],
+      restartPolicy: "Never",
+      terminationGracePeriodSeconds: 1,
+      securityContext: spec.securityContext,
+      serviceAccountName: spec.serviceAccountName,
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      imagePullSecrets: spec.imagePullSecrets,
+    },
+  };
+}

@@ -1,0 +1,46 @@
+/** Who else writes a StatefulSet's definition: Helm when it is called, and controllers by themselves. Pure. */
+import { adviceWord } from "../../../base/errors/advice.js";
+import type { Obstacle, SetManifest } from "./manifests.js";
+
+/** A controller's marks outlast its work, so the owner says by this annotation that it has ended. */
+const unmanaged = "quorate/unmanaged";
+
+/** By the keys of labels and annotations, and by the names of field managers. */
+const controllers: Readonly<Record<string, RegExp>> = {
+  "Argo CD": /^argocd[.-]/,
+  Flux: /^(?:helm|kustomize)(?:\.toolkit\.fluxcd\.io\/name|-controller)$/,
+  Fleet: /^objectset\.rio\.cattle\.io\/|^fleetagent$/,
+};
+
+export const kubectlIn = ({ metadata }: SetManifest): string => `kubectl -n ${adviceWord(metadata.namespace)}`;
+
+export function controllerObstacles(set: SetManifest): Obstacle[] {
+  const { name, labels, annotations, ownerReferences = [], managedFields = [] } = set.metadata;
+  const owners = ownerReferences.map((owner) => ({
+    message: `${owner.kind}/${owner.name} owns the StatefulSet, and would put its definition back`,
+    next: "change the image through that owner",
+  }));
+  if (annotations?.[unmanaged] === "true") return owners;
+  const marks = [...Object.keys({ ...labels, ...annotations }), ...managedFields.map(({ manager = "" }) => manager)];
+  const annotate = `${kubectlIn(set)} annotate statefulset/${adviceWord(name)} ${unmanaged}=true`;
+  const syncing = Object.entries(controllers)
+    .filter(([, pattern]) => marks.some((mark) => pattern.test(mark)))
+    .map(([controller]) => ({
+      message: `${controller} manages the StatefulSet, and would put its definition back`,
+      next: `suspend that in ${controller}, and say so with \`${annotate}\`; --out writes the manifests for Git`,
+    }));
+  return [...owners, ...syncing];
+}
+
+/** Nothing when Helm has not installed it. */
+export function helmNotes(set: SetManifest): string[] {
+  const { "meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": namespace = set.metadata.namespace } =
+    set.metadata.annotations ?? {};
+  if (release === undefined) return [];
+  const forget = `kubectl -n ${adviceWord(namespace)} delete secret -l ${adviceWord(`owner=helm,name=${release}`)}`;
+  return [
+    `Helm's release ${release} keeps the old definition: \`helm upgrade\` can put it back, and \`helm uninstall\` ` +
+      `deletes the objects. Afterwards, \`${forget}\` makes Helm forget the whole release, and deletes none of its ` +
+      "objects. For a subchart, see docs/guides/bitnami.md.",
+  ];
+}
