@@ -164,6 +164,8 @@ describe("one member without a password or TLS", () => {
     const text = files.map((file) => readFileSync(join(place.folder, "new", file), "utf8")).join("---\n");
     const image = "--output=jsonpath={..containers[0].image}";
     expect(await place.kubectl(["apply", "--dry-run=server", "--filename=-", image], text)).toBe(official.name);
+    const set = readFileSync(join(place.folder, "new/statefulset-etcd.yaml"), "utf8");
+    expect(await place.kubectl(["replace", "--dry-run=server", "--filename=-", image], set)).toBe(official.name);
     expect(await definitionOf(place)).toBe(before);
   });
 

@@ -26,10 +26,14 @@ export async function planManifests(site: SetSite, seen: SetObservation, image: 
   if (record?.isFinished === true && containerIn(definition.template, site.container).image === image)
     return { plan, manifests: manifestsOf(set, definition, services) };
   const { template, obstacles, notes } = await translateSet(site, seen, image);
+  notes.unshift(
+    "Put the StatefulSet in place with `kubectl replace`. `kubectl apply` would merge it with Helm's, and keep the old " +
+      "probes, hook and variables.",
+  );
   const hasHook = hasRemovingHook(site, seen);
   if (hasHook)
     notes.unshift(
-      "The old pods' stop hook would remove their members, so the StatefulSet has OnDelete. Before you apply it, " +
+      "The old pods' stop hook would remove their members, so the StatefulSet has OnDelete. Before it is in place, " +
         `run \`${kubectlIn(set)} exec POD -- mkdir ${removalNote}\` for each pod. Then delete one pod at a time.`,
     );
   const updateStrategy = hasHook ? { type: "OnDelete" } : definition.updateStrategy;
