@@ -24,6 +24,7 @@ import { renew } from "./cases/renew.js";
 import { replace } from "./cases/replace.js";
 import { restore } from "./cases/restore.js";
 import { rolling } from "./cases/rolling.js";
+import { upgradeCheck } from "./cases/upgrade-check.js";
 import { serve } from "./cases/serve.js";
 import { scaling } from "./cases/scaling.js";
 
@@ -56,6 +57,7 @@ export const cases: readonly Case[] = [
   backup,
   restore,
   large,
+  upgradeCheck,
   du,
   cat,
   namespace,

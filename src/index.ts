@@ -22,6 +22,7 @@ export type { Diagnosis as DoctorDiagnosis } from "./engine/diagnosis/diagnosis.
 export type { Finding } from "./engine/diagnosis/finding.js";
 export type { ClusterEvidence } from "./engine/diagnosis/evidence/cluster-evidence.js";
 export type { Cluster } from "./library/cluster.js";
+export { checkUpgradeOfFiles } from "./library/upgrade-check/check-upgrade.js";
 export type * from "./library/types.js";
 export { ChangeError } from "./library/change/result.js";
 export { Secret } from "./adapters/pki/secret.js";

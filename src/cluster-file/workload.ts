@@ -41,6 +41,8 @@ export interface WorkloadMember {
   /** Its flags, without dashes. */
   readonly settings: Readonly<Record<string, string>>;
   readonly hasAllSettings: boolean;
+  /** Those of `settings` that a variable or a configuration file gives. */
+  readonly settingSources?: Readonly<Record<string, "environment" | "configuration file">> | undefined;
   readonly client: ContainerListener;
   readonly peer: ContainerListener;
   /** undefined unless all its data is on volumes that a helper can share. */

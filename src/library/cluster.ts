@@ -34,6 +34,8 @@ export interface Cluster {
   upgrade(options: job.UpgradeOptions): Promise<job.ChangeResult>;
   /** Move a StatefulSet of Bitnami's chart to etcd's official image, or back. Needs `name` or `confirm`. */
   migrate(options: job.MigrateOptions): Promise<job.MigrateResult>;
+  /** Whether an upgrade will work, whoever performs it. It changes nothing. An obstacle is a result, not an error. */
+  checkUpgrade(options?: job.CheckUpgradeOptions): Promise<job.UpgradeCheck>;
   /** Apply the cluster file from before a run, and write it back. */
   undo(options?: job.UndoOptions): Promise<job.ChangeResult>;
 

@@ -54,6 +54,7 @@ import { writeKeys } from "./keys/write-keys.js";
 import { rehearsals, rehearse } from "./rehearse/rehearse.js";
 import { restore } from "./restore/restore.js";
 import { undoRestore } from "./restore/undo-restore.js";
+import { checkUpgrade } from "./upgrade-check/check-upgrade.js";
 import { compact } from "./upkeep/compact.js";
 import { defrag } from "./upkeep/defrag.js";
 import { drill } from "./upkeep/drill.js";
@@ -159,6 +160,7 @@ export function clusterOf(calls: Calls): Cluster {
     restart: bindChange("restart", restart),
     upgrade: bindChange("upgrade", upgrade),
     migrate: bind("migrate", migrate),
+    checkUpgrade: bind("checkUpgrade", checkUpgrade),
     undo: bindChange("undo", undo),
     health: bind("health", health),
     watchHealth: bind("watchHealth", watchHealth),

@@ -4,6 +4,7 @@ export type { Replayed } from "../data/archive/snapshot-at.js";
 export type { Activity, NamedWrites, ObjectWriter, Writes } from "../data/keys/usage/activity.js";
 export type { Amounts, NamedAmounts, Usage, UsageChoice } from "../data/keys/usage/usage.js";
 export type { Deletion } from "../data/undo/deletion-report.js";
+export type { UpgradeCheck, UpgradeFinding } from "../engine/upgrade/check.js";
 export type { Measurement } from "../use-cases/doctor/measure/measurement.js";
 export type { ClientName } from "../use-cases/export/clients/client-kind.js";
 export type { ClientExport, ExportedClient } from "../use-cases/export/clients/client-request.js";
@@ -52,6 +53,7 @@ export type { RestoreNamespaceOptions, RestoreNamespaceResult } from "./keys/res
 export type { WriteKeysOptions } from "./keys/write-keys.js";
 export type { RehearseOptions } from "./rehearse/rehearse.js";
 export type { RestoreOptions, RestoreResult } from "./restore/restore.js";
+export type { CheckUpgradeOfFilesOptions, CheckUpgradeOptions } from "./upgrade-check/check-upgrade.js";
 export type { CompactOptions } from "./upkeep/compact.js";
 export type { DefragOptions } from "./upkeep/defrag.js";
 export type { DrillResult, RunDrillOptions } from "./upkeep/drill.js";

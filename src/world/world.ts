@@ -45,7 +45,7 @@ export interface ClientTrust extends Pick<Authority, "trusted">, Partial<Pick<Au
 }
 
 /** PEM texts. Without `ca`, the system's CAs are trusted; without `cert` and `key`, no certificate is presented. */
-export type ClientPem = Partial<Pick<ClientIdentity, "ca" | "cert" | "key">>;
+export type ClientPem = Partial<Pick<ClientIdentity, "ca" | "cert" | "key" | "files">>;
 
 export interface World {
   /** The host of a member, by the member's name. Connects on first use. */

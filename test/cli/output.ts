@@ -4,6 +4,7 @@ import { printedStepFields } from "../../src/library/deprecated/step-fields.js";
 import { unseen, verdict } from "./output-verdict.js";
 import { examination, healing, measurement } from "./output-doctor.js";
 import { ifRemedies, problem } from "./output-instructions.js";
+import { upgradeCheck } from "./output-upgrade.js";
 import { fileEvents, keyAnswers, keyDifference } from "./output-keys.js";
 import { migrationEvents } from "./output-migrate.js";
 import { diagnosis, setAside } from "../recovery/output.js";
@@ -110,6 +111,7 @@ export const answers = {
     unexpected: z.array(z.strictObject({ member: text, memberId: text, started: z.boolean() })),
   }),
   doctor: z.union([answer(examination), answer({ measurement })]),
+  upgrade: answer(upgradeCheck),
   advise: answer({
     cluster: text,
     advice: z.array(

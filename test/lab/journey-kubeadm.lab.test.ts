@@ -1,9 +1,11 @@
 /** quorate on the only node of a kubeadm cluster, without a file or SSH. kubectl judges. */
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
 import { harm } from "../truth/catalogue/harms.js";
 import { createKubeadmLab, kubectl } from "./by-kubeadm.js";
-import { until } from "./execute.js";
+import { must, until } from "./execute.js";
 import { staticPods } from "./fault-places.js";
 import { tutorialHosts, type Lab } from "./lab.js";
 import { OnTheHost } from "./on-the-host.js";
@@ -24,6 +26,20 @@ const doctor = "doctor --sample 0.5";
 test("finds the static pod, and says what root would add", async () => {
   expect(await here.must("status")).toMatch(/^Cluster: the static pod of kubeadm \(member etcd-host0\) at https:/);
   expect(await here.must(doctor, 1, "ops")).toContain("with sudo");
+});
+
+test("`upgrade --check` starts 3.6 on a copy of the node's data, and advises in kubeadm's terms", async () => {
+  await must(["cp", "-rL", etcdFolder("3.6.16"), join(here.host.root, "opt/etcd-3.6")]);
+  const check = "/opt/quorate/node /opt/quorate/dist/cli/main.js upgrade --check --json";
+  const { code, stdout } = await here.host.exec(`cd /empty; HOME=/root PATH=$PATH:/opt/etcd-3.6 ${check}`);
+  expect([code, JSON.parse(stdout)], stdout).toMatchObject([
+    3,
+    {
+      members: [{ trial: "started" }],
+      obstacles: [{ id: "gate-3.6", next: expect.stringContaining("kubeadm-config") }],
+      unseen: [],
+    },
+  ]);
 });
 
 test("recovers a damaged database, and ends with an API server that has every object", async () => {

@@ -1,7 +1,9 @@
 /** A StatefulSet on a real node, with TLS, a password, a user other than root, and `fsGroup`. */
-import { afterAll } from "vitest";
+import { afterAll, expect, test } from "vitest";
+import type { UpgradeCheck } from "../../src/index.js";
 import { needClients } from "../recovery/real-clients.js";
-import { Scene, secured } from "./anywhere.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { said, Scene, secured } from "./anywhere.js";
 import { createPodsLab } from "./by-pods.js";
 import { journeyOf } from "./journey.js";
 
@@ -9,9 +11,20 @@ needClients();
 const site = await createPodsLab();
 afterAll(() => site.destroy());
 
-journeyOf(
-  new Scene(
-    () => site.statefulSet("bank", { ...secured, nonRoot: true, localVolumes: true }),
-    () => "etcd",
-  ),
+const scene = new Scene(
+  () => site.statefulSet("bank", { ...secured, nonRoot: true, localVolumes: true }),
+  () => "etcd",
 );
+
+test("`upgrade --check` starts 3.6 on a copy of each pod's data, and leaves no helper", async () => {
+  const { place } = scene;
+  const env = { PATH: `${etcdFolder("3.6.16")}:${place.env["PATH"]}` };
+  const ended = await place.quorate(["upgrade", "--check", "--json", ...place.words], { env });
+  expect(ended.code, said(ended)).toBe(3);
+  const { obstacles, members, unseen } = JSON.parse(ended.stdout) as UpgradeCheck;
+  expect([obstacles.map(({ id }) => id), unseen], said(ended)).toEqual([["gate-3.6"], []]);
+  expect(members.map(({ trial }) => trial)).toEqual(["started", "started", "started"]);
+  await scene.expectWhole(ended);
+});
+
+journeyOf(scene);

@@ -1,7 +1,7 @@
 /** The table of hazards: known faults by version, and what to do. hops.ts avoids those of severity "refuse". */
 import { knownHazards, type Hazard, type Trigger } from "./known-hazards.js";
 import { versionRules } from "./known-versions.js";
-import { minorsApart, oldestFirst, within } from "./versions.js";
+import { lineOf, minorsApart, oldestFirst, within } from "./versions.js";
 
 export type { Hazard } from "./known-hazards.js";
 
@@ -29,6 +29,10 @@ export const hazardsOf = (occasion: Occasion): Hazard[] => hazards.filter((hazar
 /** Why quorate does not install a version; undefined when it does. */
 export const refusalOf = (target: string): Hazard | undefined =>
   hazardsOf({ trigger: "patch", target }).find(({ version, severity }) => version && severity === "refuse");
+
+/** Whether the hazard never-written-on-3.4 applies to a cluster that leaves these versions. */
+export const isNeverWritten = (running: readonly string[], revision: bigint | undefined): boolean =>
+  revision !== undefined && revision <= 1n && running.some((version) => lineOf(version) === "3.4");
 
 /** @throws Error when there is no such hazard, which is a bug in quorate */
 export function hazardNamed(id: string): Hazard {

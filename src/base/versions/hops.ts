@@ -156,7 +156,7 @@ const gateInto = (line: string, from: string, { arch }: HopOptions): Hazard | un
 
 const patchesOf = (line: string, { offered }: Table): string[] => offered.filter((version) => lineOf(version) === line);
 
-function lineAfter(version: string, by: 1 | -1): string {
+export function lineAfter(version: string, by: 1 | -1): string {
   const { major, minor } = parseVersion(version);
   return `${major}.${minor + by}`;
 }

@@ -15,6 +15,9 @@ export interface Tethered {
 
 const noProxy = "http://127.0.0.1:0";
 
+/** After a bad flag, etcd prints its usage. */
+const reasonLine = /^((panic|Error|fatal error): |flag provided but not defined|invalid (boolean )?value ).*/m;
+
 /** Run a program that is killed when its input ends, as it does when this process is killed. */
 export function tethered(program: string, argv: readonly string[], cwd: string): Tethered {
   const script = `exec 3<&0; { read -r _ <&3; kill -KILL 0; } 2>/dev/null & exec "$@"`;
@@ -41,7 +44,7 @@ export function tethered(program: string, argv: readonly string[], cwd: string):
       return within(60_000, ended, undefined);
     },
     failure(what: string): QuorateError {
-      const line = /^(panic|Error|fatal error): .*/m.exec(log)?.[0] ?? log.trim().split("\n").at(-1);
+      const line = reasonLine.exec(log)?.[0] ?? log.trim().split("\n").at(-1);
       return new QuorateError("E_SCRATCH_ETCD", `${what}: ${line?.slice(0, 400) || "it printed no reason"}`);
     },
   };

@@ -2,6 +2,7 @@
 import { createReadStream } from "node:fs";
 import { copyFile, readdir, readFile, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { readWalIdentity, type WalIdentity } from "../../adapters/etcd/wal-identity.js";
 import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
 import { parseSnapshot, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
@@ -64,6 +65,11 @@ export class FolderFiles implements StoredFiles {
 
   async readSnapshot(name: string): Promise<RaftSnapshot | undefined> {
     return parseSnapshot(await readFile(this.localPath(name)));
+  }
+
+  /** The first bytes of a file. */
+  readHead(name: string, length: number): Promise<Buffer> {
+    return buffer(createReadStream(this.localPath(name), { end: length - 1 }));
   }
 
   localPath(name: string): string {

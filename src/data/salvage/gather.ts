@@ -86,7 +86,11 @@ async function mendInPlace(files: MemberFiles, database: string): Promise<void> 
 }
 
 /** A member without a quorum gets no writes, but it may still be compacting. */
-async function copyAtRest(files: MemberFiles, name: string, to: string): Promise<void> {
+export async function copyAtRest(
+  files: Pick<MemberFiles, "readHead" | "copy">,
+  name: string,
+  to: string,
+): Promise<void> {
   const transaction = async (): Promise<bigint> => metaIn(await files.readHead(name, headBytes)).transaction;
   for (let attempt = 0; attempt < copyAttempts; attempt += 1) {
     const before = await transaction();

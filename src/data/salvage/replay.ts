@@ -5,13 +5,10 @@
 import { readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { asAnsweredBy } from "../../adapters/etcd/wal/as-answered.js";
-import { crc32c } from "../../adapters/etcd/wal/crc32c.js";
 import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import { bytesAt, fieldsOf, messageOf, numberAt } from "../../adapters/etcd/wal/fields.js";
 import { parseSnapshot, snapshotsAmong, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
 import {
   emptyV2Store,
-  membershipIn,
   parseV2Store,
   v2StoreJson,
   withMembership,
@@ -19,6 +16,7 @@ import {
   type V2Store,
 } from "../../adapters/etcd/wal/v2-store.js";
 import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
+import { cutOffEntry, cutOffMembers, cutOffSnapshot } from "./cut-off.js";
 import {
   databaseIn,
   makeDataFolder,
@@ -86,40 +84,14 @@ async function applyAll(
   await writeRaftFiles(data, identity, start, [...entries, empty, empty]);
   const last = (start?.index ?? 0n) + BigInt(entries.length);
   const flags = ["--snapshot-count=1", "--election-timeout=50000", "--initial-election-tick-advance=false"];
+  const purpose = "apply the last entries of the log";
+  return runUntil(program, { data, flags, purpose }, () => snapshotAfter(data, last));
+}
+
+/** The newest Raft snapshot in a data directory, if it has more than this entry. */
+export async function snapshotAfter(data: string, index: bigint): Promise<RaftSnapshot | undefined> {
   const folder = partOf(data, "snap");
-  return runUntil(program, { data, flags, purpose: "apply the last entries of the log" }, async () => {
-    const [newest] = snapshotsAmong(await readdir(folder));
-    const snapshot = newest === undefined ? undefined : parseSnapshot(await readFile(join(folder, newest)));
-    return snapshot !== undefined && snapshot.index > last ? snapshot : undefined;
-  });
-}
-
-/** etcd dials every member that it learns of. It also rejects a member whose URL is taken, so URLs stay distinct. */
-function cutOffUrl(url: string): string {
-  const hash = crc32c(Buffer.from(url));
-  return `https://127.${(hash >>> 16) & 255}.${(hash >>> 8) & 255}.${hash & 255}:0`;
-}
-
-function cutOffMembers(store: V2Store): Membership {
-  const membership = membershipIn(store);
-  const members = membership.members.map((member) => ({ ...member, peerUrls: member.peerUrls.map(cutOffUrl) }));
-  return { ...membership, members };
-}
-
-function cutOffSnapshot(snapshot: RaftSnapshot): RaftSnapshot {
-  const store = parseV2Store(snapshot.v2Store);
-  return { ...snapshot, v2Store: v2StoreJson(withMembership(store, cutOffMembers(store))) };
-}
-
-/** The member is changed as text, since JSON.parse would round its ID. */
-function cutOffEntry(entry: EntryContent): EntryContent {
-  if (!entry.isChange) return entry;
-  const change = fieldsOf(entry.data);
-  const member = Buffer.from(bytesAt(change, 4))
-    .toString()
-    .replace(/(?<="peerURLs":)\[("[^"]*",?)*\]/, (urls) =>
-      JSON.stringify((JSON.parse(urls) as string[]).map(cutOffUrl)),
-    );
-  const data = messageOf(numberAt(change, 1), numberAt(change, 2), numberAt(change, 3), Buffer.from(member));
-  return { isChange: true, data };
+  const [newest] = snapshotsAmong(await readdir(folder));
+  const snapshot = newest === undefined ? undefined : parseSnapshot(await readFile(join(folder, newest)));
+  return snapshot !== undefined && snapshot.index > index ? snapshot : undefined;
 }

@@ -78,7 +78,7 @@ function originOf({ log, host, service, origin }: MemberEvidence): Origin {
     ...origin,
     user: origin?.user ?? user,
     wrappers: [...(log?.origin?.wrappers ?? []), ...(origin?.wrappers ?? []), ...(kind === undefined ? [] : [kind])],
-    unit: unit ?? log?.origin?.unit,
+    unit: unit ?? origin?.unit ?? log?.origin?.unit,
     controlGroup: reached?.limits?.controlGroup,
     showCommand: service?.showCommand,
   };

@@ -4,6 +4,7 @@ import { fieldsOf, numberAt } from "../../adapters/etcd/wal/fields.js";
 import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
 import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
 import { snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
+import { hasStoredContent, v2ContentOf } from "../../adapters/etcd/wal/v2-content.js";
 import { parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
 import type { StoredFiles } from "../../data/salvage/member-files.js";
 import { beginsWithCluster, hasEveryWrite } from "../copies/copy.js";
@@ -81,12 +82,10 @@ function damageOf({ damage, log, store, snapshot }: Found, hasDatabase: boolean)
   return { part: isBehind && (store !== undefined || !hasDatabase) ? "old-database" : "database", detail };
 }
 
-/** The folder /0 has the members, /1 the keys, and /2 the users. */
 function hasV2Content(log: RaftLog, snapshot: RaftSnapshot | undefined): boolean {
   if (log.lastV2Index > (snapshot?.index ?? 0n)) return true;
   if (snapshot === undefined) return false;
-  const folders = Object.entries(parseV2Store(snapshot.v2Store).Root.Children ?? {});
-  return folders.some(([name, { Children }]) => name !== "0" && Object.keys(Children ?? {}).length > 0);
+  return hasStoredContent(v2ContentOf(parseV2Store(snapshot.v2Store), []));
 }
 
 /** @returns undefined for a damaged file */

@@ -1,6 +1,7 @@
 import { EtcdError, type ListedMember, type Member, type StoredMembers } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { withFindings } from "../observe/facts.js";
+import { mismatchesOf, mismatchText } from "../observe/stored-members.js";
 import type { StepBase, StepKind } from "./step.js";
 
 /** Check that every v3 store has the members of the member list, since the next line uses the v3 store. */
@@ -45,19 +46,5 @@ async function complaintsOf(name: string, member: Member): Promise<string[]> {
 }
 
 /** The differences in words; empty when there are none. */
-export function differences(listed: readonly ListedMember[], { members, removed }: StoredMembers): string[] {
-  const stored = new Map(members.map(({ id, isLearner }) => [id, isLearner]));
-  const says = ({ id, name }: ListedMember): string => `${id} (${name === "" ? "not started yet" : name})`;
-  return [
-    ...members
-      .filter(({ id }) => !listed.some((entry) => entry.id === id))
-      .map(({ id }) => `${id}: removed long ago, but still in the v3 store`),
-    ...listed.flatMap((entry) => {
-      if (removed.includes(entry.id)) return [`${says(entry)}: a member, but recorded as removed in the v3 store`];
-      if (!stored.has(entry.id)) return [`${says(entry)}: a member, but not in the v3 store`];
-      return !entry.isLearner && stored.get(entry.id) === true
-        ? [`${says(entry)}: a voter, but a learner in the v3 store`]
-        : [];
-    }),
-  ];
-}
+export const differences = (listed: readonly ListedMember[], stored: StoredMembers): string[] =>
+  mismatchesOf(listed, stored).map(mismatchText);

@@ -7,7 +7,7 @@ import { observe } from "../../engine/observe/observe.js";
 import { targetOf, hopsBetween } from "../../base/versions/hops.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
-import { hazardNamed } from "../../base/versions/hazards.js";
+import { hazardNamed, isNeverWritten } from "../../base/versions/hazards.js";
 import type { Problem } from "../../engine/plan/plan.js";
 import type { Release } from "../../adapters/release/release.js";
 import { lineOf } from "../../base/versions/versions.js";
@@ -68,11 +68,9 @@ export async function findUpgradePath(
     return { hops: [to], blocked: { message, next }, pathWarnings: [] };
   }
   const unwritten = hazardNamed("never-written-on-3.4");
-  if (revision !== undefined && revision <= 1n && running.some((version) => lineOf(version) === "3.4")) {
-    if (found.hops.some((hop) => lineOf(hop) !== "3.4")) {
-      const message = `${unwritten.text} (${unwritten.id}; ${unwritten.source})`;
-      return { hops: [to], blocked: { message, next: unwritten.next }, pathWarnings: [] };
-    }
+  if (isNeverWritten(running, revision) && found.hops.some((hop) => lineOf(hop) !== "3.4")) {
+    const message = `${unwritten.text} (${unwritten.id}; ${unwritten.source})`;
+    return { hops: [to], blocked: { message, next: unwritten.next }, pathWarnings: [] };
   }
   const pathWarnings = found.legs.flatMap((hop): Problem[] => {
     const way = `${hop.from} → ${hop.to}`;

@@ -12,7 +12,7 @@ import type { ContainerStart } from "./read-start.js";
 /** @throws QuorateError E_CONTAINER when two members cannot be told apart */
 export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
   const members = starts.map((start): WorkloadMember => {
-    const { found, settings, hasAllSettings, loggedVersion } = start;
+    const { found, settings, hasAllSettings, settingSources, loggedVersion } = start;
     const others = starts.filter((other) => other !== start);
     const peer = listenerOf(start, others, "peer", found.hostname);
     return {
@@ -22,6 +22,7 @@ export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
       loggedVersion,
       settings,
       hasAllSettings,
+      settingSources,
       client: listenerOf(start, others, "client", new URL(peer.urls[0]).hostname),
       peer,
       storage: storageOf(start),

@@ -1,6 +1,7 @@
 /** How a container starts etcd: by its command, its variables, its configuration file, or else its log. */
 import { posix } from "node:path";
 import type { FoundContainer } from "../../adapters/host/host.js";
+import type { WorkloadMember } from "../../cluster-file/workload.js";
 import { digestLines } from "../../engine/diagnosis/evidence/log/digest/digest-lines.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
 import {
@@ -22,6 +23,7 @@ export interface ContainerStart {
   readonly isBitnami: boolean;
   /** As in `WorkloadMember`. */
   readonly loggedVersion?: string | undefined;
+  readonly settingSources?: WorkloadMember["settingSources"];
   /** It may have passwords. */
   readonly environment: Readonly<Record<string, string>>;
 }
@@ -47,8 +49,14 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
     lacksSettings || lacksVersion ? digestLines(await found.readLogStart(), { isLive: true, now: 0 }) : undefined;
   const settings = { ...known, ...(lacksSettings && log?.settings) };
   const loggedVersion = lacksVersion ? log?.version : undefined;
-  return { found, settings, hasAllSettings, isBitnami, loggedVersion, environment };
+  const settingSources = sourcesOf(ofFile ?? written);
+  return { found, settings, hasAllSettings, settingSources, isBitnami, loggedVersion, environment };
 }
+
+const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
+  Object.fromEntries(
+    Object.entries(flags).flatMap(([name, { source }]) => (source === "command line" ? [] : [[name, source]])),
+  );
 
 function flagsBehindScript({ command, hostname }: FoundContainer, environment: ContainerStart["environment"]): Flags {
   const start = startBehindScript({ arguments: command, environment: { HOSTNAME: hostname, ...environment } });

@@ -5,7 +5,7 @@
 import type { ListedMember } from "../cluster.js";
 import { storedMember } from "./member-changes.js";
 
-interface V2Node {
+export interface V2Node {
   readonly Path: string;
   readonly Value: string;
   /** null for a key. */

@@ -1,7 +1,8 @@
 /** Checks the versions that members run against the table of hazards. */
 import { byHand, etcdctl, joined, quorate, unlessKept, withFile, withoutFile } from "../../../../base/errors/advice.js";
 import { hazardsOf, type Hazard } from "../../../../base/versions/hazards.js";
-import { lineOf } from "../../../../base/versions/versions.js";
+import { newestKnownLine } from "../../../../base/versions/known-versions.js";
+import { lineOf, minorsApart, oldestFirst } from "../../../../base/versions/versions.js";
 import { ofMembers, type Check, type Draft } from "../advice.js";
 import type { AdvisedCluster, AdvisedMember } from "../input.js";
 
@@ -28,8 +29,22 @@ export const versions: Check = (cluster) => {
         return hazard === undefined ? undefined : adviceOf(hazard, `runs etcd ${member.status?.version ?? ""}`);
       }),
     ),
+    ids.size === 0 ? undefined : nextMinor(running),
   ];
 };
+
+function nextMinor(running: readonly string[]): Draft | undefined {
+  const [lowest] = oldestFirst(running);
+  if (lowest === undefined || minorsApart(lowest, newestKnownLine) <= 0) return undefined;
+  return {
+    id: "upgrade-check",
+    severity: "note",
+    what: `etcd ${lowest} has known faults or is past its end of life, and a newer minor version exists`,
+    why: "a newer minor version can refuse flags, data of the v2 API, or the members that a database has",
+    do: [byHand`before you upgrade, run ${quorate("upgrade", "--check")}, which changes nothing`],
+    source: "etcd.io/docs, upgrades",
+  };
+}
 
 /** A downgrade ends by itself when the last member runs the older line; until then no member may be upgraded. */
 function downgrading({ members }: AdvisedCluster): Draft | undefined {

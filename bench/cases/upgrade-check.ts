@@ -1,0 +1,43 @@
+/** The whole time of `quorate upgrade --check` on three members with 500 MB. */
+import type { UpgradeCheck } from "../../src/engine/upgrade/check.js";
+import { execute } from "../../test/lab/execute.js";
+import { etcdFolder } from "../../test/support/etcd-binaries.js";
+import { readFileSync, writeFileSync } from "node:fs";
+import type { Case } from "../cases.js";
+import { fill } from "../fill.js";
+import { cache, LocalCluster, main, version } from "../local-cluster.js";
+
+export const upgradeCheck: Case = {
+  name: "upgrade-check",
+  title: "3.6 is tried on a copy of each of three members",
+  needsLab: false,
+  runs: 3,
+  async measure(runs) {
+    const cluster = await LocalCluster.of(3);
+    try {
+      await cluster.quorate("up", "--yes");
+      await fill(cluster.clientUrls[0] ?? "", await cluster.identity());
+      const text = readFileSync(cluster.file, "utf8");
+      writeFileSync(cluster.file, text.replace(etcdFolder(version), etcdFolder("3.6.16")));
+      const ours: number[] = [];
+      while (ours.length < runs) ours.push(await timeOf(cluster));
+      const what = "`quorate upgrade --check` on three members with 494 MB each, whole process";
+      return [{ name: "upgrade-check", kind: "time", limit: 60_000, ours, anchor: [], what }];
+    } finally {
+      await cluster.discard();
+    }
+  },
+};
+
+async function timeOf({ folder }: LocalCluster): Promise<number> {
+  const argv = [process.execPath, main, "upgrade", "--check", "--json"];
+  const { stdout, stderr, took } = await execute(argv, {
+    cwd: folder,
+    env: { QUORATE_CACHE: cache },
+    timeout: 600_000,
+  });
+  const { members = [], unseen } = JSON.parse(stdout) as Partial<UpgradeCheck>;
+  if (members.filter(({ trial }) => trial === "started").length !== 3 || unseen?.length !== 0)
+    throw new Error(`not every member was tried:\n${stdout}${stderr}`);
+  return took;
+}

@@ -1,0 +1,43 @@
+/** `quorate upgrade --check`. */
+import { QuorateError } from "../base/errors/errors.js";
+import type { UpgradeCheck } from "../engine/upgrade/check.js";
+import { checkUpgrade, checkUpgradeOfFiles } from "../library/upgrade-check/check-upgrade.js";
+import { upgradeCheckLines } from "../render/upgrade-check-text.js";
+import { flagTarget } from "./connection/target.js";
+import { followJob } from "./follow-job.js";
+import type { SecretOptions } from "./secrets.js";
+import { exit, type Session } from "./session.js";
+import { contextOf } from "./world.js";
+
+export interface CheckFlags extends SecretOptions {
+  readonly to?: string;
+  readonly dataDir?: readonly string[];
+  readonly snapshot?: string;
+  readonly skipHashCheck?: boolean;
+}
+
+const codes: Readonly<Record<UpgradeCheck["verdict"], number>> = {
+  ready: exit.done,
+  blocked: exit.degraded,
+  "not-fully-checked": exit.trouble,
+};
+
+/** @returns the exit code */
+export async function printUpgradeCheck(session: Session, flags: CheckFlags): Promise<number> {
+  const check = await checkOf(session, flags);
+  session.answer(check);
+  session.print(...upgradeCheckLines(check, session.layout));
+  return codes[check.verdict];
+}
+
+function checkOf(session: Session, flags: CheckFlags): Promise<UpgradeCheck> {
+  const { to, dataDir: dataDirs, snapshot, skipHashCheck } = flags;
+  const options = { to, dataDirs, ...followJob(session) };
+  const named = flagTarget(session.access)?.flag ?? (session.fileFrom === "flag" ? "--file" : undefined);
+  if (snapshot !== undefined && named !== undefined)
+    throw new QuorateError("E_USAGE", `--snapshot and ${named} exclude each other`, { next: "leave one of them out" });
+  if (named !== undefined || (snapshot ?? dataDirs) === undefined)
+    return checkUpgrade(contextOf(session, flags), options);
+  const { cwd, env } = session.terminal;
+  return checkUpgradeOfFiles({ ...options, snapshot, skipHashCheck, cwd, env });
+}

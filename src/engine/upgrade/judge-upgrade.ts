@@ -1,0 +1,52 @@
+/** What was seen → the verdict on an upgrade, with each remedy in the words of the platform. Pure. */
+import { instructionsFor } from "../../platforms/instructions.js";
+import type { Site } from "../../platforms/site.js";
+import type { CheckedMember, Draft, SeenMember, SeenUpgrade, UpgradeCheck, UpgradeFinding } from "./check.js";
+import { stateFindings, storedMemberFindings } from "./members.js";
+import { settingFindings } from "./settings.js";
+import { trialFindings } from "./trials.js";
+import { unseenFindings } from "./unseen.js";
+import { v2Findings } from "./v2.js";
+import { skippedMinor, versionFindings } from "./versions.js";
+
+export function judgeUpgrade(seen: SeenUpgrade, site: Site): UpgradeCheck {
+  const drafts = draftsOf(seen, site);
+  const ofKind = (kind: Draft["kind"]): UpgradeFinding[] =>
+    drafts
+      .filter((draft) => draft.kind === kind)
+      .map(({ id, members, what, remedies }) => ({ id, members, what, ...instructionsFor(remedies, site) }));
+  const obstacles = ofKind("obstacle");
+  const unseen = ofKind("unseen");
+  const isTried = seen.members.length > 0 && seen.members.every(({ trial }) => trial?.kind === "started");
+  const unblocked = unseen.length === 0 && isTried ? "ready" : "not-fully-checked";
+  return {
+    verdict: obstacles.length > 0 ? "blocked" : unblocked,
+    to: "version" in seen.program ? seen.to : seen.asked,
+    members: seen.members.map(checkedMember),
+    obstacles,
+    warnings: ofKind("warning"),
+    unseen,
+  };
+}
+
+function draftsOf(seen: SeenUpgrade, site: Site): Draft[] {
+  const skipped = skippedMinor(seen);
+  if (skipped !== undefined) return [skipped];
+  const byRules = [
+    ...stateFindings(seen),
+    ...versionFindings(seen),
+    ...storedMemberFindings(seen, site),
+    ...v2Findings(seen),
+    ...settingFindings(seen),
+  ];
+  return [...byRules, ...trialFindings(seen, byRules), ...unseenFindings(seen)];
+}
+
+function checkedMember({ name, version, live, settings, database, log, trial }: SeenMember): CheckedMember {
+  const read: CheckedMember["read"][number][] = [];
+  if (live !== undefined) read.push("status");
+  if (settings?.isComplete === true) read.push("settings");
+  if (database !== undefined) read.push("database");
+  if (log !== undefined) read.push("WAL");
+  return { name, version, read, trial: trial?.kind ?? "left-out" };
+}

@@ -1,0 +1,36 @@
+/** The version that a check is for, and the members that it concerns. */
+import { QuorateError } from "../../base/errors/errors.js";
+import { newestKnownLine } from "../../base/versions/known-versions.js";
+import { lineAfter } from "../../base/versions/hops.js";
+import { lineOf, minorsApart, parseVersion, withoutTagPrefix } from "../../base/versions/versions.js";
+import type { SeenMember, SeenUpgrade } from "./check.js";
+
+/** @returns an exact version or a minor version @throws QuorateError E_RELEASE_VERSION */
+export function askedVersion(text: string): string {
+  const plain = withoutTagPrefix(text.trim());
+  if (!/^[1-9]\d{0,5}\.(0|[1-9]\d{0,5})$/.test(plain)) parseVersion(plain);
+  return plain;
+}
+
+/** @param lowest the oldest version among the members @throws QuorateError E_USAGE */
+export function targetAfter(lowest: string, asked: string | undefined): string {
+  const line = lineOf(lowest);
+  if (asked !== undefined && minorsApart(line, asked) < 0)
+    throw new QuorateError("E_USAGE", `--check is for upgrades, and ${asked} is older than ${line}`, {
+      next: "name a newer version, or leave --to out",
+    });
+  if (asked !== undefined) return asked;
+  if (minorsApart(line, newestKnownLine) > 0) return lineAfter(`${line}.0`, 1);
+  throw new QuorateError("E_USAGE", `this is etcd ${line}, and this quorate knows no newer minor version`, {
+    next: "name a version with --to",
+  });
+}
+
+/** Its exact version, or else the one in its data, such as "3.5.0". */
+export const versionOf = ({ version, database }: SeenMember): string | undefined => version ?? database?.clusterVersion;
+
+/** The members that run this minor version and are to leave it. */
+export const leaving = ({ members, to }: SeenUpgrade, line: string): SeenMember[] =>
+  members.filter((member) => lineOf(versionOf(member) ?? "") === line && minorsApart(line, to) === 1);
+
+export const namesOf = (members: readonly SeenMember[]): string[] => members.map(({ name }) => name);

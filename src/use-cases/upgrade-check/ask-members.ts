@@ -1,0 +1,115 @@
+/** What the members' API shows, joined with what was found where they run. Nothing is changed. */
+import type { ListedMember, Member, MemberStatus } from "../../adapters/etcd/cluster.js";
+import { lineOf } from "../../base/versions/versions.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { saveDatabase } from "../../data/salvage/served-database.js";
+import { accessTo } from "../../engine/diagnosis/evidence/access.js";
+import type { MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { evidenceOf } from "../../engine/diagnosis/evidence/of-observation.js";
+import { siteOf } from "../../engine/diagnosis/site-of.js";
+import { commandLineFlags } from "../../engine/observe/flags.js";
+import { freshest } from "../../engine/observe/member-list.js";
+import { observeMembers } from "../../engine/observe/observe-members.js";
+import type { LiveMember, MemberSettings, SeenUpgrade } from "../../engine/upgrade/check.js";
+import type { Site } from "../../platforms/site.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import { settingsOf } from "../doctor/hosts/settings.js";
+import type { MemberPlace, Subject } from "./subject.js";
+
+export interface AskedCluster extends Pick<SeenUpgrade, "listed" | "v2Access"> {
+  readonly subjects: readonly Subject[];
+  readonly site: Site;
+}
+
+const deadlineMs = 5_000;
+
+/** @param places those of other clusters are left out */
+export async function askMembers(
+  given: Connection,
+  world: ConnectionWorld,
+  places: readonly MemberPlace[],
+): Promise<AskedCluster> {
+  const { connection, observation } = await observeMembers(given, world);
+  const client = await world.authority.storedClient();
+  const evidence = { ...evidenceOf({ spec: connection, observation }), access: accessTo(given, client?.files) };
+  const listed = freshest(observation)?.members;
+  const members = listed === undefined ? [] : evidence.members.filter((member) => isStarted(member, listed));
+  const subjects = await Promise.all(
+    members.map((member) => {
+      const endpoint = observation.etcd[member.name];
+      const status = endpoint?.state === "serving" && endpoint.isProxy !== true ? endpoint.status : undefined;
+      return subjectOf(member, status, placeOf(member, places), world);
+    }),
+  );
+  const described = evidence.members.map((member): MemberEvidence => {
+    const place = placeOf(member, places);
+    return { ...member, origin: place?.origin, settings: place?.settings && valuesOf(place.settings) };
+  });
+  const site = siteOf({ ...evidence, members: described });
+  return { listed, site, v2Access: v2AccessAt(site), subjects: listed === undefined ? places.map(stopped) : subjects };
+}
+
+const isStarted = ({ id }: MemberEvidence, listed: readonly ListedMember[]): boolean =>
+  listed.some((entry) => entry.id === id && entry.name !== "");
+
+/** Two clusters on one machine may have the same names. */
+const placeOf = ({ id, name }: MemberEvidence, places: readonly MemberPlace[]): MemberPlace | undefined =>
+  places.find((place) => place.id !== undefined && place.id === id) ??
+  places.find((place) => place.id === undefined && place.name === name);
+
+const valuesOf = ({ flags }: MemberSettings): Record<string, string> =>
+  Object.fromEntries(Object.entries(flags).map(([name, { value }]) => [name, value]));
+
+export const stopped = ({ name, id, settings, data }: MemberPlace): Subject => ({ seen: { name, id, settings }, data });
+
+async function subjectOf(
+  { name, id, api }: MemberEvidence,
+  status: MemberStatus | undefined,
+  place: MemberPlace | undefined,
+  world: ConnectionWorld,
+): Promise<Subject> {
+  const known = { name, id, settings: place?.settings, isPod: place?.origin?.pod !== undefined };
+  if (status === undefined || api?.state !== "serving")
+    return { seen: { ...known, silence: api !== undefined && "why" in api ? api.why : undefined }, data: place?.data };
+  const member = world.cluster.member(api.url);
+  const settings = await withCommandLine(member, place);
+  return {
+    seen: { ...known, settings, version: status.version, live: await liveOf(member, status) },
+    data: place?.data,
+    database: { bytes: Number(status.dbSize), save: (to) => saveDatabase(member, to) },
+  };
+}
+
+/** The process tells its command line, but neither its variables nor its configuration file. */
+async function withCommandLine(member: Member, place: MemberPlace | undefined): Promise<MemberSettings | undefined> {
+  const found = place?.settings;
+  if (found?.isComplete === true) return found;
+  const words = await member.commandLine?.(deadlineMs);
+  const given = settingsOf(commandLineFlags(words?.slice(1) ?? []));
+  if (words === undefined || "config-file" in given) return found;
+  const flags = Object.entries(given).map(([name, value]) => [name, { value, source: "command line" }] as const);
+  return { flags: { ...found?.flags, ...Object.fromEntries(flags) }, isComplete: place?.isBehindScript === true };
+}
+
+async function liveOf(member: Member, { errors, downgradeTarget, version }: MemberStatus): Promise<LiveMember> {
+  const values = (await member.metrics?.(deadlineMs))?.values;
+  // Reads are left out, since quorate's own are among them.
+  const writes = ["PUT", "POST", "DELETE"].map((method) => values?.get(`etcd_http_received_total{method="${method}"}`));
+  const answer = lineOf(version) === "3.5" ? await member.httpAnswer?.("v2", deadlineMs) : undefined;
+  return {
+    errors,
+    downgradeTarget,
+    servesV2: answer && [200, 401].includes(answer.status),
+    v2Writes: writes.reduce((sum: number, count) => sum + (count ?? 0), 0),
+    v2Watchers: values?.get("etcd_debugging_store_watchers") ?? 0,
+  };
+}
+
+/** curl has the same flags for TLS as etcdctl. Members that were found may be reached only through a tunnel. */
+function v2AccessAt({ etcdctlWords: words = [], members }: Site): SeenUpgrade["v2Access"] {
+  const flags = ["--cacert", "--cert", "--key"].flatMap((flag) =>
+    words.includes(flag) ? [flag, words[words.indexOf(flag) + 1] ?? ""] : [],
+  );
+  const url = words.includes("--endpoints") ? members.find((one) => one.servingUrl)?.servingUrl : undefined;
+  return { url, flags: words.includes("--insecure-skip-tls-verify") ? [...flags, "--insecure"] : flags };
+}

@@ -1,0 +1,16 @@
+/** The etcd that an upgrade is tried with. */
+import { join } from "node:path";
+import { etcdForProof } from "../adapters/release/for-proof.js";
+import { chosenRelease } from "../cluster-file/connection-backup.js";
+import type { Connection } from "../cluster-file/connection.js";
+import type { Program } from "../data/salvage/throw-away.js";
+
+/** @param version exact, or a minor version @throws QuorateError E_RELEASE_* */
+export async function programToTry(
+  version: string,
+  connection: Connection | undefined,
+  env: NodeJS.ProcessEnv,
+): Promise<Program> {
+  const found = await etcdForProof(connection && chosenRelease(connection), version, env);
+  return { etcd: join(found.path, "etcd"), version: found.version };
+}

@@ -1,0 +1,207 @@
+/** A cluster of plain processes, whose owner edits its settings and upgrades it without quorate. */
+import { spawn } from "node:child_process";
+import { closeSync, cpSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { onTestFinished } from "vitest";
+import { execute } from "../lab/execute.js";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { freePorts } from "../support/free-ports.js";
+import { httpStatus } from "../support/http-status.js";
+import { until } from "../support/until.js";
+
+type Settings = Record<string, string>;
+
+export interface Start {
+  readonly version: string;
+  readonly size?: number;
+  readonly flags?: Settings;
+  readonly variables?: Settings;
+}
+
+export class HandMember {
+  pid: number | undefined;
+  #ended: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    readonly name: string,
+    readonly folder: string,
+    public version: string,
+    readonly flags: Settings,
+    readonly variables: Settings,
+  ) {}
+
+  get url() {
+    return this.flags["listen-client-urls"] ?? "";
+  }
+
+  get data() {
+    return this.flags["data-dir"] ?? "";
+  }
+
+  start() {
+    const log = openSync(join(this.folder, `${this.name}.log`), "w");
+    const args = Object.entries(this.flags).map(([name, value]) => `--${name}=${value}`);
+    const child = spawn(join(etcdFolder(this.version), "etcd"), args, {
+      stdio: ["ignore", log, log],
+      env: this.variables,
+    });
+    closeSync(log);
+    this.pid = child.pid;
+    this.#ended = new Promise((resolve) => child.once("exit", resolve)).then(() => (this.pid = undefined));
+  }
+
+  async stop(signal: NodeJS.Signals = "SIGTERM") {
+    if (this.pid !== undefined) process.kill(this.pid, signal);
+    await this.#ended;
+  }
+
+  /** @returns false when it has exited. /health would be a request of the v2 API. */
+  async serves() {
+    await until(async () => this.pid === undefined || (await httpStatus(`${this.url}/version`, undefined)) === 200);
+    return this.pid !== undefined;
+  }
+
+  log() {
+    return readFileSync(join(this.folder, `${this.name}.log`), "utf8").slice(-1_500);
+  }
+}
+
+export class HandCluster {
+  readonly folder = mkdtempSync(join(tmpdir(), "by-hand-"));
+  members: HandMember[] = [];
+
+  constructor(private readonly begun: Start) {}
+
+  static async start(start: Start) {
+    const cluster = new HandCluster(start);
+    onTestFinished(async () => {
+      await cluster.stop("SIGKILL");
+      rmSync(cluster.folder, { recursive: true, force: true });
+    });
+    for (let count = 0; count < (start.size ?? 1); count += 1) await cluster.newMember();
+    for (const member of cluster.members) member.flags["initial-cluster"] = cluster.initialCluster();
+    await cluster.startAll();
+    return cluster;
+  }
+
+  get first() {
+    return this.members[0] as HandMember;
+  }
+
+  initialCluster() {
+    return this.members.map(({ name, flags }) => `${name}=${flags["listen-peer-urls"]}`).join(",");
+  }
+
+  async newMember() {
+    const name = `m${this.members.length + 1}`;
+    const [client = "", peer = ""] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
+    const flags = {
+      name,
+      "data-dir": join(this.folder, name),
+      "listen-client-urls": client,
+      "advertise-client-urls": client,
+      "listen-peer-urls": peer,
+      "initial-advertise-peer-urls": peer,
+      "heartbeat-interval": "50",
+      "election-timeout": "500",
+      ...this.begun.flags,
+    };
+    const version = this.members[0]?.version ?? this.begun.version;
+    const member = new HandMember(name, this.folder, version, flags, { ...this.begun.variables });
+    this.members.push(member);
+    return member;
+  }
+
+  /** @returns its ID */
+  async addLearner() {
+    const member = await this.newMember();
+    Object.assign(member.flags, { "initial-cluster": this.initialCluster(), "initial-cluster-state": "existing" });
+    await this.insist("member", "add", member.name, "--learner", `--peer-urls=${member.flags["listen-peer-urls"]}`);
+    member.start();
+    await member.serves();
+    await until(async () => (await this.memberList()).some((line) => line.includes(` ${member.name},`)));
+    return (await this.memberList()).find((line) => line.includes(` ${member.name},`))?.split(",")[0] ?? "";
+  }
+
+  async startAll() {
+    for (const member of this.members) member.start();
+    for (const member of this.members) if (!(await member.serves())) throw new Error(member.log());
+  }
+
+  async stop(signal?: NodeJS.Signals) {
+    // A leader that stops waits for the transfer of its leadership.
+    for (const member of this.members) await member.stop(signal);
+  }
+
+  async restart(members = this.members) {
+    for (const member of members) {
+      await member.stop();
+      member.start();
+      if (!(await member.serves())) throw new Error(member.log());
+    }
+  }
+
+  etcdctl(...args: string[]) {
+    return execute([join(etcdFolder(this.first.version), "etcdctl"), `--endpoints=${this.first.url}`, ...args]);
+  }
+
+  /** etcd refuses a change of members for some seconds after a start. */
+  async insist(...args: string[]) {
+    await until(async () => (await this.etcdctl(...args)).code === 0);
+  }
+
+  async memberList() {
+    return (await this.etcdctl("member", "list")).stdout.trim().split("\n");
+  }
+
+  async v2(method: string, path: string, body?: string) {
+    const type = path.startsWith("auth") ? "application/json" : "application/x-www-form-urlencoded";
+    const answer = await fetch(`${this.first.url}/v2/${path}`, { method, body, headers: { "content-type": type } });
+    if (!answer.ok) throw new Error(await answer.text());
+  }
+
+  /** One member at a time. @returns undefined when all serve the same members afterwards, and otherwise why not */
+  async upgrade(version: string, listed?: string[]) {
+    const before = listed ?? (await this.memberList());
+    for (const member of this.members) {
+      await member.stop();
+      member.version = version;
+      member.start();
+      if (!(await this.servesAgain(member, before.length))) return member.log();
+    }
+    await this.insist("put", "upgraded", version);
+    const after = await this.memberList();
+    const gone = this.members.find(({ pid }) => pid === undefined);
+    return gone?.log() ?? (after.join() === before.join() ? undefined : after.join("\n"));
+  }
+
+  /** A member that has other members than the cluster never serves, so its log has to say it. */
+  private async servesAgain(member: HandMember, members: number) {
+    const path = join(this.folder, `${member.name}.log`);
+    const stored = () => readFileSync(path, "utf8").split("recovered/added member from store").length - 1;
+    await until(
+      () => member.pid === undefined || /starting etcd server|starting server/.test(readFileSync(path, "utf8")),
+    );
+    return stored() <= members && member.serves();
+  }
+
+  /** Upgrades, and goes back to the data and the version from before. */
+  async tryUpgrade(version: string) {
+    const earlier = this.first.version;
+    const listed = await this.memberList();
+    await this.stop();
+    for (const { data } of this.members) cpSync(data, `${data}.before`, { recursive: true });
+    // A restart may itself mend something, and a single member needs no others.
+    if (this.members.length > 1) await this.startAll();
+    const failure = await this.upgrade(version, listed);
+    await this.stop("SIGKILL");
+    for (const member of this.members) {
+      rmSync(member.data, { recursive: true });
+      cpSync(`${member.data}.before`, member.data, { recursive: true });
+      member.version = earlier;
+    }
+    await this.startAll();
+    return failure;
+  }
+}
