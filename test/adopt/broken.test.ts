@@ -83,7 +83,7 @@ describe("says what it could not verify", () => {
     expect(doubts(adoption)).toEqual([
       "etcd2: etcd does not run; its settings are those in its unit, and it may have run with others; version 3.5.30 is that of the other members; nothing is in /var/lib/etcd",
     ]);
-    expect(adoption.advice.map((one) => one.do).join()).not.toContain("quorate up");
+    expect(adoption.advice.map((one) => one.do).join()).not.toMatch(/quorate up(?!grade --check)/);
   });
 
   test("of a member that hangs", async () => {

@@ -35,7 +35,7 @@ test.each<[string, string, AdvisedCluster]>([
   const all = ofKubeadm(cluster);
   expect(all.find((advice) => advice.id === id)?.do).toContain(step);
   expect(all.map((advice) => advice.do).join()).not.toMatch(
-    /quorate (upgrade|certs renew|up`)|journalctl|cluster file/,
+    /quorate (upgrade(?! --check)|certs renew|up`)|journalctl|cluster file/,
   );
 });
 

@@ -36,7 +36,7 @@ it("every advised command works without hosts, and repeats the flags", () => {
   const steps = changes.flatMap(adviceWith).map((advice) => advice.do);
   const commands = new Set(steps.flatMap((step) => step.match(/(?<=`quorate )[^`]*/g) ?? []));
   expect([...commands].sort()).toEqual(
-    ["compact", "defrag", "hash-check", "recover-space"].map((verb) => verb + flags),
+    ["compact", "defrag", "hash-check", "recover-space", "upgrade --check"].map((verb) => verb + flags),
   );
   expect(steps.filter((step) => step.includes("cluster file"))).toEqual([]);
 });
