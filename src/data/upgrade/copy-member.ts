@@ -27,7 +27,12 @@ import { copyLog } from "./copy-log.js";
 import type { StoredDatabase, StoredLog } from "./member-data.js";
 import { demandRoom } from "./room.js";
 
-export type CopiedFiles = StoredFiles & Pick<MemberFiles, "readHead">;
+type CopiedFiles = StoredFiles & Pick<MemberFiles, "readHead">;
+
+export interface OpenFiles {
+  readonly files: CopiedFiles;
+  readonly identity: WalIdentity;
+}
 
 /** A database that is not read from the member's directory. */
 export interface DatabaseSource {
@@ -57,8 +62,7 @@ const mostAttempts = 3;
  * @throws QuorateError E_CHANGED, E_HOST_*, E_NO_SPACE, E_SNAPSHOT; DamagedDatabase; errors of the file system
  */
 export async function copyMember(
-  files: CopiedFiles,
-  identity: WalIdentity,
+  { files, identity }: OpenFiles,
   served: DatabaseSource | undefined,
   data: string,
 ): Promise<MemberCopy> {

@@ -4,6 +4,7 @@ import type { Site } from "../../platforms/site.js";
 import type { CheckedMember, Draft, SeenMember, SeenUpgrade, UpgradeCheck, UpgradeFinding } from "./check.js";
 import { stateFindings, storedMemberFindings } from "./members.js";
 import { settingFindings } from "./settings.js";
+import { shownTarget } from "./target.js";
 import { trialFindings } from "./trials.js";
 import { unseenFindings } from "./unseen.js";
 import { v2Findings } from "./v2.js";
@@ -21,7 +22,7 @@ export function judgeUpgrade(seen: SeenUpgrade, site: Site): UpgradeCheck {
   const unblocked = unseen.length === 0 && isTried ? "ready" : "not-fully-checked";
   return {
     verdict: obstacles.length > 0 ? "blocked" : unblocked,
-    to: "version" in seen.program ? seen.to : seen.asked,
+    to: shownTarget(seen),
     members: seen.members.map(checkedMember),
     obstacles,
     warnings: ofKind("warning"),

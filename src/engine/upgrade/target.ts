@@ -26,6 +26,9 @@ export function targetAfter(lowest: string, asked: string | undefined): string {
   });
 }
 
+/** Without a program, the rules are those of a patch that may not exist. */
+export const shownTarget = ({ program, asked, to }: SeenUpgrade): string => ("version" in program ? to : asked);
+
 /** Its exact version, or else the one in its data, such as "3.5.0". */
 export const versionOf = ({ version, database }: SeenMember): string | undefined => version ?? database?.clusterVersion;
 

@@ -3,10 +3,10 @@ import { byHand, etcdctl, quorate, unlessKept, withFile, withoutFile } from "../
 import type { Remedy } from "../../base/errors/remedy.js";
 import { hazardNamed, hazardsOf, isNeverWritten, type Hazard } from "../../base/versions/hazards.js";
 import { lineAfter } from "../../base/versions/hops.js";
-import { isExactVersion, lineOf, minorsApart, oldestFirst } from "../../base/versions/versions.js";
+import { lineOf, minorsApart, oldestFirst } from "../../base/versions/versions.js";
 import { withFreshLog } from "./change-settings.js";
 import type { Draft, SeenMember, SeenUpgrade } from "./check.js";
-import { namesOf, versionOf } from "./target.js";
+import { namesOf, shownTarget, versionOf } from "./target.js";
 
 /** An upgrade that skips a minor version is not looked at any further. */
 export function skippedMinor({ members, to }: SeenUpgrade): Draft | undefined {
@@ -54,7 +54,7 @@ function findingOf(hazard: Hazard, members: readonly SeenMember[], seen: SeenUpg
   if (id === "never-written-on-3.4")
     return { ...finding, remedies: [byHand`write any key first, such as with ${etcdctl("put", "began", "3.4")}`] };
   if (hazard.version !== undefined) {
-    const what = `etcd ${isExactVersion(seen.asked) ? seen.asked : seen.to}: ${text}`;
+    const what = `etcd ${shownTarget(seen)}: ${text}`;
     return { ...finding, what, remedies: [byHand`upgrade to the newest patch of ${lineOf(seen.to)} instead`] };
   }
   const needed = hazard.running?.[0]?.below;

@@ -144,7 +144,7 @@ export async function translateSet(
   if (version === undefined || /\s|bitnami/.test(image))
     throw new QuorateError("E_USAGE", "--image must name etcd's official image, with the whole version in its tag", {
       found: JSON.stringify(image.slice(0, 200)),
-      next: "give one such as gcr.io/etcd-development/etcd:v3.5.30, or your mirror of it",
+      next: "give one such as REGISTRY/etcd:v3.5.30; etcd's release notes name its registries",
     });
   const present = containerIn(seen.definition.template, container);
   if (!isBitnamis(present))

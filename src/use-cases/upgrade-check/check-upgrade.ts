@@ -89,9 +89,8 @@ function lackOfProgram(error: unknown): Lack {
 async function copyOf({ seen, data, database }: Subject, to: string): Promise<{ copy?: MemberCopy; unread?: Lack }> {
   const ways: (() => Promise<MemberCopy>)[] = [];
   const open = data !== undefined && "files" in data ? data : undefined;
-  if (open !== undefined && database !== undefined)
-    ways.push(() => copyMember(open.files, open.identity, database, to));
-  if (open !== undefined) ways.push(() => copyMember(open.files, open.identity, undefined, to));
+  if (open !== undefined && database !== undefined) ways.push(() => copyMember(open, database, to));
+  if (open !== undefined) ways.push(() => copyMember(open, undefined, to));
   if (database !== undefined) ways.push(() => copyDatabaseAlone(database, seen.id, to));
   let unread = data !== undefined && "why" in data ? data : undefined;
   for (const way of ways) {

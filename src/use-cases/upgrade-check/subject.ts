@@ -1,13 +1,7 @@
 /** The ways to one member that a check has. Types only. */
-import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import type { CopiedFiles, DatabaseSource } from "../../data/upgrade/copy-member.js";
+import type { DatabaseSource, OpenFiles } from "../../data/upgrade/copy-member.js";
 import type { Lack, MemberSettings, SeenMember } from "../../engine/upgrade/check.js";
 import type { Origin } from "../../platforms/site.js";
-
-export interface OpenFiles {
-  readonly files: CopiedFiles;
-  readonly identity: WalIdentity;
-}
 
 /** What was found where a member runs. */
 export interface MemberPlace {
