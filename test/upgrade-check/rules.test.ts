@@ -107,5 +107,5 @@ test("the default is the next minor version, and a downgrade or a word is refuse
   expect([targetAfter("3.5.30", undefined), targetAfter("3.5.30", askedVersion(" v3.6.5"))]).toEqual(["3.6", "3.6.5"]);
   expect(() => targetAfter("3.6.16", "3.5")).toThrow("--check is for upgrades");
   expect(() => targetAfter("3.7.3", undefined)).toThrow("no newer minor version");
-  expect(() => askedVersion("latest")).toThrow("not an exact etcd version");
+  expect(() => askedVersion("latest")).toThrow("--to names no version");
 });

@@ -1,6 +1,6 @@
 /** Each kind of target on processes, and what the trial must leave alone. */
 import { once } from "node:events";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -80,6 +80,26 @@ test("a copy is consistent while clients write and etcd takes snapshots", async 
   expect(verdict, stdout).toBe("ready");
 });
 
+test("the steps for a configuration file have nanoseconds, and a duration with a unit there blocks", async () => {
+  const cluster = await HandCluster.start({ version: "3.6.16" });
+  const file = join(cluster.folder, "etcd.yaml");
+  const own = Object.entries(cluster.first.flags).map(([name, value]) => `${name}: ${value}`);
+  const write = (line: string) => writeFileSync(file, [...own, line].join("\n"));
+  write("experimental-warning-apply-duration: 200000000");
+  await restartWith(cluster, { "config-file": file });
+  const mended = "warning-apply-duration: 200000000";
+  expect((await check(cluster, "3.7.3")).warnings[0]?.next).toContain(`set "${mended}"`);
+
+  write("warning-apply-duration: 200ms");
+  // A process's start is known only to two seconds.
+  utimesSync(file, new Date(), new Date(Date.now() + 60_000));
+  const { obstacles, unseen } = await check(cluster, "3.7.3");
+  expect([ids(obstacles), ids(unseen)]).toEqual([["setting-refused"], ["configuration"]]);
+  expect(obstacles[0]?.next).toContain(`set "${mended}"`);
+  write(mended);
+  expect(await cluster.upgrade("3.7.3")).toBeUndefined();
+});
+
 test("endpoints and a snapshot are tried, and never called ready", async () => {
   const cluster = await HandCluster.start({ version: "3.5.35" });
   await cluster.insist("put", "a", "1");
@@ -87,7 +107,7 @@ test("endpoints and a snapshot are tried, and never called ready", async () => {
   for (const target of [`--endpoints=${cluster.first.url}`, "--snapshot=saved.db"]) {
     const { code, members, unseen, stdout } = await check(cluster, "3.6.16", target);
     expect([code, members[0]?.trial], stdout).toEqual([1, "started"]);
-    expect(unseen.at(-1)?.what).toContain("the WAL and the v2 store");
+    expect(unseen.at(-1)?.what).toContain("the WAL, the v2 store and");
   }
   expect(ids((await check(cluster, "3.6.16", "--snapshot=saved.db", "--to=v3.7")).obstacles)).toEqual([
     "one-minor-at-a-time",
@@ -125,6 +145,6 @@ test("a cluster file's settings are translated, as quorate's own upgrade does", 
   const up = await run("up", "--yes");
   expect(up.code, up.stderr).toBe(0);
   write("3.7.3");
-  const { code, stdout } = await run("upgrade", "--check").finally(() => run("stop", "--yes"));
-  expect([code, stdout]).toEqual([0, expect.stringContaining("Ready for etcd 3.7.3")]);
+  const { code, stdout, stderr } = await run("upgrade", "--check").finally(() => run("stop", "--yes"));
+  expect([code, stdout], stderr).toEqual([0, expect.stringContaining("Ready for etcd 3.7.3")]);
 });

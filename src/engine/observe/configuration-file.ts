@@ -23,7 +23,9 @@ export function configurationFlags(text: string): Record<string, Flag> | undefin
   const flags: Record<string, Flag> = {};
   const put = (name: string, written: unknown): void => {
     const plain = textOf(name, written);
-    if (plain !== undefined && plain !== "") flags[name] = { value: plain, source: "configuration file" };
+    if (plain === undefined || plain === "") return;
+    const isMistyped = settingKind(name) === "duration" && typeof written === "string" && !/^-?\d+$/.test(written);
+    flags[name] = { value: plain, source: "configuration file", ...(isMistyped && { isMistyped }) };
   };
   for (const [key, written] of Object.entries(value)) {
     const prefix = key === "client-transport-security" ? "" : key === "peer-transport-security" ? "peer-" : undefined;

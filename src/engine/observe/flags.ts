@@ -9,6 +9,8 @@ export type Source = "command line" | "environment" | "configuration file";
 export interface Flag {
   readonly value: string;
   readonly source: Source;
+  /** A duration with a unit in a configuration file, where etcd takes only nanoseconds. */
+  readonly isMistyped?: true;
 }
 
 export type Flags = Readonly<Record<string, Flag>>;

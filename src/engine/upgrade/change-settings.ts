@@ -1,7 +1,9 @@
 /** A change of settings in the spelling that each member has them in: flags, variables or a configuration file. */
 import { namesText } from "../../base/errors/advice.js";
 import type { Remedy } from "../../base/errors/remedy.js";
+import { settingKind } from "../../cluster-file/flags/kinds.js";
 import { variableOf } from "../../cluster-file/flags/lines.js";
+import { parseDuration } from "../../cluster-file/quantities.js";
 import type { SeenMember, Setting } from "./check.js";
 import { namesOf } from "./target.js";
 
@@ -17,7 +19,14 @@ const spellingOf = ({ settings }: SeenMember, name: string): Spelling =>
 export function settingText(name: string, value: string | undefined, { source }: Spelling): string {
   if (source === "command line") return value === undefined ? `--${name}` : `--${name}=${value}`;
   if (source === "environment") return value === undefined ? variableOf(name) : `${variableOf(name)}=${value}`;
-  return value === undefined ? `the line "${name}"` : `"${name}: ${value}"`;
+  if (value === undefined) return `the line ${name}`;
+  return `"${name}: ${source === "configuration file" ? inFileSpelling(name, value) : value}"`;
+}
+
+/** In etcd's configuration file, a duration is a number of nanoseconds. */
+function inFileSpelling(name: string, value: string): string {
+  const milliseconds = settingKind(name) === "duration" && !/^\d+$/.test(value) ? parseDuration(value) : undefined;
+  return milliseconds === undefined ? value : String(Math.round(milliseconds * 1_000_000));
 }
 
 function changeText(member: SeenMember, change: Change): string {

@@ -2,9 +2,9 @@
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { Instructions, Remedy } from "../../base/errors/remedy.js";
 import type { StoredDatabase, StoredLog, TrialOutcome } from "../../data/upgrade/member-data.js";
-import type { Source } from "../observe/flags.js";
+import type { Flag, Source } from "../observe/flags.js";
 
-export interface Setting {
+export interface Setting extends Pick<Flag, "isMistyped"> {
   readonly value: string;
   /** quorate translates the settings of its cluster file for each version. */
   readonly source: Source | "cluster file";
@@ -16,6 +16,8 @@ export interface MemberSettings {
   /** By name without dashes. */
   readonly flags: Readonly<Record<string, Setting>>;
   readonly isComplete: boolean;
+  /** No etcd has read its configuration file as it is now. */
+  readonly hasNewerFile?: boolean | undefined;
 }
 
 /** Why something was not seen, and what would show it. */
@@ -64,6 +66,8 @@ export interface SeenUpgrade {
   readonly program: { readonly version: string } | Lack;
   /** undefined: no member has answered. */
   readonly listed: readonly ListedMember[] | undefined;
+  /** Why not, where one was asked. */
+  readonly silence?: string | undefined;
   readonly members: readonly SeenMember[];
   /** Hazards that the cluster file accepts. */
   readonly accepted: readonly string[];

@@ -15,14 +15,14 @@ type Fate = "kept" | "translated" | "refused" | "ignored" | "idle" | "unknown";
 /** Flags of etcd 2 that every version accepts and ignores (server/etcdmain/config.go). */
 const leftovers = /^(cluster-[a-z-]+|config|force|max-(result-buffer|retry-attempts)|retry-interval|snapshot|vv?)$/;
 
-function fateOf(name: string, { value, source }: Setting, to: string): Fate {
+function fateOf(name: string, { value, source, isMistyped }: Setting, to: string): Fate {
   if (!everyFlag.includes(name)) return source === "command line" && !leftovers.test(name) ? "unknown" : "idle";
   const { flags, problems } = settingsFor(to, { [name]: value });
   if (source === "cluster file") return problems.length > 0 ? "refused" : "translated";
   if (flagsOf(to).includes(name)) {
     // 3.6 takes both spellings of a setting, and the table prefers the new one.
     const isSameValue = flags.some(([flag, given]) => flag !== name || given === value) || name === "feature-gates";
-    return problems.length === 0 && isSameValue ? "kept" : "refused";
+    return problems.length === 0 && isSameValue && isMistyped !== true ? "kept" : "refused";
   }
   // etcd only warns of a variable that it does not know, and skips such a line of its configuration file.
   if (source === "command line") return "refused";
@@ -62,7 +62,7 @@ function affected(member: SeenMember, to: string, fate: Fate): [string, Setting]
 function findingsOf({ members, to }: SeenUpgrade, fate: "refused" | "ignored"): Draft[] {
   const byText = new Map<string, SeenMember[]>();
   for (const member of members) {
-    const texts = affected(member, to, fate).map(([name, setting]) => settingText(name, setting.value, setting));
+    const texts = affected(member, to, fate).map(([name, setting]) => writtenText(name, setting));
     if (texts.length > 0) byText.set(namesText(texts), [...(byText.get(namesText(texts)) ?? []), member]);
   }
   return [...byText].map(([text, having]) => ({
@@ -73,6 +73,9 @@ function findingsOf({ members, to }: SeenUpgrade, fate: "refused" | "ignored"): 
     remedies: changeSettings(having, (member) => changeFor(member, affected(member, to, fate), to)),
   }));
 }
+
+const writtenText = (name: string, setting: Setting): string =>
+  setting.isMistyped === true ? `"${name}: ${setting.value}"` : settingText(name, setting.value, setting);
 
 /** The change is made before the upgrade, so it sets only what both versions take. */
 function changeFor(member: SeenMember, settings: readonly [string, Setting][], to: string): Change {

@@ -2,14 +2,17 @@
 import { QuorateError } from "../../base/errors/errors.js";
 import { newestKnownLine } from "../../base/versions/known-versions.js";
 import { lineAfter } from "../../base/versions/hops.js";
-import { lineOf, minorsApart, parseVersion, withoutTagPrefix } from "../../base/versions/versions.js";
+import { isExactVersion, lineOf, minorsApart, withoutTagPrefix } from "../../base/versions/versions.js";
 import type { SeenMember, SeenUpgrade } from "./check.js";
 
 /** @returns an exact version or a minor version @throws QuorateError E_RELEASE_VERSION */
 export function askedVersion(text: string): string {
   const plain = withoutTagPrefix(text.trim());
-  if (!/^[1-9]\d{0,5}\.(0|[1-9]\d{0,5})$/.test(plain)) parseVersion(plain);
-  return plain;
+  if (isExactVersion(plain) || isExactVersion(`${plain}.0`)) return plain;
+  throw new QuorateError("E_RELEASE_VERSION", "--to names no version of etcd", {
+    found: JSON.stringify(text.slice(0, 100)),
+    next: "write a minor version such as 3.6, or a released version such as 3.6.16",
+  });
 }
 
 /** @param lowest the oldest version among the members @throws QuorateError E_USAGE */

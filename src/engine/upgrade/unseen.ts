@@ -20,9 +20,12 @@ export function unseenFindings(seen: SeenUpgrade): Draft[] {
   return [...ofCluster(seen).map((unseen): Draft => ({ ...unseen, kind: "unseen", members: [] })), ...byText.values()];
 }
 
-function ofCluster({ listed, program, asked, to }: SeenUpgrade): Unseen[] {
+function ofCluster({ listed, silence, program, asked, to }: SeenUpgrade): Unseen[] {
   const all: Unseen[] = [];
-  if (listed === undefined)
+  if (listed === undefined && silence !== undefined) {
+    const remedies = [byHand`if it needs a login, give one with --user; otherwise see ${quorate("doctor")}`];
+    all.push({ id: "cluster", what: `the running cluster: ${silence}`, remedies });
+  } else if (listed === undefined)
     all.push({
       id: "cluster",
       what: "the running cluster, with its members, patches and clients",
@@ -51,11 +54,15 @@ function ofMember(member: SeenMember, { listed }: SeenUpgrade): Unseen[] {
   }
   const parts: string[] = [];
   if (database === undefined) parts.push("the database");
-  if (log === undefined) parts.push("the WAL and the v2 store");
+  if (log === undefined) parts.push("the WAL", "the v2 store");
   if (parts.length > 0 && unread !== undefined)
-    all.push({ id: "data", ...lacking(parts.splice(0).join(", "), unread) });
+    all.push({ id: "data", ...lacking(namesText(parts.splice(0)), unread) });
   if (settings?.isComplete !== true) parts.push(settings === undefined ? "the settings" : "some of the settings");
   if (parts.length > 0) all.push({ id: "place", what: namesText(parts), remedies: atItsPlace });
+  if (settings?.hasNewerFile === true) {
+    const what = "whether etcd can read its configuration file, which was changed after its start";
+    all.push({ id: "configuration", what, remedies: [{ kind: "restart", members: [member.name] }] });
+  }
   if (trial?.kind === "left-out") {
     const remedies = [byHand`upgrade one member first, and watch it start`];
     all.push({ id: "trial", what: `the start of the new version: ${trial.reason}`, remedies });

@@ -102,7 +102,7 @@ function directoriesOf(cwd: string, { dataDirs = [] }: CheckUpgradeOptions): Pro
   return Promise.all(
     dataDirs.map(async (name) => {
       const refuse = (found: string): QuorateError =>
-        new QuorateError("E_SNAPSHOT_FILE", `${name} is no data directory of a member that can be read`, {
+        new QuorateError("E_USAGE", `${name} is no data directory of a member that can be read`, {
           where: name,
           found,
           next: "name the directory that has member/wal and member/snap, as a user who may read it",

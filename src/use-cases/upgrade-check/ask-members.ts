@@ -1,7 +1,7 @@
 /** What the members' API shows, joined with what was found where they run. Nothing is changed. */
 import type { ListedMember, Member, MemberStatus } from "../../adapters/etcd/cluster.js";
 import { lineOf } from "../../base/versions/versions.js";
-import type { Connection } from "../../cluster-file/connection.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { saveDatabase } from "../../data/salvage/served-database.js";
 import { accessTo } from "../../engine/diagnosis/evidence/access.js";
 import type { MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
@@ -9,6 +9,8 @@ import { evidenceOf } from "../../engine/diagnosis/evidence/of-observation.js";
 import { siteOf } from "../../engine/diagnosis/site-of.js";
 import { commandLineFlags } from "../../engine/observe/flags.js";
 import { freshest } from "../../engine/observe/member-list.js";
+import type { Observation } from "../../engine/observe/observation.js";
+import { observeEndpoints } from "../../engine/observe/observe.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import type { LiveMember, MemberSettings, SeenUpgrade } from "../../engine/upgrade/check.js";
 import type { Site } from "../../platforms/site.js";
@@ -16,7 +18,7 @@ import type { ConnectionWorld } from "../../world/world.js";
 import { settingsOf } from "../doctor/hosts/settings.js";
 import type { MemberPlace, Subject } from "./subject.js";
 
-export interface AskedCluster extends Pick<SeenUpgrade, "listed" | "v2Access"> {
+export interface AskedCluster extends Pick<SeenUpgrade, "listed" | "silence" | "v2Access"> {
   readonly subjects: readonly Subject[];
   readonly site: Site;
 }
@@ -29,7 +31,7 @@ export async function askMembers(
   world: ConnectionWorld,
   places: readonly MemberPlace[],
 ): Promise<AskedCluster> {
-  const { connection, observation } = await observeMembers(given, world);
+  const { connection, observation } = await observeCluster(given, world);
   const client = await world.authority.storedClient();
   const evidence = { ...evidenceOf({ spec: connection, observation }), access: accessTo(given, client?.files) };
   const listed = freshest(observation)?.members;
@@ -46,7 +48,24 @@ export async function askMembers(
     return { ...member, origin: place?.origin, settings: place?.settings && valuesOf(place.settings) };
   });
   const site = siteOf({ ...evidence, members: described });
-  return { listed, site, v2Access: v2AccessAt(site), subjects: listed === undefined ? places.map(stopped) : subjects };
+  const [silence] = evidence.members.flatMap(({ api }) => (api !== undefined && "why" in api ? [api.why] : []));
+  return {
+    listed,
+    silence,
+    site,
+    v2Access: v2AccessAt(site),
+    subjects: listed === undefined ? places.map(stopped) : subjects,
+  };
+}
+
+/** A cluster file names its members. Endpoints only lead to them. */
+async function observeCluster(
+  connection: Connection,
+  world: ConnectionWorld,
+): Promise<{ connection: Connection; observation: Observation }> {
+  if (specBehind(connection) === undefined) return observeMembers(connection, world);
+  const etcd = await observeEndpoints(connection, world);
+  return { connection, observation: { at: world.clock.now(), hosts: {}, trust: {}, etcd } };
 }
 
 const isStarted = ({ id }: MemberEvidence, listed: readonly ListedMember[]): boolean =>

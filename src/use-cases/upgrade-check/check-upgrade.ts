@@ -38,7 +38,7 @@ interface Target {
 
 /** @throws QuorateError E_USAGE, E_NOT_SERVING, E_RELEASE_DIGEST; the reason of an aborted signal */
 export async function checkMembers(cluster: AskedCluster, checking: Checking): Promise<UpgradeCheck> {
-  const { subjects, site, listed, v2Access } = cluster;
+  const { subjects, site, listed, silence, v2Access } = cluster;
   const [lowest] = oldestFirst(subjects.flatMap(({ seen }) => seen.version ?? []));
   // Where no member answers, only its data tells the version.
   let target = lowest === undefined ? undefined : await targetFrom(lowest, checking);
@@ -57,7 +57,7 @@ export async function checkMembers(cluster: AskedCluster, checking: Checking): P
     members.push(target?.isTooFar === true ? subject.seen : await inWorkFolder((folder) => check(subject, folder)));
   if (target === undefined) throw nothingSeen(members);
   const { asked, to, program } = target;
-  return judgeUpgrade({ asked, to, program, listed, members, accepted: checking.accepted, v2Access }, site);
+  return judgeUpgrade({ asked, to, program, listed, silence, members, accepted: checking.accepted, v2Access }, site);
 }
 
 function nothingSeen(members: readonly SeenMember[]): QuorateError {

@@ -34,7 +34,7 @@ function dataAt(host: Host, place: DataPlace, { data }: Reachable): Pick<MemberP
 function settingsIn(flags: Flags, isComplete: boolean, fileOf?: (name: string) => string | undefined): MemberSettings {
   const entries = Object.entries(settingsOf(flags)).map(([name, value]): [string, Setting] => [
     name,
-    { value, source: flags[name]?.source ?? "command line", file: fileOf?.(name) },
+    { source: "command line", ...flags[name], value, file: fileOf?.(name) },
   ]);
   return { flags: Object.fromEntries(entries), isComplete };
 }
@@ -68,15 +68,22 @@ export function placeOnMachine(found: FoundMember, host: Host, { kind }: Pick<Ho
   // Only root and its owner see the variables of a process.
   const areVariablesSeen = member.written !== undefined || (member.process?.executable ?? "") !== "";
   const isComplete = areVariablesSeen && member.lacksFlags !== true && member.configurationFault === undefined;
-  const unknown: Lack = observed.root
-    ? { why: "nothing shows its data directory on the host", remedies: [byHand`name that directory with --data-dir`] }
-    : { why: "this user cannot see its data directory", remedies: asRoot };
+  const settings = settingsIn(flags, isComplete, fileWith(found, flags));
+  const hasKnownWal = flags["wal-dir"]?.value.startsWith("/") ?? true;
   return {
     name,
-    settings: Object.keys(flags).length === 0 ? undefined : settingsIn(flags, isComplete, fileWith(found, flags)),
+    settings: Object.keys(flags).length === 0 ? undefined : { ...settings, hasNewerFile: member.process?.hasNewerFile },
     origin: originOnMachine(found),
-    ...(place === undefined ? { data: unknown } : dataAt(host, { ...place, host: { kind } }, observed)),
+    ...(place === undefined || !hasKnownWal
+      ? { data: withoutPaths(observed) }
+      : dataAt(host, { ...place, host: { kind } }, observed)),
   };
+}
+
+function withoutPaths({ root }: Reachable): Lack {
+  if (!root) return { why: "this user cannot see where its files are", remedies: asRoot };
+  const remedies = [byHand`give data-dir and wal-dir as absolute paths in its settings`];
+  return { why: "its settings do not show where its files are on the host", remedies };
 }
 
 /** The last file that sets a variable wins. The platform says where a command line is. */
