@@ -42,11 +42,17 @@ export interface WorkloadMember {
   readonly settings: Readonly<Record<string, string>>;
   readonly hasAllSettings: boolean;
   /** Those of `settings` that a variable or a configuration file gives. */
-  readonly settingSources?: Readonly<Record<string, "environment" | "configuration file">> | undefined;
+  readonly settingSources?: Readonly<Record<string, SettingSource>> | undefined;
   readonly client: ContainerListener;
   readonly peer: ContainerListener;
   /** undefined unless all its data is on volumes that a helper can share. */
   readonly storage: ContainerStorage | undefined;
+}
+
+export interface SettingSource {
+  readonly source: "environment" | "configuration file";
+  /** etcd cannot read the value as it is written there. */
+  readonly isMistyped?: true;
 }
 
 export interface ContainerListener {

@@ -3,8 +3,10 @@ import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
 import type { FoundContainer } from "../../src/adapters/host/host.js";
 import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
+import { placeInContainer } from "../../src/use-cases/upgrade-check/places.js";
 import { clustersOf } from "../../src/use-cases/workload/clusters.js";
 import { connectionOf } from "../../src/use-cases/workload/connection.js";
+import { membersOf } from "../../src/use-cases/workload/members.js";
 import { readStart } from "../../src/use-cases/workload/read-start.js";
 import { container, memberFlags, pod } from "./found.js";
 import { runsEtcd } from "../../src/cluster-file/runs-etcd.js";
@@ -94,6 +96,19 @@ describe("settings", () => {
       files: { "/e.yml": "name: c" },
     });
     expect((await readStart(found)).settings).toEqual({ name: "c" });
+  });
+
+  test("of a configuration file tell the upgrade check of a duration that etcd cannot read", async () => {
+    const found = container("a", {
+      command: ["etcd", "--config-file", "/e.yml"],
+      files: { "/e.yml": "name: a\ngrpc-keepalive-timeout: 20s" },
+    });
+    const [member] = membersOf([await readStart(found)]);
+    const { settings } = await placeInContainer({ ...member!, storage: undefined }, () => expect.unreachable());
+    expect(settings?.flags).toEqual({
+      name: { value: "a", source: "configuration file" },
+      "grpc-keepalive-timeout": { value: "20s", source: "configuration file", isMistyped: true },
+    });
   });
 });
 

@@ -21,7 +21,8 @@ const scripts: Readonly<Record<string, string>> = {
   "prestop.sh": `#!/bin/sh
 ${asRoot}
 id=$(etcdctl $flags member list | grep "$ETCD_INITIAL_ADVERTISE_PEER_URLS" | cut -d , -f 1)
-etcdctl $flags member remove "$id" >"$ETCD_DATA_DIR/../member_removal.log"
+# etcd refuses a removal until the others have been connected for five seconds.
+until etcdctl $flags member remove "$id"; do sleep 1; done >"$ETCD_DATA_DIR/../member_removal.log" 2>&1
 `,
   // etcdctl would take a good part of the lab's two cores.
   "healthcheck.sh": "#!/bin/sh\nnetstat -ltn | grep -q :2379\n",

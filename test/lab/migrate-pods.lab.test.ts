@@ -147,8 +147,13 @@ describe("three members with a password, TLS and a stop hook that removes the me
   });
 
   test("after the undo, the stop hook removes a member again", async () => {
-    await scene.place.kubectl(["delete", "pod/etcd-2"]);
-    expect((await scene.place.memberList()).map(({ name }) => name)).toEqual(["etcd-0", "etcd-1"]);
+    const { place } = scene;
+    const notes = place.members.map((member) => `${place.volumeOf(member)}/member_removal.log`);
+    expect(await place.host.must(`ls -d ${notes.join(" ")} 2>/dev/null || :`)).toBe("");
+    await place.kubectl(["delete", "pod/etcd-2"]);
+    const note = await place.host.exec(`cat ${notes.at(-1)}`);
+    const names = (await place.memberList()).map(({ name }) => name);
+    expect(names, note.stdout).toEqual(["etcd-0", "etcd-1"]);
   });
 });
 

@@ -107,7 +107,7 @@ export async function placeInContainer(member: WorkloadMember, open: () => Host)
   const { name, storage, hasAllSettings, settingSources = {} } = member;
   const flags = Object.entries(member.settings).map(([flag, value]): [string, Setting] => [
     flag,
-    { value, source: settingSources[flag] ?? (hasAllSettings ? "command line" : "environment") },
+    { value, source: hasAllSettings ? "command line" : "environment", ...settingSources[flag] },
   ]);
   const settings = { flags: Object.fromEntries(flags), isComplete: hasAllSettings };
   const known = { name, settings, isBehindScript: !hasAllSettings, origin: originAt(member.place) };

@@ -55,7 +55,9 @@ export async function readStart(found: FoundContainer): Promise<ContainerStart> 
 
 const sourcesOf = (flags: Flags): WorkloadMember["settingSources"] =>
   Object.fromEntries(
-    Object.entries(flags).flatMap(([name, { source }]) => (source === "command line" ? [] : [[name, source]])),
+    Object.entries(flags).flatMap(([name, { source, isMistyped }]) =>
+      source === "command line" ? [] : [[name, { source, ...(isMistyped && { isMistyped }) }]],
+    ),
   );
 
 function flagsBehindScript({ command, hostname }: FoundContainer, environment: ContainerStart["environment"]): Flags {
