@@ -9,7 +9,7 @@ import type { Connection } from "../../src/cluster-file/connection.js";
 import { withBackupKeys } from "../../src/data/archive/replayed.js";
 import { fetchSnapshot, readContext } from "../../src/data/backup/fetch.js";
 import type { KeySet } from "../../src/data/keys/key-set.js";
-import { observeApi } from "../../src/serve/monitor/observe/api.js";
+import { observeApi } from "../../src/use-cases/watch/api.js";
 import { runArchive } from "../../src/use-cases/archive/archive.js";
 import { takeBackup } from "../../src/use-cases/backup/take-backup.js";
 import { hashCheck, health } from "../../src/use-cases/inspect/health.js";

@@ -1,5 +1,8 @@
 /** Incidents and healing as plain JSON. Types only, with the conventions of state.ts. */
 import type { Finding } from "../../engine/diagnosis/finding.js";
+import type { HealingPause, Reason } from "../../use-cases/heal/reason.js";
+
+export type { HealingPause, Reason };
 
 /** One time of trouble, from its first sign until all members have served again for a while. */
 export interface Incident {
@@ -31,13 +34,6 @@ export interface IncidentEntry {
   readonly run?: string | undefined;
 }
 
-export interface Reason {
-  /** Such as "grace". docs/reference/healing.md lists them. */
-  readonly id: string;
-  /** A clause without a full stop. */
-  readonly text: string;
-}
-
 export interface HealingState {
   readonly mode: "off" | "observe" | "on";
   readonly graceMs: number;
@@ -53,14 +49,6 @@ export interface HealingState {
     readonly reason: string;
     readonly count: number;
   }[];
-}
-
-export interface HealingPause {
-  /** Such as "operator from 127.0.0.1" or "root@admin1". */
-  readonly by: string;
-  readonly at: number;
-  /** Absent: until it is resumed. */
-  readonly until?: number | undefined;
 }
 
 export interface SpareState {

@@ -5,17 +5,18 @@
  */
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../../engine/diagnosis/finding.js";
-import type { ClusterVerdict, VerdictQuorum } from "../../engine/observe/verdict.js";
+import type { ApiState } from "../../use-cases/watch/api-state.js";
 import type { HealingState, Incident } from "./incident-state.js";
 import type { RehearsalsState } from "./rehearsal-state.js";
 import type { PlanView, ProblemView, RunRow } from "./views.js";
 
+export type * from "../../use-cases/watch/api-state.js";
 export type * from "./incident-state.js";
 export type * from "./rehearsal-state.js";
 export type * from "./views.js";
 export type { Diagnosis, Finding };
 
-export interface ClusterState {
+export interface ClusterState extends ApiState {
   /** Unique and safe in a URL: the cluster's name, with a suffix when several files have the same name. */
   readonly id: string;
   readonly name: string;
@@ -30,20 +31,9 @@ export interface ClusterState {
   readonly flags?: string | undefined;
   /** Why the cluster file cannot be used. The last usable one is still observed, but nothing is run. */
   readonly fileProblems: readonly ProblemView[];
-  /** down: no member commits. unknown: not observed, not lately, without permission, or without any response. */
-  readonly health: ClusterVerdict["state"];
-  /** What `quorate status` begins with. Its state is `health`. */
-  readonly verdict?: VerdictState | undefined;
-  /** What the judges of `quorate doctor` find. The names of keys are masked. */
-  readonly diagnosis?: Diagnosis | undefined;
   readonly observed: Readonly<Record<Source, Freshness>>;
-  readonly clusterId?: string | undefined;
-  readonly leader?: string | undefined;
   /** Changes of the leader that were observed; only grows, also across restarts. */
   readonly leaderChanges: number;
-  readonly quorum?: QuorumState | undefined;
-  readonly members: readonly MemberState[];
-  readonly alarms?: readonly { readonly member: string; readonly kind: string }[] | undefined;
   readonly hashes?: HashState | undefined;
   readonly certificates?: readonly CertificateState[] | undefined;
   readonly advice?: readonly AdviceState[] | undefined;
@@ -71,8 +61,6 @@ export interface ClusterState {
   readonly duty: Duty;
 }
 
-export type VerdictState = Pick<ClusterVerdict, "summary" | "causes" | "next" | "unreachable">;
-
 export type Source = "api" | "hosts" | "hashes" | "backups";
 
 export interface Freshness {
@@ -83,65 +71,6 @@ export interface Freshness {
   readonly stale: boolean;
   /** Why the last attempt failed. */
   readonly error?: string | undefined;
-}
-
-export interface QuorumState extends Omit<VerdictQuorum, "answering"> {
-  /** Voters that report their status, with or without a leader. */
-  readonly answering?: number | undefined;
-}
-
-export interface MemberState {
-  readonly name: string;
-  readonly url: string;
-  readonly memberId?: string | undefined;
-  readonly role: "leader" | "follower" | "learner" | "silent" | "unknown";
-  /** false: in etcd's member list, but not in the cluster file. */
-  readonly desired: boolean;
-  readonly voter?: boolean | undefined;
-  /** A voter answers a linearizable read, a learner answers and knows a leader; and there is no alarm. */
-  readonly healthy?: boolean | undefined;
-  /** It is unhealthy only because an alarm stops all writes. */
-  readonly readOnly?: boolean | undefined;
-  /** Why it is not healthy, or why that is unknown. */
-  readonly why?: string | undefined;
-  /** No endpoint leads to it, so its health is unknown. connected: another member reports a connection to it. */
-  readonly unseen?: "connected" | "unconfirmed" | undefined;
-  /** The member that it reports as the leader. */
-  readonly follows?: string | undefined;
-  readonly version?: string | undefined;
-  /** Known problems of this version. */
-  readonly versionVerdict?: "ok" | "warn" | "refused" | undefined;
-  /** Duration of the linearizable read. */
-  readonly latencyMs?: number | undefined;
-  /** Raft entries that it has yet to apply. */
-  readonly lag?: number | undefined;
-  readonly dbBytes?: number | undefined;
-  readonly dbInUseBytes?: number | undefined;
-  readonly quotaBytes?: number | undefined;
-  /** Decimal, since these have 64 bits. */
-  readonly revision?: string | undefined;
-  readonly raftTerm?: string | undefined;
-  /** When it was first observed as a learner; absent for voters. */
-  readonly learnerSince?: number | undefined;
-  /** Only on a node of kubeadm that has a control plane. `ready` is absent when its API server cannot be asked. */
-  readonly apiServer?: { readonly ready?: boolean | undefined; readonly why?: string | undefined } | undefined;
-  readonly host?: HostState | undefined;
-}
-
-export interface HostState {
-  readonly reachable: boolean;
-  readonly error?: string | undefined;
-  readonly arch?: string | undefined;
-  readonly systemd?: number | undefined;
-  readonly memoryBytes?: number | undefined;
-  /** On the disk of the data directory. */
-  readonly diskFreeBytes?: number | undefined;
-  /** The host's clock minus this machine's. */
-  readonly clockSkewMs?: number | undefined;
-  readonly unit?: "stopped" | "starting" | "running" | "failed" | undefined;
-  readonly enabled?: boolean | undefined;
-  /** Automatic restarts, as systemd counts them. */
-  readonly restarts?: number | undefined;
 }
 
 export interface HashState {

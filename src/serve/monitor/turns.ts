@@ -12,7 +12,7 @@ import { claimDuty, dutyLine } from "./duty.js";
 import { addPoint } from "./history.js";
 import { without } from "./notify/alerts.js";
 import { messageOf } from "./problems.js";
-import { apiOfMembers, observeApi, type ApiState, type Clues, type Diagnosing } from "./observe/api.js";
+import { apiOfMembers, observeApi, type ApiState, type Clues, type Diagnosing } from "../../use-cases/watch/api.js";
 import { observeVaults } from "./observe/backups.js";
 import { observeHostsState } from "./observe/hosts.js";
 import { diagnoseObserved } from "./observe/evidence.js";

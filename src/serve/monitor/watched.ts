@@ -22,7 +22,7 @@ import { limitOf, type Limit, type Loop } from "./loop.js";
 import { emptyMemory, readMemory, writeMemory, type Memory } from "./memory.js";
 import type { Log, MonitorOptions } from "./monitor.js";
 import type { Channel } from "./notify/channels.js";
-import type { ApiState, Clues } from "./observe/api.js";
+import type { ApiState, Clues } from "../../use-cases/watch/api.js";
 import type { VaultsState } from "./observe/backups.js";
 import { collectEvidence } from "./observe/evidence.js";
 import type { HostsState } from "./observe/hosts.js";

@@ -11,6 +11,7 @@ import type { Decide, Prepared } from "../../../library/change/prepared.js";
 import type { Question } from "../../../library/consent.js";
 import type { Context } from "../../../library/context.js";
 import type { JobEvent } from "../../../library/events.js";
+import { withSpare } from "../../../use-cases/heal/survey-spare.js";
 import { messageOf } from "../problems.js";
 import { provenBackup } from "../runs/backup-tasks.js";
 import { fixCommand } from "../runs/fix-task.js";
@@ -18,12 +19,12 @@ import { repairContext } from "../runs/repair-context.js";
 import { alone, endOf, runTask } from "../runs/task.js";
 import { backupsTurn } from "../turns.js";
 import type { Watched } from "../watched.js";
-import { faultOfSpare, objectionOfHost, objectionToPlan, objectionToRetiring } from "./admit.js";
-import { leave, seeDoctor, titleOf, wait, type Act, type Hold } from "./decision.js";
-import { unfinishedIn } from "./for-unfinished.js";
-import { newReplacements, runAction } from "./jobs.js";
+import { faultOfSpare, objectionOfHost, objectionToPlan, objectionToRetiring } from "../../../use-cases/heal/admit.js";
+import { leave, seeDoctor, titleOf, wait, type Act, type Hold } from "../../../use-cases/heal/decision.js";
+import { unfinishedIn } from "../../../use-cases/heal/for-unfinished.js";
+import { newReplacements, runAction } from "../../../library/heal/jobs.js";
 import { checkOf, portFaultOf } from "./spares.js";
-import type { StoredAction } from "./stored.js";
+import type { StoredAction } from "../../../use-cases/heal/stored.js";
 
 /** Between two decisions while the rest of the grace period passes. */
 const recheckMs = 500;
@@ -102,7 +103,7 @@ class Attempt {
     const spare = spec.heal?.spares.find(({ name }) => name === action.spare);
     if (spare === undefined) return undefined;
     await watched.healer.probing;
-    const needs = { spec: { ...spec, members: [...spec.members, spare] }, observing: true };
+    const needs = { spec: withSpare(spec, spare), observing: true };
     const fault = await context.inWorld(needs, (_, world) => portFaultOf(spare, spec, world, watched).catch(messageOf));
     return fault === undefined ? undefined : this.#reject(spare, fault);
   }

@@ -2,16 +2,14 @@
 import { digestOf } from "../../../base/files/digest.js";
 import type { HealSpec } from "../../../cluster-file/heal.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { reachableHost } from "../../../engine/observe/observation.js";
-import { planOf, survey } from "../../../use-cases/change/survey.js";
+import { surveySpare, withSpare } from "../../../use-cases/heal/survey-spare.js";
 import type { World } from "../../../world/world.js";
 import { messageOf } from "../problems.js";
 import type { SpareState } from "../state.js";
 import type { Watched } from "../watched.js";
-import { faultOfSpare } from "./admit.js";
-import { isServingVoter } from "./sight.js";
-import { closedPort } from "./spare-ports.js";
-import { dayMs, type HealingMemory, type SpareCheck } from "./stored.js";
+import { isServingVoter } from "../../../use-cases/heal/sight.js";
+import { closedPort } from "../../../use-cases/heal/spare-ports.js";
+import { dayMs, type HealingMemory, type SpareCheck } from "../../../use-cases/heal/stored.js";
 
 const againAfterFaultMs = 600_000;
 
@@ -76,14 +74,10 @@ async function faultOf(
   watched: Watched,
 ): Promise<string | undefined | typeof interrupted> {
   const { shared, healer } = watched;
-  const larger = { ...spec, members: [...spec.members, spare] };
-  const world = await shared.open(larger, { observing: true });
+  const world = await shared.open(withSpare(spec, spare), { observing: true });
   try {
-    const surveyed = await survey(larger, world);
-    const fault = faultOfSpare(spare.name, planOf(surveyed));
-    const host = reachableHost(surveyed.observation, spare.name);
-    if (fault !== undefined || host === undefined) return fault;
-    await world.release.fetch(surveyed.version, host.arch);
+    const fault = await surveySpare(spare, spec, world);
+    if (fault !== undefined) return fault;
     if (watched.busy !== undefined) return interrupted;
     const probed = portFaultOf(spare, spec, world, watched);
     healer.probing = Promise.allSettled([probed]);

@@ -4,7 +4,7 @@ import { examineCluster, examineConnection } from "../../../use-cases/doctor/exa
 import type { ExamineOptions } from "../../../use-cases/doctor/examine-members.js";
 import type { OpenCluster } from "../open-cluster.js";
 import type { Diagnosis } from "../state.js";
-import { diagnosisOf } from "./diagnosis.js";
+import { diagnosisOf } from "../../../use-cases/watch/diagnosis.js";
 import { lastTwo, type MetricsState } from "./metrics.js";
 
 /** @param since readings from before this time are left out */

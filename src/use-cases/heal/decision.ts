@@ -1,10 +1,10 @@
 /** What the policy is given, and what it answers. Pure. */
-import { advised } from "../../../base/errors/instructions.js";
-import type { ByHand } from "../../../base/errors/remedy.js";
-import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
-import type { HealSpec } from "../../../cluster-file/heal.js";
-import type { NoRepair, Repair } from "../../../engine/diagnosis/repair.js";
-import type { Duty, HealingPause, Reason } from "../state.js";
+import { advised } from "../../base/errors/instructions.js";
+import type { ByHand } from "../../base/errors/remedy.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.js";
+import type { HealSpec } from "../../cluster-file/heal.js";
+import type { NoRepair, Repair } from "../../engine/diagnosis/repair.js";
+import type { HealingPause, Reason } from "./reason.js";
 import type { History } from "./sight.js";
 import type { HealingMemory } from "./stored.js";
 
@@ -27,7 +27,7 @@ export interface Case {
   readonly returned: readonly string[];
   /** When the newest backup that has passed a test restore was taken. */
   readonly provenBackupAt: number | undefined;
-  readonly duty: Duty["role"];
+  readonly duty: "active" | "standby" | "undecided";
   readonly paused: HealingPause | undefined;
   /** The command of a run or job that has not ended. */
   readonly running: string | undefined;

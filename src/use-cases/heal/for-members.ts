@@ -1,5 +1,5 @@
 /** What the policy wants when members have failed. Pure. */
-import { namesText } from "../../../base/errors/advice.js";
+import { namesText } from "../../base/errors/advice.js";
 import { chooseSpare } from "./choose-spare.js";
 import { act, leave, seeDoctor, timeText, wait, withinGrace, type Case, type Decision, type Hold } from "./decision.js";
 import { holdFor } from "./host-signs.js";

@@ -1,5 +1,5 @@
 /** The one decision of healing: act, wait, or leave it to a person. Pure. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { act, leave, seeDoctor, timeText, wait, type Act, type Case, type Decision, type Hold } from "./decision.js";
 import { forMembers } from "./for-members.js";
 import { forUnfinished } from "./for-unfinished.js";

@@ -1,9 +1,9 @@
 /** What healing knows of the cluster over time. Pure. */
-import type { PeerLink } from "../../../adapters/etcd/cluster.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { isHostDown } from "../../../engine/plan/hazards/reach.js";
-import type { ApiState, Clues } from "../observe/api.js";
-import type { MemberState } from "../state.js";
+import type { PeerLink } from "../../adapters/etcd/cluster.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { isHostDown } from "../../engine/plan/hazards/reach.js";
+import type { ApiState, Clues } from "../watch/api.js";
+import type { MemberState } from "../watch/api-state.js";
 import { signOn, type HostSign } from "./host-signs.js";
 
 /** One observation, without the values that change all the time. */

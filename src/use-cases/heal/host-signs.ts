@@ -1,8 +1,8 @@
 /** What the host of a failed member shows against a repair: a person's work, or a disk that is not mounted. Pure. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { HostObservation } from "../../../adapters/host/host.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { missingDisk } from "../../../engine/observe/marked-disks.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
+import type { HostObservation } from "../../adapters/host/host.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import { missingDisk } from "../../engine/observe/marked-disks.js";
 import { leave, type Hold } from "./decision.js";
 
 export type HostSign =

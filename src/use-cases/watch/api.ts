@@ -1,25 +1,22 @@
 /** The frequent observation: status, member list, a read and a proposal of each member. It needs no host. */
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { ClusterEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withMaskedKeys } from "../../../engine/diagnosis/evidence/mask-keys.js";
-import { evidenceOf, type Answers } from "../../../engine/diagnosis/evidence/of-observation.js";
-import { withoutSecrets } from "../../../engine/diagnosis/evidence/without-secrets.js";
-import type { SeenMembers } from "../../../engine/observe/identify-members.js";
-import { freshest, readListing } from "../../../engine/observe/member-list.js";
-import { apiServerOf, servingUrl, type Observation } from "../../../engine/observe/observation.js";
-import { observeEndpoints, withPublished } from "../../../engine/observe/observe.js";
-import { raisedAlarms } from "../../../engine/diagnosis/verdict/alarms.js";
-import { judgeCluster } from "../../../engine/diagnosis/verdict/judge-cluster.js";
-import { observeAnswers } from "../../../engine/diagnosis/verdict/observe-answers.js";
-import type { ConnectionWorld } from "../../../world/world.js";
-import type { ClusterState, MemberState } from "../state.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
+import { evidenceOf, type Answers } from "../../engine/diagnosis/evidence/of-observation.js";
+import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.js";
+import type { SeenMembers } from "../../engine/observe/identify-members.js";
+import { freshest, readListing } from "../../engine/observe/member-list.js";
+import { apiServerOf, servingUrl, type Observation } from "../../engine/observe/observation.js";
+import { observeEndpoints, withPublished } from "../../engine/observe/observe.js";
+import { raisedAlarms } from "../../engine/diagnosis/verdict/alarms.js";
+import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.js";
+import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
+import type { ConnectionWorld } from "../../world/world.js";
+import type { ApiState, MemberState } from "./api-state.js";
 import { diagnosisOf } from "./diagnosis.js";
 import { memberState } from "./member.js";
 
-export type ApiState = Pick<
-  ClusterState,
-  "health" | "verdict" | "diagnosis" | "clusterId" | "leader" | "quorum" | "members" | "alarms"
->;
+export type { ApiState };
 
 /** What the hosts showed lately while the cluster was not healthy, and the members' connections at that time. */
 export type Clues = Pick<Observation, "at" | "hosts" | "etcd">;

@@ -1,8 +1,8 @@
 /** Whether a spare and the members reach each other's peer ports. It is tried before a member is removed for it. */
-import type { Host, Route } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { World } from "../../../world/world.js";
+import type { Host, Route } from "../../adapters/host/host.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { MemberSpec } from "../../cluster-file/spec.js";
+import type { World } from "../../world/world.js";
 
 /**
  * What cannot be tried, as from a host without bash, is no fault.

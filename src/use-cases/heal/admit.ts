@@ -1,13 +1,13 @@
 /** Which plans healing may apply: a job plans from the cluster file, which may have unapplied edits. Pure. */
-import { byHand, command, quorate } from "../../../base/errors/advice.js";
-import { catalogue } from "../../../base/errors/catalogue.js";
-import { memberNamed, type Spec } from "../../../cluster-file/spec.js";
-import { losesWrites } from "../../../engine/copies/judge-copies.js";
-import type { SetAside } from "../../../engine/copies/set-aside.js";
-import { reachableHost } from "../../../engine/observe/observation.js";
-import type { Plan } from "../../../engine/plan/plan.js";
-import { kindOf, type Step } from "../../../engine/steps/kinds.js";
-import type { Survey } from "../../../use-cases/change/survey.js";
+import { byHand, command, quorate } from "../../base/errors/advice.js";
+import { catalogue } from "../../base/errors/catalogue.js";
+import { memberNamed, type Spec } from "../../cluster-file/spec.js";
+import { losesWrites } from "../../engine/copies/judge-copies.js";
+import type { SetAside } from "../../engine/copies/set-aside.js";
+import { reachableHost } from "../../engine/observe/observation.js";
+import type { Plan } from "../../engine/plan/plan.js";
+import { kindOf, type Step } from "../../engine/steps/kinds.js";
+import type { Survey } from "../change/survey.js";
 import { leave, wait, type HealAction, type Hold } from "./decision.js";
 import { holdFor, signOn } from "./host-signs.js";
 import { subjectOf } from "./stored.js";

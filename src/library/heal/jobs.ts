@@ -1,17 +1,17 @@
 /** The job of the library for each action of healing. */
-import { invariant } from "../../../base/errors/errors.js";
-import { withReplacements, type Replacement } from "../../../cluster-file/replacements.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { losesWrites } from "../../../engine/copies/judge-copies.js";
-import { applyQuestion, carryOut, prepare } from "../../../library/change/change.js";
-import type { ChangeOptions } from "../../../library/change/options.js";
-import type { ChangeResult } from "../../../library/change/result.js";
-import type { Context } from "../../../library/context.js";
-import { rebuild } from "../../../library/upkeep/rebuild.js";
-import { runRepair } from "../../../library/upkeep/run-repair.js";
-import { settledPlan } from "../../../use-cases/change/settled-plan.js";
-import { lossOfPlan } from "../../../use-cases/recover/loss-of-plan.js";
-import type { HealAction } from "./decision.js";
+import { invariant } from "../../base/errors/errors.js";
+import { withReplacements, type Replacement } from "../../cluster-file/replacements.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { losesWrites } from "../../engine/copies/judge-copies.js";
+import { applyQuestion, carryOut, prepare } from "../change/change.js";
+import type { ChangeOptions } from "../change/options.js";
+import type { ChangeResult } from "../change/result.js";
+import type { Context } from "../context.js";
+import { rebuild } from "../upkeep/rebuild.js";
+import { runRepair } from "../upkeep/run-repair.js";
+import { settledPlan } from "../../use-cases/change/settled-plan.js";
+import { lossOfPlan } from "../../use-cases/recover/loss-of-plan.js";
+import type { HealAction } from "../../use-cases/heal/decision.js";
 
 export async function runAction(context: Context, action: HealAction, options: ChangeOptions): Promise<ChangeResult> {
   if (action.kind === "shrink" || action.kind === "rebuild") {
