@@ -9,6 +9,7 @@ import { archiveMonth } from "./cases/archive-month.js";
 import { cat, du } from "./cases/files.js";
 import { namespace } from "./cases/namespace.js";
 import { doctorLogs } from "./cases/doctor-logs.js";
+import { drills } from "./cases/drills.js";
 import { formation } from "./cases/formation.js";
 import { heal } from "./cases/heal.js";
 import { health } from "./cases/health.js";
@@ -58,6 +59,7 @@ export const cases: readonly Case[] = [
   restore,
   large,
   upgradeCheck,
+  drills,
   du,
   cat,
   namespace,

@@ -1,16 +1,22 @@
-/** `doctor --html`. */
+/** `--html` of doctor and drill. */
 import { replaceFile } from "../base/files/durable-file.js";
 import { packageText } from "../base/files/package-file.js";
 import type { Diagnosis } from "../engine/diagnosis/diagnosis.js";
 import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
-import { reportHtml } from "../render/report/report.js";
+import { drillsHtml, type DrillSeries } from "../render/report/drills.js";
+import { reportHtml, type ReportAssets } from "../render/report/report.js";
+import { writeOutput } from "../use-cases/doctor/output-file.js";
 
 /** Only its owner may read the file, since it has log lines and names of keys. */
 export async function writeReport(path: string, evidence: ClusterEvidence, diagnosis: Diagnosis): Promise<void> {
-  const assets = {
-    script: packageText("dist", "page", "report.js"),
-    style: packageText("dist", "page", "page.css"),
-    license: packageText("dist", "page", "uplot.LICENSE"),
-  };
-  await replaceFile(path, reportHtml(evidence, diagnosis, assets), 0o600);
+  await replaceFile(path, reportHtml(evidence, diagnosis, assets()), 0o600);
 }
+
+export const writeDrillReport = (path: string, series: DrillSeries): Promise<void> =>
+  writeOutput(path, drillsHtml(series, assets()));
+
+const assets = (): ReportAssets => ({
+  script: packageText("dist", "page", "report.js"),
+  style: packageText("dist", "page", "page.css"),
+  license: packageText("dist", "page", "uplot.LICENSE"),
+});

@@ -129,6 +129,8 @@ export interface Cluster {
   recoverSpace(options?: job.RecoverSpaceOptions): Promise<job.RecoverSpaceResult>;
   /** Inflict one real fault while clients use the cluster, and judge what they got. Needs `name` or `confirm`. */
   drill(options: job.RunDrillOptions): Promise<job.DrillResult>;
+  /** Every drill but lose-host, until one does not hold. That is a result, and is not thrown. */
+  drillAll(options: job.DrillAllOptions): Promise<job.DrillAllResult>;
   /** The reports of this operator's drills, newest first. */
   drills(): Promise<readonly DrillReport[]>;
 

@@ -1,4 +1,6 @@
 /** What jobs report while they work. */
+import type { DrillReport, LeftOutDrill } from "../adapters/records/drill-report.js";
+import type { Drill } from "../cluster-file/drill.js";
 import type { Spec } from "../cluster-file/spec.js";
 import type { Reached } from "../data/archive/events.js";
 import type { KeyDifference } from "../data/keys/differences.js";
@@ -14,6 +16,7 @@ import type { HeldLock } from "../use-cases/change/locking.js";
 import type { Survey } from "../use-cases/change/survey.js";
 import type { PastRun } from "../use-cases/change/undo.js";
 import type { Copy } from "../use-cases/doctor/copy-before-repair.js";
+import type { History } from "../use-cases/drill/history.js";
 import type { MigrationPlan, MigrationStep } from "../use-cases/migrate/report.js";
 import type { PlannedRecovery } from "../use-cases/recover/recover.js";
 import type { ChangeResult } from "./change/result.js";
@@ -93,5 +96,12 @@ export type JobEvent =
   | { readonly type: "migration-planned"; readonly plan: MigrationPlan }
   | { readonly type: "migration-step"; readonly step: MigrationStep }
   | { readonly type: "migration-waits"; readonly why: string }
+  /** One drill has ended. The history has every request of its clients; undefined when they did not start. */
+  | { readonly type: "drilled"; readonly drill: DrillReport; readonly history: History | undefined }
+  /** drillAll: these follow, unless their places cannot do them. */
+  | { readonly type: "drills-planned"; readonly drills: readonly Drill[] }
+  | { readonly type: "drill-left-out"; readonly leftOut: LeftOutDrill }
+  /** What is done about a drill that was killed. */
+  | { readonly type: "finishing-drill"; readonly text: string }
   | { readonly type: "revoked"; readonly revocation: Revocation }
   | { readonly type: "lock-holders"; readonly holders: readonly HeldLock[] };

@@ -39,6 +39,8 @@ import { du } from "./files/du.js";
 import { restoreToFolder } from "./files/restore-to-folder.js";
 import { advise } from "./inspect/advise.js";
 import { doctor } from "./inspect/doctor.js";
+import { drillAll } from "./drill/drill-all.js";
+import { drill } from "./drill/drill.js";
 import { drills } from "./inspect/drills.js";
 import { hashCheck, health, watchHealth } from "./inspect/health.js";
 import { journals, logs } from "./inspect/logs.js";
@@ -57,7 +59,6 @@ import { undoRestore } from "./restore/undo-restore.js";
 import { checkUpgrade } from "./upgrade-check/check-upgrade.js";
 import { compact } from "./upkeep/compact.js";
 import { defrag } from "./upkeep/defrag.js";
-import { drill } from "./upkeep/drill.js";
 import { fix } from "./upkeep/fix.js";
 import { rebuild } from "./upkeep/rebuild.js";
 import { recover } from "./upkeep/recover.js";
@@ -202,6 +203,7 @@ export function clusterOf(calls: Calls): Cluster {
     defrag: bindChange("defrag", defrag),
     recoverSpace: bindChange("recoverSpace", recoverSpace),
     drill: bindChange("drill", drill),
+    drillAll: bind("drillAll", drillAll),
     drills: bind("drills", drills),
     certificates: bind("certificates", certificates),
     issueCertificate: bind("issueCertificate", issueCertificate),

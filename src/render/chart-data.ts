@@ -41,3 +41,9 @@ export interface ChartSeries {
   /** Series with the same number have the same colour, also in different charts. */
   readonly colour: number;
 }
+
+/** On one time axis. */
+export interface DrillCharts {
+  readonly latency: ChartData;
+  readonly writes: ChartData;
+}

@@ -1,5 +1,7 @@
 /** Reports of drills, for people. */
-import type { DrillReport } from "../adapters/records/drill-report.js";
+import type { DrillPromise, DrillReport, LeftOutDrill } from "../adapters/records/drill-report.js";
+import { drillName } from "../cluster-file/drill.js";
+import { electionMsOf } from "../use-cases/drill/report.js";
 import { elapsed } from "./duration.js";
 import type { TextLayout } from "./error-text.js";
 import { titledTable } from "./table.js";
@@ -7,17 +9,44 @@ import { fitted, hanging } from "./wrap.js";
 
 const stall = (milliseconds: number | undefined): string => (milliseconds === undefined ? "-" : elapsed(milliseconds));
 
-/** One report as lines of plain text. */
-export function drillLines(drill: DrillReport, width = 80): string[] {
-  const rows = [
+export const drillTitle = (drill: DrillReport): string => `${drillName(drill)} on ${drill.member}`;
+
+/** Labels and their texts. */
+export function drillFigures(drill: DrillReport): (readonly [string, string])[] {
+  const electionMs = electionMsOf(drill);
+  const timeout = electionMs === undefined ? "" : `; election timeout: ${elapsed(electionMs)}`;
+  const { fullStrengthMs, spare } = drill;
+  return [
     ["run", drill.run],
-    ["longest stall", `${stall(drill.longestStallMs)} (before the fault: ${stall(drill.controlStallMs)})`],
+    ["longest stall", `${stall(drill.longestStallMs)} (before the fault: ${stall(drill.controlStallMs)}${timeout})`],
+    ...(fullStrengthMs === undefined
+      ? []
+      : [["full strength", `${elapsed(fullStrengthMs)} after the fault began`] as const]),
     ["writes", `${drill.writes} acknowledged, ${drill.lost} lost`],
     ["reads", `${drill.reads}, and ${drill.watchEvents} watch events`],
     ["requests", `${drill.retried} retried, ${drill.failed} failed`],
-  ] as const;
+    ...(spare === undefined ? [] : [["new member", `${spare.name} at ${spare.endpoint}`] as const]),
+  ];
+}
+
+export const keptText = ({ isKept }: DrillPromise): "kept" | "broken" | "not shown" =>
+  isKept === undefined ? "not shown" : isKept ? "kept" : "broken";
+
+/** The figures say enough about these, and the findings about any that was not kept. */
+const usualPromises: readonly string[] = ["durable", "linearizable", "watches", "available", "recovered"];
+
+/** One report as lines of plain text. */
+export function drillLines(drill: DrillReport, width = 80): string[] {
+  const { promises = [], notes = [], advice = [] } = drill;
+  const kept = promises.filter(({ id, isKept }) => isKept === true && !usualPromises.includes(id));
+  const rows = [
+    ...drillFigures(drill),
+    ...kept.map(({ promised, seen }) => ["kept", `${promised}: ${seen}`] as const),
+    ...notes.map((note) => ["note", note] as const),
+    ...advice.map((text) => ["advice", text] as const),
+  ];
   return [
-    ...fitted([`Drill ${drill.verdict}: ${drill.fault} on ${drill.member}, etcd ${drill.version}`], width),
+    ...fitted([`Drill ${drill.verdict}: ${drillTitle(drill)}, etcd ${drill.version}`], width),
     ...rows.flatMap(([label, text]) => hanging(`  ${label.padEnd(14)} `, text, width)),
     ...drill.findings.flatMap(({ kind, count, examples }) => [
       `! ${kind} (${count})`,
@@ -26,11 +55,38 @@ export function drillLines(drill: DrillReport, width = 80): string[] {
   ];
 }
 
+export const leftOutLines = (leftOut: LeftOutDrill, width: number): string[] => [
+  `Left out: ${drillName(leftOut)}`,
+  ...hanging("  ", leftOut.why, width),
+  ...hanging("  next: ", leftOut.next, width),
+];
+
+/** @param isWhole no drill was left undone for another reason than its place */
+export function drillsSummary(
+  drills: readonly DrillReport[],
+  leftOut: readonly LeftOutDrill[],
+  isWhole: boolean,
+): string {
+  const held = drills.filter(({ verdict }) => verdict === "held").length;
+  const others = drills
+    .filter(({ verdict }) => verdict !== "held")
+    .map((one) => `${drillName(one)} was ${one.verdict}`);
+  const ofHeld = held > 0 || others.length === 0 ? [`${held} ${held === 1 ? "drill" : "drills"} held`] : [];
+  const parts = [...new Set(others), ...ofHeld];
+  if (leftOut.length > 0) parts.push(`${leftOut.length} cannot be done here`);
+  if (!isWhole) parts.push("any later ones were not run");
+  return `${parts.join("; ")}.`;
+}
+
 export function drillsTable(drills: readonly DrillReport[], layout: TextLayout): string[] {
   if (drills.length === 0) return ["No drills yet."];
-  const rows = drills.map(({ run, fault, member, verdict, longestStallMs }) => ({
+  const rows = drills.map((drill) => ({
     // The time identifies a run, and leaves room for the other columns.
-    ...{ RUN: run.slice(0, 19), FAULT: fault, MEMBER: member, VERDICT: verdict, STALL: stall(longestStallMs) },
+    RUN: drill.run.slice(0, 19),
+    FAULT: drillName(drill),
+    MEMBER: drill.member,
+    VERDICT: drill.verdict,
+    STALL: stall(drill.longestStallMs),
   }));
   return titledTable(rows, layout);
 }

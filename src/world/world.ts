@@ -103,8 +103,16 @@ export interface World {
   ownPrograms?: (member: string, version: string) => readonly OwnProgram[] | undefined;
   /** Only while keys are restored or imported. */
   keyWriter?: KeyWriter;
+  /** Only during a drill. */
+  lookout?: Lookout;
   clock: Clock;
   close(): Promise<void>;
+}
+
+/** Watches the other members while one has the fault of a drill. */
+export interface Lookout {
+  /** Resolves after that many milliseconds, or earlier when the fault has to end. */
+  whileFaultLasts(milliseconds: number): Promise<void>;
 }
 
 /** By the member's name. */

@@ -1,5 +1,6 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
+import { drill, leftOutDrill } from "./output-drills.js";
 import { printedStepFields } from "../../src/library/deprecated/step-fields.js";
 import { unseen, verdict } from "./output-verdict.js";
 import { examination, healing, measurement } from "./output-doctor.js";
@@ -54,15 +55,6 @@ const plan = {
   stages: z.array(z.strictObject({ title: text, quorum: text, steps: z.array(step) })),
   before: facts,
   after: facts,
-};
-
-const drill = {
-  ...{ run: text, cluster: text, at: text, fault: text, member: text, version: text },
-  verdict: z.enum(["held", "violated", "inconclusive"]),
-  findings: z.array(z.strictObject({ kind: text, count: z.number(), examples: texts })),
-  ...{ longestStallMs: z.number().optional(), controlStallMs: z.number().optional() },
-  ...{ writes: z.number(), reads: z.number(), watchEvents: z.number() },
-  ...{ retried: z.number(), failed: z.number(), lost: z.number() },
 };
 
 const exportedClient = { files: texts, hostDir: text, certificate: text.optional(), authLines: texts, warnings: texts };
@@ -259,6 +251,7 @@ export const events = [
   answers.health.extend({ type: z.literal("health") }),
   answers["hash-check"].extend({ type: z.literal("hashes") }),
   answer({ type: z.literal("drill"), ...drill }),
+  answer({ type: z.literal("drill-left-out"), ...leftOutDrill }),
   answer({ type: z.literal("exported"), ...exportedClient }),
   keyDifference,
   ...fileEvents,

@@ -64,8 +64,9 @@ it("a report has the stalls with and without the fault", () => {
 });
 
 it("no fault is inflicted on a cluster that does not serve the clients", async () => {
-  const [stages, stop] = [vi.fn<() => never>(), vi.fn<Workload["stop"]>()];
-  const load = { acknowledged: 2, control: async () => undefined, stop } as unknown as Workload;
-  const result = await underLoad(async () => load, stages, { now: () => 0, elapsed: () => 0, sleep: async () => {} });
-  expect([result.failure?.code, stages.mock.calls.length, stop.mock.calls.length]).toEqual(["E_DRILL", 0, 1]);
+  const [stages, finish] = [vi.fn<() => never>(), vi.fn<Workload["finish"]>()];
+  const load = { acknowledged: 2, control: async () => undefined, finish } as unknown as Workload;
+  const clock = { now: () => 0, elapsed: () => 0, sleep: async () => {} };
+  const result = await underLoad({ start: async () => load, around: (_load, work) => work(), stages, clock });
+  expect([result.failure?.code, stages.mock.calls.length, finish.mock.calls.length]).toEqual(["E_DRILL", 0, 1]);
 });

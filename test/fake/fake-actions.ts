@@ -3,6 +3,7 @@ import { posix } from "node:path";
 import { QuorateError } from "../../src/base/errors/errors.js";
 import type { HostAction } from "../../src/adapters/host/host.js";
 import { sha256Of } from "../../src/base/files/digest.js";
+import { faultActions } from "./fake-faults.js";
 import type { FakeFiles } from "./fake-files.js";
 import { placeOf, readIdentity } from "./fake-identity.js";
 import { kubeadmActions } from "./fake-kubeadm.js";
@@ -44,6 +45,7 @@ type Perform<K extends HostAction["do"]> = (
 
 const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   ...kubeadmActions,
+  ...faultActions((machine, action) => actions[action.do](machine, action as never, new Uint8Array())),
   "stop-control-plane": ({ kubelet }) => kubelet?.stopControlPlane(),
   "start-control-plane": ({ kubelet }) => kubelet?.startControlPlane(),
   "make-user": ({ users }, { name }) => {
@@ -145,11 +147,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   disable: ({ supervisor }) => supervisor.disable(),
   start: ({ supervisor }, { unit }) => supervisor.start(unit),
   stop: ({ supervisor }) => supervisor.stop(),
-  kill: ({ supervisor, kubelet }, { unit }) => {
-    if (kubelet !== undefined) return kubelet.crash();
-    supervisor.stop();
-    supervisor.start(unit);
-  },
+  revive: ({ supervisor, kubelet }, { unit }) => (kubelet === undefined ? supervisor.start(unit) : undefined),
   append: ({ files }, { path, text }) => {
     const before = files.text(path) ?? "";
     files.write(path, before + text, { mode: "0644", owner: "root", group: "root" });
@@ -220,7 +218,7 @@ export function describeAction(action: HostAction): string {
     case "enable":
     case "disable":
     case "start":
-    case "kill":
+    case "revive":
     case "stop":
       return `${action.do} ${action.unit}`;
     case "replace-raft-snapshot":
@@ -246,7 +244,17 @@ export function describeAction(action: HostAction): string {
     case "measure-round-trips":
     case "sample":
     case "read-logs":
+    case "schedule-undo":
+    case "undo-now":
+    case "cancel-undo":
+    case "try-fault":
+    case "cut-peers":
+    case "mend-peers":
+    case "start-container":
+    case "try-container":
       return action.do;
+    case "signal":
+      return `send SIG${action.signal}`;
     case "link":
       return `link ${action.path} to ${action.target}`;
     case "move-aside":

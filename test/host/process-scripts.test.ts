@@ -1,7 +1,10 @@
 /** The scripts of a plain process for drills and trials, on this machine. */
-import { writeFile } from "node:fs/promises";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { mkdir, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { Host } from "../../src/adapters/host/host.js";
+import { until } from "../support/until.js";
 import { localTrial, me, type LocalTrial } from "./local-trial.js";
 
 let trial: LocalTrial;
@@ -16,14 +19,110 @@ afterEach(async () => {
   await trial.remove();
 });
 
-it("kills a member and starts a new process", async () => {
-  await writeFile(trial.unitPath, "#!/bin/sh\nexec sleep 600\n", { mode: 0o755 });
+/** A process with etcd's name that has a database open. */
+async function startMember() {
+  const data = join(trial.folder, "data");
+  await mkdir(join(data, "member/snap"), { recursive: true });
+  await writeFile(join(data, "member/snap/db"), "old");
+  await writeFile(join(trial.folder, "etcd"), "#!/bin/sh\nwhile :; do sleep 1 <&-; done\n", { mode: 0o755 });
+  await writeFile(trial.unitPath, `#!/bin/sh\nexec ${trial.folder}/etcd <${data}/member/snap/db\n`, { mode: 0o755 });
   await host.act([{ do: "start", unit: "etcd" }]);
-  const before = (await trial.observe(host)).service;
-  await host.act([{ do: "kill", unit: "etcd", downSeconds: 1 }]);
+  const { pid } = (await trial.observe(host)).service;
+  await until(() => readFileSync(`/proc/${pid}/comm`, "utf8") === "etcd\n", 30_000);
+  return { data, pid };
+}
+
+const isFrozen = (pid: number | undefined) => /\) T /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
+const stateNow = async () => (await trial.observe(host)).service.state;
+const isPending = () => existsSync(join(trial.state, "drill"));
+
+it("kills a member and starts a new process", async () => {
+  const { data, pid } = await startMember();
+  await host.act([{ do: "signal", signal: "KILL", data }]);
+  await until(async () => (await stateNow()) !== "running", 30_000);
+  await host.act([{ do: "revive", unit: "etcd" }]);
   const after = (await trial.observe(host)).service;
-  expect([before.state, after.state]).toEqual(["running", "running"]);
-  expect(after.pid).not.toBe(before.pid);
+  expect(after.state).toBe("running");
+  expect(after.pid).not.toBe(pid);
+});
+
+it("does not start a killed member that was stopped on purpose since", async () => {
+  await startMember();
+  await host.act([
+    { do: "stop", unit: "etcd", graceSeconds: 1 },
+    { do: "revive", unit: "etcd" },
+  ]);
+  expect(await stateNow()).toBe("stopped");
+});
+
+it("signals no etcd that has another database open", async () => {
+  const { pid } = await startMember();
+  const data = join(trial.folder, "other");
+  await expect(host.act([{ do: "signal", signal: "STOP", data }])).rejects.toMatchObject({ code: "E_DRILL_PLACE" });
+  expect(isFrozen(pid)).toBe(false);
+});
+
+it("wakes a frozen member by itself, after the connection has ended", async () => {
+  const { data, pid } = await startMember();
+  const undo = [{ do: "signal", signal: "CONT", data }] as const;
+  const other = trial.open();
+  await other.act([{ do: "signal", signal: "STOP", data }]);
+  await until(() => isFrozen(pid), 30_000);
+  await other.act([{ do: "schedule-undo", undo, seconds: 1 }]);
+  await other.close();
+  await until(() => !isPending(), 30_000);
+  expect(isFrozen(pid)).toBe(false);
+});
+
+it.each([
+  ["undo-now", false],
+  ["cancel-undo", true],
+] as const)("after %s no undo is pending, and the member is frozen: %s", async (how, expected) => {
+  const { data, pid } = await startMember();
+  const answers: boolean[] = [];
+  const undo = [{ do: "signal", signal: "CONT", data }] as const;
+  const schedule = { do: "schedule-undo", undo, seconds: 600, answer: (was: boolean) => answers.push(was) } as const;
+  await host.act([schedule, { do: "signal", signal: "STOP", data }, schedule]);
+  await until(() => isFrozen(pid), 30_000);
+  await host.act([{ do: how }]);
+  expect([answers, isPending(), isFrozen(pid)]).toEqual([[false, true], false, expected]);
+});
+
+describe("data that was moved aside", () => {
+  const textIn = (data: string) => readFileSync(join(data, "member/db"), "utf8");
+  async function dataWith(name: string, text: string) {
+    await mkdir(join(trial.folder, name, "member"), { recursive: true, mode: 0o700 });
+    await writeFile(join(trial.folder, name, "member/db"), text);
+    return join(trial.folder, name);
+  }
+
+  it.each([
+    ["beside its directory", "data.aside-1"],
+    ["within a mount point", "data/member.aside-1"],
+  ])("comes back from %s", async (_, name) => {
+    const [path, from] = [await dataWith("data", "old"), join(trial.folder, name)];
+    await host.act([{ do: "move-aside", path, to: from }]);
+    expect(existsSync(join(path, "member"))).toBe(false);
+    await host.act([{ do: "move-back", path, from }]);
+    expect([textIn(path), existsSync(from)]).toEqual(["old", false]);
+  });
+
+  it("comes back through a link, with its mode", async () => {
+    const [real, path] = [await dataWith("disk", "old"), join(trial.folder, "data")];
+    await symlink(real, path);
+    await host.act([
+      { do: "move-aside", path, to: `${path}.aside-1` },
+      { do: "move-back", path, from: `${path}.aside-1` },
+    ]);
+    expect([textIn(real), statSync(real).mode & 0o777]).toEqual(["old", 0o700]);
+    expect(readdirSync(trial.folder).filter((name) => name.includes("aside"))).toEqual([]);
+  });
+
+  it("stays aside when a repair has put new data in its place", async () => {
+    const [path, from] = [await dataWith("data", "new"), await dataWith("data.aside-1", "old")];
+    await host.act([{ do: "move-back", path, from }]);
+    expect([textIn(path), textIn(from)]).toEqual(["new", "old"]);
+  });
 });
 
 it.each([

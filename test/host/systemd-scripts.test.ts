@@ -21,7 +21,6 @@ function runActions(actions: readonly HostAction[], answers = ""): string[] {
   writeFileSync(log, "");
   const programs = {
     systemctl: `echo "$*" >>"$CALLS"; case $* in ${answers} esac`,
-    "systemd-run": 'while [ "$1" != /bin/sh ]; do shift; done; exec "$@"',
   };
   for (const [name, text] of Object.entries(programs))
     writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
@@ -82,9 +81,8 @@ it("gives a stop a timeout longer than its grace period", () => {
   ).toBeGreaterThan(300_000);
 });
 
-it("kills a unit and starts it again without stopping it", () => {
-  expect(runActions([{ do: "kill", unit: "etcd", downSeconds: 0 }])).toEqual([
-    "kill --signal=KILL etcd.service",
+it("starts a killed unit again without stopping it", () => {
+  expect(runActions([{ do: "revive", unit: "etcd" }])).toEqual([
     "reset-failed etcd.service",
     "start --no-block etcd.service",
   ]);

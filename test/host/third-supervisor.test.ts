@@ -60,7 +60,6 @@ const bySwitch: Supervisor = {
     disable: () => undefined,
     start: (_action, context) => control("switch/on.sh", context),
     stop: (_action, context) => control("switch/off.sh", context),
-    kill: (_action, context) => control("switch/off.sh", context),
     trial: ({ path }) => ({ file: "switch/on.sh", args: [quotePath(path)] }),
   },
   advice: { show: () => "switch show", stop: () => "switch off", keepStopped: () => "switch lock" },

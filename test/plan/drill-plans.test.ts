@@ -32,6 +32,10 @@ it.each<[string, Situation, string]>([
   ["there is no TLS", { spec: { tls: undefined }, of: { all: { trust: "none", listedPeerUrl: "" } } }, "kill-member b"],
   ["the member was adopted with its own files", { of: { b: adopted } }, "kill-member b"],
   ["a former member is left", { change: "remove 1", members: "level; level (leads); level; removed" }, "kill-member b"],
+  ["the leader is to freeze", { request: { fault: "freeze-leader" } }, "freeze-member b"],
+  ["the leader is to be isolated", { request: { fault: "isolate-leader" } }, "isolate-member b"],
+  ["a follower is to be isolated", { request: { fault: "isolate-follower" } }, "isolate-member c"],
+  ["data is to be lost", { request: { fault: "lose-data" } }, "schedule-return c; stop-member c; move-aside c"],
 ])("a drill is planned when %s", (_, situation, step) => expect(planned(situation)).toBe(step));
 
 it.each<[string, Situation, RegExp]>([
@@ -60,4 +64,11 @@ it.each<[string, Situation, RegExp]>([
   ["the binaries are missing", { of: { b: { releases: {} } } }, /^E_DRILL b .* binaries/],
   ["the data is missing", { of: { b: { ...adopted, data: "absent" } } }, /^E_DRILL b .* data files/],
   ["another cluster uses a member's paths", { of: { c: { occupied: true } } }, /^E_FOREIGN_ETCD/],
+  ["a host is to be lost, and there is no spare", { request: { fault: "lose-host" } }, /^E_DRILL_PLACE no spare/],
+  ["the leader is to lose its data", { request: { fault: "lose-data", only: ["b"] } }, /^E_DRILL b is not a follower/],
+  [
+    "two voters are to bear a freeze",
+    { members: "level; level (leads)", request: { fault: "freeze-leader" } },
+    /^E_NO_SPARE/,
+  ],
 ])("a drill is refused when %s", (_, situation, refusal) => expect(planned(situation)).toMatch(refusal));

@@ -32,6 +32,7 @@ const byCall: Readonly<Record<string, Provide>> = {
   buildReleases: orReason(async () => (await import("../releases/releases.js")).buildReleases()),
   buildLastRelease: orReason(async () => (await import("../releases/releases.js")).buildLastRelease()),
   needNpmCache: orReason(async () => (await import("../package/installs.js")).needNpmCache()),
+  needPorcupine: orReason(async () => (await import("../drill/porcupine.js")).needPorcupine()),
   needNodes: orReason(async () => (await import("../package/nodes.js")).needNodes()),
 };
 

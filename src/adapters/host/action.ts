@@ -1,4 +1,5 @@
 import type { ExamineAction } from "./examine/examination.js";
+import type { FaultAction } from "./faults/actions.js";
 import type { KubeadmAction } from "./kubeadm/actions.js";
 import type { LockHolder, OwnedPath, Owner, RaftSnapshotFile } from "./host.js";
 
@@ -20,6 +21,7 @@ export interface DataDirectory {
 /** One action on a host. File contents are fetched only when they are sent, and are never logged. */
 export type HostAction =
   | ExamineAction
+  | FaultAction
   | KubeadmAction
   | { readonly do: "make-user"; readonly name: string; readonly group: string; readonly home: string }
   | ({ readonly do: "make-directory" } & OwnedPath)
@@ -150,8 +152,8 @@ export type HostAction =
   | { readonly do: "stop"; readonly unit: string; readonly graceSeconds: number; readonly isFinal?: boolean }
   /** Fail where "stop", or the "start" after it, would be refused. Changes nothing. */
   | { readonly do: "try-stop"; readonly unit: string }
-  /** SIGKILL, and a start after that time at the latest. The host does both, even if the connection ends meanwhile. */
-  | { readonly do: "kill"; readonly unit: string; readonly downSeconds: number }
+  /** Start a member whose process was killed, unless its supervisor does so, or it was stopped on purpose since. */
+  | { readonly do: "revive"; readonly unit: string }
   /** Stop the API server, the controller manager and the scheduler of a node, also beyond a reboot. */
   | { readonly do: "stop-control-plane" }
   /** Start those of them that are stopped or keep failing, without waiting for readiness. */

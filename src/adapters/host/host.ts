@@ -15,6 +15,7 @@ export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
 export type { DataDirectory, HostAction, Route };
 export type * from "./places/container/container.js";
 export type * from "./examine/examination.js";
+export type * from "./faults/actions.js";
 export type * from "./in-place.js";
 export type * from "./node.js";
 export type * from "./process-facts.js";

@@ -1,51 +1,84 @@
 /** `quorate drill`: inflict one fault on one member while clients use the cluster, and judge what they got. */
-import { faults } from "../../cluster-file/drill.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { everyFault } from "../../cluster-file/drill.js";
 import { demandMembers } from "../../library/check-options.js";
-import { drill } from "../../library/upkeep/drill.js";
-import { drillLines } from "../../render/drill-text.js";
+import { drillAll } from "../../library/drill/drill-all.js";
+import { drill, type DrillResult } from "../../library/drill/drill.js";
+import { drillsSummary } from "../../render/drill-text.js";
+import { fitted } from "../../render/wrap.js";
+import { declareWorkload } from "../connection/flags.js";
+import { forRepair } from "../connection/for-repair.js";
+import { declareHtml, DrillView, type DrillFiles } from "../drill-view.js";
 import { followChange } from "../follow-change.js";
 import { codeOf } from "../print-result.js";
 import { declareSecrets, type SecretOptions } from "../secrets.js";
-import { exit } from "../session.js";
+import { exit, type Session } from "../session.js";
 import { declareName, demandName, type NameOptions } from "../typed-name.js";
 import { examples, notes, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
 
-interface DrillOptions extends SecretOptions, NameOptions {
+interface DrillFlags extends SecretOptions, NameOptions, DrillFiles {
   readonly member?: string;
+  readonly oneWay?: boolean;
+  readonly all?: boolean;
 }
 
 const codes = { held: exit.done, violated: exit.trouble, inconclusive: exit.degraded } as const;
 
 export const verb: Verb = {
   declare(command) {
+    const usual = "default: the first three, in turn";
     command
-      .addArgument(
-        command.createArgument("[fault]", "default: the next in turn after the last drill's").choices(faults),
-      )
-      .option("--member <name>", "the follower to kill");
+      .addArgument(command.createArgument("[fault]", usual).choices(everyFault))
+      .option("--all", "all but lose-host, until one does not hold")
+      .option("--member <name>", "the follower that gets the fault")
+      .option("--one-way", "isolate-*: only the member cannot dial its peers");
+    declareHtml(command).option("--history <file>", "write every request and answer, one JSON line for each drill");
     declareSecrets(declareName(command));
+    declareWorkload(command);
     examples(command, [
-      ["quorate drill kill-leader", "asks for the cluster's name"],
+      ["quorate drill freeze-leader --html report.html", "asks for the cluster's name"],
+      ["quorate drill --all --kube shop", "all that these pods can do"],
       ["quorate drill --yes --name etcd-cluster", "the next fault, for scripts"],
     ]);
     notes(
       command,
-      "Its clients write keys below quorate-drill/, and remove them at the end.\nExit code: 0 held, 1 violated or refused, 3 inconclusive.",
+      "Its clients write keys below quorate-drill/, and remove them at the end. lose-host is permanent: a spare takes the member's place.\nExit code: 0 held, 1 violated or refused, 3 inconclusive.",
     );
   },
 
-  async run(session, [named], options: DrillOptions) {
-    const context = contextOf(session, options);
-    const spec = await context.readSpec();
-    // A wrong member is reported before a missing name.
-    demandMembers(spec, options.member === undefined ? [] : [options.member], "--member");
-    demandName(session, spec, options);
-    const fault = faults.find((one) => one === named);
-    const result = await drill(context, { ...options, ...followChange(session, context, options), fault });
-    if (result.drill === undefined) return codeOf(result);
-    session.event({ type: "drill", ...result.drill });
-    session.print("", ...drillLines(result.drill, session.layout.width));
-    return result.outcome === "interrupted" ? exit.interrupted : codes[result.drill.verdict];
-  },
+  run: async (session, [named], flags: DrillFlags) => runDrills(await forRepair(session), named, flags),
 };
+
+async function runDrills(session: Session, named: string | undefined, flags: DrillFlags): Promise<number> {
+  if (flags.all === true && (named ?? flags.member ?? flags.oneWay) !== undefined)
+    throw new QuorateError("E_USAGE", "--all chooses the faults and their members itself", {
+      next: "leave out --all, or the fault, --member and --one-way",
+    });
+  const context = contextOf(session, flags);
+  const spec = await context.readSpec();
+  // A wrong member is reported before a missing name. One that a killed drill has replaced is no longer in the spec.
+  const isReplaced = spec.replacements?.some(({ member }) => member === flags.member) === true;
+  demandMembers(spec, flags.member === undefined || isReplaced ? [] : [flags.member], "--member");
+  demandName(session, spec, flags);
+  const view = await DrillView.open(session, spec.name, flags);
+  const options = { ...flags, ...followChange(session, context, { ...flags, onEvent: (event) => view.show(event) }) };
+  let isWhole = false;
+  try {
+    if (flags.all !== true) {
+      isWhole = true;
+      return codeOfDrill(await drill(context, { ...options, fault: everyFault.find((one) => one === named) }));
+    }
+    const { drills, leftOut, stoppedAt } = await drillAll(context, options);
+    isWhole = stoppedAt === undefined;
+    session.print("", ...fitted([drillsSummary(drills, leftOut, isWhole)], session.layout.width));
+    return stoppedAt === undefined ? exit.done : codeOfDrill(stoppedAt);
+  } finally {
+    await view.writeFiles(isWhole);
+  }
+}
+
+function codeOfDrill(result: DrillResult): number {
+  if (result.drill === undefined) return codeOf(result);
+  return result.outcome === "interrupted" ? exit.interrupted : codes[result.drill.verdict];
+}

@@ -2,6 +2,9 @@
 import { drills } from "../../library/inspect/drills.js";
 import { drillLines, drillsTable } from "../../render/drill-text.js";
 import { runNamed } from "../../use-cases/inspect/log.js";
+import { declareWorkload } from "../connection/flags.js";
+import { forRepair } from "../connection/for-repair.js";
+import { declareHtml, DrillView, type DrillFiles } from "../drill-view.js";
 import { exit } from "../session.js";
 import { examples, type Verb } from "../verb.js";
 import { contextOf } from "../world.js";
@@ -9,19 +12,27 @@ import { contextOf } from "../world.js";
 export const verb: Verb = {
   declare(command) {
     command.argument("[run]", "name of one drill's run, or its beginning");
+    declareWorkload(declareHtml(command));
     examples(command, [
       ["quorate drills", "all reports, newest first"],
       ["quorate drills 2026-11-22T10", "one report with its findings"],
+      ["quorate drills 2026-11-22T10 --html report.html", "the same with its charts"],
     ]);
   },
 
-  async run(session, [named]) {
+  async run(given, [named], { html }: DrillFiles) {
+    const session = await forRepair(given);
     const context = contextOf(session);
     const all = await drills(context);
     const runs = all.map(({ run }) => run);
     const one = named === undefined ? undefined : all[runs.indexOf(runNamed(runs, named))];
-    session.answer({ cluster: (await context.readSpec()).name, drills: one === undefined ? all : [one] });
+    const { name: cluster } = await context.readSpec();
+    const shown = one === undefined ? all : [one];
+    const view = await DrillView.open(session, cluster, { html });
+    session.answer({ cluster, drills: shown });
     session.print(...(one === undefined ? drillsTable(all, session.layout) : drillLines(one, session.layout.width)));
+    for (const drill of shown.toReversed()) view.add(drill);
+    await view.writeFiles(true);
     return exit.done;
   },
 };

@@ -1,8 +1,8 @@
 import * as z from "zod/mini";
-import { faults } from "../drill.js";
+import { passingFaults } from "../drill.js";
 import { one, optional, several } from "./fields.js";
 
 export const drillShape = z.strictObject({
   every: one("duration", "Time between two drills, at least 1m."),
-  faults: optional(several(z.enum(faults)), "The faults that take turns. Default: all."),
+  faults: optional(several(z.enum(passingFaults)), "The faults that take turns. Default: the first three."),
 });

@@ -204,7 +204,8 @@ const startsProcess = (step: Step): boolean => ["starts", "restarts"].includes(k
 async function seeAll(begun: readonly Begun[], failures: Failures, stageContext: StageContext): Promise<void> {
   for (const one of begun) {
     // Earlier answers of the member's API say nothing about the new process.
-    if (startsProcess(one.step)) stageContext.watcher.forget(one.step.member);
+    if (startsProcess(one.step) || kindOf(one.step).process === "interrupts")
+      stageContext.watcher.forget(one.step.member);
     try {
       await waitForEffect(one.step, kindOf(one.step).confirmLater === true ? elsewhere : everywhere, stageContext);
     } catch (error) {

@@ -58,6 +58,10 @@ const serviceOfLive: Check<Connection> = ({ spec }, { observation }) => {
   return serviceDeviations(live.length === 0 ? spec : { ...spec, members: live }, observation);
 };
 
+/** A drill may give up a member for a spare. */
+const serviceOfKept: Check = ({ spec, givenUp = [] }, { observation }) =>
+  serviceDeviations({ ...spec, members: spec.members.filter(({ name }) => !givenUp.includes(name)) }, observation);
+
 /** The goals whose checks need no hosts. */
 const upkeepJudges = {
   compacted: [serviceOfLive, alarms, compactionDeviations],
@@ -79,7 +83,7 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   stopped: [processDeviations],
   absent: [processDeviations, remainderDeviations],
   renewed: [service, (expected, { observation }) => renewalDeviations(expected, observation)],
-  drilled: [service, alarms],
+  drilled: [serviceOfKept, alarms],
   restored: [asFileSays, restoreDeviations],
   "restore-undone": [undoDeviations],
   restarted: [service],

@@ -44,6 +44,8 @@ export interface PlanRequest<C extends Connection = Spec> {
   readonly only?: readonly string[] | undefined;
   /** What a drill does, to the first of `only` if that is set; "kill-leader" by default. */
   readonly fault?: Fault | undefined;
+  /** A drill's cut drops only the connections that the member dials. */
+  readonly oneWay?: boolean | undefined;
   /** For a restore. */
   readonly restoration?: Restoration | undefined;
   /** Suffix for the names of data that is moved aside, for example "2026-11-22T10-00-00Z". */

@@ -1,12 +1,12 @@
+import type { Spec } from "../../cluster-file/spec.js";
 import { withFindings } from "../observe/facts.js";
+import { dataOf, guardFault, inflict, type FaultStep } from "./fault.js";
 import { restartMember, type RestartMember } from "./restart-member.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { FaultActions, StepKind } from "./step.js";
 
 /** The fault of a drill: SIGKILL for a member, which its host then starts again with the unit that it has. */
 export interface KillMember
-  extends StepBase<"kill-member">, Pick<RestartMember, "unit" | "config" | "version" | "awaitsApiServer"> {
-  /** The role in which the operator has agreed to kill it. */
-  readonly role: "leader" | "follower";
+  extends FaultStep<"kill-member">, Pick<RestartMember, "unit" | "config" | "version" | "awaitsApiServer"> {
   /** kubelet decides when it starts again. */
   readonly isPod?: true | undefined;
 }
@@ -15,6 +15,11 @@ export interface KillMember
 const downSeconds = 6;
 
 const asRestart = (step: KillMember): RestartMember => ({ ...step, kind: "restart-member", why: "", downtime: false });
+
+function fault(step: KillMember, spec: Spec): FaultActions {
+  const data = dataOf(step, spec);
+  return { data, begin: [{ do: "signal", signal: "KILL", data }], undo: [{ do: "revive", unit: step.unit }] };
+}
 
 export const killMember: StepKind<KillMember> = {
   kind: "kill-member",
@@ -28,11 +33,8 @@ export const killMember: StepKind<KillMember> = {
     isPod === true
       ? "kill etcd; kubelet starts it again"
       : `kill etcd; its host starts it again after ${downSeconds} s`,
-  guard(step, now) {
-    if (now.members[step.member]?.leader === (step.role === "leader"))
-      return restartMember.guard?.(asRestart(step), now);
-    return { code: "E_DRILL", message: `${step.member} no longer has the role of ${step.role}` };
-  },
+  guard: guardFault,
   effect: (step, now) => withFindings(restartMember.effect(asRestart(step), now), { drilled: step.member }),
-  run: ({ member, unit }, { world }) => world.host(member).act([{ do: "kill", unit, downSeconds }]),
+  fault,
+  run: (step, context) => inflict(step, fault(step, context.spec), downSeconds, context),
 };

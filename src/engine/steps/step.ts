@@ -3,7 +3,7 @@
  * checks "already done?" and "has it worked?", and the proof that a plan converges all follow from `effect`.
  */
 import type { Connection } from "../../cluster-file/connection.js";
-import type { HostObservation } from "../../adapters/host/host.js";
+import type { HostAction, HostObservation, PeerTraffic } from "../../adapters/host/host.js";
 import type { Facts } from "../observe/facts.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import type { RunWorld } from "../../world/upkeep-world.js";
@@ -44,6 +44,14 @@ export interface StepBase<K extends string = string> {
 export interface Refusal {
   readonly code: ErrorCode;
   readonly message: string;
+}
+
+export interface FaultActions {
+  /** The member's data directory, by which its process is found. */
+  readonly data: string;
+  readonly traffic?: PeerTraffic;
+  readonly begin: readonly HostAction[];
+  readonly undo: readonly HostAction[];
 }
 
 /** What a running step may use. */
@@ -91,9 +99,9 @@ export interface StepKind<S extends StepBase, G = undefined> {
   readonly guardedBy?: readonly FactSource[];
   /**
    * What happens to the member's process. After a start or restart, earlier answers of the member no longer count, and
-   * waiting for the effect ends when the supervisor has given up.
+   * waiting for the effect ends when the supervisor has given up. After an interruption, only the former.
    */
-  readonly process?: "starts" | "restarts" | "stops";
+  readonly process?: "starts" | "restarts" | "stops" | "interrupts";
   /** Timeout in milliseconds for the guard to allow the step, and then again for the effect to be observed. */
   readonly timeoutMs: number;
   /** Milliseconds before the first observation: the effect takes at least that long, and observing slows it down. */
@@ -119,6 +127,8 @@ export interface StepKind<S extends StepBase, G = undefined> {
   writes?(step: S): readonly { readonly path: string; readonly text: string }[];
   /** Paths on the member's host that the step removes; the plan lists them. */
   removes?(step: S): readonly string[];
+  /** For the fault of a drill, which is tried before consent. */
+  fault?(step: S, spec: Spec): FaultActions;
   /** The step leaves nothing of quorate on the host, so the journal is not copied there. */
   readonly clearsHost?: true;
   /** The peer URL that the member has left, with all its data, after the step. */

@@ -100,7 +100,11 @@ export async function prepare(
 }
 
 const needsTrials = (plan: Plan, { dryRun, skipHostChecks }: Options): boolean =>
-  isRepair(plan.goal) && dryRun !== true && skipHostChecks !== true && !refused(plan) && !isEmpty(plan);
+  (isRepair(plan.goal) || plan.goal === "drilled") &&
+  dryRun !== true &&
+  skipHostChecks !== true &&
+  !refused(plan) &&
+  !isEmpty(plan);
 
 function withObstacles(plan: Plan, obstacles: readonly Problem[]): Plan {
   if (obstacles.length === 0) return plan;

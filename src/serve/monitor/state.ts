@@ -3,8 +3,10 @@
  * it. Times are milliseconds since the epoch. A field that is absent is unknown, unless its comment says otherwise.
  * Texts may come from hosts, and must be escaped where they are shown.
  */
+import type { DrilledMember, DrillPromise } from "../../adapters/records/drill-report.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import type { Finding } from "../../engine/diagnosis/finding.js";
+import type { DrillCharts } from "../../render/chart-data.js";
 import type { ApiState } from "../../use-cases/watch/api-state.js";
 import type { HealingState, Incident } from "./incident-state.js";
 import type { RehearsalsState } from "./rehearsal-state.js";
@@ -156,6 +158,10 @@ export interface DrillState {
   readonly unfinished?: boolean | undefined;
   /** Lines of plain text. */
   readonly report: readonly string[];
+  readonly promises?: readonly DrillPromise[] | undefined;
+  readonly members?: readonly DrilledMember[] | undefined;
+  /** Only of the newest ones. */
+  readonly charts?: DrillCharts | undefined;
 }
 
 /** A backup includes its proof and retention. */

@@ -1,9 +1,11 @@
 /** Every text of the page, in English and Japanese. */
 import { incidentWords } from "./japanese-incidents.js";
+import { drillWords } from "./japanese-drills.js";
 import { rehearsalWords } from "./japanese-rehearsals.js";
 
 export const japanese = {
   ...incidentWords,
+  ...drillWords,
   ...rehearsalWords,
 
   // Signing in, and the frame

@@ -89,7 +89,7 @@ export interface Survey<C extends Connection = Spec> {
 
 type Choices =
   | ("goal" | "moveAside" | "replaceData" | "downtime" | "versionGiven" | "dropOldCa" | "closePlaintext" | "only")
-  | "fault"
+  | ("fault" | "oneWay")
   // Pass the same suffix when planning again.
   | "suffix";
 
@@ -254,6 +254,7 @@ export function planOf(surveyed: Survey, options: PlanOptions = {}): Plan {
     closePlaintext: options.closePlaintext ?? false,
     only: options.only,
     fault: options.fault,
+    oneWay: options.oneWay,
     suffix: options.suffix ?? new Date(observation.at).toISOString().replace(/[:.]/g, "-"),
   };
   const context = { spec, request, goal, version, clusterId, observation, facts, moveAside };

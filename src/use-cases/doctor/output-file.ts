@@ -1,11 +1,15 @@
-/** The files that doctor writes. They name hosts and keys, so only their owner may read them. */
+/** The files that doctor and drills write. They name hosts and keys, so only their owner may read them. */
 import { access, constants, lstat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
 import { readStart, whyUnreadable } from "../../base/files/bounded-file.js";
 import { replaceFile } from "../../base/files/durable-file.js";
 
-const beginnings = { bundle: /^\{"format":\d+,"kind":"bundle of doctor"/, html: /^<!doctype html/i } as const;
+const beginnings = {
+  bundle: /^\{"format":\d+,"kind":"bundle of doctor"/,
+  history: /^\{"format":\d+,"startedAt":/,
+  html: /^<!doctype html/i,
+} as const;
 
 const unwritable = (path: string, why: string, cause?: unknown): QuorateError =>
   new QuorateError("E_BUNDLE", `${path} cannot be written: ${why}`, { where: path, next: "name another file", cause });
@@ -25,7 +29,7 @@ export async function demandWritable(path: string, kind: keyof typeof beginnings
   } catch (cause) {
     throw unwritable(path, whyUnreadable(cause), cause);
   }
-  if (!isFree) throw unwritable(path, `it exists, and is no ${kind === "html" ? "HTML file" : "bundle"}`);
+  if (!isFree) throw unwritable(path, `it exists, and is no ${kind === "html" ? "HTML file" : kind}`);
 }
 
 /** @throws QuorateError E_BUNDLE */

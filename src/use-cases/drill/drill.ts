@@ -1,16 +1,17 @@
 /** A drill: clients use the cluster, a plan inflicts one fault, and the history of the clients gives a verdict. */
-import type { Report } from "../../engine/apply/apply.js";
-import { wasInflicted } from "./inflicted.js";
-import { drillPrefix, removeDrillKeys, startLoad } from "./load.js";
-import { reportOf, unfinishedReport, type DrillEvidence } from "./report.js";
-import { invariant } from "../../base/errors/errors.js";
-import { servingUrl } from "../../engine/observe/observation.js";
-import { observe } from "../../engine/observe/observe.js";
-import { isFit } from "../../engine/plan/rules/reliable-members.js";
 import type { DrillReport } from "../../adapters/records/drill-report.js";
+import { invariant } from "../../base/errors/errors.js";
+import type { Drill } from "../../cluster-file/drill.js";
+import type { Report } from "../../engine/apply/apply.js";
 import type { World } from "../../world/world.js";
 import { applyPlan, type ApplyPlanOptions } from "../change/apply-plan.js";
-import { endOfDrill, endOfRun, underLoad } from "./under-load.js";
+import { drilledMembers } from "./advice.js";
+import { concluded } from "./conclude.js";
+import { Course } from "./course.js";
+import type { History } from "./history.js";
+import type { Healing } from "./loss.js";
+import { unfinishedReport, type Subject } from "./report.js";
+import { endOfDrill, endOfRun } from "./under-load.js";
 
 export { planDrill, type DrillOptions } from "./plan-drill.js";
 
@@ -19,47 +20,64 @@ const reportsKept = 200;
 /** The reports of this operator's last 200 drills, newest first. */
 export const listDrills = ({ ledger }: Pick<World, "ledger">): Promise<readonly DrillReport[]> => ledger.drills();
 
+export interface Drilled extends Report {
+  readonly drill: DrillReport;
+  /** undefined when the clients did not start. */
+  readonly history: History | undefined;
+}
+
 /**
  * Apply a plan of `planDrill` while clients write, read and watch, and record the report.
+ * @param healing needed for lose-data and lose-host
  * @throws QuorateError as `applyPlan` does; later failures are in the report
  */
-export async function applyDrill(options: ApplyPlanOptions): Promise<Report & { readonly drill: DrillReport }> {
+export async function applyDrill(options: ApplyPlanOptions, healing?: Healing): Promise<Drilled> {
   const { spec, world, survey, plan, fault = "kill-leader" } = options;
-  const { cluster, clock, ledger } = world;
-  const at = new Date(clock.now()).toISOString();
-  const member = plan.after.found?.drilled ?? "";
-  const voters = spec.members.filter(({ name }) => isFit(plan.before, name));
-  const urls = voters.map((one) => servingUrl(survey.observation, one));
+  const chosen: Drill = { fault, ...(options.oneWay === true && { oneWay: true }) };
+  const course = new Course(options, chosen, healing);
+  const { member, lookout, seen } = course;
+  const at = new Date(world.clock.now()).toISOString();
   const version = plan.before.members[member]?.version ?? plan.version;
-  const subject = { cluster: spec.name, at, fault, member, version };
-  let evidence: Omit<DrillEvidence, "troubles"> = { inflicted: false, doubts: [] };
+  const subjectOf = (run: string): Subject => ({ run, cluster: spec.name, at, ...chosen, member, version });
   let drill: DrillReport | undefined;
   const report = await applyPlan({
     ...options,
-    async around(stages, run) {
-      await recordDrill(ledger, unfinishedReport({ run, ...subject }));
-      const before = await observe(spec, world, []);
-      const { clients, heldUp, ...result } = await underLoad(() => startLoad(spec, cluster, urls, run), stages, clock);
-      const doubts = (await removeDrillKeys(cluster, urls)) ? [] : [`keys may be left below ${drillPrefix}`];
-      const inflicted = wasInflicted(fault, member, before, await observe(spec, world, []));
-      evidence = { clients, heldUp, doubts, inflicted };
-      return result;
+    world: { ...world, lookout },
+    ...(fault === "lose-host" && { remove: [member] }),
+    listen(event) {
+      course.hear(event);
+      options.listen?.(event);
     },
+    around: (stages, run, emit) =>
+      course.run({
+        run,
+        stages,
+        note: (message) => emit({ type: "waiting", message }),
+        record: () => recordDrill(world.ledger, { ...unfinishedReport(subjectOf(run)), openLoss: seen.openLoss }),
+      }),
     async conclude(ended) {
       const { troubles, doubts } = endOfRun(ended);
-      drill = reportOf(
-        { run: ended.run, ...subject },
-        { ...evidence, troubles, doubts: [...evidence.doubts, ...doubts] },
-      );
-      await recordDrill(ledger, drill);
-      return endOfDrill(options.survey.spec, ended, drill);
+      drill = concluded({
+        ...seen,
+        troubles: [...seen.troubles, ...troubles],
+        doubts: [...seen.doubts, ...doubts],
+        subject: subjectOf(ended.run),
+        url: course.victim.url,
+        sightings: lookout.sightings,
+        secondTrouble: lookout.trouble,
+        members: drilledMembers(survey, plan),
+        heal: spec.heal,
+      });
+      await recordDrill(world.ledger, drill);
+      return endOfDrill(survey.spec, ended, drill);
     },
   });
   invariant(drill !== undefined, "a run that has ended was concluded");
-  return { ...report, drill };
+  return { ...report, drill, history: seen.history };
 }
 
-async function recordDrill(ledger: World["ledger"], drill: DrillReport): Promise<void> {
+/** In place of an earlier report of the same run. */
+export async function recordDrill(ledger: World["ledger"], drill: DrillReport): Promise<void> {
   const others = (await ledger.drills()).filter(({ run }) => run !== drill.run);
   await ledger.recordDrills([drill, ...others].slice(0, reportsKept));
 }

@@ -17,6 +17,8 @@ export interface History {
   /** The last one is not by one of the writers. No write follows it, so all watches can be compared up to it. */
   readonly writes: readonly Write[];
   readonly reads: readonly Read[];
+  /** The reads of the witness that got no value. They are no failures, since it asks only the member with the fault. */
+  readonly refusals?: readonly Refusal[] | undefined;
   readonly watches: readonly WatchRecord[];
   readonly leases: readonly LeaseRecord[];
   /** All keys under the prefix, read when no write could follow any more; undefined when they could not be read. */
@@ -24,6 +26,15 @@ export interface History {
   readonly intervals: readonly Interval[];
   /** The limit of operations was reached, and the clients stopped early. */
   readonly full: boolean;
+}
+
+/** The client that sends its reads to one member. Several of them are open at a time. */
+export const witnessName = "witness";
+
+export interface Refusal {
+  readonly invoked: number;
+  readonly returned: number;
+  readonly why: string;
 }
 
 /** A key in etcd. */

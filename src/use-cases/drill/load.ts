@@ -1,4 +1,5 @@
 /** The workload of a drill on the operator's cluster. */
+import { electionMsIn } from "../../cluster-file/drill.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { invariant } from "../../base/errors/errors.js";
 import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
@@ -9,10 +10,22 @@ import { startWorkload, type Workload } from "./clients/workload.js";
 /** Drills write and delete keys only below this prefix. */
 export const drillPrefix = "quorate-drill/";
 
-/** @param urls client URLs of the voters @throws QuorateError E_DRILL when the first keys cannot be written */
-export async function startLoad(spec: Spec, cluster: Cluster, urls: readonly string[], run: string): Promise<Workload> {
+/**
+ * @param urls client URLs of the voters
+ * @param witnessed one of them, which gets reads that wait for it
+ * @throws QuorateError E_DRILL when the first keys cannot be written
+ */
+export async function startLoad(
+  spec: Spec,
+  cluster: Cluster,
+  urls: readonly string[],
+  run: string,
+  witnessed?: string,
+): Promise<Workload> {
   const clients = await Promise.all(urls.map((url) => clientOf(cluster.member(url))));
-  const electionMs = Number(spec.etcd.settings["election-timeout"]) || 1_000;
+  const electionMs = electionMsIn(spec.etcd.settings);
+  // An election starts within two timeouts, and may have to be repeated.
+  const overall = Math.max(10_000, 10 * electionMs);
   return startWorkload({
     endpoints: () => urls,
     open(url) {
@@ -24,8 +37,8 @@ export async function startLoad(spec: Spec, cluster: Cluster, urls: readonly str
     sync: "never",
     prefix: `${drillPrefix}${run}/`,
     attempt: Math.max(500, electionMs / 2),
-    // An election starts within two timeouts, and may have to be repeated.
-    overall: Math.max(10_000, 10 * electionMs),
+    overall,
+    witness: witnessed === undefined ? undefined : { url: witnessed, deadline: overall },
   });
 }
 

@@ -7,7 +7,9 @@ import { adviceFor } from "../../platforms/of-cluster.js";
 import { recordDelays, wasHeldUp } from "./own-delays.js";
 import type { DrillEvidence } from "./report.js";
 import type { Workload } from "./clients/workload.js";
-import { changeName, defaultLimits, type Verdict } from "./verdict.js";
+import type { History } from "./history.js";
+import { judge } from "./oracle/judge.js";
+import { changeName, defaultLimits } from "./verdict.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { DrillReport } from "../../adapters/records/drill-report.js";
@@ -18,35 +20,47 @@ const calmMs = 3_000;
 /** Milliseconds after the control interval, so that no stall of the fault begins in it. */
 const gapMs = 500;
 
+export interface Loaded {
+  start(): Promise<Workload>;
+  /** Wraps the whole time in which the clients run. */
+  around<T>(load: Workload, work: () => Promise<T>): Promise<T>;
+  stages(): Promise<StagesResult>;
+  readonly clock: Clock;
+}
+
 /** No stage is performed unless the cluster serves the clients first. That is a failed run, with E_DRILL. */
 export async function underLoad(
-  start: () => Promise<Workload>,
-  stages: () => Promise<StagesResult>,
-  clock: Clock,
-): Promise<StagesResult & Pick<DrillEvidence, "clients" | "heldUp">> {
+  loaded: Loaded,
+): Promise<StagesResult & Pick<DrillEvidence, "clients" | "heldUp"> & { readonly history: History | undefined }> {
   const delays = recordDelays();
   let load: Workload | undefined;
   let result: StagesResult;
-  let clients: Verdict | undefined;
+  let history: History | undefined;
   let heldUp: boolean;
   try {
-    load = await start();
-    await load.control(calmMs);
-    await clock.sleep(gapMs);
-    if (load.acknowledged < defaultLimits.perInterval)
-      throw new QuorateError("E_DRILL", `only ${load.acknowledged} writes were acknowledged before the fault`);
-    result = await load.during(changeName, () => stages().finally(() => clock.sleep(calmMs)));
+    const started = await loaded.start();
+    load = started;
+    result = await loaded.around(started, () => afterCalm(started, loaded));
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     result = { outcome: "failed", failure: failureOf(error), stagesDone: 0 };
   } finally {
     try {
-      clients = await load?.stop();
+      history = await load?.finish();
     } finally {
       heldUp = wasHeldUp(delays());
     }
   }
-  return { ...result, clients, heldUp };
+  return { ...result, history, clients: history && judge(history), heldUp };
+}
+
+async function afterCalm(load: Workload, loaded: Loaded): Promise<StagesResult> {
+  const { clock } = loaded;
+  await load.control(calmMs);
+  await clock.sleep(gapMs);
+  if (load.acknowledged < defaultLimits.perInterval)
+    throw new QuorateError("E_DRILL", `only ${load.acknowledged} writes were acknowledged before the fault`);
+  return load.during(changeName, () => loaded.stages().finally(() => clock.sleep(calmMs)));
 }
 
 /** Failures of the cluster. Others, such as a broken SSH connection, show nothing about it. */

@@ -1,9 +1,10 @@
-/** Tries on the members' places what the steps of a repair will do there, before the first member stops. */
+/** Tries on the members' places what the steps of a repair or a drill will do there, before the first member stops. */
 import type { HostAction } from "../../adapters/host/host.js";
 import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { restoreFolders } from "../../engine/observe/restore-folders.js";
+import { trialOf } from "../../engine/steps/fault.js";
 import { kindOf, type Step } from "../../engine/steps/kinds.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
@@ -35,10 +36,11 @@ export function tryPlan(
   const isOwners = platformKeeps(surveyed.spec, "settings") && wasFound(surveyed.spec);
   const firstStarts = membersWith(joinsByLog).flatMap((member) => firstStartTrial(member, surveyed, world));
   const trials = [
+    ...steps.flatMap((step) => faultTrials(step, planned, world)),
     ...membersWith(movesData).map((member) => exchangeTrial(member, planned, world)),
     ...(isOwners ? membersWith(switchesProcess).map((member) => stopTrial(member, world)) : []),
     ...firstStarts,
-    ...peerUrlTrials(surveyed),
+    ...(plan.goal === "drilled" ? [] : peerUrlTrials(surveyed)),
     ...peerTrials(planned, world),
   ];
   // The temporary unit has one name, by which a run removes what a killed one has left.
@@ -51,7 +53,17 @@ const joinsByLog = (step: Step): boolean => step.kind === "start-member" && step
 const movesData = (step: Step): boolean =>
   ["exchange-data", "remove-others", "move-aside"].includes(step.kind) || joinsByLog(step);
 
-const switchesProcess = (step: Step): boolean => kindOf(step).process !== undefined;
+const switchesProcess = (step: Step): boolean => kindOf(step).process !== undefined && kindOf(step).fault === undefined;
+
+function faultTrials(step: Step, { surveyed }: Planned, world: World): Trial[] {
+  const fault = kindOf(step).fault?.(step, surveyed.spec);
+  if (fault === undefined) return [];
+  async function run(action: HostAction): Promise<undefined> {
+    await world.host(step.member).act([action]);
+    return undefined;
+  }
+  return [{ what: "the fault and its end", member: step.member, run: () => run(trialOf(fault)) }];
+}
 
 const exchangeTrial = (member: MemberSpec, { surveyed }: Planned, world: World): Trial => ({
   what: "the renames, owners and modes of the data",

@@ -111,6 +111,17 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     version: versionOf(spec),
     role: "follower",
   }),
+  "freeze-member": () => ({ role: "leader", seconds: 5 }),
+  "isolate-member": (_spec, { peer: { port } }) => ({
+    role: "follower",
+    seconds: 7,
+    traffic: { dialled: [{ address: "10.0.0.9", port }], accepted: [{ address: undefined, port }], port },
+  }),
+  "schedule-return": (_spec, { unit, paths: { data } }) => ({
+    role: "follower",
+    unit,
+    moves: [{ path: data, to: `${data}.aside-1` }],
+  }),
   "retire-member": (spec, member) => {
     const { unit, data, wal, state } = member.paths;
     return {

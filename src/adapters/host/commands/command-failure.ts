@@ -16,10 +16,11 @@ export function failureOf(name: string, command: Pick<Command, "intent">, answer
   const found = words === "" ? `exit status ${answer.status}` : words;
   const fail = (code: ErrorCode, why = lastLine(found)): QuorateError =>
     new QuorateError(code, `${name}: could not ${command.intent}: ${why}`, { where: name, found });
-  const { digestMismatch, inTheWay, link, denied } = scriptStatus;
+  const { digestMismatch, inTheWay, link, denied, cannotDrill } = scriptStatus;
   if (answer.status === digestMismatch) return fail("E_HOST_DIGEST", "the content arrived changed or incomplete");
   if (answer.status === inTheWay) return fail("E_HOST_IN_THE_WAY");
   if (answer.status === link) return fail("E_HOST_LINK");
+  if (answer.status === cannotDrill) return fail("E_DRILL_PLACE");
   for (const [text, code, meaning] of systemErrors) if (text.test(words)) return fail(code, meaning);
   return fail(answer.status === denied ? "E_PERMISSION" : "E_HOST_COMMAND");
 }

@@ -14,4 +14,11 @@ export interface Command {
 }
 
 /** Exit statuses of scripts/lib/fail.sh, so that failures are recognized without parsing text. */
-export const scriptStatus = { digestMismatch: 81, inTheWay: 82, missingProgram: 83, link: 84, denied: 85 } as const;
+export const scriptStatus = {
+  digestMismatch: 81,
+  inTheWay: 82,
+  missingProgram: 83,
+  link: 84,
+  denied: 85,
+  cannotDrill: 86,
+} as const;

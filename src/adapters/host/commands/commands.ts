@@ -19,6 +19,7 @@ import {
 } from "./file-commands.js";
 import { findEtcd, readLogs, sample } from "../examine/examine-commands.js";
 import { measureDisk, measureRoundTrips } from "../examine/measure-commands.js";
+import { faultCommand } from "../faults/commands.js";
 import { kubeadmCommand } from "../kubeadm/commands.js";
 import { lease, readLease } from "./lease-command.js";
 import { receiveFile } from "../receive-file.js";
@@ -75,8 +76,9 @@ function commandFor(
   group: readonly HostAction[],
   actions: readonly HostAction[],
   index: number,
-  { isLocal = false, service, state }: CommandTarget,
+  target: CommandTarget,
 ): Command | undefined {
+  const { isLocal = false, service, state } = target;
   const action = group[0] as HostAction;
   switch (action.do) {
     case "make-user":
@@ -145,12 +147,26 @@ function commandFor(
     case "start":
     case "stop":
     case "try-stop":
-    case "kill":
+    case "revive":
     case "stop-control-plane":
     case "start-control-plane":
     case "try-unit":
       invariant(service !== undefined && state !== undefined, `"${action.do}" needs a host with a supervisor`);
       return supervisorCommand(action, { service, state }, actions.slice(index + 1));
+    case "schedule-undo":
+    case "undo-now":
+    case "cancel-undo":
+    case "try-fault":
+    case "signal":
+    case "cut-peers":
+    case "mend-peers":
+    case "move-back":
+    case "start-container":
+    case "try-container": {
+      invariant(service !== undefined && state !== undefined, `"${action.do}" needs a host with a supervisor`);
+      const hasSystemd = supervisorOf({ service }).controls.hasSystemd === true;
+      return faultCommand(action, { state, hasSystemd, commandsFor: (undo) => commandsFor(undo, target) });
+    }
     case "find-files":
     case "read-bytes":
     case "read-config-map":

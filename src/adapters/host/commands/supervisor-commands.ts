@@ -19,7 +19,7 @@ type SupervisorAction = ActionOf<
   | "start"
   | "stop"
   | "try-stop"
-  | "kill"
+  | "revive"
   | "try-unit"
   | "stop-control-plane"
   | "start-control-plane"
@@ -49,8 +49,8 @@ export function supervisorCommand(
       return commandOf(controls.stop(action, context));
     case "try-stop":
       return commandOf(controls.tryStop?.(action));
-    case "kill":
-      return commandOf(controls.kill(action, context));
+    case "revive":
+      return commandOf(controls.revive?.(action, context));
     case "stop-control-plane":
       return commandOf(controls.controlPlane?.stop(context));
     case "start-control-plane":

@@ -40,7 +40,10 @@ export interface Controls {
   stop(action: ActionOf<"stop">, context: ControlContext): Control;
   /** Absent where nothing but quorate decides whether the member stops and starts. */
   tryStop?(action: ActionOf<"try-stop">): Control;
-  kill(action: ActionOf<"kill">, context: ControlContext): Control;
+  /** Absent where the supervisor always does that by itself. */
+  revive?(action: ActionOf<"revive">, context: ControlContext): Control;
+  /** Its hosts usually have systemd, which can keep a process of quorate's beyond the login. */
+  readonly hasSystemd?: true;
   /** The script reads the action's text from its input. It prints "ready", or else the end of etcd's log. */
   trial(action: ActionOf<"try-unit">, limits: TrialLimits): ScriptCall;
   /** Absent where no control plane runs beside the member. */

@@ -1,4 +1,5 @@
 import { byHand, quorate } from "../../../base/errors/advice.js";
+import { isCut, roleFor } from "../../../cluster-file/drill.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
 import { formatQuorum, isVoter, quorum } from "../../observe/quorum.js";
@@ -6,7 +7,7 @@ import type { HazardCheck } from "../hazards.js";
 import { occupiedHazards, unitHazards } from "../hazards/places.js";
 import { accessHazards } from "../hazards/upkeep.js";
 import { refuse } from "../plan.js";
-import { inflictFault, roleFor, victimOf } from "../rules/drill.js";
+import { inflictFault, loseMember, victimOf } from "../rules/drill.js";
 import { isFit, isFull } from "../rules/reliable-members.js";
 import type { GoalKind } from "./goal.js";
 import { asItIs } from "./restarted.js";
@@ -38,7 +39,8 @@ export const onlyFault: HazardCheck = ({ spec, facts }) => {
 const comesBack: HazardCheck = (context) => {
   const { request, facts } = context;
   const victim = victimOf(request, facts);
-  if (victim === undefined || request.fault === "transfer-leadership") return [];
+  const { fault } = request;
+  if (victim === undefined || fault === "transfer-leadership" || fault === "freeze-leader" || isCut(fault)) return [];
   const { trust, releases, version, adopted, data } = factsAbout(facts, victim);
   const problems = asItIs({ ...context, request: { ...request, only: [victim.name] } });
   if (problems.some(({ severity }) => severity === "refuse")) return problems;
@@ -50,16 +52,23 @@ const comesBack: HazardCheck = (context) => {
   return [refuse("E_DRILL", victim.name, message, adviceFor(request.spec, byHand`see ${quorate("plan")}`))];
 };
 
-/** One member has had one fault, and serves again. */
+/** Healing replaces a host only by a spare of the cluster file. */
+export const hasSpare: HazardCheck = ({ spec, request }) => {
+  if (request.fault !== "lose-host" || (spec.heal?.spares.length ?? 0) > 0) return [];
+  const next = "name a host under `heal.spares` in a cluster file, or choose lose-data";
+  return [refuse("E_DRILL_PLACE", undefined, "no spare could take the place of the lost host", next)];
+};
+
+/** One member has had one fault. It serves again, or after a loss is left to healing. */
 export const drilled: GoalKind<"drilled"> = {
   goal: "drilled",
-  rules: [inflictFault],
-  hazards: [unitHazards, occupiedHazards, accessHazards, onlyFault, comesBack],
+  rules: [inflictFault, loseMember],
+  hazards: [unitHazards, occupiedHazards, accessHazards, onlyFault, comesBack, hasSpare],
   unmetGoals(request, _after, begun) {
     const message =
       request.only === undefined
         ? "the cluster file names no leader, or no follower"
-        : `${request.only.join()} is not a ${roleFor(request)}, which this fault needs`;
+        : `${request.only.join()} is not a ${roleFor(request.fault)}, which this fault needs`;
     return begun ? [] : [refuse("E_DRILL", undefined, message)];
   },
   nothingToDo: (cluster) => `Nothing to do: no member of ${cluster} is to get a fault.`,

@@ -7,7 +7,7 @@ import { byHand, quorate } from "../../../base/errors/advice.js";
 import type { MemberSpec } from "../../../cluster-file/spec.js";
 import { adviceFor, keptText } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
-import { onlyFault } from "../goals/drilled.js";
+import { hasSpare, onlyFault } from "../goals/drilled.js";
 import type { GoalKind } from "../goals/goal.js";
 import type { Goal } from "../goals/goals.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
@@ -125,6 +125,7 @@ const variants: Readonly<Partial<Record<Goal, Variant>>> = {
     hazards: [
       accessHazards,
       onlyFault,
+      hasSpare,
       kubeletHazards(({ request, facts }, member) => victimOf(request, facts) === member),
     ],
   },

@@ -1,5 +1,6 @@
 /** Adapts the steps of the usual rules, and keeps out those that would install something or remove the owner's files. */
 import { invariant } from "../../../base/errors/errors.js";
+import { platformOfCluster } from "../../../platforms/of-cluster.js";
 import type { Facts } from "../../observe/facts.js";
 import { kindOf, type Step } from "../../steps/kinds.js";
 import type { Rule } from "../request.js";
@@ -9,7 +10,9 @@ import { stopControlPlanes } from "../kubeadm/control-plane.js";
 const harmless: ReadonlySet<Step["kind"]> = new Set([
   "copy-data",
   "disable-member",
+  "freeze-member",
   "give-back",
+  "isolate-member",
   "mark-member",
   "move-aside",
   "note-recovery",
@@ -32,21 +35,26 @@ export const leavingDefinitions =
     const moved = request.spec.members.filter(({ name }) => stage?.steps.some((step) => movesPod(step, name)));
     const before = stopControlPlanes(moved, now);
     if (before.steps.length > 0) return before;
-    return stage && { ...stage, steps: stage.steps.map((step) => adapted(step, now)) };
+    const isStaticPod = platformOfCluster(request.spec).plans === "static-pods";
+    return stage && { ...stage, steps: stage.steps.map((step) => adapted(step, now, isStaticPod)) };
   };
 
 const movesPod = ({ kind, member }: Step, name: string): boolean =>
   member === name && (kind === "start-member" || kind === "stop-member" || kind === "disable-member");
 
 /** The owner chooses the version, which may differ between the members while it upgrades them. */
-function adapted(step: Step, now: Facts): Step {
+function adapted(step: Step, now: Facts, isStaticPod: boolean): Step {
   const awaited = now.members[step.member]?.apiServer === "yes" && { awaitsApiServer: true as const };
   if (step.kind === "start-member") return { ...step, version: "" };
   if (step.kind === "restart-member" && step.file === undefined)
     return now.members[step.member]?.controlPlane === undefined
       ? step
       : { ...step, ...awaited, withControlPlane: true };
-  if (step.kind === "kill-member") return { ...step, ...awaited, isPod: true };
+  if (step.kind === "kill-member") return { ...step, ...awaited, ...(isStaticPod && { isPod: true }) };
+  if (step.kind === "schedule-return")
+    return now.members[step.member]?.controlPlane === undefined
+      ? step
+      : { ...step, ...awaited, withControlPlane: true };
   if (step.kind === "exchange-data") return { ...step, keepsUnit: true };
   invariant(
     harmless.has(step.kind) || kindOf(step).actsOn !== "host",

@@ -1,10 +1,13 @@
-import type { MemberSpec } from "../../../cluster-file/spec.js";
+import type { PeerAddress, PeerTraffic } from "../../../adapters/host/host.js";
+import { isAnyAddress } from "../../../cluster-file/any-address.js";
+import { electionMsIn, isCut, isLoss, roleFor } from "../../../cluster-file/drill.js";
+import { addressIn } from "../../../cluster-file/found-spec.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
-import type { PlanRequest, Rule } from "../request.js";
+import { isVoter } from "../../observe/quorum.js";
+import type { PlanRequest, ProposedStage, Rule } from "../request.js";
+import { keptOnDisk } from "./move-foreign-data.js";
 import { leads } from "./reliable-members.js";
-
-export const roleFor = ({ fault }: PlanRequest): "leader" | "follower" =>
-  fault === "kill-follower" ? "follower" : "leader";
 
 /** The followers, from the one after the leader in the cluster file on, so that drills reach every member. */
 function followersOf({ spec: { members } }: PlanRequest, now: Facts): MemberSpec[] {
@@ -16,7 +19,7 @@ function followersOf({ spec: { members } }: PlanRequest, now: Facts): MemberSpec
 export function victimOf(request: PlanRequest, now: Facts): MemberSpec | undefined {
   const followers = followersOf(request, now);
   const leaders = request.spec.members.filter(({ name }) => leads(now, name));
-  return (roleFor(request) === "leader" ? leaders : followers).find(
+  return (roleFor(request.fault) === "leader" ? leaders : followers).find(
     ({ name }) => request.only?.includes(name) !== false,
   );
 }
@@ -25,16 +28,74 @@ export function victimOf(request: PlanRequest, now: Facts): MemberSpec | undefin
 export const inflictFault: Rule = (request, now) => {
   const victim = victimOf(request, now);
   if (now.found?.drilled !== undefined || victim === undefined) return undefined;
+  const { fault, spec } = request;
+  if (fault === "transfer-leadership") return transfer(request, now, victim);
   const { name: member, unit } = victim;
-  if (request.fault === "transfer-leadership") {
-    const [heir] = followersOf(request, now);
-    if (heir === undefined) return undefined;
-    const toPeerUrl = factsAbout(now, heir).listedPeerUrl;
-    const steps = [{ kind: "move-leader", member, to: heir.name, toPeerUrl, drill: true }] as const;
-    return { title: `transfer leadership from ${member} under load`, steps };
+  const role = roleFor(fault);
+  if (isLoss(fault)) {
+    const steps = [{ kind: "schedule-return", member, role, unit, moves: movesOf(request, now, victim) }] as const;
+    return { title: `after a tested backup and a rehearsal, prepare the way back for ${member}`, steps };
+  }
+  if (fault === "freeze-leader") {
+    const steps = [{ kind: "freeze-member", member, role, seconds: secondsFor(spec, 5) }] as const;
+    return { title: `freeze the leader ${member} under load`, steps };
+  }
+  if (isCut(fault)) {
+    const traffic = trafficOf(request, now, victim);
+    // etcd gives up a connection to a peer after five seconds of silence.
+    const steps = [{ kind: "isolate-member", member, role, seconds: secondsFor(spec, 7), traffic }] as const;
+    return { title: `isolate the ${role} ${member} under load`, steps };
   }
   const { config, version } = factsAbout(now, victim);
-  const role = roleFor(request);
-  const steps = [{ kind: "kill-member", member, unit, config, version, role }] as const;
+  const isPod = spec.workload?.members.some(({ place }) => place.kind === "pod") === true && { isPod: true as const };
+  const steps = [{ kind: "kill-member", member, unit, config, version, role, ...isPod }] as const;
   return { title: `kill the ${role} ${member} under load`, steps };
 };
+
+/** The second stage of a loss. Healing's own job follows it. */
+export const loseMember: Rule = (request, now) => {
+  const victim = request.spec.members.find(({ name }) => name === now.found?.drilled);
+  if (!isLoss(request.fault) || victim === undefined || factsAbout(now, victim).process === "stopped") return undefined;
+  const { name: member, unit } = victim;
+  // A failure gives no time to close the clients' watches either.
+  const stop = { kind: "stop-member", member, unit, graceSeconds: 1 } as const;
+  if (request.fault === "lose-host")
+    return { title: `stop ${member} under load; healing then replaces it with a spare, for good`, steps: [stop] };
+  const move = { kind: "move-aside", member, moves: movesOf(request, now, victim) } as const;
+  return { title: `take the data of ${member} away under load; healing then rebuilds it`, steps: [stop, move] };
+};
+
+function transfer(request: PlanRequest, now: Facts, { name: member }: MemberSpec): ProposedStage | undefined {
+  const [heir] = followersOf(request, now);
+  if (heir === undefined) return undefined;
+  const toPeerUrl = factsAbout(now, heir).listedPeerUrl;
+  const steps = [{ kind: "move-leader", member, to: heir.name, toPeerUrl, drill: true }] as const;
+  return { title: `transfer leadership from ${member} under load`, steps };
+}
+
+const movesOf = ({ fault, suffix }: PlanRequest, now: Facts, victim: MemberSpec): ReturnType<typeof keptOnDisk> =>
+  fault === "lose-data" ? keptOnDisk(victim, now, `aside-${suffix}`) : [];
+
+/** That many election timeouts, and at least as many seconds. */
+const secondsFor = ({ etcd }: Spec, timeouts: number): number =>
+  Math.ceil(timeouts * Math.max(1, electionMsIn(etcd.settings) / 1_000));
+
+/** Members dial each other by etcd's member list. */
+function trafficOf({ spec, oneWay }: PlanRequest, now: Facts, { name, peer }: MemberSpec): PeerTraffic {
+  const others = Object.entries(now.members).filter(([other, facts]) => other !== name && isVoter(facts));
+  const urls = others.map(
+    ([other, { listedPeerUrl }]) => listedPeerUrl || spec.members.find((one) => one.name === other)?.peer.url,
+  );
+  const port = spec.workload?.members.find((one) => one.name === name)?.peer.port ?? peer.port;
+  const accepted = peer.listen.length === 0 ? [{ address: undefined, port }] : peer.listen.map(peerAddressIn);
+  return {
+    dialled: urls.flatMap((url) => (url === undefined ? [] : peerAddressIn(url))),
+    accepted: oneWay === true ? [] : accepted,
+    port,
+  };
+}
+
+function peerAddressIn(url: string): PeerAddress {
+  const { host, port } = addressIn(url);
+  return { address: isAnyAddress(host) ? undefined : host, port };
+}

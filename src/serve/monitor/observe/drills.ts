@@ -1,13 +1,23 @@
 /** The newest drills in the operator's records. */
+import { drillName } from "../../../cluster-file/drill.js";
+import { drillCharts } from "../../../render/drill-charts.js";
 import { isUnfinished } from "../../../use-cases/drill/report.js";
 import { drillLines } from "../../../render/drill-text.js";
 import type { World } from "../../../world/world.js";
 import type { DrillState } from "../state.js";
 
+/** Enough for one `drill --all`. Each viewer gets them with every update. */
+const withCharts = 10;
+
 export const drillsOf = async (_: unknown, { ledger }: World): Promise<DrillState[]> =>
-  (await ledger.drills()).slice(0, 20).map((drill) => ({
-    ...{ name: `${drill.fault} ${drill.member}`, at: Date.parse(drill.at), run: drill.run },
+  (await ledger.drills()).slice(0, 20).map((drill, index) => ({
+    name: `${drillName(drill)} ${drill.member}`,
+    at: Date.parse(drill.at),
+    run: drill.run,
     verdict: drill.verdict,
     ...(isUnfinished(drill) && { unfinished: true }),
     report: drillLines(drill),
+    promises: drill.promises,
+    members: drill.members,
+    charts: index < withCharts ? drill.timeline && drillCharts(drill.timeline, false) : undefined,
   }));

@@ -8,7 +8,7 @@ import type { ChangeResult } from "../../../library/change/result.js";
 import { up } from "../../../library/change/up.js";
 import type { Context } from "../../../library/context.js";
 import { defrag } from "../../../library/upkeep/defrag.js";
-import { drill as runDrill } from "../../../library/upkeep/drill.js";
+import { drill as runDrill } from "../../../library/drill/drill.js";
 import type { Survey } from "../../../use-cases/change/survey.js";
 import { contextIn } from "../open-cluster.js";
 import { planView } from "./plan-view.js";

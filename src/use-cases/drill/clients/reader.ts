@@ -1,4 +1,6 @@
 /** Reads the keys one after the other, with linearizable reads. */
+import type { KeyClient } from "../../../adapters/etcd/keys/api.js";
+import type { Read } from "../history.js";
 import { atPace, request, revisionNumber, type ClientSet } from "./client-set.js";
 import { unpadded } from "./keys.js";
 
@@ -9,13 +11,16 @@ export function read(set: ClientSet, name: string, keys: readonly string[], offs
     const invoked = set.recorder.now();
     const { answer, ...how } = await request(set, (client, options) => client.kv.range(key, {}, options));
     const operation = { client: name, key, invoked, returned: set.recorder.now(), ...how };
-    if (answer === undefined) return set.recorder.read(operation);
-    const [found] = answer.kvs;
-    set.recorder.read({
-      ...operation,
-      seen: revisionNumber(answer.header?.revision),
-      value: found === undefined ? undefined : unpadded(Buffer.from(found.value).toString()),
-      revision: revisionNumber(found?.modRevision),
-    });
+    set.recorder.read({ ...operation, ...(answer && resultOf(answer)) });
   });
+}
+
+type Answer = Awaited<ReturnType<KeyClient["kv"]["range"]>>;
+
+export function resultOf({ header, kvs: [found] }: Answer): Pick<Read, "seen" | "value" | "revision"> {
+  return {
+    seen: revisionNumber(header?.revision),
+    value: found === undefined ? undefined : unpadded(Buffer.from(found.value).toString()),
+    revision: revisionNumber(found?.modRevision),
+  };
 }

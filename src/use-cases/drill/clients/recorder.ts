@@ -1,5 +1,5 @@
 /** Collects a history while it happens. */
-import type { History, Interval, LeaseRecord, Read, WatchRecord, Write } from "../history.js";
+import type { History, Interval, LeaseRecord, Read, Refusal, WatchRecord, Write } from "../history.js";
 
 export class Recorder {
   readonly startedAt = new Date().toISOString();
@@ -7,6 +7,7 @@ export class Recorder {
   readonly #limit: number;
   readonly #writes: Write[] = [];
   readonly #reads: Read[] = [];
+  readonly #refusals: Refusal[] = [];
   readonly #watches: WatchRecord[] = [];
   readonly #leases: LeaseRecord[] = [];
   readonly #intervals: Interval[] = [];
@@ -42,6 +43,10 @@ export class Recorder {
     this.#reads.push(read);
   }
 
+  refusal(refusal: Refusal): void {
+    this.#refusals.push(refusal);
+  }
+
   watch(watch: WatchRecord): void {
     this.#watches.push(watch);
   }
@@ -62,6 +67,7 @@ export class Recorder {
       ...cast,
       writes: this.#writes,
       reads: this.#reads,
+      ...(this.#refusals.length > 0 && { refusals: this.#refusals }),
       watches: this.#watches,
       leases: this.#leases,
       intervals: this.#intervals,

@@ -14,6 +14,7 @@ import { holdLease } from "./leaseholder.js";
 import { read } from "./reader.js";
 import { Recorder } from "./recorder.js";
 import { watch, type Watcher } from "./watcher.js";
+import { witness, type WitnessOptions } from "./witness.js";
 import { write, writeLast } from "./writer.js";
 
 export interface WorkloadOptions {
@@ -44,11 +45,15 @@ export interface WorkloadOptions {
   readonly prefix?: string;
   /** Number of operations, of about 300 bytes each, after which the clients stop. Default: 400 000. */
   readonly operations?: number;
+  /** A further reader, of one member alone. */
+  readonly witness?: WitnessOptions | undefined;
 }
 
 export interface Workload {
   /** Writes that were acknowledged so far. */
   readonly acknowledged: number;
+  /** Milliseconds since the history began. */
+  readonly now: () => number;
   /** Records the time that `act` takes as a named interval, such as "change". */
   during<T>(name: string, act: () => Promise<T>): Promise<T>;
   /** Waits for this many milliseconds, and records them as the interval "control". */
@@ -81,10 +86,12 @@ export async function startWorkload(options: WorkloadOptions): Promise<Workload>
   const watchers = prefixes.map((one) => watch(set, one, from, watching.signal));
   const at = (home: number): ClientSet =>
     options.spread === "home" ? { ...set, persistence: { ...set.persistence, home } } : set;
+  const watched = options.witness;
   const clients = Promise.all([
     ...writers.map((writer, index) => write(at(index), writer)),
     ...readers.map((reader, index) => read(at(index), reader, keys, index * 3)),
     holdLease(set),
+    watched && witness(set, { url: watched.url, client: options.open(watched.url) }, keys, watched.deadline),
   ]);
   clients.catch(() => undefined); // finish() reports the error
 
@@ -92,6 +99,7 @@ export async function startWorkload(options: WorkloadOptions): Promise<Workload>
     get acknowledged() {
       return recorder.acknowledged;
     },
+    now: recorder.now,
     async during(name, act) {
       const begin = recorder.now();
       try {

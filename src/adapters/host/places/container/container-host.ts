@@ -8,6 +8,7 @@ import { ShellHost, type ShellHostOptions } from "../../shell-host.js";
 import { ownersConfig } from "../in-place.js";
 import { CallOrder } from "./call-order.js";
 import type { ContainerState } from "./container.js";
+import { FaultHelper, isOfFault } from "./fault-helper.js";
 import { HelperShell } from "./volume-shell.js";
 import type { OpenedContainer } from "./runtime.js";
 import { versionOfImage } from "../../../../base/versions/image.js";
@@ -42,6 +43,7 @@ export class ContainerHost implements Host {
   readonly #storage: ContainerStorage;
   readonly #helper: HelperShell;
   readonly #files: ShellHost;
+  readonly #faults: FaultHelper;
   readonly #order = new CallOrder();
 
   constructor(member: WorkloadMember, container: OpenedContainer, options: ContainerHostOptions) {
@@ -52,6 +54,7 @@ export class ContainerHost implements Host {
     this.#storage = storage;
     this.#helper = new HelperShell(container.helper({ image, volumes: storage.volumes }), storage.data);
     this.#files = new ShellHost(member.name, () => this.#helper.shell(), options);
+    this.#faults = new FaultHelper(member, container, { image, volumes: storage.volumes }, options);
   }
 
   get roundTrips(): number {
@@ -71,6 +74,8 @@ export class ContainerHost implements Host {
   }
 
   act(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void> {
+    // They have a shell of their own, and must not wait for a stop that takes minutes.
+    if (actions.length > 0 && actions.every(isOfFault)) return this.#faults.act(actions);
     const call = (): Promise<void> => this.#act(actions, progress);
     // A call that first asks the runtime would be overtaken by later ones.
     const needsRuntime = actions.some((action) => isForRuntime(action) || movesData(action));
@@ -113,8 +118,8 @@ export class ContainerHost implements Host {
     return this.#files.unlock();
   }
 
-  close(): Promise<void> {
-    return this.#helper.close();
+  async close(): Promise<void> {
+    await Promise.all([this.#helper.close(), this.#faults.close()]);
   }
 
   /** Waits until its process has begun. If it has not by then, the step that follows reports that. */

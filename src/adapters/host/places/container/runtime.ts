@@ -15,6 +15,8 @@ export interface HelperRequest {
   readonly image: string;
   /** Mount points of the member. */
   readonly volumes: readonly string[];
+  /** For a drill: another helper, which is privileged and among the processes of its machine. */
+  readonly privileged?: { readonly command: readonly string[] } | undefined;
 }
 
 export interface OpenedContainer extends Container {

@@ -42,7 +42,6 @@ export const container: Supervisor = {
     disable: () => undefined,
     start: byRuntime,
     stop: byRuntime,
-    kill: byRuntime,
     trial: byRuntime,
   },
   advice: { show: () => "quorate doctor", stop: byRuntime, keepStopped: byRuntime },

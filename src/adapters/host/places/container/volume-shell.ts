@@ -2,17 +2,17 @@
 import { quotePath } from "../../quote.js";
 import { shellScript } from "../../shell-script.js";
 import type { Shell } from "../../shell.js";
-import type { HelperContainer } from "./runtime.js";
+import type { HelperContainer, HelperRequest } from "./runtime.js";
 
 const idleSeconds = 30;
 
-export const helperCommand = (): string[] => [
-  "/bin/sh",
-  "-c",
-  shellScript("host/places/container/keep-helper.sh", [idleSeconds]),
-];
+type Kind = Pick<HelperRequest, "privileged">;
 
-export const helperName = (member: string): string => `quorate-${member}`;
+export const helperCommand = ({ privileged }: Kind = {}): readonly string[] =>
+  privileged?.command ?? ["/bin/sh", "-c", shellScript("host/places/container/keep-helper.sh", [idleSeconds])];
+
+export const helperName = (member: string, { privileged }: Kind = {}): string =>
+  privileged === undefined ? `quorate-${member}` : `quorate-drill-${member}`;
 
 export class HelperShell {
   readonly #helper: HelperContainer;

@@ -1,8 +1,7 @@
 /** The scripts that stop and start somebody else's unit. Nothing else is done to it. */
-import { invariant } from "../../../../base/errors/errors.js";
 import { quote, quoteUnit } from "../../quote.js";
 import { timeoutAfter, type Controls } from "../controls.js";
-import { controls as ofUnit, dependentsFile, dependentsSeconds } from "../systemd/controls.js";
+import { controls as ofUnit, dependentsFile, dependentsSeconds, revive } from "../systemd/controls.js";
 
 export const controls: Controls = {
   arrange: (actions) => actions,
@@ -25,8 +24,7 @@ export const controls: Controls = {
     file: "host/places/owners-unit/try-stop.sh",
     args: [quoteUnit(unit)],
   }),
-  kill() {
-    invariant(false, "only quorate's own units are killed");
-  },
+  revive,
+  hasSystemd: true,
   trial: (action, limits) => ofUnit.trial(action, limits),
 };

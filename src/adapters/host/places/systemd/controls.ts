@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { HostAction } from "../../host.js";
 import { quote, quotePath, quoteUnit } from "../../quote.js";
-import { timeoutAfter, type ControlContext, type Controls } from "../controls.js";
+import { timeoutAfter, type ActionOf, type Control, type ControlContext, type Controls } from "../controls.js";
 
 const folder = "host/places/systemd";
 
@@ -11,6 +11,12 @@ export const dependentsSeconds = 300;
 
 /** Has the units that a stop has taken down, so that a later run starts them too. */
 export const dependentsFile = ({ state }: ControlContext): string => quotePath(posix.join(state, "stopped-units"));
+
+export const revive = ({ unit }: ActionOf<"revive">): Control => ({
+  intent: `start ${unit}`,
+  file: `${folder}/revive.sh`,
+  args: [quoteUnit(unit)],
+});
 
 export const controls: Controls = {
   arrange: reloadLast,
@@ -40,12 +46,8 @@ export const controls: Controls = {
       timeoutMs: timeoutAfter(grace + dependentsSeconds),
     };
   },
-  kill: ({ unit, downSeconds }) => ({
-    intent: `kill ${unit}`,
-    file: `${folder}/kill.sh`,
-    args: [quoteUnit(unit), downSeconds],
-    timeoutMs: timeoutAfter(downSeconds),
-  }),
+  revive,
+  hasSystemd: true,
   trial: ({ unit }, { seconds, logLines }) => ({
     file: `${folder}/trial.sh`,
     args: [quoteUnit(unit), seconds, logLines],

@@ -28,6 +28,11 @@ fail_untrusted_link() {
   fail "$1 is a link that a user other than root could have created" 84
 }
 
+# fail_cannot_drill MESSAGE
+fail_cannot_drill() {
+  fail "$1" 86
+}
+
 # fail_in_folder FOLDER
 # For a folder that could not be entered or changed. Prints its owner when permissions are the reason.
 fail_in_folder() {

@@ -123,10 +123,10 @@ class EngineContainer implements OpenedContainer {
     return tunnel.pathTo(address);
   }
 
-  helper({ image }: HelperRequest): HelperContainer {
-    const name = helperName(this.#name);
+  helper(request: HelperRequest): HelperContainer {
+    const name = helperName(this.#name, request);
     return {
-      start: (user) => this.#startHelper(name, image, user),
+      start: (user) => this.#startHelper(name, request, user),
       openShell: () => this.#engine.openShellIn(name),
       remove: async () => void (await this.#engine.run("rm", "--force", name)),
     };
@@ -137,12 +137,14 @@ class EngineContainer implements OpenedContainer {
     await this.#engine.close();
   }
 
-  async #startHelper(name: string, image: string, given: string | undefined): Promise<void> {
+  async #startHelper(name: string, request: HelperRequest, given: string | undefined): Promise<void> {
+    const { image, privileged } = request;
     const { User: ofMember = "", Image: ownImage } = (await this.#inspect(maxAge.route)).Config;
     // The helper's image does not know the names of the member's users.
     const user = given ?? (/^\d+(?::\d+)?$/.test(ofMember) ? ofMember : "0");
-    const [entrypoint = "", ...args] = helperCommand();
+    const [entrypoint = "", ...args] = helperCommand(request);
     const options = ["--detach", "--rm", "--network=none", "--label=quorate=helper", `--name=${name}`];
+    if (privileged !== undefined) options.push("--privileged", "--pid=host");
     const sharing = [`--volumes-from=${this.#name}`, `--user=${user}`, `--entrypoint=${entrypoint}`];
     const complaints: string[] = [];
     for (const way of helperWays(image, ownImage)) {

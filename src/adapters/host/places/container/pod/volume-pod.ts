@@ -1,4 +1,4 @@
-/** A pod on the node and the volumes of a member, with no more rights than that member. */
+/** A pod on the node and the volumes of a member, with no more rights than that member, except for a drill. */
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "../../../../../base/errors/errors.js";
 import { jsonIn } from "../../../../../base/files/json.js";
@@ -36,6 +36,8 @@ export const withoutRequests: readonly object[] = [
 export const isNodeFull = ({ status }: Pod): boolean =>
   status?.reason === "OutOfcpu" || status?.reason === "OutOfmemory";
 
+const asRoot = { privileged: true, runAsUser: 0, runAsGroup: 0 };
+
 /** The scheduler may first have to bind a claim. */
 const unscheduledMs = 20_000;
 
@@ -54,7 +56,7 @@ export function helperPod(
   read: () => Promise<MemberPod>,
   request: HelperRequest,
 ): HelperContainer {
-  const name = helperName(pod);
+  const name = helperName(pod, request);
   const remove = async (): Promise<void> =>
     void (await kubectl.run(["delete", `pod/${name}`, "--ignore-not-found", "--now"]));
   return {
@@ -174,13 +176,14 @@ export function manifestOf(
   const mounts = (member.container.volumeMounts ?? []).filter(({ mountPath }) =>
     request.volumes.includes(mountPath.replace(/\/+$/, "")),
   );
+  const isPrivileged = request.privileged !== undefined;
   const helper = {
     name: "helper",
     image: request.image,
     imagePullPolicy: "IfNotPresent",
-    command: helperCommand().map((word) => word.replaceAll("$", () => "$$")),
+    command: helperCommand(request).map((word) => word.replaceAll("$", () => "$$")),
     volumeMounts: mounts,
-    securityContext: { ...member.container.securityContext, ...userOf(member, user) },
+    securityContext: isPrivileged ? asRoot : { ...member.container.securityContext, ...userOf(member, user) },
     resources,
   };
   const ownerReferences =
@@ -197,7 +200,7 @@ export function manifestOf(
       ...placementOf(spec),
       restartPolicy: "Never",
       terminationGracePeriodSeconds: 1,
-      securityContext: spec.securityContext,
+      ...(isPrivileged ? { hostPID: true } : { securityContext: spec.securityContext }),
       serviceAccountName: spec.serviceAccountName,
       automountServiceAccountToken: false,
       enableServiceLinks: false,

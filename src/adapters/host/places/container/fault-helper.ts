@@ -1,0 +1,101 @@
+/**
+ * Does a drill's actions for a member in a container. They need its process and its network, so they run in a second,
+ * privileged helper among the processes of its machine. The undo waits there, and needs neither quorate nor an API.
+ */
+import { posix } from "node:path";
+import { QuorateError } from "../../../../base/errors/errors.js";
+import type { ContainerPlace } from "../../../../cluster-file/workload.js";
+import type { FaultAction } from "../../faults/actions.js";
+import type { HostAction } from "../../host.js";
+import { quotePath } from "../../quote.js";
+import { ShellHost, type ShellHostOptions } from "../../shell-host.js";
+import { shellScript } from "../../shell-script.js";
+import type { Shell } from "../../shell.js";
+import type { HelperContainer, HelperRequest, OpenedContainer } from "./runtime.js";
+
+const state = "/dev/shm/quorate";
+const pending = quotePath(posix.join(state, "drill"));
+const idleSeconds = 60;
+
+const faultActions: ReadonlySet<HostAction["do"]> = new Set([
+  "schedule-undo",
+  "undo-now",
+  "cancel-undo",
+  "try-fault",
+  "signal",
+  "cut-peers",
+  "mend-peers",
+]);
+
+export const isOfFault = (action: HostAction): action is FaultAction => faultActions.has(action.do);
+
+export class FaultHelper {
+  readonly #name: string;
+  readonly #place: ContainerPlace;
+  readonly #helper: HelperContainer;
+  readonly #host: ShellHost;
+  #shell: Shell | undefined;
+
+  constructor(
+    { name, place }: { readonly name: string; readonly place: ContainerPlace },
+    container: OpenedContainer,
+    request: HelperRequest,
+    options: ShellHostOptions,
+  ) {
+    const command = ["/bin/sh", "-c", shellScript("host/faults/keep-helper.sh", [pending, idleSeconds])];
+    this.#name = name;
+    this.#place = place;
+    this.#helper = container.helper({ ...request, privileged: { command } });
+    this.#host = new ShellHost(name, () => (this.#shell = this.#helper.openShell()), { ...options, state });
+  }
+
+  /** @throws QuorateError E_DRILL_PLACE, E_CONTAINER, E_HOST_* */
+  async act(actions: readonly FaultAction[]): Promise<void> {
+    const translated = actions.flatMap((action) => this.#translated(action));
+    if (this.#shell === undefined || this.#shell.ended !== undefined) await this.#start();
+    await this.#host.act(translated);
+  }
+
+  /** A helper with a pending undo ends by itself. Never rejects. */
+  async close(): Promise<void> {
+    if (this.#shell === undefined) return;
+    const asked = await this.#shell.run({ script: `[ ! -d ${pending} ]` }).catch(() => undefined);
+    await this.#host.close();
+    this.#shell = undefined;
+    if (asked?.status === 0) await this.#helper.remove().catch(() => undefined);
+  }
+
+  async #start(): Promise<void> {
+    try {
+      await this.#helper.start("0:0");
+    } catch (error) {
+      if (!(error instanceof QuorateError) || !error.code.startsWith("E_CONTAINER")) throw error;
+      throw new QuorateError("E_DRILL_PLACE", `no privileged helper can start beside ${this.#name}`, {
+        where: this.#name,
+        found: error.details.found ?? error.message,
+        next: "allow privileged containers with the host's processes there, or choose transfer-leadership",
+      });
+    }
+  }
+
+  #translated(action: FaultAction): HostAction[] {
+    if (action.do === "schedule-undo")
+      return [{ ...action, undo: action.undo.flatMap((one) => this.#onMachine(one, "start-container")) }];
+    if (action.do !== "try-fault") return [action];
+    const trials = action.undo.flatMap((one) => this.#onMachine(one, "try-container"));
+    return [action, ...trials.filter((one) => one.do === "try-container")];
+  }
+
+  #onMachine(action: HostAction, verb: "start-container" | "try-container"): HostAction[] {
+    if (action.do !== "start" && action.do !== "revive") return [action];
+    const place = this.#place;
+    if (place.kind === "engine") return [{ do: verb, program: place.engine.program, container: place.container }];
+    // kubelet starts a container that was killed.
+    if (action.do === "revive") return [];
+    const message = `nothing on its node could start the pod of ${this.#name} again if quorate were cut off`;
+    throw new QuorateError("E_DRILL_PLACE", message, {
+      where: this.#name,
+      next: "rehearse the repair with `quorate rebuild --rehearse`, which stops no member",
+    });
+  }
+}

@@ -1,0 +1,11 @@
+#!/bin/sh
+# Starts a unit whose process was killed, unless its Restart= has done so.
+#
+# Arguments: UNIT
+# Output: none
+# Exit codes: that of `systemctl start`
+
+# The unit is never stopped, since units that require it would stop too. reset-failed keeps the kill out of systemd's
+# count of restarts.
+systemctl reset-failed "$1"
+systemctl start --no-block "$1"

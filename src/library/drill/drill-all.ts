@@ -1,0 +1,51 @@
+import type { DrillReport, LeftOutDrill } from "../../adapters/records/drill-report.js";
+import { catalogue } from "../../base/errors/catalogue.js";
+import { allDrills, type Drill } from "../../cluster-file/drill.js";
+import type { ChangeOptions } from "../change/options.js";
+import { demandSameName, obtainConsent, type NameOptions } from "../consent.js";
+import type { Context } from "../context.js";
+import type { JobEvent } from "../events.js";
+import { drillOnce, finishEarlier, type DrillResult } from "./drill.js";
+
+export interface DrillAllOptions extends Omit<ChangeOptions, "dryRun">, NameOptions {}
+
+export interface DrillAllResult {
+  /** Oldest first. Only the last can have another verdict than "held". */
+  readonly drills: readonly DrillReport[];
+  readonly leftOut: readonly LeftOutDrill[];
+  /** That of the drill which did not hold, or was refused. undefined: all have held that the places can do. */
+  readonly stoppedAt: DrillResult | undefined;
+}
+
+/** Every drill but lose-host, one after the other, until one does not hold. One consent covers them all. */
+export const drillAll = (context: Context, options: DrillAllOptions): Promise<DrillAllResult> =>
+  context.inWorld({}, async (spec, world) => {
+    const site = { spec, world };
+    demandSameName(spec.name, options);
+    const finished = await finishEarlier(context, site, options);
+    if (finished !== undefined) return { drills: [finished.drill], leftOut: [], stoppedAt: finished };
+    options.onEvent?.({ type: "drills-planned", drills: allDrills });
+    const text = `These are real faults in ${spec.name}.`;
+    await obtainConsent(options, { cluster: spec.name, text, plan: undefined, needsName: true });
+    const drills: DrillReport[] = [];
+    const leftOut: LeftOutDrill[] = [];
+    for (const one of allDrills) {
+      const onEvent = (event: JobEvent): ReturnType<NonNullable<ChangeOptions["onEvent"]>> =>
+        event.type === "result" && leftOutOf(one, event.result) ? undefined : options.onEvent?.(event);
+      const result = await drillOnce(context, site, { ...options, ...one, confirm: () => true, onEvent });
+      const left = leftOutOf(one, result);
+      if (left !== undefined) {
+        leftOut.push(left);
+        options.onEvent?.({ type: "drill-left-out", leftOut: left });
+        continue;
+      }
+      if (result.drill !== undefined) drills.push(result.drill);
+      if (result.drill?.verdict !== "held") return { drills, leftOut, stoppedAt: result };
+    }
+    return { drills, leftOut, stoppedAt: undefined };
+  });
+
+function leftOutOf(drill: Drill, { problems }: Pick<DrillResult, "problems">): LeftOutDrill | undefined {
+  const refusal = problems.find(({ code, severity }) => code === "E_DRILL_PLACE" && severity === "refuse");
+  return refusal && { ...drill, why: refusal.message, next: refusal.next ?? catalogue[refusal.code].next };
+}

@@ -1,0 +1,63 @@
+import type { DrillReport } from "../../adapters/records/drill-report.js";
+import { isLoss } from "../../cluster-file/drill.js";
+import { applyDrill, type Drilled } from "../../use-cases/drill/drill.js";
+import { drillPlanning, type DrillOptions } from "../../use-cases/drill/plan-drill.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import { makeChange, type Change } from "../change/change.js";
+import type { ChangeOptions } from "../change/options.js";
+import type { ChangeResult } from "../change/result.js";
+import { demandMembers } from "../check-options.js";
+import { demandSameName, type NameOptions } from "../consent.js";
+import type { Context } from "../context.js";
+import { finishLast } from "./finish.js";
+import { DrillHealing } from "./healing.js";
+
+export interface RunDrillOptions extends ChangeOptions, NameOptions, DrillOptions {}
+
+export interface DrillResult extends ChangeResult {
+  /** undefined when no plan was applied. That of the last drill, when this call has only finished its repair. */
+  readonly drill: DrillReport | undefined;
+}
+
+/** Inflict one fault on one member while clients use the cluster, and judge what they got. */
+export const drill = (context: Context, options: RunDrillOptions): Promise<DrillResult> =>
+  context.inWorld({}, async (spec, world) => {
+    demandSameName(spec.name, options);
+    return (await finishEarlier(context, { spec, world }, options)) ?? drillOnce(context, { spec, world }, options);
+  });
+
+/** A caller with rules of its own has agreed to one plan, and so finishes nothing. */
+export async function finishEarlier(
+  context: Context,
+  site: HostSite,
+  options: ChangeOptions,
+): Promise<(DrillResult & { readonly drill: DrillReport }) | undefined> {
+  if (options.dryRun === true || context.decide !== undefined) return undefined;
+  const finished = await finishLast(context, site, options);
+  if (finished !== undefined) options.onEvent?.({ type: "drilled", drill: finished.drill, history: undefined });
+  return finished;
+}
+
+export async function drillOnce(context: Context, site: HostSite, options: RunDrillOptions): Promise<DrillResult> {
+  const { spec, world } = site;
+  demandMembers(spec, options.member === undefined ? [] : [options.member], "--member");
+  const planning = await drillPlanning(spec, world, options);
+  const isHostLost = planning.fault === "lose-host";
+  const healing = isLoss(planning.fault) ? new DrillHealing(context, site, isHostLost, options.signal) : undefined;
+  let drilled: Drilled | undefined;
+  const change: Change = {
+    spec,
+    world,
+    planning: { ...planning, goal: "drilled" },
+    question: isHostLost
+      ? `This replaces a member of ${spec.name} with a spare, for good.`
+      : `This is a real fault in ${spec.name}.`,
+    needsName: true,
+    apply: async (request) => (drilled = await applyDrill(request, healing)),
+  };
+  const result = await makeChange(context, change, options);
+  if (drilled === undefined) return { ...result, drill: undefined };
+  const { history, ...report } = drilled;
+  options.onEvent?.({ type: "drilled", drill: drilled.drill, history });
+  return { ...result, report, drill: drilled.drill };
+}

@@ -1,0 +1,84 @@
+/** Ends what the last drill has left, if it was killed or its repair has failed. */
+import type { DrillReport, Loss } from "../../adapters/records/drill-report.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { runName } from "../../engine/apply/apply.js";
+import { holderOf, takeLock } from "../../engine/apply/lock.js";
+import { recordDrill } from "../../use-cases/drill/drill.js";
+import { finishedReport, isUnfinished } from "../../use-cases/drill/report.js";
+import { untilHealthy } from "../../use-cases/drill/until-healthy.js";
+import type { HealAction } from "../../use-cases/heal/decision.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+import type { ChangeOptions } from "../change/options.js";
+import type { ChangeResult } from "../change/result.js";
+import type { Context } from "../context.js";
+import { isListed, repairLoss } from "./repair-loss.js";
+
+export interface Finished extends ChangeResult {
+  readonly drill: DrillReport;
+}
+
+/**
+ * @returns the result of a repair that had to be finished. Without one, a new drill may follow
+ * @throws QuorateError E_LOCKED while that drill still runs
+ */
+export async function finishLast(
+  context: Context,
+  site: HostSite,
+  options: ChangeOptions,
+): Promise<Finished | undefined> {
+  const { spec, world } = site;
+  const [last] = await world.ledger.drills();
+  if (last === undefined || last.fault === "transfer-leadership") return undefined;
+  const { member, openLoss: loss } = last;
+  if (loss === undefined && !isUnfinished(last)) return undefined;
+  const isRemoved = loss !== undefined && (await isListed(site, loss)) === false;
+  const isKnown = spec.members.some(({ name }) => name === member);
+  if (isKnown) await endOnHost(context, site, member, isRemoved ? "cancel-undo" : "undo-now");
+  if (loss !== undefined && isRemoved) return finishRepair(context, site, { last, loss }, options);
+  options.onEvent?.({ type: "finishing-drill", text: `The last drill did not end; waiting until ${member} serves.` });
+  const isBack = await untilHealthy(site, options.signal);
+  if (isBack && loss !== undefined) await recordDrill(world.ledger, { ...last, openLoss: undefined });
+  return undefined;
+}
+
+async function endOnHost(
+  { command }: Context,
+  { world }: HostSite,
+  member: string,
+  how: "undo-now" | "cancel-undo",
+): Promise<void> {
+  const host = world.host(member);
+  const now = world.clock.now();
+  const lock = await takeLock([host], holderOf(command, runName(now), now));
+  try {
+    await host.act([{ do: how }]);
+  } catch (error) {
+    // No fault has begun in a place that cannot have one.
+    if (!(error instanceof QuorateError) || error.code !== "E_DRILL_PLACE") throw error;
+  } finally {
+    await lock.release();
+  }
+}
+
+async function finishRepair(
+  context: Context,
+  site: HostSite,
+  { last, loss }: { readonly last: DrillReport; readonly loss: Loss },
+  options: ChangeOptions,
+): Promise<Finished | undefined> {
+  const { member, spare } = loss;
+  const known = [...site.spec.members, ...(site.spec.heal?.spares ?? [])].map(({ name }) => name);
+  // The operator has changed the cluster file since, and so has taken over.
+  if (!known.includes(spare ?? member)) return undefined;
+  const text = `The last drill has removed ${member}. This run finishes its repair, and starts no new drill.`;
+  options.onEvent?.({ type: "finishing-drill", text });
+  const action: HealAction = spare === undefined ? { kind: "rebuild", member } : { kind: "replace", member, spare };
+  const healed = await repairLoss(context, site, { ...options, loss, action });
+  if (healed.outcome !== "repaired" || healed.result === undefined)
+    throw new QuorateError("E_DRILL", `the repair is not finished: ${healed.text}`, {
+      next: "resolve the cause, and run the same command again",
+    });
+  const drill = finishedReport(last, healed);
+  await recordDrill(site.world.ledger, drill);
+  return { ...healed.result, drill };
+}

@@ -1,0 +1,65 @@
+/** The members' settings, and what they and a drill suggest. Pure. */
+import type { DrilledMember, DrillReport } from "../../adapters/records/drill-report.js";
+import { namesText } from "../../base/errors/advice.js";
+import { hazardsOf } from "../../base/versions/hazards.js";
+import { compareVersions, isExactVersion } from "../../base/versions/versions.js";
+import { isLoss } from "../../cluster-file/drill.js";
+import type { HealSpec } from "../../cluster-file/heal.js";
+import { startOf } from "../../engine/observe/member-start.js";
+import { reachableHost } from "../../engine/observe/observation.js";
+import type { Plan } from "../../engine/plan/plan.js";
+import type { Survey } from "../change/survey.js";
+import { timeText } from "../heal/decision.js";
+import { electionMsOf } from "./report.js";
+
+export function drilledMembers({ spec, observation }: Survey, { before }: Plan): DrilledMember[] {
+  return spec.members.map((member) => {
+    const { name } = member;
+    const version = before.members[name]?.version ?? "";
+    const start = startOf(member, reachableHost(observation, name));
+    const setting = (flag: string, usual: string): string | undefined =>
+      start?.flags[flag]?.value ?? (start?.hasAllFlags === true ? usual : undefined);
+    const isOld = isExactVersion(version) && compareVersions(version, "3.5.0") < 0;
+    const preVote = setting("pre-vote", String(!isOld));
+    return {
+      name,
+      version,
+      electionMs: Number(setting("election-timeout", "1000")) || undefined,
+      heartbeatMs: Number(setting("heartbeat-interval", "100")) || undefined,
+      preVote: preVote === undefined ? undefined : preVote === "true",
+    };
+  });
+}
+
+/** An election begins within two timeouts. */
+const usualTimeouts = 3;
+
+export function adviceAfter(report: DrillReport, heal: HealSpec | undefined): string[] {
+  return [preVoteAdvice(report), stallAdvice(report), versionAdvice(report), healingAdvice(report, heal)].filter(
+    (advice) => advice !== undefined,
+  );
+}
+
+function preVoteAdvice({ members = [] }: DrillReport): string | undefined {
+  const without = members.filter(({ preVote }) => preVote === false).map(({ name }) => name);
+  if (without.length === 0) return undefined;
+  return `turn pre-vote on for ${namesText(without)}: without it, a member that was cut off forces an election when it returns`;
+}
+
+function stallAdvice(report: DrillReport): string | undefined {
+  const timeouts = (report.longestStallMs ?? 0) / (electionMsOf(report) ?? Infinity);
+  if (timeouts <= usualTimeouts) return undefined;
+  return `writes stalled for ${timeouts.toFixed(1)} election timeouts, where two are usual: measure the disks and the network with \`quorate doctor --measure\``;
+}
+
+function versionAdvice({ fault, version }: DrillReport): string | undefined {
+  if (fault !== "freeze-leader" || !isExactVersion(version)) return undefined;
+  const known = hazardsOf({ trigger: "run", running: [version] }).find(({ id }) => id === "stale-reads");
+  return known && `upgrade to the newest patch: in etcd ${version}, ${known.text}, which one drill rarely shows`;
+}
+
+function healingAdvice({ fault, longestStallMs }: DrillReport, heal: HealSpec | undefined): string | undefined {
+  if (!isLoss(fault) || longestStallMs === undefined) return undefined;
+  if (heal?.mode === "on") return `expect ${timeText(heal.graceMs)} more in a real failure, for healing's grace period`;
+  return "set `heal: on` and run `quorate serve`: otherwise a real failure waits for a person";
+}

@@ -1,0 +1,70 @@
+/** The report of a drill that has run its course. Pure. */
+import type { DrilledMember, DrillMark, DrillPromise, DrillReport } from "../../adapters/records/drill-report.js";
+import { drillName, isCut, isLoss } from "../../cluster-file/drill.js";
+import type { HealSpec } from "../../cluster-file/heal.js";
+import { adviceAfter } from "./advice.js";
+import type { Seen } from "./course.js";
+import { promisesOfFault, promisesOfHealing } from "./promises.js";
+import { reportOf, spareOf, type Subject } from "./report.js";
+import { electionsIn, raisedTermAlone, type Sighting } from "./sightings.js";
+import { timelineOf } from "./timeline.js";
+
+export interface Ended extends Readonly<Seen> {
+  readonly subject: Subject;
+  /** Where the clients reach the member. */
+  readonly url: string;
+  readonly sightings: readonly Sighting[];
+  /** That of a second member. */
+  readonly secondTrouble: string | undefined;
+  readonly members: readonly DrilledMember[];
+  readonly heal: HealSpec | undefined;
+}
+
+export function concluded(ended: Ended): DrillReport {
+  const { subject, history, span, strongAt, healed, inflicted, openLoss } = ended;
+  const hasLapsed = inflicted && subject.fault !== "transfer-leadership";
+  const report: DrillReport = {
+    ...reportOf(subject, { ...ended, promises: promisesOf(ended) }),
+    fullStrengthMs: hasLapsed && span && strongAt !== undefined ? Math.round(strongAt - span.from) : undefined,
+    notes: electionsAtReturn(ended),
+    members: withSeenPreVote(ended),
+    timeline: history && timelineOf(history, marksOf(ended)),
+    spare: spareOf(healed?.spare),
+    openLoss,
+  };
+  return { ...report, advice: [...(healed?.advice ?? []), ...adviceAfter(report, ended.heal)] };
+}
+
+function promisesOf({ subject, inflicted, span, history, clients, healed, url, sightings }: Ended): DrillPromise[] {
+  if (!inflicted || span === undefined || history === undefined || clients === undefined) return [];
+  if (healed !== undefined) return promisesOfHealing(subject, healed);
+  return promisesOfFault({ ...subject, url, span, history, clients, sightings });
+}
+
+function electionsAtReturn({ subject: { fault, member }, span, sightings }: Ended): string[] {
+  if (span === undefined || (!isCut(fault) && fault !== "freeze-leader")) return [];
+  const later = electionsIn(sightings).filter(({ at }) => at > span.to);
+  return later.map(
+    ({ leader, term }) => `an election followed the return of ${member}: ${leader} leads in term ${term}`,
+  );
+}
+
+/** What a member does counts more than what its settings say. */
+function withSeenPreVote({ members, subject, span, sightings }: Ended): readonly DrilledMember[] {
+  const isAlone = span !== undefined && isCut(subject.fault) && subject.oneWay !== true;
+  if (!isAlone || !raisedTermAlone(sightings, subject.member, span)) return members;
+  return members.map((member) => (member.name === subject.member ? { ...member, preVote: false } : member));
+}
+
+function marksOf({ subject, span, repair, sightings }: Ended): DrillMark[] {
+  const marks = electionsIn(sightings).map(({ at, leader }): DrillMark => ({
+    kind: "election",
+    name: `${leader} leads`,
+    from: at,
+  }));
+  if (repair !== undefined) marks.push({ kind: "repair", name: "healing's repair", ...repair });
+  if (span === undefined) return marks;
+  const lasts = isLoss(subject.fault) || span.to > span.from;
+  const name = `${drillName(subject)} on ${subject.member}`;
+  return [{ kind: "fault", name, from: span.from, to: lasts ? span.to : undefined }, ...marks];
+}

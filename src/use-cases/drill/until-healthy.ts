@@ -1,0 +1,18 @@
+/** Waits for a member that its host has put back. */
+import { proveHealth } from "../../engine/observe/health.js";
+import type { HostSite } from "../../world/upkeep-world.js";
+
+/** A member reads its whole database at its start. */
+const patienceMs = 120_000;
+const pauseMs = 500;
+
+/** @returns whether all members serve in the end */
+export async function untilHealthy({ spec, world }: HostSite, signal?: AbortSignal): Promise<boolean> {
+  const { cluster, clock } = world;
+  const begun = clock.elapsed();
+  while (!(await proveHealth(spec, cluster, 2_000)).healthy) {
+    if (clock.elapsed() - begun > patienceMs || signal?.aborted === true) return false;
+    await clock.sleep(pauseMs, signal);
+  }
+  return true;
+}

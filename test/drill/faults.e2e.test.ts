@@ -1,0 +1,131 @@
+/** A freeze, a loss and a stale proxy on real members of this machine. The last tests use the histories of the first. */
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import type { DrillReport } from "../../src/index.js";
+import { fileContext } from "../../src/library/file-context.js";
+import { drill } from "../../src/library/drill/drill.js";
+import type { History } from "../../src/use-cases/drill/history.js";
+import { demandDescribed } from "../cli/output.js";
+import { said } from "../cli/quorate.js";
+import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { clientOptions } from "../workload/child.js";
+import { randomFrom } from "../workload/model-history.js";
+import { mutations } from "../workload/mutations.js";
+import { byPorcupine, byQuorate, historiesIn, needPorcupine } from "./porcupine.js";
+import { staleProxy } from "./stale-proxy.js";
+
+needPorcupine();
+const cluster = new DatabaseCluster("3.6.16");
+beforeAll(() => cluster.start());
+afterAll(() => cluster.leave());
+
+const consent = ["--yes", "--name", "trial"];
+const recorded: History[] = [];
+const lastReport = async () => (await cluster.json<{ drills: DrillReport[] }>("drills")).drills[0]!;
+const keptIn = ({ promises = [] }: DrillReport) => promises.filter(({ isKept }) => isKept).map(({ id }) => id);
+
+async function held(...args: string[]) {
+  const { stdout } = await cluster.must("drill", ...args, ...consent, "--json", "--history", "history.jsonl");
+  demandDescribed(["drill"], stdout);
+  recorded.push(...historiesIn(join(cluster.folder, "history.jsonl")));
+  return lastReport();
+}
+
+test("a frozen leader is replaced, and reads wait for it when it wakes", async () => {
+  const leader = await cluster.nameOf("leader");
+  const report = await held("freeze-leader", "--html", "report.html");
+  expect(report).toMatchObject({ verdict: "held", member: leader });
+  expect(keptIn(report)).toEqual(expect.arrayContaining(["new-leader", "no-stale-read"]));
+  expect(await cluster.nameOf("leader")).not.toBe(leader);
+  expect(readFileSync(join(cluster.folder, "report.html"), "utf8")).toContain(`freeze-leader on ${leader}`);
+});
+
+test("lost data is rebuilt by healing's job after a tested backup, and the old data is removed", async () => {
+  await cluster.etcdctl("put", "kept", "by the owner");
+  const member = await cluster.nameOf("follower");
+  const idOf = async () => (await cluster.members()).find((one) => one.member === member)?.memberId;
+  const before = await idOf();
+  const report = await held("lose-data", "--member", member);
+  expect(keptIn(report)).toEqual(expect.arrayContaining(["rebuilt", "same-data"]));
+  expect(report.timeline?.marks.map(({ kind }) => kind)).toEqual(expect.arrayContaining(["fault", "repair"]));
+  expect(await idOf()).not.toBe(before);
+  expect((await cluster.etcdctl("member", "list")).match(/started.*false$/gm)).toHaveLength(3);
+  expect(await cluster.etcdctl("get", "", "--prefix")).toBe("kept\nby the owner\n");
+  expect(readdirSync(dirname(cluster.dataOf(member))).filter((name) => name.includes("aside"))).toEqual([]);
+  expect((await cluster.must("backups")).stdout).toContain("proven");
+});
+
+test.each([
+  ["a cut among members that share a network", ["isolate-leader"], "E_DRILL_PLACE"],
+  ["the loss of a host without a spare", ["lose-host"], "E_DRILL_PLACE"],
+  ["a freeze in one direction", ["freeze-leader", "--one-way"], "E_USAGE"],
+  ["--all with a fault", ["kill-leader", "--all"], "E_USAGE"],
+  ["a report in place of the cluster file", ["freeze-leader", "--html", "cluster.yaml"], "E_BUNDLE"],
+])("%s is refused", async (_, args, code) => {
+  const before = await lastReport();
+  const ended = await cluster.quorate("drill", ...args, ...consent);
+  expect([ended.code, ended.stderr], said(ended)).toEqual([1, expect.stringContaining(code)]);
+  expect(await lastReport()).toEqual(before);
+});
+
+test("no data is lost when no backup can be stored", async () => {
+  const file = join(cluster.folder, "cluster.yaml");
+  const text = readFileSync(file, "utf8");
+  writeFileSync(file, `${text}\nbackup: { to: ${file}/vault }\n`);
+  const ids = (await cluster.members()).map(({ memberId }) => memberId);
+  const ended = await cluster.quorate("drill", "lose-data", ...consent).finally(() => writeFileSync(file, text));
+  expect(ended.code, said(ended)).toBe(3);
+  const { member, findings } = await lastReport();
+  expect(findings.map(({ kind }) => kind)).toEqual(["no-fault", "incomplete"]);
+  expect((await cluster.members()).map(({ memberId }) => memberId)).toEqual(ids);
+  expect(existsSync(join(cluster.dataOf(member), "member"))).toBe(true);
+});
+
+test("a drill is violated by a proxy that serves stale reads", async () => {
+  const { endpoints, files } = clientOptions((await cluster.must("export", "etcdctl")).stdout);
+  const behind = endpoints[0]!;
+  const proxy = await staleProxy(behind, files!);
+  const context = fileContext("cluster.yaml", { cwd: cluster.folder, env: cluster.env, command: "test" });
+  const inWorld: typeof context.inWorld = (needs, work) =>
+    context.inWorld(needs, (spec, world) => {
+      const member = (url: string) => world.cluster.member(url);
+      const viaProxy = (url: string) =>
+        url === behind ? Object.assign(member(url), { keys: () => member(proxy.url).keys() }) : member(url);
+      return work(spec, { ...world, cluster: Object.create(world.cluster, { member: { value: viaProxy } }) });
+    });
+  const result = await drill(
+    { ...context, inWorld },
+    {
+      fault: "transfer-leadership",
+      name: "trial",
+      onEvent: (event) => void (event.type === "drilled" && recorded.push(event.history!)),
+    },
+  ).finally(() => proxy.close());
+  expect([result.outcome, result.drill?.verdict]).toEqual(["failed", "violated"]);
+  expect(result.drill?.promises?.filter(({ isKept }) => !isKept).map(({ id }) => id)).toEqual(["linearizable"]);
+});
+
+test("porcupine agrees about the recorded histories", () => {
+  expect(byPorcupine(recorded)).toEqual(["Ok", "Ok", "Illegal"]);
+  expect(byQuorate(recorded)).toEqual(["Ok", "Ok", "Illegal"]);
+});
+
+test("porcupine agrees about 50 mutated histories, and 10 harmless changes", () => {
+  const random = randomFrom(56);
+  const pick = <T>(list: readonly T[]) => list[Math.floor(random() * list.length)];
+  const ofAnswers = mutations.filter(({ name }) => !/watcher|version of a key|unknown outcome/.test(name));
+  const sound = recorded.slice(0, 2);
+  const mutated = Array.from({ length: 200 }, (_, index) => index)
+    .flatMap((index) => ofAnswers[index % ofAnswers.length]!.apply(pick(sound)!, pick) ?? [])
+    .slice(0, 50);
+  const slower = <T extends { returned: number }>(one: T) => ({ ...one, returned: one.returned + 300 * random() });
+  const harmless = Array.from({ length: 10 }, () => pick(sound)!).map((history) => ({
+    ...history,
+    writes: history.writes.map(slower),
+    reads: history.reads.filter(() => random() < 0.9).map(slower),
+  }));
+  const expected = [...Array<string>(50).fill("Illegal"), ...Array<string>(10).fill("Ok")];
+  expect(byQuorate([...mutated, ...harmless])).toEqual(expected);
+  expect(byPorcupine([...mutated, ...harmless])).toEqual(expected);
+});

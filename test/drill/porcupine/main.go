@@ -1,0 +1,146 @@
+// Checks histories of drills with porcupine. It reads one history as JSON from each line, and prints "Ok" or "Illegal".
+//
+// The model is the whole store with its revision. Others may write to the cluster too, so revisions may have gaps.
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log"
+	"maps"
+	"math"
+	"os"
+
+	"github.com/anishathalye/porcupine"
+)
+
+type stored struct {
+	Key      string
+	Value    string
+	Revision int64
+}
+
+// A write has Keys, and a read has Key. Revision and Seen are nil without an answer.
+type request struct {
+	Keys     []string
+	Key      string
+	Value    string
+	Invoked  float64
+	Returned float64
+	Revision *int64
+	Seen     *int64
+}
+
+type history struct {
+	Initial []stored
+	Writes  []request
+	Reads   []request
+	Final   []stored
+}
+
+// The revision of a write without an answer is unknown, and stands as 0.
+type entry struct {
+	value    string
+	revision int64
+}
+
+type store struct {
+	revision int64
+	keys     map[string]entry
+}
+
+// An operation says whether it can take place in a store, and what the store is then.
+type operation func(store) (bool, store)
+
+func write(keys []string, written entry) operation {
+	return func(before store) (bool, store) {
+		after := store{max(before.revision, written.revision), maps.Clone(before.keys)}
+		for _, key := range keys {
+			after.keys[key] = written
+		}
+		return written.revision == 0 || written.revision > before.revision, after
+	}
+}
+
+func header(seen int64) operation {
+	return func(before store) (bool, store) {
+		return seen >= before.revision, store{seen, before.keys}
+	}
+}
+
+func read(key string, got entry, seen int64) operation {
+	return func(before store) (bool, store) {
+		held := before.keys[key]
+		isInOrder, after := header(seen)(before)
+		return isInOrder && held.value == got.value && (held.revision == 0 || held.revision == got.revision), after
+	}
+}
+
+func operationsOf(recorded history) []porcupine.Operation {
+	var all []porcupine.Operation
+	var last float64
+	add := func(from, to float64, step operation) {
+		all = append(all, porcupine.Operation{Input: step, Call: int64(from * 1e6), Return: int64(to * 1e6)})
+	}
+	for _, one := range recorded.Writes {
+		last = max(last, one.Returned)
+		if one.Revision == nil {
+			add(one.Invoked, 1e11, write(one.Keys, entry{one.Value, 0}))
+			continue
+		}
+		add(one.Invoked, one.Returned, write(one.Keys, entry{one.Value, *one.Revision}))
+		// An earlier attempt had been applied, and the last one has only read the key.
+		if one.Seen != nil && *one.Seen != *one.Revision {
+			add(one.Invoked, one.Returned, read(one.Keys[0], entry{one.Value, *one.Revision}, *one.Seen))
+		}
+	}
+	for _, one := range recorded.Reads {
+		last = max(last, one.Returned)
+		if one.Revision != nil && one.Seen != nil {
+			add(one.Invoked, one.Returned, read(one.Key, entry{one.Value, *one.Revision}, *one.Seen))
+		}
+	}
+	if recorded.Final != nil {
+		final := storeOf(recorded.Final)
+		for _, first := range recorded.Initial {
+			add(last+1, last+2, read(first.Key, final.keys[first.Key], math.MaxInt64))
+			last += 3
+		}
+	}
+	return all
+}
+
+func storeOf(all []stored) store {
+	made := store{0, map[string]entry{}}
+	for _, one := range all {
+		made.keys[one.Key] = entry{one.Value, one.Revision}
+		made.revision = max(made.revision, one.Revision)
+	}
+	return made
+}
+
+func modelOf(recorded history) porcupine.Model {
+	return porcupine.Model{
+		Init: func() any { return storeOf(recorded.Initial) },
+		Step: func(state, input, _ any) (bool, any) { return input.(operation)(state.(store)) },
+		Equal: func(one, other any) bool {
+			a, b := one.(store), other.(store)
+			return a.revision == b.revision && maps.Equal(a.keys, b.keys)
+		},
+	}
+}
+
+func main() {
+	input := json.NewDecoder(os.Stdin)
+	for {
+		var recorded history
+		if err := input.Decode(&recorded); errors.Is(err, io.EOF) {
+			return
+		} else if err != nil {
+			log.Fatal(err)
+		}
+		fmt.Println(porcupine.CheckOperationsTimeout(modelOf(recorded), operationsOf(recorded), 0))
+	}
+}

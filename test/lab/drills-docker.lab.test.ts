@@ -1,0 +1,37 @@
+/** Drills on a Compose project. */
+import { afterAll, expect, test } from "vitest";
+import { needClients } from "../recovery/real-clients.js";
+import { said, Scene } from "./anywhere.js";
+import { createDockerLab } from "./by-docker.js";
+import { allHeld, expectNoTraces, verdictsIn } from "./drill-traces.js";
+import { slowlyUntil } from "./place.js";
+
+needClients();
+const site = await createDockerLab();
+afterAll(() => site.destroy());
+
+const scene = new Scene(
+  () => site.compose("shop"),
+  ({ name }) => name,
+);
+const consent = ["--yes", "--name", "shop", "--json"];
+
+test("all drills hold, and no helper is left", async () => {
+  const { place } = scene;
+  const ended = await place.quorate(["drill", "--all", ...place.words, ...consent], { timeout: 1_200_000 });
+  expect(verdictsIn(ended.stdout), said(ended).slice(-3_000)).toEqual(allHeld);
+  await expectNoTraces([place.host]);
+  await scene.expectWhole(ended);
+  for (const member of place.members) expect(await scene.setAsideOn(member)).toBe("");
+}, 1_500_000);
+
+test("the engine's machine puts a member back by itself when quorate is killed", async () => {
+  const { place } = scene;
+  const members = await place.memberList();
+  const setAside = async () => (await Promise.all(place.members.map((member) => scene.setAsideOn(member)))).join("");
+  const killed = await scene.killed(6, "drill", "lose-data", ...consent);
+  expect([killed.code, await setAside()], said(killed)).toEqual([255, expect.stringContaining("aside")]);
+  await slowlyUntil("the helpers to end", async () => (await place.objects()).length === scene.objects.length);
+  await place.untilServing();
+  expect([await place.memberList(), await setAside()]).toEqual([members, ""]);
+}, 900_000);

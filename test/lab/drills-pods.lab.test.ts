@@ -1,0 +1,35 @@
+/** Drills on StatefulSets, with a real kubelet. */
+import { afterAll, expect, test } from "vitest";
+import { needClients } from "../recovery/real-clients.js";
+import { said, Scene, secured } from "./anywhere.js";
+import { createPodsLab, type PodPlace } from "./by-pods.js";
+import { allHeld, eventsIn, expectNoTraces, verdictsIn } from "./drill-traces.js";
+
+needClients();
+const site = await createPodsLab();
+afterAll(() => site.destroy());
+
+const scene = new Scene(
+  () => site.statefulSet("bank", { ...secured, nonRoot: true, localVolumes: true }),
+  () => "etcd",
+) as Scene & { place: PodPlace };
+const consent = ["--yes", "--name", "etcd", "--json"];
+const enforce = (level: string) =>
+  scene.place.kubectl(["label", "--overwrite", "namespace/bank", `pod-security.kubernetes.io/enforce=${level}`]);
+
+test("a namespace that admits no privileged pod refuses a freeze, with the reason", async () => {
+  await enforce("baseline");
+  const ended = await scene.run("drill", "freeze-leader", ...consent);
+  expect([ended.code, ended.stdout]).toEqual([1, expect.stringMatching(/E_DRILL_PLACE.*PodSecurity/)]);
+  await scene.expectWhole(ended);
+});
+
+test("all drills but lose-data hold, and no helper is left", async () => {
+  const { place } = scene;
+  await enforce("privileged");
+  const ended = await place.quorate(["drill", "--all", ...place.words, ...consent], { timeout: 1_200_000 });
+  expect(verdictsIn(ended.stdout), said(ended).slice(-3_000)).toEqual(allHeld.slice(0, -1));
+  expect([ended.code, eventsIn(ended.stdout, "drill-left-out")]).toMatchObject([0, [{ fault: "lose-data" }]]);
+  await expectNoTraces([place.host]);
+  await scene.expectWhole(ended);
+}, 1_500_000);
