@@ -254,7 +254,7 @@ export function describeAction(action: HostAction): string {
     case "try-container":
       return action.do;
     case "signal":
-      return `send SIG${action.signal}`;
+      return action.signal === "KILL" ? "kill etcd" : `send SIG${action.signal}`;
     case "link":
       return `link ${action.path} to ${action.target}`;
     case "move-aside":

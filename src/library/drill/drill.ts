@@ -55,7 +55,9 @@ export async function drillOnce(context: Context, site: HostSite, options: RunDr
     needsName: true,
     apply: async (request) => (drilled = await applyDrill(request, healing)),
   };
-  const result = await makeChange(context, change, options);
+  // Nothing is tried on a host for a caller that cannot consent.
+  const skipHostChecks = options.confirm === undefined && options.name === undefined;
+  const result = await makeChange(context, change, { ...options, skipHostChecks });
   if (drilled === undefined) return { ...result, drill: undefined };
   const { history, ...report } = drilled;
   options.onEvent?.({ type: "drilled", drill: drilled.drill, history });

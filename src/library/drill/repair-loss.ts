@@ -1,11 +1,13 @@
 /** Runs the job that healing has chosen for a lost member, compares the data, and tidies up. */
 import type { Loss } from "../../adapters/records/drill-report.js";
 import { writeReplacements } from "../../adapters/records/healing.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { endpointChange, fileChange, withReplacements } from "../../cluster-file/replacements.js";
 import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import { asideParents } from "../../engine/steps/schedule-return.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import type { Healed } from "../../use-cases/drill/loss.js";
 import { faultOfSpare, objectionToPlan } from "../../use-cases/heal/admit.js";
 import { titleOf, type HealAction } from "../../use-cases/heal/decision.js";
@@ -114,9 +116,14 @@ async function settledHashes({ spec, world }: HostSite): Promise<HashComparison[
 }
 
 /** @returns what is left to the operator */
-async function removeOldData({ world }: HostSite, loss: Loss, hashes: HashComparison["verdict"]): Promise<string[]> {
+async function removeOldData(
+  { spec, world }: HostSite,
+  loss: Loss,
+  hashes: HashComparison["verdict"],
+): Promise<string[]> {
   const { member, moves } = loss;
-  const kept = [`the old data of ${member} is kept in ${moves[0]?.to}: remove it when \`quorate hash-check\` agrees`];
+  const { next } = adviceFor(spec, byHand`remove it when ${quorate("hash-check")} finds the hashes equal`);
+  const kept = [`the old data of ${member} is kept in ${moves[0]?.to}: ${next}`];
   if (hashes !== "equal") return kept;
   try {
     await world
@@ -139,5 +146,7 @@ async function removeOldData({ world }: HostSite, loss: Loss, hashes: HashCompar
 async function retire(context: Context, repair: LossRepair): Promise<string[]> {
   const { member } = repair.loss;
   const { failure } = await attempt(context, { kind: "retire", member }, repair);
-  return failure === undefined ? [] : [`the host of ${member} was not cleared (${failure}): run \`quorate up\``];
+  if (failure === undefined) return [];
+  const { next } = adviceFor(await context.readSpec(), byHand`run ${quorate("up")} after that edit`);
+  return [`the host of ${member} was not cleared (${failure}): ${next}`];
 }

@@ -1,13 +1,14 @@
 /** The members' settings, and what they and a drill suggest. Pure. */
 import type { DrilledMember, DrillReport } from "../../adapters/records/drill-report.js";
-import { namesText } from "../../base/errors/advice.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.js";
 import { hazardsOf } from "../../base/versions/hazards.js";
 import { compareVersions, isExactVersion } from "../../base/versions/versions.js";
 import { isLoss } from "../../cluster-file/drill.js";
-import type { HealSpec } from "../../cluster-file/heal.js";
+import type { Spec } from "../../cluster-file/spec.js";
 import { startOf } from "../../engine/observe/member-start.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import type { Plan } from "../../engine/plan/plan.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import type { Survey } from "../change/survey.js";
 import { timeText } from "../heal/decision.js";
 import { electionMsOf } from "./report.js";
@@ -34,8 +35,8 @@ export function drilledMembers({ spec, observation }: Survey, { before }: Plan):
 /** An election begins within two timeouts. */
 const usualTimeouts = 3;
 
-export function adviceAfter(report: DrillReport, heal: HealSpec | undefined): string[] {
-  return [preVoteAdvice(report), stallAdvice(report), versionAdvice(report), healingAdvice(report, heal)].filter(
+export function adviceAfter(report: DrillReport, spec: Spec): string[] {
+  return [preVoteAdvice(report), stallAdvice(report, spec), versionAdvice(report), healingAdvice(report, spec)].filter(
     (advice) => advice !== undefined,
   );
 }
@@ -46,10 +47,11 @@ function preVoteAdvice({ members = [] }: DrillReport): string | undefined {
   return `turn pre-vote on for ${namesText(without)}: without it, a member that was cut off forces an election when it returns`;
 }
 
-function stallAdvice(report: DrillReport): string | undefined {
+function stallAdvice(report: DrillReport, spec: Spec): string | undefined {
   const timeouts = (report.longestStallMs ?? 0) / (electionMsOf(report) ?? Infinity);
   if (timeouts <= usualTimeouts) return undefined;
-  return `writes stalled for ${timeouts.toFixed(1)} election timeouts, where two are usual: measure the disks and the network with \`quorate doctor --measure\``;
+  const { next } = adviceFor(spec, byHand`measure the disks and the network with ${quorate("doctor", "--measure")}`);
+  return `writes stalled for ${timeouts.toFixed(1)} election timeouts, where up to two are usual: ${next}`;
 }
 
 function versionAdvice({ fault, version }: DrillReport): string | undefined {
@@ -58,8 +60,9 @@ function versionAdvice({ fault, version }: DrillReport): string | undefined {
   return known && `upgrade to the newest patch: in etcd ${version}, ${known.text}, which one drill rarely shows`;
 }
 
-function healingAdvice({ fault, longestStallMs }: DrillReport, heal: HealSpec | undefined): string | undefined {
+function healingAdvice({ fault, longestStallMs }: DrillReport, spec: Spec): string | undefined {
+  const { heal } = spec;
   if (!isLoss(fault) || longestStallMs === undefined) return undefined;
   if (heal?.mode === "on") return `expect ${timeText(heal.graceMs)} more in a real failure, for healing's grace period`;
-  return "set `heal: on` and run `quorate serve`: otherwise a real failure waits for a person";
+  return "turn self-healing on: without it, a real failure waits for a person";
 }

@@ -1,7 +1,7 @@
 /** The report of a drill that has run its course. Pure. */
 import type { DrilledMember, DrillMark, DrillPromise, DrillReport } from "../../adapters/records/drill-report.js";
 import { drillName, isCut, isLoss } from "../../cluster-file/drill.js";
-import type { HealSpec } from "../../cluster-file/heal.js";
+import type { Spec } from "../../cluster-file/spec.js";
 import { adviceAfter } from "./advice.js";
 import type { Seen } from "./course.js";
 import { promisesOfFault, promisesOfHealing } from "./promises.js";
@@ -17,7 +17,7 @@ export interface Ended extends Readonly<Seen> {
   /** That of a second member. */
   readonly secondTrouble: string | undefined;
   readonly members: readonly DrilledMember[];
-  readonly heal: HealSpec | undefined;
+  readonly spec: Spec;
 }
 
 export function concluded(ended: Ended): DrillReport {
@@ -32,7 +32,7 @@ export function concluded(ended: Ended): DrillReport {
     spare: spareOf(healed?.spare),
     openLoss,
   };
-  return { ...report, advice: [...(healed?.advice ?? []), ...adviceAfter(report, ended.heal)] };
+  return { ...report, advice: [...(healed?.advice ?? []), ...adviceAfter(report, ended.spec)] };
 }
 
 function promisesOf({ subject, inflicted, span, history, clients, healed, url, sightings }: Ended): DrillPromise[] {

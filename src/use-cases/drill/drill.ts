@@ -66,7 +66,7 @@ export async function applyDrill(options: ApplyPlanOptions, healing?: Healing): 
         sightings: lookout.sightings,
         secondTrouble: lookout.trouble,
         members: drilledMembers(survey, plan),
-        heal: spec.heal,
+        spec,
       });
       await recordDrill(world.ledger, drill);
       return endOfDrill(survey.spec, ended, drill);

@@ -8,7 +8,7 @@ import { ShellHost, type ShellHostOptions } from "../../shell-host.js";
 import { ownersConfig } from "../in-place.js";
 import { CallOrder } from "./call-order.js";
 import type { ContainerState } from "./container.js";
-import { FaultHelper, isOfFault } from "./fault-helper.js";
+import { FaultShell, isOfFault } from "./fault-shell.js";
 import { HelperShell } from "./volume-shell.js";
 import type { OpenedContainer } from "./runtime.js";
 import { versionOfImage } from "../../../../base/versions/image.js";
@@ -43,7 +43,7 @@ export class ContainerHost implements Host {
   readonly #storage: ContainerStorage;
   readonly #helper: HelperShell;
   readonly #files: ShellHost;
-  readonly #faults: FaultHelper;
+  readonly #faults: FaultShell;
   readonly #order = new CallOrder();
 
   constructor(member: WorkloadMember, container: OpenedContainer, options: ContainerHostOptions) {
@@ -54,7 +54,7 @@ export class ContainerHost implements Host {
     this.#storage = storage;
     this.#helper = new HelperShell(container.helper({ image, volumes: storage.volumes }), storage.data);
     this.#files = new ShellHost(member.name, () => this.#helper.shell(), options);
-    this.#faults = new FaultHelper(member, container, { image, volumes: storage.volumes }, options);
+    this.#faults = new FaultShell(member, container, { image, volumes: storage.volumes }, options);
   }
 
   get roundTrips(): number {

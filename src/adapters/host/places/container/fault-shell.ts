@@ -3,6 +3,7 @@
  * privileged helper among the processes of its machine. The undo waits there, and needs neither quorate nor an API.
  */
 import { posix } from "node:path";
+import { byHand, quorate } from "../../../../base/errors/advice.js";
 import { QuorateError } from "../../../../base/errors/errors.js";
 import type { ContainerPlace } from "../../../../cluster-file/workload.js";
 import type { FaultAction } from "../../faults/actions.js";
@@ -29,7 +30,7 @@ const faultActions: ReadonlySet<HostAction["do"]> = new Set([
 
 export const isOfFault = (action: HostAction): action is FaultAction => faultActions.has(action.do);
 
-export class FaultHelper {
+export class FaultShell {
   readonly #name: string;
   readonly #place: ContainerPlace;
   readonly #helper: HelperContainer;
@@ -95,7 +96,7 @@ export class FaultHelper {
     const message = `nothing on its node could start the pod of ${this.#name} again if quorate were cut off`;
     throw new QuorateError("E_DRILL_PLACE", message, {
       where: this.#name,
-      next: "rehearse the repair with `quorate rebuild --rehearse`, which stops no member",
+      remedies: [byHand`run ${quorate("rebuild", this.#name, "--rehearse")}, which stops no member`],
     });
   }
 }
