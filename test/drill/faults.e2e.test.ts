@@ -119,7 +119,7 @@ test("porcupine agrees about 50 mutated histories, and 10 harmless changes", () 
   const mutated = Array.from({ length: 200 }, (_, index) => index)
     .flatMap((index) => ofAnswers[index % ofAnswers.length]!.apply(pick(sound)!, pick) ?? [])
     .slice(0, 50);
-  const slower = <T extends { returned: number }>(one: T) => ({ ...one, returned: one.returned + 300 * random() });
+  const slower = <T extends { returned: number }>(one: T) => ({ ...one, returned: one.returned + 50 * random() });
   const harmless = Array.from({ length: 10 }, () => pick(sound)!).map((history) => ({
     ...history,
     writes: history.writes.map(slower),

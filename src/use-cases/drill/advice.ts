@@ -3,7 +3,7 @@ import type { DrilledMember, DrillReport } from "../../adapters/records/drill-re
 import { byHand, namesText, quorate } from "../../base/errors/advice.js";
 import { hazardsOf } from "../../base/versions/hazards.js";
 import { compareVersions, isExactVersion } from "../../base/versions/versions.js";
-import { isLoss } from "../../cluster-file/drill.js";
+import { drillName, isLoss } from "../../cluster-file/drill.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { startOf } from "../../engine/observe/member-start.js";
 import { reachableHost } from "../../engine/observe/observation.js";
@@ -32,8 +32,9 @@ export function drilledMembers({ spec, observation }: Survey, { before }: Plan):
   });
 }
 
-/** An election begins within two timeouts. */
-const usualTimeouts = 3;
+/** An election begins within two timeouts. A leader that still sends first takes as long to step down. */
+const usualTimeouts = ({ fault, oneWay }: DrillReport): number =>
+  fault === "isolate-leader" && oneWay === true ? 4 : 2;
 
 export function adviceAfter(report: DrillReport, spec: Spec): string[] {
   return [preVoteAdvice(report), stallAdvice(report, spec), versionAdvice(report), healingAdvice(report, spec)].filter(
@@ -49,9 +50,10 @@ function preVoteAdvice({ members = [] }: DrillReport): string | undefined {
 
 function stallAdvice(report: DrillReport, spec: Spec): string | undefined {
   const timeouts = (report.longestStallMs ?? 0) / (electionMsOf(report) ?? Infinity);
-  if (timeouts <= usualTimeouts) return undefined;
+  if (timeouts <= usualTimeouts(report) + 1) return undefined;
   const { next } = adviceFor(spec, byHand`measure the disks and the network with ${quorate("doctor", "--measure")}`);
-  return `writes stalled for ${timeouts.toFixed(1)} election timeouts, where up to two are usual: ${next}`;
+  const stall = `${timeouts.toFixed(1)} election timeouts, where up to ${usualTimeouts(report)} are usual`;
+  return `in ${drillName(report)}, writes stalled for ${stall}: ${next}`;
 }
 
 function versionAdvice({ fault, version }: DrillReport): string | undefined {

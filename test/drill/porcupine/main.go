@@ -4,6 +4,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"maps"
 	"math"
 	"os"
+	"slices"
 
 	"github.com/anishathalye/porcupine"
 )
@@ -24,6 +26,7 @@ type stored struct {
 
 // A write has Keys, and a read has Key. Revision and Seen are nil without an answer.
 type request struct {
+	Client   string
 	Keys     []string
 	Key      string
 	Value    string
@@ -49,6 +52,8 @@ type entry struct {
 type store struct {
 	revision int64
 	keys     map[string]entry
+	// How many reads of the witness have taken place.
+	witnessed int
 }
 
 // An operation says whether it can take place in a store, and what the store is then.
@@ -56,7 +61,7 @@ type operation func(store) (bool, store)
 
 func write(keys []string, written entry) operation {
 	return func(before store) (bool, store) {
-		after := store{max(before.revision, written.revision), maps.Clone(before.keys)}
+		after := store{max(before.revision, written.revision), maps.Clone(before.keys), before.witnessed}
 		for _, key := range keys {
 			after.keys[key] = written
 		}
@@ -66,7 +71,7 @@ func write(keys []string, written entry) operation {
 
 func header(seen int64) operation {
 	return func(before store) (bool, store) {
-		return seen >= before.revision, store{seen, before.keys}
+		return seen >= before.revision, store{seen, before.keys, before.witnessed}
 	}
 }
 
@@ -75,6 +80,16 @@ func read(key string, got entry, seen int64) operation {
 		held := before.keys[key]
 		isInOrder, after := header(seen)(before)
 		return isInOrder && held.value == got.value && (held.revision == 0 || held.revision == got.revision), after
+	}
+}
+
+// Dozens of the witness's reads are open at once, and the search would try every subset. Of two reads at one revision,
+// the one that began first can always come first, so no legal order is lost.
+func inTurn(turn int, step operation) operation {
+	return func(before store) (bool, store) {
+		isLegal, after := step(before)
+		after.witnessed++
+		return isLegal && before.witnessed == turn, after
 	}
 }
 
@@ -96,11 +111,19 @@ func operationsOf(recorded history) []porcupine.Operation {
 			add(one.Invoked, one.Returned, read(one.Keys[0], entry{one.Value, *one.Revision}, *one.Seen))
 		}
 	}
-	for _, one := range recorded.Reads {
+	answered := slices.DeleteFunc(recorded.Reads, func(one request) bool { return one.Revision == nil })
+	slices.SortFunc(answered, func(a, b request) int {
+		return cmp.Or(cmp.Compare(*a.Seen, *b.Seen), cmp.Compare(a.Invoked, b.Invoked))
+	})
+	turn := 0
+	for _, one := range answered {
 		last = max(last, one.Returned)
-		if one.Revision != nil && one.Seen != nil {
-			add(one.Invoked, one.Returned, read(one.Key, entry{one.Value, *one.Revision}, *one.Seen))
+		step := read(one.Key, entry{one.Value, *one.Revision}, *one.Seen)
+		if one.Client == "witness" {
+			step = inTurn(turn, step)
+			turn++
 		}
+		add(one.Invoked, one.Returned, step)
 	}
 	if recorded.Final != nil {
 		final := storeOf(recorded.Final)
@@ -113,7 +136,7 @@ func operationsOf(recorded history) []porcupine.Operation {
 }
 
 func storeOf(all []stored) store {
-	made := store{0, map[string]entry{}}
+	made := store{0, map[string]entry{}, 0}
 	for _, one := range all {
 		made.keys[one.Key] = entry{one.Value, one.Revision}
 		made.revision = max(made.revision, one.Revision)
@@ -127,7 +150,7 @@ func modelOf(recorded history) porcupine.Model {
 		Step: func(state, input, _ any) (bool, any) { return input.(operation)(state.(store)) },
 		Equal: func(one, other any) bool {
 			a, b := one.(store), other.(store)
-			return a.revision == b.revision && maps.Equal(a.keys, b.keys)
+			return a.revision == b.revision && a.witnessed == b.witnessed && maps.Equal(a.keys, b.keys)
 		},
 	}
 }

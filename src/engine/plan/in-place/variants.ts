@@ -13,10 +13,10 @@ import type { Rule } from "../request.js";
 /** `recover` corrects the member list with the goal "running". */
 const repairs: ReadonlySet<string> = new Set(["rebuilt", "recovered", "restored", "restore-undone", "running"]);
 
-/** @returns undefined for a goal that is no repair */
+/** @returns undefined for a goal that is neither a repair nor a drill */
 function repairOf(usual: GoalKind, preconditions: readonly HazardCheck[]): GoalKind | undefined {
   if (usual.changesNoHost === true) return usual;
-  if (!repairs.has(usual.goal)) return undefined;
+  if (!repairs.has(usual.goal) && usual.goal !== "drilled") return undefined;
   const goal = inPlace(usual);
   return {
     ...goal,

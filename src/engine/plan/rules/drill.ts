@@ -42,8 +42,9 @@ export const inflictFault: Rule = (request, now) => {
   }
   if (isCut(fault)) {
     const traffic = trafficOf(request, now, victim);
-    // etcd gives up a connection to a peer after five seconds of silence.
-    const steps = [{ kind: "isolate-member", member, role, seconds: secondsFor(spec, 7), traffic }] as const;
+    // A leader that still sends takes up to two timeouts to step down, and only then does the election begin.
+    const seconds = secondsFor(spec, role === "leader" ? 7 : 5);
+    const steps = [{ kind: "isolate-member", member, role, seconds, traffic }] as const;
     return { title: `isolate the ${role} ${member} under load`, steps };
   }
   const { config, version } = factsAbout(now, victim);
