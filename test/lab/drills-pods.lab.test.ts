@@ -29,7 +29,7 @@ test("all drills but lose-data hold, and no helper is left", async () => {
   await enforce("privileged");
   const ended = await place.quorate(["drill", "--all", ...place.words, ...consent], { timeout: 1_200_000 });
   expect(verdictsIn(ended.stdout), said(ended).slice(-3_000)).toEqual(allHeld.slice(0, -1));
-  expect([ended.code, eventsIn(ended.stdout, "drill-left-out")]).toMatchObject([0, [{ fault: "lose-data" }]]);
+  expect([ended.code, eventsIn(ended.stdout, "drill-left-out")]).toMatchObject([3, [{ fault: "lose-data" }]]);
   await expectNoTraces([place.host]);
   await scene.expectWhole(ended);
 }, 1_500_000);

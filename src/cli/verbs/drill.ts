@@ -43,7 +43,7 @@ export const verb: Verb = {
     ]);
     notes(
       command,
-      "Its clients write keys below quorate-drill/, and remove them at the end. lose-host is permanent: a spare takes the member's place.\nExit code: 0 held, 1 violated or refused, 3 inconclusive.",
+      "Its clients write keys below quorate-drill/, and remove them at the end. lose-host is permanent: a spare takes the member's place.\nExit code: 0 held, 1 violated or refused, 3 inconclusive or left out.",
     );
   },
 
@@ -72,7 +72,8 @@ async function runDrills(session: Session, named: string | undefined, flags: Dri
     const { drills, leftOut, stoppedAt } = await drillAll(context, options);
     isWhole = stoppedAt === undefined;
     session.print("", ...fitted([drillsSummary(drills, leftOut, isWhole)], session.layout.width));
-    return stoppedAt === undefined ? exit.done : codeOfDrill(stoppedAt);
+    if (stoppedAt !== undefined) return codeOfDrill(stoppedAt);
+    return leftOut.length === 0 ? exit.done : exit.degraded;
   } finally {
     await view.writeFiles(isWhole);
   }

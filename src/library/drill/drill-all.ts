@@ -47,5 +47,7 @@ export const drillAll = (context: Context, options: DrillAllOptions): Promise<Dr
 
 function leftOutOf(drill: Drill, { problems }: Pick<DrillResult, "problems">): LeftOutDrill | undefined {
   const refusal = problems.find(({ code, severity }) => code === "E_DRILL_PLACE" && severity === "refuse");
-  return refusal && { ...drill, why: refusal.message, next: refusal.next ?? catalogue[refusal.code].next };
+  if (refusal === undefined) return undefined;
+  const { code, message, found, next = catalogue[code].next } = refusal;
+  return { ...drill, why: found === undefined ? message : `${message}: ${found}`, next };
 }

@@ -47,6 +47,14 @@ async function inspect(engine: Engine, names: readonly string[]): Promise<readon
   return inspectedIn(stdout);
 }
 
+/** To signal another user's process, and to enter its namespaces. `--privileged` fails where the engine lacks any right. */
+const privileges = [
+  "--pid=host",
+  ...["SYS_ADMIN", "SYS_PTRACE", "NET_ADMIN"].map((capability) => `--cap-add=${capability}`),
+  "--security-opt=apparmor=unconfined",
+  "--security-opt=label=disable",
+];
+
 /** What the containers of one engine have in common. */
 interface Shared {
   readonly engine: Engine;
@@ -144,7 +152,7 @@ class EngineContainer implements OpenedContainer {
     const user = given ?? (/^\d+(?::\d+)?$/.test(ofMember) ? ofMember : "0");
     const [entrypoint = "", ...args] = helperCommand(request);
     const options = ["--detach", "--rm", "--network=none", "--label=quorate=helper", `--name=${name}`];
-    if (privileged !== undefined) options.push("--privileged", "--pid=host");
+    if (privileged !== undefined) options.push(...privileges);
     const sharing = [`--volumes-from=${this.#name}`, `--user=${user}`, `--entrypoint=${entrypoint}`];
     const complaints: string[] = [];
     for (const way of helperWays(image, ownImage)) {
