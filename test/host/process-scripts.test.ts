@@ -89,6 +89,7 @@ it.each([
 });
 
 describe("data that was moved aside", () => {
+  const start = { do: "start", unit: "etcd" } as const;
   const textIn = (data: string) => readFileSync(join(data, "member/db"), "utf8");
   async function dataWith(name: string, text: string) {
     await mkdir(join(trial.folder, name, "member"), { recursive: true, mode: 0o700 });
@@ -116,6 +117,29 @@ describe("data that was moved aside", () => {
     ]);
     expect([textIn(real), statSync(real).mode & 0o777]).toEqual(["old", 0o700]);
     expect(readdirSync(trial.folder).filter((name) => name.includes("aside"))).toEqual([]);
+  });
+
+  it("is put back by the host alone, which then starts the member", async () => {
+    const { data } = await startMember();
+    const from = `${data}.aside-1`;
+    await host.act([
+      { do: "stop", unit: "etcd", graceSeconds: 1 },
+      { do: "move-aside", path: data, to: from },
+      { do: "schedule-undo", undo: [{ do: "move-back", path: data, from }, start], seconds: 0 },
+    ]);
+    await until(() => !isPending(), 30_000);
+    expect([existsSync(from), await stateNow()]).toEqual([false, "running"]);
+  });
+
+  it("keeps the member stopped when it cannot come back", async () => {
+    const { data } = await startMember();
+    const undo = [{ do: "move-back", path: join(trial.folder, "missing/data"), from: data }, start] as const;
+    await host.act([
+      { do: "stop", unit: "etcd", graceSeconds: 1 },
+      { do: "schedule-undo", undo, seconds: 600 },
+    ]);
+    await expect(host.act([{ do: "undo-now" }])).rejects.toMatchObject({ code: "E_HOST_COMMAND" });
+    expect([isPending(), await stateNow()]).toEqual([true, "stopped"]);
   });
 
   it("stays aside when a repair has put new data in its place", async () => {

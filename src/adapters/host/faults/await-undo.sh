@@ -20,5 +20,5 @@ while [ "$checks_left" -gt 0 ]; do
   is_pending || exit 0
   checks_left=$((checks_left - 1))
 done
-LC_ALL=C sh "$directory/undo" || exit
+sh "$directory/undo" || exit
 if is_pending; then rm -rf -- "$directory"; fi

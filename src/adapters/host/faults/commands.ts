@@ -67,11 +67,11 @@ export function faultCommand(action: FaultAction, site: FaultSite): Command {
   }
 }
 
-/** Each command has a shell of its own, and the first failure ends the undo. */
-const undoText = (undo: readonly HostAction[], { commandsFor }: FaultSite): string =>
-  commandsFor(undo)
-    .map((command) => `(\n${command.script}\n) || exit`)
-    .join("\n");
+/** Each command has a subshell, and the first failure ends the undo. `||` right after it would turn `set -e` off. */
+function undoText(undo: readonly HostAction[], { commandsFor }: FaultSite): string {
+  const parts = commandsFor(undo).map((command) => `(\n${command.script}\n)\n[ $? = 0 ] || exit 1`);
+  return [scriptText("host/faults/begin-undo.sh"), ...parts].join("\n");
+}
 
 const tableOf = (port: number): string => quote(`quorate_drill_${port}`);
 
