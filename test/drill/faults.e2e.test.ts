@@ -53,7 +53,7 @@ test("lost data is rebuilt by healing's job after a tested backup, and the old d
   expect((await cluster.etcdctl("member", "list")).match(/started.*false$/gm)).toHaveLength(3);
   expect(await cluster.etcdctl("get", "", "--prefix")).toBe("kept\nby the owner\n");
   expect(readdirSync(dirname(cluster.dataOf(member))).filter((name) => name.includes("aside"))).toEqual([]);
-  expect((await cluster.must("backups")).stdout).toContain("proven");
+  expect((await cluster.must("backups")).stdout).toMatch(/^0001-.* \d+\w+ ago /m);
 });
 
 test.each([

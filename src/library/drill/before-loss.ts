@@ -1,5 +1,5 @@
 /** What lose-data and lose-host do before their fault. Each throws QuorateError, and there is then no fault. */
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { errorOf } from "../../data/backup/failure.js";
 import { closedPort } from "../../use-cases/heal/spare-ports.js";
@@ -11,7 +11,9 @@ import { rehearse } from "../rehearse/rehearse.js";
 
 /** @returns the backup's name */
 export async function takeTestedBackup(context: Context, options: JobOptions): Promise<string> {
-  const { verified, problems } = await backup(context, { ...options, verify: true });
+  const { verified, problems } = await backup(context, { ...options, verify: true }).catch((error: unknown) => {
+    throw error instanceof QuorateErrors ? error.problems[0] : error;
+  });
   if (verified !== undefined && verified.proven.length > 0) return verified.name;
   const [problem] = problems;
   throw problem ? errorOf(problem) : new QuorateError("E_DRILL", "no backup has passed a test restore");

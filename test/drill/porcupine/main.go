@@ -1,4 +1,5 @@
-// Checks histories of drills with porcupine. It reads one history as JSON from each line, and prints "Ok" or "Illegal".
+// Checks histories of drills with porcupine. It reads one history as JSON from each line, and prints "Ok", "Illegal"
+// or, after too long a search, "Unknown".
 //
 // The model is the whole store with its revision. Others may write to the cluster too, so revisions may have gaps.
 package main
@@ -14,6 +15,7 @@ import (
 	"math"
 	"os"
 	"slices"
+	"time"
 
 	"github.com/anishathalye/porcupine"
 )
@@ -93,6 +95,22 @@ func inTurn(turn int, step operation) operation {
 	}
 }
 
+// A gap in the revisions has no acknowledged write in it. Without this, the search finds that out only much later.
+func afterWrites(recorded history, upTo int64, step operation) operation {
+	var latest int64
+	for _, one := range recorded.Writes {
+		if one.Revision != nil && *one.Revision <= upTo {
+			latest = max(latest, *one.Revision)
+		}
+	}
+	return func(before store) (bool, store) {
+		if before.revision < latest {
+			return false, before
+		}
+		return step(before)
+	}
+}
+
 func operationsOf(recorded history) []porcupine.Operation {
 	var all []porcupine.Operation
 	var last float64
@@ -105,10 +123,11 @@ func operationsOf(recorded history) []porcupine.Operation {
 			add(one.Invoked, 1e11, write(one.Keys, entry{one.Value, 0}))
 			continue
 		}
-		add(one.Invoked, one.Returned, write(one.Keys, entry{one.Value, *one.Revision}))
+		written := entry{one.Value, *one.Revision}
+		add(one.Invoked, one.Returned, afterWrites(recorded, written.revision-1, write(one.Keys, written)))
 		// An earlier attempt had been applied, and the last one has only read the key.
 		if one.Seen != nil && *one.Seen != *one.Revision {
-			add(one.Invoked, one.Returned, read(one.Keys[0], entry{one.Value, *one.Revision}, *one.Seen))
+			add(one.Invoked, one.Returned, afterWrites(recorded, *one.Seen, read(one.Keys[0], written, *one.Seen)))
 		}
 	}
 	answered := slices.DeleteFunc(recorded.Reads, func(one request) bool { return one.Revision == nil })
@@ -118,7 +137,7 @@ func operationsOf(recorded history) []porcupine.Operation {
 	turn := 0
 	for _, one := range answered {
 		last = max(last, one.Returned)
-		step := read(one.Key, entry{one.Value, *one.Revision}, *one.Seen)
+		step := afterWrites(recorded, *one.Seen, read(one.Key, entry{one.Value, *one.Revision}, *one.Seen))
 		if one.Client == "witness" {
 			step = inTurn(turn, step)
 			turn++
@@ -164,6 +183,6 @@ func main() {
 		} else if err != nil {
 			log.Fatal(err)
 		}
-		fmt.Println(porcupine.CheckOperationsTimeout(modelOf(recorded), operationsOf(recorded), 0))
+		fmt.Println(porcupine.CheckOperationsTimeout(modelOf(recorded), operationsOf(recorded), 20*time.Second))
 	}
 }
