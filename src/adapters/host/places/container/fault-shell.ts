@@ -36,6 +36,7 @@ export class FaultShell {
   readonly #helper: HelperContainer;
   readonly #host: ShellHost;
   #shell: Shell | undefined;
+  #mayBePending = false;
 
   constructor(
     { name, place }: { readonly name: string; readonly place: ContainerPlace },
@@ -54,7 +55,9 @@ export class FaultShell {
   async act(actions: readonly FaultAction[]): Promise<void> {
     const translated = actions.flatMap((action) => this.#translated(action));
     if (this.#shell === undefined || this.#shell.ended !== undefined) await this.#start();
+    this.#mayBePending ||= actions.some((action) => action.do === "schedule-undo");
     await this.#host.act(translated);
+    if (actions.some((action) => action.do === "undo-now" || action.do === "cancel-undo")) this.#mayBePending = false;
   }
 
   /** A helper with a pending undo ends by itself. Never rejects. */
@@ -63,7 +66,9 @@ export class FaultShell {
     const asked = await this.#shell.run({ script: `[ ! -d ${pending} ]` }).catch(() => undefined);
     await this.#host.close();
     this.#shell = undefined;
-    if (asked?.status === 0) await this.#helper.remove().catch(() => undefined);
+    // Without an answer it has ended for lack of work, or cannot be reached.
+    const isIdle = asked === undefined ? !this.#mayBePending : asked.status === 0;
+    if (isIdle) await this.#helper.remove().catch(() => undefined);
   }
 
   async #start(): Promise<void> {
