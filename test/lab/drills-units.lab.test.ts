@@ -1,4 +1,4 @@
-/** Drills on other people's units, without a cluster file. */
+/** Drills on other people's units and containers, without a cluster file. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.js";
 import { expectNoTraces, verdictsIn } from "./drill-traces.js";
@@ -10,7 +10,7 @@ import { Shell } from "./set-ups/shell.js";
 
 describe.each([
   ["the tutorial's unit", tutorial],
-  ["a unit with `docker run`", dockerRun],
+  ["containers of `docker run`", dockerRun],
 ])("%s", (_, setUp) => {
   let cluster: SetUpCluster;
   beforeAll(async () => {
