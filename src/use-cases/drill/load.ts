@@ -38,6 +38,8 @@ export async function startLoad(
     prefix: `${drillPrefix}${run}/`,
     attempt: Math.max(500, electionMs / 2),
     overall,
+    // A leader that wakes takes a lease for expired whose TTL is shorter than its freeze.
+    leaseSeconds: overall / 1_000,
     witness: witnessed === undefined ? undefined : { url: witnessed, deadline: overall },
   });
 }

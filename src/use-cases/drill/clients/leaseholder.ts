@@ -2,11 +2,11 @@
 import { pause, request, type ClientSet } from "./client-set.js";
 import { leaseKey } from "./keys.js";
 
-/** Seconds, and milliseconds between keep-alives: four in a row may fail. */
-const ttl = 10n;
+/** Milliseconds between keep-alives: with the usual TTL, four in a row may fail. */
 const interval = 2_000;
 
-export async function holdLease(set: ClientSet): Promise<void> {
+export async function holdLease(set: ClientSet, seconds = 10): Promise<void> {
+  const ttl = BigInt(Math.ceil(seconds));
   const key = leaseKey(set.prefix);
   // The client chooses the ID, so that the request can be sent twice.
   const id = BigInt(Date.now()) * 4096n + BigInt(Math.floor(Math.random() * 4096));

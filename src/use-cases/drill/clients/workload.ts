@@ -45,6 +45,8 @@ export interface WorkloadOptions {
   readonly prefix?: string;
   /** Number of operations, of about 300 bytes each, after which the clients stop. Default: 400 000. */
   readonly operations?: number;
+  /** The TTL of the lease that is kept alive. Default: 10. */
+  readonly leaseSeconds?: number;
   /** A further reader, of one member alone. */
   readonly witness?: WitnessOptions | undefined;
 }
@@ -90,7 +92,7 @@ export async function startWorkload(options: WorkloadOptions): Promise<Workload>
   const clients = Promise.all([
     ...writers.map((writer, index) => write(at(index), writer)),
     ...readers.map((reader, index) => read(at(index), reader, keys, index * 3)),
-    holdLease(set),
+    holdLease(set, options.leaseSeconds),
     watched && witness(set, { url: watched.url, client: options.open(watched.url) }, keys, watched.deadline),
   ]);
   clients.catch(() => undefined); // finish() reports the error
