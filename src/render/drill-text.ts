@@ -16,6 +16,9 @@ export function drillFigures(drill: DrillReport): (readonly [string, string])[] 
   const electionMs = electionMsOf(drill);
   const timeout = electionMs === undefined ? "" : `; election timeout: ${elapsed(electionMs)}`;
   const { fullStrengthMs, spare } = drill;
+  const ofSpare = spare === undefined ? [] : [["new member", `${spare.name} at ${spare.endpoint}`] as const];
+  if (drill.controlStallMs === undefined && drill.writes === 0)
+    return [["run", drill.run], ["clients", "nothing of them was recorded"], ...ofSpare];
   return [
     ["run", drill.run],
     ["longest stall", `${stall(drill.longestStallMs)} (before the fault: ${stall(drill.controlStallMs)}${timeout})`],
@@ -25,7 +28,7 @@ export function drillFigures(drill: DrillReport): (readonly [string, string])[] 
     ["writes", `${drill.writes} acknowledged, ${drill.lost} lost`],
     ["reads", `${drill.reads}, and ${drill.watchEvents} watch events`],
     ["requests", `${drill.retried} retried, ${drill.failed} failed`],
-    ...(spare === undefined ? [] : [["new member", `${spare.name} at ${spare.endpoint}`] as const]),
+    ...ofSpare,
   ];
 }
 

@@ -1,4 +1,6 @@
 /** A freeze, a loss and a stale proxy on real members of this machine. The last tests use the histories of the first. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -9,6 +11,7 @@ import type { History } from "../../src/use-cases/drill/history.js";
 import { demandDescribed } from "../cli/output.js";
 import { said } from "../cli/quorate.js";
 import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { until } from "../support/until.js";
 import { clientOptions } from "../workload/child.js";
 import { randomFrom } from "../workload/model-history.js";
 import { mutations } from "../workload/mutations.js";
@@ -54,6 +57,19 @@ test("lost data is rebuilt by healing's job after a tested backup, and the old d
   expect(await cluster.etcdctl("get", "", "--prefix")).toBe("kept\nby the owner\n");
   expect(readdirSync(dirname(cluster.dataOf(member))).filter((name) => name.includes("aside"))).toEqual([]);
   expect((await cluster.must("backups")).stdout).toMatch(/^0001-.* \d+\w+ ago /m);
+});
+
+test("Ctrl-C ends a freeze early, and the report says so", async () => {
+  const state = join(cluster.dataOf(await cluster.nameOf("leader")), "..", "state");
+  const pid = Number.parseInt(readFileSync(join(state, "etcd.pid"), "utf8"), 10);
+  const isFrozen = () => /\) T /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
+  const { main, folder: cwd, env } = cluster;
+  const child = spawn(process.execPath, [main, "drill", "freeze-leader", ...consent], { cwd, env, stdio: "ignore" });
+  const ended = once(child, "exit");
+  await until(isFrozen, 90_000).finally(() => child.kill("SIGINT"));
+  expect([(await ended)[0], isFrozen()]).toEqual([130, false]);
+  const { verdict, findings } = await lastReport();
+  expect([verdict, JSON.stringify(findings)]).toEqual(["inconclusive", expect.stringContaining("was interrupted")]);
 });
 
 test.each([

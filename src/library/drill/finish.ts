@@ -3,7 +3,9 @@ import type { DrillReport, Loss } from "../../adapters/records/drill-report.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { runName } from "../../engine/apply/apply.js";
 import { holderOf, takeLock } from "../../engine/apply/lock.js";
+import { firstOf } from "../../engine/plan/rules/reliable-members.js";
 import { recordDrill } from "../../use-cases/drill/drill.js";
+import { removeDrillKeys } from "../../use-cases/drill/load.js";
 import { finishedReport, isUnfinished } from "../../use-cases/drill/report.js";
 import { untilHealthy } from "../../use-cases/drill/until-healthy.js";
 import type { HealAction } from "../../use-cases/heal/decision.js";
@@ -26,14 +28,13 @@ export async function finishLast(
   site: HostSite,
   options: ChangeOptions,
 ): Promise<Finished | undefined> {
-  const { spec, world } = site;
+  const { world } = site;
   const [last] = await world.ledger.drills();
   if (last === undefined || last.fault === "transfer-leadership") return undefined;
   const { member, openLoss: loss } = last;
   if (loss === undefined && !isUnfinished(last)) return undefined;
   const isRemoved = loss !== undefined && (await isListed(site, loss)) === false;
-  const isKnown = spec.members.some(({ name }) => name === member);
-  if (isKnown) await endOnHost(context, site, member, isRemoved ? "cancel-undo" : "undo-now");
+  await tidyUp(context, site, member, isRemoved ? "cancel-undo" : "undo-now");
   if (loss !== undefined && isRemoved) return finishRepair(context, site, { last, loss }, options);
   options.onEvent?.({ type: "finishing-drill", text: `The last drill did not end; waiting until ${member} serves.` });
   const isBack = await untilHealthy(site, options.signal);
@@ -41,17 +42,21 @@ export async function finishLast(
   return undefined;
 }
 
-async function endOnHost(
+/** A drill that still runs has the lock of every host, so one of them is enough. */
+async function tidyUp(
   { command }: Context,
-  { world }: HostSite,
+  { spec, world }: HostSite,
   member: string,
   how: "undo-now" | "cancel-undo",
 ): Promise<void> {
-  const host = world.host(member);
+  const isKnown = spec.members.some(({ name }) => name === member);
+  const host = world.host(isKnown ? member : firstOf(spec));
   const now = world.clock.now();
   const lock = await takeLock([host], holderOf(command, runName(now), now));
   try {
-    await host.act([{ do: how }]);
+    if (isKnown) await host.act([{ do: how }]);
+    const urls = spec.members.flatMap(({ name, client }) => (name === member ? [] : client.url));
+    await removeDrillKeys(world.cluster, urls);
   } catch (error) {
     // No fault has begun in a place that cannot have one.
     if (!(error instanceof QuorateError) || error.code !== "E_DRILL_PLACE") throw error;

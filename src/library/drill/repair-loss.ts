@@ -87,7 +87,13 @@ async function attempt(context: Context, action: HealAction, repair: LossRepair)
   }
   try {
     const { signal, confirm } = repair;
-    const result = await runAction({ ...context, decide }, action, { signal, confirm, onEvent, checkHealth: false });
+    const command = `${context.command} (healing: ${titleOf(action)})`;
+    const result = await runAction({ ...context, command, decide }, action, {
+      signal,
+      confirm,
+      onEvent,
+      checkHealth: false,
+    });
     return { result, failure: objection ?? failureOf(result, action) };
   } catch (error) {
     if (!(error instanceof QuorateError) || error.code === "E_NOT_CONFIRMED") throw error;

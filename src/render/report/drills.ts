@@ -51,7 +51,7 @@ function overview({ drills, leftOut, isWhole }: DrillSeries): Markup {
     Verdict: ({ verdict }) => status(verdict),
     "Longest stall": ({ longestStallMs }) => timeOr(longestStallMs, "–"),
     "Full strength after": ({ fullStrengthMs }) => timeOr(fullStrengthMs, "–"),
-    "Writes lost": ({ writes, lost }) => `${lost} of ${writes}`,
+    "Writes lost": ({ writes, lost }) => (writes === 0 ? "–" : `${lost} of ${writes}`),
   });
   return card(drillsSummary(drills, leftOut, isWhole), rows);
 }

@@ -24,7 +24,7 @@ export function concluded(ended: Ended): DrillReport {
   const { subject, history, span, strongAt, healed, inflicted, openLoss } = ended;
   const hasLapsed = inflicted && subject.fault !== "transfer-leadership";
   const report: DrillReport = {
-    ...reportOf(subject, { ...ended, promises: promisesOf(ended) }),
+    ...reportOf(subject, { ...ended, wasCutShort: span?.isWhole === false, promises: promisesOf(ended) }),
     fullStrengthMs: hasLapsed && span && strongAt !== undefined ? Math.round(strongAt - span.from) : undefined,
     notes: electionsAtReturn(ended),
     members: withSeenPreVote(ended),

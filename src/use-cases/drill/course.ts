@@ -127,8 +127,11 @@ export class Course {
     const result = await running.stages();
     const from = this.#lastStageAt;
     this.seen.span = this.lookout.fault ?? (result.stagesDone > 0 ? { from, to: from, isWhole: true } : undefined);
-    if (result.outcome === "done") this.seen.strongAt = this.#now();
-    return result;
+    if (result.outcome !== "done") return result;
+    this.seen.strongAt = this.#now();
+    if (this.seen.span?.isWhole !== false || this.#options.signal?.aborted !== true) return result;
+    this.seen.doubts.push("the drill was interrupted, which has ended its fault early");
+    return { ...result, outcome: "interrupted" };
   }
 
   async #lose(running: Running): Promise<StagesResult> {

@@ -15,6 +15,7 @@ export interface DrillEvidence {
   readonly troubles: readonly string[];
   /** What could not be observed or done, and is not known to be the cluster's fault. */
   readonly doubts: readonly string[];
+  readonly wasCutShort?: boolean | undefined;
   /** What a second member has had meanwhile. */
   readonly secondTrouble?: string | undefined;
   /** Those of this fault alone. */
@@ -47,10 +48,14 @@ export function reportOf(subject: Subject, evidence: DrillEvidence): DrillReport
     ...(isExcused ? [heldUpDoubt] : []),
     ...unshown.map(({ promised, seen }) => `not shown that ${promised}: ${seen}`),
   ];
+  const unseen =
+    evidence.wasCutShort === true
+      ? `the fault ended before its effect on ${subject.member} was observed`
+      : `the fault was not observed on ${subject.member}`;
   const findings = [
     ...(inflicted
       ? finding("not-recovered", troubles)
-      : finding("no-fault", troubles.length > 0 ? troubles : [`the fault was not observed on ${subject.member}`])),
+      : finding("no-fault", troubles.length > 0 ? troubles : [unseen])),
     ...finding("second-failure", secondTrouble === undefined ? [] : [secondTrouble]),
     ...broken.flatMap(({ id, promised, seen }) => finding(id, [`expected that ${promised}; seen: ${seen}`])),
     ...finding("incomplete", doubts),

@@ -55,7 +55,7 @@ const comesBack: HazardCheck = (context) => {
 /** Healing replaces a host only by a spare of the cluster file. */
 export const hasSpare: HazardCheck = ({ spec, request }) => {
   if (request.fault !== "lose-host" || (spec.heal?.spares.length ?? 0) > 0) return [];
-  const next = "name a host under `heal.spares` in a cluster file, or choose lose-data";
+  const next = "name a host under `heal.spares` in a cluster file with `hosts: ssh`, or choose lose-data";
   return [refuse("E_DRILL_PLACE", undefined, "no spare could take the place of the lost host", next)];
 };
 

@@ -63,7 +63,10 @@ export const loseMember: Rule = (request, now) => {
   if (request.fault === "lose-host")
     return { title: `stop ${member} under load; healing then replaces it with a spare, for good`, steps: [stop] };
   const move = { kind: "move-aside", member, moves: movesOf(request, now, victim) } as const;
-  return { title: `take the data of ${member} away under load; healing then rebuilds it`, steps: [stop, move] };
+  return {
+    title: `take the data of ${member} away under load; healing then removes the member, and adds it again`,
+    steps: [stop, move],
+  };
 };
 
 function transfer(request: PlanRequest, now: Facts, { name: member }: MemberSpec): ProposedStage | undefined {
