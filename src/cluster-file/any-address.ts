@@ -2,3 +2,9 @@
 
 /** Whether a listener at this address listens on every address of its machine. */
 export const isAnyAddress = (host: string): boolean => host === "0.0.0.0" || host === "::";
+
+/** @returns the host without brackets */
+export function addressIn(url: string): { host: string; port: number } {
+  const { hostname, port, protocol } = new URL(url);
+  return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) || (protocol === "https:" ? 443 : 80) };
+}

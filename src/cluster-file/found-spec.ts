@@ -1,5 +1,6 @@
 /** The spec of members that were found, for the plans that repair them. */
 import { posix } from "node:path";
+import { addressIn } from "./any-address.js";
 import type { Connection } from "./connection.js";
 import type { MemberAddresses } from "./machines.js";
 import { resolveConsumers, usualRelease } from "./resolve/resolve.js";
@@ -90,10 +91,4 @@ export function foundMember({ name, clientUrl, peerUrl }: MemberAddresses, paths
 function endpointAt(url: string): Endpoint {
   const { host, port } = addressIn(url);
   return { address: host, port, url, listen: [] };
-}
-
-/** @returns the host without brackets */
-export function addressIn(url: string): { host: string; port: number } {
-  const { hostname, port, protocol } = new URL(url);
-  return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) || (protocol === "https:" ? 443 : 80) };
 }

@@ -3,7 +3,7 @@ import type { Through } from "../adapters/etcd/cluster.js";
 import { openTunnel, type Port, type Tunnel } from "../adapters/host/ssh/tunnel.js";
 import { within } from "../base/time/within.js";
 import type { Connection } from "../cluster-file/connection.js";
-import { addressIn } from "../cluster-file/found-spec.js";
+import { addressIn } from "../cluster-file/any-address.js";
 import type { Machines, MemberAddresses } from "../cluster-file/machines.js";
 import type { HostSpec } from "../cluster-file/spec.js";
 import { openFoundLogin, type FoundLogin } from "./found-trust.js";

@@ -6,8 +6,7 @@ import { ContainerHost } from "../adapters/host/places/container/container-host.
 import { openContainers } from "../adapters/host/places/container/open-containers.js";
 import { invariant } from "../base/errors/errors.js";
 import { within } from "../base/time/within.js";
-import { isAnyAddress } from "../cluster-file/any-address.js";
-import { addressIn } from "../cluster-file/found-spec.js";
+import { addressIn, isAnyAddress } from "../cluster-file/any-address.js";
 import type { Login } from "../cluster-file/login.js";
 import { memberOf } from "../cluster-file/workload-spec.js";
 import type { Workload } from "../cluster-file/workload.js";

@@ -4,7 +4,7 @@
  */
 import { ifEtcdFails, type ListedMember, type Through } from "../adapters/etcd/cluster.js";
 import { openCluster, type ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
-import { addressIn } from "../cluster-file/found-spec.js";
+import { addressIn } from "../cluster-file/any-address.js";
 import type { WorkloadMember } from "../cluster-file/workload.js";
 
 /** Milliseconds. Whoever takes longer is taken for the member, which is then found not responding. */

@@ -1,7 +1,7 @@
 /** Adds the members on other machines to those that were found in containers. */
 import type { Connection } from "../../cluster-file/connection.js";
 import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
-import { addressIn } from "../../cluster-file/found-spec.js";
+import { addressIn } from "../../cluster-file/any-address.js";
 import { addressesOf } from "../../cluster-file/workload-spec.js";
 import { memberListOf, othersIn, type Entry } from "../../use-cases/found/other-members.js";
 import { openClusterApi } from "../../world/open.js";

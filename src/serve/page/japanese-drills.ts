@@ -8,6 +8,7 @@ export const drillWords = {
   broken: "違反",
   "not shown": "未確認",
   "Election timeout": "選出タイムアウト",
+  off: "無効",
   Heartbeat: "ハートビート",
   "Pre-vote": "Pre-vote(事前投票)",
 } as const;

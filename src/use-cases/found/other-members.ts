@@ -1,6 +1,6 @@
 /** Which members a cluster has besides those that were found. They have no place, and are asked through their API. */
 import { ifEtcdFails, isProxyListing, type Cluster, type ListedMember } from "../../adapters/etcd/cluster.js";
-import { addressIn } from "../../cluster-file/found-spec.js";
+import { addressIn } from "../../cluster-file/any-address.js";
 import type { MemberAddresses } from "../../cluster-file/machines.js";
 import { dialable, urlsIn, urlText } from "../adopt/urls.js";
 

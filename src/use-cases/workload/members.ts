@@ -1,9 +1,9 @@
 /** Containers and their settings → members, with their ports and the places of their data. Pure. */
 import { posix } from "node:path";
 import { QuorateError } from "../../base/errors/errors.js";
-import { isAnyAddress } from "../../cluster-file/any-address.js";
+import { addressIn, isAnyAddress } from "../../cluster-file/any-address.js";
 import { initialPeerUrl, isQualifiedFormOf } from "../../cluster-file/flags/listed-peer-url.js";
-import { addressIn, bitnamiNotes } from "../../cluster-file/found-spec.js";
+import { bitnamiNotes } from "../../cluster-file/found-spec.js";
 import { tidy } from "../../cluster-file/spec.js";
 import type { ContainerListener, ContainerStorage, WorkloadMember } from "../../cluster-file/workload.js";
 import { containerName } from "./clusters.js";

@@ -1,7 +1,6 @@
 import type { PeerAddress, PeerTraffic } from "../../../adapters/host/host.js";
-import { isAnyAddress } from "../../../cluster-file/any-address.js";
+import { addressIn, isAnyAddress } from "../../../cluster-file/any-address.js";
 import { electionMsIn, isCut, isLoss, roleFor } from "../../../cluster-file/drill.js";
-import { addressIn } from "../../../cluster-file/found-spec.js";
 import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
 import { factsAbout, type Facts } from "../../observe/facts.js";
 import { isVoter } from "../../observe/quorum.js";
