@@ -16,7 +16,8 @@ import type { HelperContainer, HelperRequest, OpenedContainer } from "./runtime.
 
 const state = "/dev/shm/quorate";
 const pending = quotePath(posix.join(state, "drill"));
-const idleSeconds = 60;
+const marker = quotePath(`${state}-shell`);
+const idleSeconds = 30;
 
 const faultActions: ReadonlySet<HostAction["do"]> = new Set([
   "schedule-undo",
@@ -44,17 +45,21 @@ export class FaultShell {
     request: HelperRequest,
     options: ShellHostOptions,
   ) {
-    const command = ["/bin/sh", "-c", shellScript("host/faults/keep-helper.sh", [pending, idleSeconds])];
+    const command = ["/bin/sh", "-c", shellScript("host/faults/keep-helper.sh", [pending, idleSeconds, marker])];
     this.#name = name;
     this.#place = place;
     this.#helper = container.helper({ ...request, privileged: { command } });
-    this.#host = new ShellHost(name, () => (this.#shell = this.#helper.openShell()), { ...options, state });
+    this.#host = new ShellHost(name, () => (this.#shell ??= this.#helper.openShell()), { ...options, state });
   }
 
   /** @throws QuorateError E_DRILL_PLACE, E_CONTAINER, E_HOST_* */
   async act(actions: readonly FaultAction[]): Promise<void> {
     const translated = actions.flatMap((action) => this.#translated(action));
-    if (this.#shell === undefined || this.#shell.ended !== undefined) await this.#start();
+    if (this.#shell === undefined || this.#shell.ended !== undefined) {
+      await this.#start();
+      this.#shell = this.#helper.openShell();
+      await this.#shell.run({ script: `: >${marker}.$$` });
+    }
     this.#mayBePending ||= actions.some((action) => action.do === "schedule-undo");
     await this.#host.act(translated);
     if (actions.some((action) => action.do === "undo-now" || action.do === "cancel-undo")) this.#mayBePending = false;
@@ -64,9 +69,9 @@ export class FaultShell {
   async close(): Promise<void> {
     if (this.#shell === undefined) return;
     const asked = await this.#shell.run({ script: `[ ! -d ${pending} ]` }).catch(() => undefined);
-    await this.#host.close();
+    await this.#shell.close();
     this.#shell = undefined;
-    // Without an answer it has ended for lack of work, or cannot be reached.
+    // Without an answer, this run knows only of its own undo.
     const isIdle = asked === undefined ? !this.#mayBePending : asked.status === 0;
     if (isIdle) await this.#helper.remove().catch(() => undefined);
   }
