@@ -53,7 +53,7 @@ export function tasksAfter(replacements: readonly Replacement[]): string {
 export function outdatedFile({ file, replacements = [] }: Spec): QuorateError | undefined {
   if (replacements.length === 0) return undefined;
   const done = replacements.map(({ member, spare, at }) => `${member} by ${spare.name} (${spare.address}) at ${at}`);
-  return new QuorateError("E_REPLACED", `\`quorate serve\` has replaced ${done.join(", and ")}; the file is older`, {
+  return new QuorateError("E_REPLACED", `healing has replaced ${done.join(", and ")}; the file is older`, {
     where: file,
     next: fileChange(replacements),
   });
