@@ -147,6 +147,11 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   disable: ({ supervisor }) => supervisor.disable(),
   start: ({ supervisor }, { unit }) => supervisor.start(unit),
   stop: ({ supervisor }) => supervisor.stop(),
+  kill: ({ supervisor, kubelet }, { unit }) => {
+    if (kubelet !== undefined) return kubelet.crash();
+    supervisor.stop();
+    supervisor.start(unit);
+  },
   revive: ({ supervisor, kubelet }, { unit }) => (kubelet === undefined ? supervisor.start(unit) : undefined),
   append: ({ files }, { path, text }) => {
     const before = files.text(path) ?? "";
@@ -218,6 +223,7 @@ export function describeAction(action: HostAction): string {
     case "enable":
     case "disable":
     case "start":
+    case "kill":
     case "revive":
     case "stop":
       return `${action.do} ${action.unit}`;

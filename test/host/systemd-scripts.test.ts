@@ -21,6 +21,7 @@ function runActions(actions: readonly HostAction[], answers = ""): string[] {
   writeFileSync(log, "");
   const programs = {
     systemctl: `echo "$*" >>"$CALLS"; case $* in ${answers} esac`,
+    "systemd-run": 'while [ "$1" != /bin/sh ]; do shift; done; exec "$@"',
   };
   for (const [name, text] of Object.entries(programs))
     writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
@@ -79,6 +80,14 @@ it("gives a stop a timeout longer than its grace period", () => {
   expect(
     commandsFor([{ do: "stop", unit: "etcd", graceSeconds: 300 }], { service, state: folder })[0]?.timeoutMs,
   ).toBeGreaterThan(300_000);
+});
+
+it("kills a unit and starts it again without stopping it", () => {
+  expect(runActions([{ do: "kill", unit: "etcd", downSeconds: 0 }])).toEqual([
+    "kill --signal=KILL etcd.service",
+    "reset-failed etcd.service",
+    "start --no-block etcd.service",
+  ]);
 });
 
 it("starts a killed unit again without stopping it", () => {

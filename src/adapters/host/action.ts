@@ -152,6 +152,8 @@ export type HostAction =
   | { readonly do: "stop"; readonly unit: string; readonly graceSeconds: number; readonly isFinal?: boolean }
   /** Fail where "stop", or the "start" after it, would be refused. Changes nothing. */
   | { readonly do: "try-stop"; readonly unit: string }
+  /** @deprecated Use "schedule-undo" with "revive", and "signal". SIGKILL, and a start after that time at the latest. */
+  | { readonly do: "kill"; readonly unit: string; readonly downSeconds: number }
   /** Start a member whose process was killed, unless its supervisor does so, or it was stopped on purpose since. */
   | { readonly do: "revive"; readonly unit: string }
   /** Stop the API server, the controller manager and the scheduler of a node, also beyond a reboot. */

@@ -47,7 +47,7 @@ export interface ApplyOptions<C extends Connection = Spec, W extends RunWorld = 
   /** Aborting ends the run after the current stage; a later run can continue from there. */
   readonly signal?: AbortSignal;
   /** Wraps the stages in other work under the same lock, such as the clients of a drill. */
-  readonly around?: (stages: () => Promise<StagesResult>, run: string, emit: Emit) => Promise<StagesResult>;
+  readonly around?: (stages: () => Promise<StagesResult>, run: string, emit?: Emit) => Promise<StagesResult>;
   /** Has the last word on how the run ends, before the journal records that. */
   readonly conclude?: (ended: Ending & Pick<Report, "run" | "deviations">) => Promise<Ending>;
   /** Take over the lock if another run holds it. */

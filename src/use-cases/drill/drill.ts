@@ -52,7 +52,7 @@ export async function applyDrill(options: ApplyPlanOptions, healing?: Healing): 
       course.run({
         run,
         stages,
-        note: (message) => emit({ type: "waiting", message }),
+        note: (message) => emit?.({ type: "waiting", message }),
         record: () => recordDrill(world.ledger, { ...unfinishedReport(subjectOf(run)), openLoss: seen.openLoss }),
       }),
     async conclude(ended) {

@@ -147,6 +147,7 @@ function commandFor(
     case "start":
     case "stop":
     case "try-stop":
+    case "kill":
     case "revive":
     case "stop-control-plane":
     case "start-control-plane":

@@ -40,6 +40,8 @@ export interface Controls {
   stop(action: ActionOf<"stop">, context: ControlContext): Control;
   /** Absent where nothing but quorate decides whether the member stops and starts. */
   tryStop?(action: ActionOf<"try-stop">): Control;
+  /** For programs of earlier releases, in the places that those could kill. */
+  kill?(action: ActionOf<"kill">, context: ControlContext): Control;
   /** Absent where the supervisor always does that by itself. */
   revive?(action: ActionOf<"revive">, context: ControlContext): Control;
   /** Its hosts usually have systemd, which can keep a process of quorate's beyond the login. */

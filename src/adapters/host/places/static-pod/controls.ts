@@ -32,6 +32,7 @@ export const controls: Controls = {
     args: [tenths(graceSeconds), ...etcdArguments(unitPath)],
     timeoutMs: timeoutAfter(graceSeconds),
   }),
+  kill: (_action, { unitPath }) => ({ intent: "kill etcd", file: `${folder}/kill.sh`, args: [quotePath(unitPath)] }),
   hasSystemd: true,
   trial() {
     invariant(false, "a static pod is not tried, since its manifest does not change");
