@@ -1,5 +1,7 @@
 /** Asks healing's policy about the member that a drill has lost, as `serve` would, but without the grace period. */
 import { noHealing } from "../../cluster-file/heal.js";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
+import type { Finding } from "../../engine/diagnosis/finding.js";
 import { repairFor } from "../../engine/diagnosis/repair.js";
 import { deadlineOf } from "../../engine/observe/health.js";
 import { wait, type Case, type Decision } from "../../use-cases/heal/decision.js";
@@ -44,9 +46,15 @@ export async function awaitDecision(context: Context, site: HostSite, asking: As
     if (decision.kind === "act" || leaves >= leavesInRow || isOver) return decision;
     if (decision.kind === "wait" && decision.needs === "examination") {
       const { diagnosis, evidence } = await doctor(context, { sampleMs, signal: asking.signal });
-      examined = { repair: repairFor(diagnosis, evidence), at: clock.elapsed() };
+      examined = { repair: repairFor(withoutOwnStop(diagnosis, asking), evidence), at: clock.elapsed() };
     } else await clock.sleep(pauseMs, asking.signal);
   }
+}
+
+/** On kubeadm's node, the drill stops the member by moving its manifests. That is no cause which a person must mend. */
+function withoutOwnStop(diagnosis: Diagnosis, { member }: Asking): Diagnosis {
+  const isOwn = ({ id, members }: Finding): boolean => id === "manifest-stopped" && members.join() === member;
+  return { ...diagnosis, findings: diagnosis.findings.filter((finding) => !isOwn(finding)) };
 }
 
 /** The drill has stopped the member itself, so its host's signs of a person's work do not count. */
