@@ -102,3 +102,30 @@ test.each([
   const evidence = { at: healthy.at, access, sources: [], members, statefulSet, verdict } as never;
   expect(repairFor(diagnose(evidence), evidence)).toMatchObject({ kind, finding: { impact: "down" } });
 });
+
+const began = jsonLine(0, "info", "starting local member");
+const ready = jsonLine(1, "info", "ready to serve client requests");
+const waits = jsonLine(100, "warn", "failed to publish local member to cluster through raft", {
+  error: "etcdserver: request timed out",
+});
+
+test.each([
+  ["has just begun without data", [began], "empty", "restore"],
+  ["has begun without data, and still waits", [began, waits], "empty", "restore"],
+  ["has begun without data, and has served since", [began, ready], "empty", "recover"],
+  ["has begun without data long ago", [began, jsonLine(100, "info", "saved snapshot")], "empty", "recover"],
+  ["waits on its old data", [jsonLine(0, "info", "restarting local member"), waits], "empty", "recover"],
+  ["waits without data, and the others have theirs", [began, waits], "member", "recover"],
+])("held-back pods get a restore only if no volume has a key: pod 0 %s", async (_, lines, content, kind) => {
+  const settings = { "initial-cluster": ["etcd-0", "etcd-1", "etcd-2"].map((pod) => `${pod}=${urlOf(pod)}`).join() };
+  const supervisor = { kind: "kubelet", state: "failed", isHeldBack: true, log: [] };
+  const held = ["etcd-1", "etcd-2"].map((name) => ({
+    name,
+    host: { state: "reached", process: { state: "absent" }, supervisor },
+    data: { path: "/data", content },
+  }));
+  const members = [{ ...(await read(lines.join("\n"))).members[0], name: "etcd-0", settings }, ...held];
+  const access = { ...healthy.access, canRepair: true };
+  const evidence = { at: healthy.at, access, sources: [], members, lastBackup: { at: 0, revision: 9 } } as never;
+  expect(repairFor(diagnose(evidence), evidence)).toMatchObject({ kind, finding: { id: "pod-held-back" } });
+});

@@ -101,6 +101,24 @@ describe("with OrderedReady", () => {
     const ready = ["wait", "statefulset/etcd", "--for=jsonpath={.status.readyReplicas}=3", "--timeout=300s"];
     await place.kubectl(ready);
   });
+
+  test("doctor advises the restore while pod 0 starts on an empty volume, and the others are empty too", async () => {
+    const { place } = scene;
+    await scene.must("backup");
+    const change = (spec: object) => place.kubectl(["patch", "statefulset/etcd", "--patch", JSON.stringify({ spec })]);
+    await change({ replicas: 0 });
+    await place.kubectl(["delete", "pods", "--all", "--now"]);
+    await slowlyUntil("the pods to go", async () => (await place.kubectl(["get", "pods", "--output=name"])) === "");
+    await place.host.must(`find ${place.volumeOf("*")} -mindepth 1 -delete`);
+    // This holds the moment before the second pod is created.
+    await change({ replicas: 3, minReadySeconds: 3_600 });
+    const logOfFirst = () => place.kubectl(["logs", "etcd-0"]).catch(() => "");
+    await slowlyUntil("pod 0 to wait for its peers", async () => (await logOfFirst()).includes("failed to publish"));
+    const examined = await scene.run("doctor", "--json");
+    const [first] = JSON.parse(examined.stdout).diagnosis.findings;
+    expect(first.commands[0].slice(0, 2), said(examined)).toEqual(["quorate", "restore"]);
+    await scene.expectWhole(await scene.must("restore", "--yes"));
+  });
 });
 
 describe("with a stop hook that removes the member", () => {

@@ -4,6 +4,7 @@ import { contextOf } from "../../../platforms/statefulset/pods.js";
 import type { ClusterEvidence, StatefulSetEvidence } from "../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../finding.js";
 import { siteOf } from "../site-of.js";
+import { recoverOrRestore } from "./ending/all-data-gone.js";
 import { isServing } from "./ending/runs.js";
 import { namesIn } from "./of-observed.js";
 import { lackOfQuorum, outageOf } from "./peers/outage.js";
@@ -74,7 +75,7 @@ const podHeldBack: Judge = {
         certainty: "certain",
         what: `the StatefulSet creates no pod for ${namesText(members)} until the pods before are ready`,
         evidence: ["its podManagementPolicy is OrderedReady"],
-        remedies: [{ kind: "recover" }],
+        remedies: [recoverOrRestore(evidence)],
       },
     ];
   },

@@ -4,7 +4,7 @@ import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evi
 import type { Judge } from "../../finding.js";
 import { eventsOf } from "../log-events.js";
 import { asFound, fileMembers, installedOf, lacksData, namesIn, silentMembers, type Sighting } from "../of-observed.js";
-import { isAllDataGone } from "./all-data-gone.js";
+import { recoverOrRestore } from "./all-data-gone.js";
 import { findingsOf, type Ending } from "./ending.js";
 import { replaceData, unlessUnmounted } from "./replace-data.js";
 import { lastingEnd } from "./runs.js";
@@ -31,7 +31,7 @@ export const dataMissing: Ending = {
   },
   explain: ({ evidence, member, event }) => {
     const replace: Remedy[] = hasRepairs(evidence.access)
-      ? [isAllDataGone(evidence) ? { kind: "restore" } : { kind: "recover" }]
+      ? [recoverOrRestore(evidence)]
       : replaceData(evidence, member, { id: event?.fields["id"], isEmpty: true });
     return {
       clause: "its data is missing",
