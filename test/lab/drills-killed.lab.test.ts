@@ -75,8 +75,8 @@ test("a host puts its member back by itself when quorate is killed before the re
   expect(await voters(operator)).toEqual(three);
 }, 600_000);
 
-/** 1 to 6 are around the drill's own steps, and the others around those of the repair. */
-const boundaries = explores ? everyPoint(14) : [2, 4, 8, 12, 14];
+/** 1 to 6 are around the drill's own steps, and the others around those of the repair. An even one follows its step. */
+const boundaries = explores ? everyPoint(14) : [2, 4, 8, 10, 12, 14];
 
 test.each(boundaries)(
   "after a kill at boundary %i of lose-data, a second run ends with three voters",
