@@ -17,6 +17,8 @@ function actionText(repair: Repair): string {
       return `start ${namesText(repair.members)}`;
     case "rebuild":
       return `rebuild ${repair.member} from the others`;
+    case "own-data":
+      return `give the data of ${repair.member} to the user that runs etcd, and start it`;
     case "promote":
       return `promote ${repair.member} to a voter`;
     case "renew":

@@ -74,7 +74,17 @@ const finding = text.describe("The ID of the finding that it is for.");
 const repair = z
   .union([
     z.strictObject({
-      kind: z.enum(["start", "rebuild", "promote", "renew", "recover", "restore", "recover-space", "shrink"]),
+      kind: z.enum([
+        "start",
+        "own-data",
+        "rebuild",
+        "promote",
+        "renew",
+        "recover",
+        "restore",
+        "recover-space",
+        "shrink",
+      ]),
       finding,
       mayLoseData: z.boolean(),
       unless: texts.describe("What only a person can rule out."),

@@ -112,6 +112,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "replace-raft-snapshot": () => undefined,
   "exchange-data": exchangeData,
   "return-data": returnData,
+  "own-data": () => undefined,
   "try-exchange": () => undefined,
   "try-stop": () => undefined,
   "try-unit": (_machine, { answer }) => answer(undefined),

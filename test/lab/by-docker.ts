@@ -17,6 +17,8 @@ export interface DockerOptions extends PlaceOptions {
   readonly overSsh?: boolean;
   /** Each member's client port is published on a free port of the host. */
   readonly publish?: boolean;
+  /** Under Compose: etcd runs as this user, who owns the volumes. */
+  readonly user?: string;
 }
 
 export interface DockerLab {
@@ -199,6 +201,12 @@ class ComposeProject extends DockerPlace {
       volumes: Object.fromEntries(this.members.map((member) => [`${member}-data`, {}])),
     };
     await writeFile(join(this.host.root, this.directory, "compose.yaml"), stringify(file));
+    const { user } = this.options;
+    const volumes = quoted(this.members.map((member) => this.volumeOf(member)));
+    if (user !== undefined)
+      await this.host.must(`cd ${this.directory} && docker compose create && chown ${user} ${volumes}`, {
+        timeout: 300_000,
+      });
     const script = `cd ${this.directory} && docker compose up --detach ${isForced ? "--force-recreate" : ""}`;
     await this.host.must(script, { timeout: 300_000 });
   }
@@ -208,6 +216,7 @@ class ComposeProject extends DockerPlace {
     return {
       image: etcdImage(this.version).name,
       restart: "always",
+      user: this.options.user,
       command: this.commandOf(member),
       environment: password === undefined ? undefined : { ETCD_ROOT_PASSWORD: password.replaceAll("$", "$$$$") },
       ports: publish === true ? ["2379"] : undefined,

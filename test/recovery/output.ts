@@ -29,6 +29,7 @@ export const diagnosis = {
     "old-members",
     "damaged-member",
     "member-list",
+    "data-denied",
     "unclear",
   ]),
   survivors: z.array(

@@ -141,6 +141,8 @@ export interface Reachable {
   readonly data: DataFact;
   /** Users that own the folder `member` of the data and the newest file of its log. */
   readonly dataOwners?: readonly string[];
+  /** In a container: one of etcd's files that is another user's, so that etcd's may not read and write it. */
+  readonly deniedPath?: string | undefined;
   /** The owner of the data directory, as numbers; only for a question that names a program. */
   readonly dataIds?: { readonly user: string; readonly group: string };
   /** When `member` was created, in milliseconds since the epoch; absent where the file system does not tell. */

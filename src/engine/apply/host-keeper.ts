@@ -9,6 +9,7 @@ import { questionFor } from "../observe/question.js";
 import { stateOwnerOf } from "../plan/desired.js";
 import { goals } from "../plan/goals/goals.js";
 import type { Plan } from "../plan/plan.js";
+import { kindOf } from "../steps/kinds.js";
 import type { Keeper } from "./keeper.js";
 import { recordKnownMembers, recordMemberList, recordReached, recordUnexpectedMembers } from "./known-members.js";
 import { takeLock } from "./lock.js";
@@ -29,13 +30,17 @@ export function hostKeeper(run: HostRun): Keeper {
     owner: stateOwnerOf(spec),
     async lock(holder) {
       const observed: Record<string, HostObservation> = {};
-      const lock = await takeLock(hosts, holder, {
-        steal: run.steal ?? false,
-        async alongside(host) {
-          observed[host.name] = await host.observe(questionFor(spec, memberNamed(spec, host.name), versions));
-        },
-      });
-      return { observe: () => lock.alongside.then(() => observeLocked(run, observed)), release: lock.release };
+      async function observeHost(host: Host): Promise<void> {
+        observed[host.name] = await host.observe(questionFor(spec, memberNamed(spec, host.name), versions));
+      }
+      const closed = hosts.filter(({ name }) => isOpenedBy(plan, name));
+      const open = hosts.filter((host) => !closed.includes(host));
+      const lock = await takeLock(open, holder, { steal: run.steal ?? false, alongside: observeHost });
+      async function observe(): Promise<Observation> {
+        await Promise.all([lock.alongside, ...closed.map(observeHost)]);
+        return observeLocked(run, observed);
+      }
+      return { observe, release: lock.release };
     },
     async recordStart(observation) {
       const formed = await world.ledger.formed();
@@ -57,6 +62,9 @@ export function hostKeeper(run: HostRun): Keeper {
     },
   };
 }
+
+const isOpenedBy = ({ stages }: Plan, member: string): boolean =>
+  stages.some(({ steps }) => steps.some((step) => step.member === member && kindOf(step).opensHost === true));
 
 async function observeLocked(
   { spec, world, plan }: HostRun,

@@ -230,7 +230,8 @@ function sendJournal(step: Step, { spec, world, journal, watcher }: HostStageCon
   const member = everyone<MemberSpec>(spec).find(({ name }) => name === step.member);
   // The host may be unreachable, for example when that is why its member is removed.
   const isThere = watcher.host(step.member)?.reach === "reachable";
-  const lines = member === undefined || !isThere || kindOf(step).clearsHost === true ? [] : journal.outstanding(member);
+  const { clearsHost = false, opensHost = false } = kindOf(step);
+  const lines = member === undefined || !isThere || clearsHost || opensHost ? [] : journal.outstanding(member);
   return lines.length === 0 ? undefined : world.host(step.member).act(lines);
 }
 

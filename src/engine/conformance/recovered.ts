@@ -10,6 +10,7 @@ import { alarmDeviations } from "./upkeep.js";
 export function recoveryDeviations({ spec, recovered }: Expectation, { observation }: Evidence): Deviation[] {
   const { case: which, members = [], record } = recovered ?? {};
   if (which === "old-members") return members.flatMap((name) => stillRuns(name, observation));
+  if (which === "data-denied") return members.flatMap((name) => stillDenied(name, observation));
   const serving = servingIn(observation.etcd);
   if (which === "stopped")
     return members
@@ -54,4 +55,11 @@ function stillRuns(name: string, observation: Observation): Deviation[] {
   return state === "stopped" && observation.etcd[name]?.state === "silent"
     ? []
     : [deviates(name, "stopped", "it runs")];
+}
+
+function stillDenied(name: string, observation: Observation): Deviation[] {
+  const expected = "data that etcd may open";
+  const host = reachableHost(observation, name);
+  if (host === undefined) return [notSeen(name, expected, "its host cannot be reached")];
+  return host.deniedPath === undefined ? [] : [deviates(name, expected, `another user owns ${host.deniedPath}`)];
 }

@@ -1,9 +1,10 @@
 /** Which of a diagnosis's remedies quorate can carry out itself, or why it does not act. Pure. */
 import type { Remedy } from "../../base/errors/remedy.js";
+import { userIdOf } from "../../platforms/plain/owner.js";
 import { keeps } from "../../platforms/platform.js";
 import type { Diagnosis } from "./diagnosis.js";
 import { hasRepairs } from "./evidence/access.js";
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
 import type { Finding } from "./finding.js";
 import { isEmpty } from "./judges/copies.js";
 import { othersOf } from "./judges/ending/others.js";
@@ -21,6 +22,8 @@ export type RepairAction =
    * takes a member that is emptied or removed.
    */
   | { readonly kind: "rebuild"; readonly member: string; readonly job: "rebuild" | "recover" }
+  /** The data of a member in a container is given to the user that runs etcd, and the member is started. */
+  | { readonly kind: "own-data"; readonly member: string }
   /** A learner becomes a voter. */
   | { readonly kind: "promote"; readonly member: string }
   /** Certificates that quorate can issue have expired. */
@@ -138,6 +141,8 @@ function actionOf(
       return { kind: "start", members: remedy.members.length === 0 ? members : remedy.members };
     case "replace-member":
       return { kind: "rebuild", member: remedy.member, job: "rebuild" };
+    case "own-data":
+      return canOwnData(memberNamed(evidence, remedy.member)) ? { kind: "own-data", member: remedy.member } : undefined;
     case "promote-member":
       return { kind: "promote", member: remedy.member };
     case "renew-certificates":
@@ -164,6 +169,13 @@ function actionOf(
     default:
       return undefined;
   }
+}
+
+/** Its engine names etcd's user, and its helper has not found the directory empty. */
+function canOwnData(member: MemberEvidence): boolean {
+  const content = member.data?.content;
+  const isUserKnown = member.origin?.isFromRuntime === true && userIdOf(member) !== undefined;
+  return isUserKnown && (content === "unreadable" || content === "member");
 }
 
 const canRenew = (evidence: ClusterEvidence): boolean =>
@@ -195,6 +207,7 @@ function isWarranted(
   switch (action.kind) {
     // The job reads every member's files, and acts on what it finds there.
     case "start":
+    case "own-data":
     case "promote":
     case "recover":
       return certainty === "likely";

@@ -172,6 +172,7 @@ type HostFacts = Pick<
   | keyof typeof unknownHost
   | "sharedWith"
   | "occupied"
+  | "dataDenied"
   | "mount"
   | "mountPoints"
   | "markedElsewhere"
@@ -209,6 +210,7 @@ function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachab
     setAside: readMarker(host.marker)?.adopted?.dropIns,
     data: isFounder(observation.etcd[member.name]) ? "foreign" : dataFact(host, up, clusterId, listing),
     ...(isOccupied(member, host, clusterId, isFormed) && { occupied: true }),
+    ...(host.deniedPath !== undefined && { dataDenied: true }),
     mount: mountsOf(member, host).mount,
     ...mountPointsOn(member, host),
     marker: readMarker(host.marker) === undefined ? "no" : "yes",

@@ -142,6 +142,8 @@ export interface MemberFacts {
   /** Drop-ins of the adopted unit, which quorate sets aside when it installs its own; absent when there were none. */
   readonly setAside?: readonly string[] | undefined;
   readonly data: "absent" | "ours" | "foreign" | "unknown";
+  /** In a container, another user owns files of its data, so that etcd cannot open them; else absent. */
+  readonly dataDenied?: true | undefined;
   /** With foreign data: the other member whose data that is. */
   readonly dataOf?: string | undefined;
   /** Another cluster, or an etcd that quorate did not install, uses the member's paths. */

@@ -8,6 +8,7 @@ import { servingIn } from "../observe/observation.js";
 import { isLive, isVoter, quorumOf } from "../observe/quorum.js";
 import { isFenced } from "../observe/recovery-record.js";
 import type { World } from "../../world/world.js";
+import { deniedData } from "./denied-data.js";
 import { unclear, type Diagnosed, type Diagnosis, type Objection } from "./diagnosis.js";
 import { askAboutFork } from "./forks.js";
 import { obstacles } from "./obstacles.js";
@@ -21,6 +22,8 @@ import { withoutQuorum } from "./without-quorum.js";
 
 /** @throws QuorateError E_HOST_* when a host fails while its files are read, E_SNAPSHOT */
 export async function diagnose(situation: Situation, world: World): Promise<Diagnosed> {
+  const denied = deniedData(situation);
+  if (denied !== undefined) return { diagnosis: denied, survivors: [] };
   const blocked = obstacles(situation);
   const plain =
     blocked.length > 0

@@ -20,7 +20,8 @@ export interface Diagnosis {
   /**
    * unfinished: an earlier recovery is continued. stopped: members with sound data only need a start. old-members:
    * members from before a recovery are back. damaged-member: one member is rebuilt from the others. member-list: the
-   * members are not those of the cluster file. unclear: nothing may be done.
+   * members are not those of the cluster file. data-denied: the data belongs to another user than etcd's. unclear:
+   * nothing may be done.
    */
   readonly case:
     | "healthy"
@@ -30,6 +31,7 @@ export interface Diagnosis {
     | "old-members"
     | "damaged-member"
     | "member-list"
+    | "data-denied"
     | "unclear";
   /** The finding and its remedy, in sentences. */
   readonly summary: string;
@@ -37,6 +39,8 @@ export interface Diagnosis {
   readonly members: readonly string[];
   /** By member to start: what its unit starts. */
   readonly units?: Readonly<Record<string, Record<"config" | "version", string | undefined>>>;
+  /** By member whose data is denied: the user that runs etcd, as UID or UID:GID. */
+  readonly users?: Readonly<Record<string, string>>;
   readonly objections?: readonly Objection[];
   readonly choice?: Choice;
   /** The record that is begun or continued. */

@@ -24,6 +24,7 @@ export { killMember } from "./kill-member.js";
 export { markMember } from "./mark-member.js";
 export { moveAside } from "./move-aside.js";
 export { moveLeader } from "./move-leader.js";
+export { ownData } from "./own-data.js";
 export { prepareHost } from "./prepare-host.js";
 export { promoteMember } from "./promote-member.js";
 export { proveTrust } from "./prove-trust.js";

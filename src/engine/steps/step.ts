@@ -131,6 +131,8 @@ export interface StepKind<S extends StepBase, G = undefined> {
   fault?(step: S, spec: Spec): FaultActions;
   /** The step leaves nothing of quorate on the host, so the journal is not copied there. */
   readonly clearsHost?: true;
+  /** quorate cannot write on the host before the step, so the run does not lock it, and sends its journal afterwards. */
+  readonly opensHost?: true;
   /** The peer URL that the member has left, with all its data, after the step. */
   vacates?(step: S): string | undefined;
   /** The restart to revert if the member fails after this step. When absent, a failed member is left as it is. */

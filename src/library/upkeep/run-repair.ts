@@ -38,6 +38,7 @@ export async function runRepair(caller: Context, repair: Repair, given: RepairOp
   const options = { ...given, confirm: consentTo(context, repair, given) };
   switch (repair.kind) {
     case "start":
+    case "own-data":
     case "promote":
     case "recover":
       return byRecover(context, repair, options);
@@ -72,11 +73,14 @@ const decideOn =
   (prepared) =>
     decide(prepared.kind === "plan" ? { ...prepared, question: questionFor(repair, prepared.question) } : prepared);
 
+/** These need no copy. */
+const leavingKeys: readonly Repair["kind"][] = ["start", "own-data", "renew"];
+
 /** The copy is taken only once there is a plan to ask about. */
 function consentTo(context: Context, repair: Repair, options: RepairOptions): (question: Question) => Promise<true> {
   let copying: Promise<void> | undefined;
   return async (question) => {
-    if (repair.kind !== "start" && repair.kind !== "renew") await (copying ??= saveCopy(context, repair, options));
+    if (!leavingKeys.includes(repair.kind)) await (copying ??= saveCopy(context, repair, options));
     await obtainConsent(options, questionFor(repair, question));
     return true;
   };
@@ -101,7 +105,7 @@ async function saveCopy(context: Context, { finding }: Repair, options: RepairOp
 function byRecover(context: Context, repair: Repair, options: RepairOptions): Promise<ChangeResult> {
   return recoverChosen(context, options, {
     endsBefore: ({ recovery }) =>
-      recovery.diagnosis.case === "healthy" ? isAllWell(recovery) : repair.kind !== "recover",
+      recovery.diagnosis.case === "healthy" ? isAllWell(recovery) : !goesOnWith(recovery.diagnosis, repair),
     check({ recovery: { diagnosis } }) {
       if (options.exactly !== true || diagnosis.case === "healthy" || isMeant(diagnosis, repair)) return;
       throw new QuorateError("E_CHANGED", "the members' files show another trouble than the examination did", {
@@ -112,10 +116,14 @@ function byRecover(context: Context, repair: Repair, options: RepairOptions): Pr
   });
 }
 
+const goesOnWith = ({ case: trouble }: Diagnosis, { kind }: Repair): boolean =>
+  kind === "recover" || (kind === "own-data" && trouble === "stopped");
+
 /** "unclear" changes nothing, and its refusal says why. */
 function isMeant({ case: trouble, members }: Diagnosis, repair: Repair): boolean {
   if (trouble === "unclear" || repair.kind === "recover") return true;
   if (repair.kind === "start") return trouble === "stopped" && members.every((name) => repair.members.includes(name));
+  if (repair.kind === "own-data") return trouble === "data-denied" || trouble === "stopped";
   const isOfMember = repair.kind === "rebuild" || repair.kind === "promote";
   return isOfMember && trouble === "damaged-member" && members.every((name) => name === repair.member);
 }

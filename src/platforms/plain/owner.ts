@@ -11,8 +11,10 @@ export function ownerCommands({ directory, isMissing }: RemedyOf<"own-data">, us
 }
 
 /** Another image does not know its users' names. Where root is refused, a start script has changed the user. */
-export const numericUser = ({ origin }: SiteMember): Word =>
-  known(/^[1-9]\d*(?::\d+)?$/.exec(origin?.user ?? "")?.[0], "UID");
+export const userIdOf = ({ origin }: Pick<SiteMember, "origin">): string | undefined =>
+  /^[1-9]\d*(?::\d+)?$/.exec(origin?.user ?? "")?.[0];
+
+export const numericUser = (member: SiteMember): Word => known(userIdOf(member), "UID");
 
 /** @param run the command that runs these words on the directory */
 export const ownDataBy = (remedy: RemedyOf<"own-data">, user: Word, run: (...words: Word[]) => Command): Remedy[] =>

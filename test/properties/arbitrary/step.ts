@@ -60,6 +60,7 @@ const makers: { readonly [K in Step["kind"]]: Make<K> } = {
     const { user: owner, group } = spec.service;
     return { path: trustPaths(spec, member).list, owner, group, signer: "desired", why: "a law asks for it" };
   },
+  "own-data": (_spec, { paths }) => ({ user: "1001", directories: [{ path: paths.data }], state: paths.state }),
   "prepare-node": () => ({ backup: "0001-20260101T0000Z-7fa3" }),
   "register-node": (_spec, { paths }) => ({ folder: `${paths.state}/new-node` }),
   "stop-control-plane": () => ({}),

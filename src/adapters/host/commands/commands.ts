@@ -26,6 +26,7 @@ import { receiveFile } from "../receive-file.js";
 import { exchangeData, returnData, tryExchange, unpackSnapshot } from "./restore-commands.js";
 import { holdPort, probeRoutes, releasePort, resolveNames } from "./route-commands.js";
 import { makeKey } from "./key-command.js";
+import { ownData } from "./owner-command.js";
 import { makeUser } from "./user-command.js";
 import { checkV2Store, replaceRaftSnapshot } from "./v2-commands.js";
 import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.js";
@@ -121,6 +122,8 @@ function commandFor(
       return exchangeData(action);
     case "try-exchange":
       return tryExchange(action);
+    case "own-data":
+      return ownData(action);
     case "return-data":
       return returnData(action);
     case "probe-routes":

@@ -56,5 +56,5 @@ export function returnData(action: Extract<HostAction, { do: "return-data" }>): 
 }
 
 /** The names may come from a record on the host, and the scripts split them at spaces. */
-const quoteEntries = ({ entries = [] }: DataDirectory): string =>
+export const quoteEntries = ({ entries = [] }: DataDirectory): string =>
   quote(entries.map((name) => name.replace(/\W/g, "_")).join(" "));

@@ -74,7 +74,7 @@ export interface UnmetNeed {
 }
 
 export type SupervisorFacts = Pick<Reachable, "service" | "foreignStart" | "streamLog" | "node"> &
-  Pick<Reachable, "dataAge" | "stopEffects" | "definition"> &
+  Pick<Reachable, "dataAge" | "deniedPath" | "stopEffects" | "definition"> &
   Partial<Pick<Reachable, "texts">>;
 
 /** Commands for messages, which an operator runs on the member's host. */

@@ -14,6 +14,7 @@ import {
 import { startRest } from "../rules/start.js";
 import { awaitApiServers, startBesideVoters, stopControlPlanes } from "../kubeadm/control-plane.js";
 import { createDataFolders, markServing, stopOnForeignData, withDefinitions } from "./members.js";
+import { ownDeniedData } from "./own-data.js";
 
 const stopEveryControlPlane: RecoveryRule = ({ spec, diagnosis }, now) =>
   diagnosis?.choice && stopControlPlanes(reachable(everyone(spec), now), now);
@@ -33,6 +34,7 @@ const stopFounders: Rule = (request, now) =>
   request.diagnosis?.case === "stopped" ? stopOnForeignData(request, now) : undefined;
 
 export const recoveryRules: readonly Rule[] = [
+  ownDeniedData,
   stopOldMembers,
   stopOnMisplacedData,
   stopFounders,

@@ -17,6 +17,7 @@ const harmless: ReadonlySet<Step["kind"]> = new Set([
   "move-aside",
   "note-recovery",
   "note-restore",
+  "own-data",
   "prepare-host",
   "register-node",
   "remove-others",

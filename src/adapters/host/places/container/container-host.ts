@@ -31,6 +31,8 @@ const isForRuntime = (action: HostAction): action is RuntimeAction => ["start", 
 
 const movesData = (action: HostAction): boolean => action.do === "exchange-data" || action.do === "move-aside";
 
+const needsRoot = (action: HostAction): boolean => action.do === "own-data";
+
 const inPlaceOfFile = (path: string): HostAction[] => [
   { do: "remove", path },
   { do: "make-directory", path, mode: "0700", owner: "0", group: "0" },
@@ -41,6 +43,7 @@ export class ContainerHost implements Host {
   readonly #member: WorkloadMember;
   readonly #container: OpenedContainer;
   readonly #storage: ContainerStorage;
+  readonly #options: ShellHostOptions;
   readonly #helper: HelperShell;
   readonly #files: ShellHost;
   readonly #faults: FaultShell;
@@ -52,6 +55,7 @@ export class ContainerHost implements Host {
     this.#member = member;
     this.#container = container;
     this.#storage = storage;
+    this.#options = options;
     this.#helper = new HelperShell(container.helper({ image, volumes: storage.volumes }), storage.data);
     this.#files = new ShellHost(member.name, () => this.#helper.shell(), options);
     this.#faults = new FaultShell(member, container, { image, volumes: storage.volumes }, options);
@@ -76,6 +80,7 @@ export class ContainerHost implements Host {
   act(actions: readonly HostAction[], progress?: (bytesSent: number) => void): Promise<void> {
     // They have a shell of their own, and must not wait for a stop that takes minutes.
     if (actions.length > 0 && actions.every(isOfFault)) return this.#faults.act(actions);
+    if (actions.length > 0 && actions.every(needsRoot)) return this.#order.alone(() => this.#actAsRoot(actions));
     const call = (): Promise<void> => this.#act(actions, progress);
     // A call that first asks the runtime would be overtaken by later ones.
     const needsRuntime = actions.some((action) => isForRuntime(action) || movesData(action));
@@ -97,6 +102,11 @@ export class ContainerHost implements Host {
       else await (action.do === "start" ? this.#start() : this.#stop(action.graceSeconds));
     }
     await this.#actOnFiles(onFiles, progress);
+  }
+
+  #actAsRoot(actions: readonly HostAction[]): Promise<void> {
+    this.#files.mayChange();
+    return this.#helper.asRoot((shell) => new ShellHost(this.name, () => shell, this.#options).act(actions));
   }
 
   /** Its owner or a controller may have started the member since it was stopped. */

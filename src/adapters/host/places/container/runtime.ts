@@ -8,6 +8,8 @@ export interface HelperContainer {
   start(user?: string): Promise<void>;
   /** Returns at once, like `openLocalShell`. */
   openShell(): Shell;
+  /** Absent where the runtime enters a container only as its own user. */
+  openRootShell?(): Shell;
   remove(): Promise<void>;
 }
 

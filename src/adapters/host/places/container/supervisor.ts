@@ -3,6 +3,8 @@
  * state of its process, its start and its stop are the runtime's, and container-host.ts adds them.
  */
 import { invariant } from "../../../../base/errors/errors.js";
+import { walFolder } from "../../observe/observe-process.js";
+import { quotePath } from "../../quote.js";
 import { dataAgeScript, observedDataAge } from "../in-place.js";
 import type { Supervisor } from "../supervisor.js";
 
@@ -19,7 +21,10 @@ export const container: Supervisor = {
   unmetNeeds: () => [],
   contains: () => true,
   loadedSettings: () => undefined,
-  observationScripts: (question) => [dataAgeScript(question)],
+  observationScripts: (question) => [
+    dataAgeScript(question),
+    { file: "host/places/container/denied-data.sh", args: [question.data, walFolder(question)].map(quotePath) },
+  ],
   factsIn: (sections) => ({
     service: {
       installed: true,
@@ -33,6 +38,7 @@ export const container: Supervisor = {
       logTail: [],
     },
     dataAge: observedDataAge(sections),
+    deniedPath: sections.lines("denied-data")[0],
   }),
   logSource: ({ name }) => ({ kind: "container", id: name }),
   controls: {

@@ -1,4 +1,5 @@
 /** Keeps the shell in a member's helper container. The helper starts at first use, and is removed at the end. */
+import { invariant } from "../../../../base/errors/errors.js";
 import { quotePath } from "../../quote.js";
 import { shellScript } from "../../shell-script.js";
 import type { Shell } from "../../shell.js";
@@ -36,6 +37,14 @@ export class HelperShell {
   shell(): Shell {
     if (this.#shell === undefined || this.#shell.ended !== undefined) this.#shell = this.#helper.openShell();
     return this.#shell;
+  }
+
+  /** The work gets a second shell in the same helper, which ends with it. */
+  async asRoot(work: (shell: Shell) => Promise<void>): Promise<void> {
+    await this.ready();
+    const shell = this.#helper.openRootShell?.();
+    invariant(shell !== undefined, "only the helper of an engine is entered as root");
+    await work(shell).finally(() => shell.close());
   }
 
   /** A helper that another run uses is left to that run. Never rejects. */

@@ -33,9 +33,10 @@ export class Engine {
     throw this.failure(args[0] ?? "", ended.status === missing ? "there is no such program" : ended.stderr);
   }
 
-  openShellIn(container: string): Shell {
+  /** @param user by default that of the container */
+  openShellIn(container: string, user?: string): Shell {
     const { program, ssh } = this.access;
-    const enter = [program, "exec", "-i", container];
+    const enter = [program, "exec", "-i", ...(user === undefined ? [] : [`--user=${user}`]), container];
     if (ssh !== undefined) return openSshShell(ssh.host, ssh, { environment: this.#env }, enter);
     return openShellBy(container, enter, this.#env, (stderr) => this.failure("exec", stderr));
   }

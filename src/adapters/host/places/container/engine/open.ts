@@ -136,6 +136,7 @@ class EngineContainer implements OpenedContainer {
     return {
       start: (user) => this.#startHelper(name, request, user),
       openShell: () => this.#engine.openShellIn(name),
+      openRootShell: () => this.#engine.openShellIn(name, "0:0"),
       remove: async () => void (await this.#engine.run("rm", "--force", name)),
     };
   }

@@ -1,0 +1,13 @@
+import type { HostAction } from "../action.js";
+import { quoteAccount, quoteOwnership, quoteOwnPath } from "../quote.js";
+import { shellScript } from "../shell-script.js";
+import type { Command } from "./command.js";
+import { quoteEntries } from "./restore-commands.js";
+
+export function ownData(action: Extract<HostAction, { do: "own-data" }>): Command {
+  const { path, user } = action;
+  const [owner = "", group] = user.split(":");
+  const ownership = group === undefined ? quoteAccount(owner) : quoteOwnership({ owner, group });
+  const args = [quoteOwnPath(path), ownership, quoteEntries(action)];
+  return { intent: `give ${path} to the user ${user}`, script: shellScript("host/scripts/own-data.sh", args) };
+}

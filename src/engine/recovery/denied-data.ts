@@ -1,0 +1,27 @@
+/** The case of members in containers whose data belongs to another user, as after a copy by root. */
+import { namesText } from "../../base/errors/advice.js";
+import { siteOfCluster } from "../../platforms/of-cluster.js";
+import { userIdOf } from "../../platforms/plain/owner.js";
+import { reachableHost } from "../observe/observation.js";
+import type { Diagnosis } from "./diagnosis.js";
+import type { Situation } from "./situation.js";
+
+/** It comes before all other cases, since such data cannot be surveyed. */
+export function deniedData(situation: Situation): Diagnosis | undefined {
+  const users: Record<string, string> = {};
+  for (const member of siteOfCluster(situation.spec).members) {
+    const user = userIdOf(member);
+    if (user !== undefined && isDenied(situation, member.name)) users[member.name] = user;
+  }
+  const members = Object.keys(users);
+  if (members.length === 0) return undefined;
+  const summary = `Another user owns files in the data of ${namesText(members)}. They are given to the user that runs etcd.`;
+  return { case: "data-denied", summary, members, users };
+}
+
+/** An empty directory of root's may be a wrong mount, on which etcd must not bootstrap. */
+function isDenied({ observation, facts }: Situation, name: string): boolean {
+  const { dataDenied, serving } = facts.members[name] ?? {};
+  const content = reachableHost(observation, name)?.data.kind;
+  return dataDenied === true && serving !== "yes" && (content === "denied" || content === "member");
+}

@@ -1,0 +1,28 @@
+import type { HostAction } from "../../adapters/host/host.js";
+import { withMember } from "../observe/facts.js";
+import type { StepBase, StepKind } from "./step.js";
+
+type Owning = Extract<HostAction, { do: "own-data" }>;
+
+/** Give the data of a member in a container to the user that runs etcd. */
+export interface OwnData extends StepBase<"own-data">, Pick<Owning, "user"> {
+  readonly directories: readonly Pick<Owning, "path" | "entries">[];
+  /** quorate's own directory on the volume, which a helper must be able to write. */
+  readonly state: string;
+}
+
+export const ownData: StepKind<OwnData> = {
+  kind: "own-data",
+  risk: "none",
+  sign: () => "~",
+  actsOn: "host",
+  opensHost: true,
+  timeoutMs: 20_000,
+  title: ({ user, directories }) =>
+    `give etcd's files in ${directories.map(({ path }) => path).join(" and ")} to the user ${user}`,
+  effect: (step, now) => withMember(now, step.member, { dataDenied: undefined }),
+  run({ member, user, directories, state }, { world }) {
+    const actions = [{ path: state }, ...directories].map((one): Owning => ({ do: "own-data", user, ...one }));
+    return world.host(member).act(actions);
+  },
+};

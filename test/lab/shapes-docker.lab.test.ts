@@ -1,0 +1,56 @@
+/** Members under Compose that do not run as root, on data that root has copied. The tests build on each other. */
+import { afterAll, describe, expect, test } from "vitest";
+import { needClients } from "../recovery/real-clients.js";
+import { said, Scene } from "./anywhere.js";
+import { createDockerLab } from "./by-docker.js";
+
+needClients();
+const site = await createDockerLab();
+afterAll(() => site.destroy());
+
+describe("with the user 1001, and the WAL in the data directory", () => {
+  const scene = new Scene(
+    () => site.compose("shop", { user: "1001", walDir: "wal" }),
+    ({ name }) => name,
+  );
+
+  /** Kills the members, and runs the script in each one's volume before it starts again. */
+  async function asRoot(members: readonly string[], script: string) {
+    for (const member of members)
+      await site.host.must(`set -e; docker kill shop-${member}-1; cd ${scene.place.volumeOf(member)}; ${script}`);
+    for (const member of members) await site.host.must(`docker start shop-${member}-1; docker wait shop-${member}-1`);
+  }
+
+  const ownersOf = (member: string, names: string) =>
+    site.host.must(`cd ${scene.place.volumeOf(member)} && stat -c %u ${names} | xargs`);
+
+  test("`doctor --fix --dry-run` changes no owner", async () => {
+    await asRoot(["etcd-1"], "echo mine >notes.txt; ln -s ../notes.txt member/link; chown -hR 0:0 .");
+    const ended = await scene.fix("--dry-run", "--json");
+    expect(ended.stdout, said(ended)).toContain('"kind":"own-data","member":"etcd-1","user":"1001"');
+    expect(await ownersOf("etcd-1", ". member wal")).toBe("0 0 0\n");
+  });
+
+  test("`doctor --fix` gives etcd its files, keeps the member, and leaves the owner's file", async () => {
+    const members = await scene.place.memberList();
+    const ended = await scene.fix();
+    expect(ended.code, said(ended)).toBe(0);
+    await scene.expectWhole(ended);
+    expect(await scene.place.memberList()).toEqual(members);
+    expect(await ownersOf("etcd-1", ". member/snap/db wal notes.txt")).toBe("1001 1001 1001 0\n");
+  });
+
+  test("it needs no quorum, and no name, when every member can only read its data", async () => {
+    await asRoot(scene.place.members, "chown -hR 0:0 .; chmod -R a+rX .");
+    const ended = await scene.fix();
+    expect(ended.code, said(ended)).toBe(0);
+    await scene.expectWhole(ended);
+    expect(await scene.setAsideOn("*")).toBe("");
+  });
+
+  test("an empty directory of root's stays root's, since it may be a wrong mount", async () => {
+    await asRoot(["etcd-2"], "rm -r member wal; chown 0:0 .; chmod 755 .");
+    const ended = await scene.fix();
+    expect([ended.code === 0, await ownersOf("etcd-2", ".")], said(ended)).toEqual([false, "0\n"]);
+  });
+});
