@@ -68,6 +68,8 @@ export const aloneFiles: readonly string[] = [
   lab("anywhere-pods"),
   lab("contract-pod"),
   lab("contract-static-pod"),
+  lab("drills-kubeadm"),
+  lab("drills-pods"),
   lab("heal-pods"),
   lab("journey-kubeadm"),
   lab("journey-pods"),
