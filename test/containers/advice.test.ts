@@ -5,6 +5,7 @@ import { QuorateError } from "../../src/base/errors/errors.js";
 import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import { accessTo } from "../../src/engine/diagnosis/evidence/access.js";
+import { repairFor } from "../../src/engine/diagnosis/repair.js";
 import { goalFor } from "../../src/engine/plan/goals/goals.js";
 import { hazards } from "../../src/engine/plan/hazards.js";
 import { noUpkeep } from "../../src/engine/plan/upkeep.js";
@@ -57,6 +58,21 @@ test.each([
   const member = { name: "a", settings: { "data-dir": "/data" }, origin: originAt(place), log };
   const [finding] = diagnose({ at: 0, access: accessTo(spec), sources: [], members: [member] }).findings;
   expect(finding?.commands.map((argv) => argv.join(" "))).toEqual([...first, `${onVolume} chown -R 1001 /data`, up]);
+});
+
+test.each([
+  ["1001", "unreadable", "own-data"],
+  ["1001:0", "member", "own-data"],
+  ["1001", "empty", "none"],
+  ["etcd", "unreadable", "none"],
+  ["0", "member", "none"],
+] as const)("for the user %s and a denied directory that is %s, the repair is %s", async (user, content, kind) => {
+  const place = { kind: "engine", engine: { program: "docker" }, container: "a", user } as const;
+  const spec = await specOf([container("a", { place, command: memberFlags("a", ["a"]) })]);
+  const log = logOf({ kind: "permission-denied", text: "open /data/member", fields: { path: "/data/member" } });
+  const member = { name: "a", data: { path: "/data", content }, origin: originAt(place), log };
+  const evidence = { at: 0, access: { ...accessTo(spec), canRepair: true } as const, sources: [], members: [member] };
+  expect(repairFor(diagnose(evidence), evidence)).toMatchObject({ kind, finding: { id: "permission-denied" } });
 });
 
 test("containers are stopped by their engine, since `quorate stop` needs a cluster file", async () => {

@@ -3,6 +3,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
 import { said, Scene } from "./anywhere.js";
 import { createDockerLab } from "./by-docker.js";
+import { eventsIn } from "./drill-traces.js";
 
 needClients();
 const site = await createDockerLab();
@@ -27,8 +28,18 @@ describe("with the user 1001, and the WAL in the data directory", () => {
   test("`doctor --fix --dry-run` changes no owner", async () => {
     await asRoot(["etcd-1"], "echo mine >notes.txt; ln -s ../notes.txt member/link; chown -hR 0:0 .");
     const ended = await scene.fix("--dry-run", "--json");
-    expect(ended.stdout, said(ended)).toContain('"kind":"own-data","member":"etcd-1","user":"1001"');
+    expect(eventsIn(ended.stdout, "repair-plan"), said(ended)).toMatchObject([
+      { stages: [{ steps: [{ kind: "own-data", member: "etcd-1" }] }] },
+    ]);
     expect(await ownersOf("etcd-1", ". member wal")).toBe("0 0 0\n");
+  });
+
+  test("a rehearsal promises nothing about data that it has not read", async () => {
+    const ended = await scene.run("recover", "--rehearse", "--json");
+    expect(JSON.parse(ended.stdout), said(ended)).toMatchObject({
+      wouldWork: false,
+      obstacles: [{ code: "E_PERMISSION", member: "etcd-1" }],
+    });
   });
 
   test("`doctor --fix` gives etcd its files, keeps the member, and leaves the owner's file", async () => {

@@ -1,9 +1,11 @@
 /** Each repair as far as its consent, and then its staging. */
 import { supervisorOf } from "../../adapters/host/places/supervisors.js";
+import { byHand, quorate } from "../../base/errors/advice.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { Spec } from "../../cluster-file/spec.js";
-import type { Problem } from "../../engine/plan/plan.js";
+import { refuse, type Problem } from "../../engine/plan/plan.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
+import { adviceFor } from "../../platforms/of-cluster.js";
 import { planRecovery } from "../../use-cases/recover/recover.js";
 import { joinTrials } from "../../use-cases/rehearse/stage-join.js";
 import { stagingTrials } from "../../use-cases/rehearse/stage-plan.js";
@@ -67,6 +69,7 @@ export const rehearseRecovery = (context: Context, options: RecoveryOptions & Jo
   context.inWorld({}, async (spec, world) => {
     const recovery = await planRecovery(spec, world, { ...options, supposesLoss: true });
     const { planning, diagnosis } = recovery;
+    if (diagnosis.case === "data-denied") return { problems: deniedTo(diagnosis.members, spec), trials: noTrials };
     const prepared = await prepare(context, { spec, world, planning, question: "" }, options, recovery);
     const begun = world.clock.elapsed();
     const staged = await stage(context, prepared, options);
@@ -75,6 +78,14 @@ export const rehearseRecovery = (context: Context, options: RecoveryOptions & Jo
     // Without a quorum, the making of the new data counts too.
     return { ...staged, subject: survivor, outageSeconds: outageOf(spec, world.clock.elapsed() - begun) };
   });
+
+/** What follows the change of the owner depends on data that has not been read. */
+function deniedTo(members: readonly string[], spec: Spec): Problem[] {
+  const advice = adviceFor(spec, byHand`run ${quorate("recover")}, which first gives it to the user that runs etcd`);
+  return members.map((name) =>
+    refuse("E_PERMISSION", name, `another user owns the data of ${name}, so its repair cannot be rehearsed`, advice),
+  );
+}
 
 export const rehearseRebuild = (context: Context, options: JobOptions & { member: string }): Promise<Rehearsed> =>
   context.inWorld({}, async (spec, world) => {
