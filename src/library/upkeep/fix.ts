@@ -2,6 +2,7 @@
 import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import { isServing } from "../../engine/diagnosis/judges/ending/runs.js";
 import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.js";
+import { examineAfterRepair } from "../../use-cases/doctor/after-repair.js";
 import { demandNotAborted } from "../change/change.js";
 import { hasEnded, type ChangeResult } from "../change/result.js";
 import { demandSameName } from "../consent.js";
@@ -43,7 +44,7 @@ export async function fix(context: Context, options: FixOptions = {}): Promise<F
     },
   };
   for (;;) {
-    const examined = await doctor(context, { sampleMs: options.sampleMs, signal: options.signal });
+    const examined = await examine(context, options, repairs.at(-1)?.result);
     const examination = withUnreadKeys(examined, repairs.at(-1)?.result);
     demandNotAborted(options);
     const repair = repairFor(examination.diagnosis, examination.evidence);
@@ -56,6 +57,16 @@ export async function fix(context: Context, options: FixOptions = {}): Promise<F
     for (const one of made) tried.add(keyOf(one.repair, examination));
     if (!isChanged || made.some(({ result }) => result.outcome === "interrupted")) return ended;
   }
+}
+
+function examine(context: Context, options: FixOptions, last: ChangeResult | undefined): Promise<Examination> {
+  const { sampleMs, signal } = options;
+  const once = (): Promise<Examination> => doctor(context, { sampleMs, signal });
+  if (last === undefined || !hasEnded(last)) return once();
+  return examineAfterRepair(once, async (milliseconds) => {
+    await context.inConnection((_, { clock }) => clock.sleep(milliseconds, signal));
+    demandNotAborted(options);
+  });
 }
 
 /** A member that crashed when its keys were read after a repair may serve again by now, without them. */
