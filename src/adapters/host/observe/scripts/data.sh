@@ -11,12 +11,28 @@ data=$1
 wal=$2
 has_own_wal_folder=$3
 
+# print_names FOLDER
+# Prints `member`, its copies, and 20 other names. It needs only ls: a missing filter would make the folder look empty.
+print_names() {
+  names_left=20
+  # shellcheck disable=SC2012 # the names are only shown and compared
+  ls -A -- "$1" 2>&1 | while IFS= read -r listed_name; do
+    case $listed_name in
+      member | member.aside-*) ;;
+      *)
+        [ "$names_left" -gt 0 ] || continue
+        names_left=$((names_left - 1))
+        ;;
+    esac
+    printf '%s\n' "$listed_name"
+  done
+}
+
 # list_folder SECTION PATH
 list_folder() {
   if [ -d "$2" ]; then
     section "$1" folder
-    # shellcheck disable=SC2012 # the names are only shown and compared
-    ls -A -- "$2" 2>&1 | awk 'NR <= 20 || $0 == "member"'
+    print_names "$2"
   elif [ -e "$2" ] || [ -L "$2" ]; then
     section "$1" other
   fi
