@@ -29,7 +29,7 @@ describe("with the user 1001, and the WAL in the data directory", () => {
     await asRoot(["etcd-1"], "echo mine >notes.txt; ln -s ../notes.txt member/link; chown -hR 0:0 .");
     const ended = await scene.fix("--dry-run", "--json");
     expect(eventsIn(ended.stdout, "repair-plan"), said(ended)).toMatchObject([
-      { stages: [{ steps: [{ kind: "own-data", member: "etcd-1" }] }] },
+      { stages: [{ steps: ["stop-member", "own-data"].map((kind) => ({ kind, member: "etcd-1" })) }] },
     ]);
     expect(await ownersOf("etcd-1", ". member wal")).toBe("0 0 0\n");
   });

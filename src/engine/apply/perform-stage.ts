@@ -229,9 +229,10 @@ async function performStep(one: Begun, stageContext: StageContext, prefetched: P
 function sendJournal(step: Step, { spec, world, journal, watcher }: HostStageContext): Promise<unknown> | undefined {
   const member = everyone<MemberSpec>(spec).find(({ name }) => name === step.member);
   // The host may be unreachable, for example when that is why its member is removed.
-  const isThere = watcher.host(step.member)?.reach === "reachable";
-  const { clearsHost = false, opensHost = false } = kindOf(step);
-  const lines = member === undefined || !isThere || clearsHost || opensHost ? [] : journal.outstanding(member);
+  const host = watcher.host(step.member);
+  const isWritable = host?.reach === "reachable" && host.deniedPath === undefined;
+  const lines =
+    member === undefined || !isWritable || kindOf(step).clearsHost === true ? [] : journal.outstanding(member);
   return lines.length === 0 ? undefined : world.host(step.member).act(lines);
 }
 

@@ -19,7 +19,7 @@ export const ownData: StepKind<OwnData> = {
   opensHost: true,
   timeoutMs: 20_000,
   title: ({ user, directories }) =>
-    `give etcd's files in ${directories.map(({ path }) => path).join(" and ")} to the user ${user}`,
+    `make the user ${user} the owner of etcd's files in ${directories.map(({ path }) => path).join(" and ")}`,
   effect: (step, now) => withMember(now, step.member, { dataDenied: undefined }),
   run({ member, user, directories, state }, { world }) {
     const actions = [{ path: state }, ...directories].map((one): Owning => ({ do: "own-data", user, ...one }));

@@ -131,7 +131,7 @@ export interface StepKind<S extends StepBase, G = undefined> {
   fault?(step: S, spec: Spec): FaultActions;
   /** The step leaves nothing of quorate on the host, so the journal is not copied there. */
   readonly clearsHost?: true;
-  /** quorate cannot write on the host before the step, so the run does not lock it, and sends its journal afterwards. */
+  /** quorate cannot write on the host before the step, so the run does not lock it. */
   readonly opensHost?: true;
   /** The peer URL that the member has left, with all its data, after the step. */
   vacates?(step: S): string | undefined;

@@ -73,14 +73,11 @@ const decideOn =
   (prepared) =>
     decide(prepared.kind === "plan" ? { ...prepared, question: questionFor(repair, prepared.question) } : prepared);
 
-/** These need no copy. */
-const leavingKeys: readonly Repair["kind"][] = ["start", "own-data", "renew"];
-
 /** The copy is taken only once there is a plan to ask about. */
 function consentTo(context: Context, repair: Repair, options: RepairOptions): (question: Question) => Promise<true> {
   let copying: Promise<void> | undefined;
   return async (question) => {
-    if (!leavingKeys.includes(repair.kind)) await (copying ??= saveCopy(context, repair, options));
+    if (repair.kind !== "start" && repair.kind !== "renew") await (copying ??= saveCopy(context, repair, options));
     await obtainConsent(options, questionFor(repair, question));
     return true;
   };
@@ -105,7 +102,7 @@ async function saveCopy(context: Context, { finding }: Repair, options: RepairOp
 function byRecover(context: Context, repair: Repair, options: RepairOptions): Promise<ChangeResult> {
   return recoverChosen(context, options, {
     endsBefore: ({ recovery }) =>
-      recovery.diagnosis.case === "healthy" ? isAllWell(recovery) : !goesOnWith(recovery.diagnosis, repair),
+      recovery.diagnosis.case === "healthy" ? isAllWell(recovery) : !takesEveryCase(repair),
     check({ recovery: { diagnosis } }) {
       if (options.exactly !== true || diagnosis.case === "healthy" || isMeant(diagnosis, repair)) return;
       throw new QuorateError("E_CHANGED", "the members' files show another trouble than the examination did", {
@@ -116,14 +113,13 @@ function byRecover(context: Context, repair: Repair, options: RepairOptions): Pr
   });
 }
 
-const goesOnWith = ({ case: trouble }: Diagnosis, { kind }: Repair): boolean =>
-  kind === "recover" || (kind === "own-data" && trouble === "stopped");
+/** Data that was denied is read only after its first case, and may be in any state. */
+const takesEveryCase = ({ kind }: Repair): boolean => kind === "recover" || kind === "own-data";
 
 /** "unclear" changes nothing, and its refusal says why. */
 function isMeant({ case: trouble, members }: Diagnosis, repair: Repair): boolean {
-  if (trouble === "unclear" || repair.kind === "recover") return true;
+  if (trouble === "unclear" || takesEveryCase(repair)) return true;
   if (repair.kind === "start") return trouble === "stopped" && members.every((name) => repair.members.includes(name));
-  if (repair.kind === "own-data") return trouble === "data-denied" || trouble === "stopped";
   const isOfMember = repair.kind === "rebuild" || repair.kind === "promote";
   return isOfMember && trouble === "damaged-member" && members.every((name) => name === repair.member);
 }

@@ -1,6 +1,6 @@
 #!/bin/sh
 # As root, gives a directory and etcd's entries in it to a user. It follows no link in the directory, and changes no
-# mode. The directory itself is the last, so that etcd does not start in the middle.
+# mode. The directory itself is the last, so that a run which was cut short is repeated.
 #
 # Arguments: DIRECTORY USER[:GROUP] DATA_ENTRIES
 #   DIRECTORY     is created if it is missing

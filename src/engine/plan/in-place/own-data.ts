@@ -1,16 +1,18 @@
 import { factsAbout } from "../../observe/facts.js";
-import type { OwnData } from "../../steps/own-data.js";
+import type { Step } from "../../steps/kinds.js";
 import type { Rule } from "../request.js";
 
-/** No member is started: the next case reads the data first. */
+/** The member is stopped, or its engine would start it at any time. The next case reads its data first. */
 export const ownDeniedData: Rule = ({ spec, diagnosis }, now) => ({
   title: "let etcd open its data",
-  steps: spec.members.flatMap((member): OwnData[] => {
+  steps: spec.members.flatMap((member): Step[] => {
     const user = diagnosis?.users?.[member.name];
-    if (user === undefined || factsAbout(now, member).dataDenied !== true) return [];
+    const { dataDenied, process } = factsAbout(now, member);
+    if (user === undefined || dataDenied !== true) return [];
     const { data, dataEntries, walDir, state } = member.paths;
     const wal = walDir === undefined ? [] : [{ path: walDir }];
     const directories = [...wal, { path: data, entries: dataEntries }];
-    return [{ kind: "own-data", member: member.name, user, directories, state }];
+    const own: Step = { kind: "own-data", member: member.name, user, directories, state };
+    return process === "stopped" ? [own] : [{ kind: "stop-member", member: member.name, unit: member.unit }, own];
   }),
 });
