@@ -104,7 +104,7 @@ export type HostAction =
   | (Owner & DataDirectory & { readonly do: "exchange-data"; readonly staged: string; readonly aside: string })
   /** Fail where "exchange-data" or "move-aside" would. It uses files in `scratch`, and leaves none. */
   | (Owner & DataDirectory & { readonly do: "try-exchange"; readonly scratch: string })
-  /** As root, give the directory and etcd's entries in it to `user`, which is UID or UID:GID. It is created if need be. */
+  /** As root, give the directory and etcd's entries in it to `user` (UID or UID:GID). It is created if need be. */
   | (DataDirectory & { readonly do: "own-data"; readonly user: string })
   /** Undo `exchange-data`: move the new data in `path` to `undone`, and the content of `aside` back. */
   | (DataDirectory & {

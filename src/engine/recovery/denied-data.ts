@@ -15,7 +15,7 @@ export function deniedData(situation: Situation): Diagnosis | undefined {
   }
   const members = Object.keys(users);
   if (members.length === 0) return undefined;
-  const summary = `Another user owns files in the data of ${namesText(members)}. They are given to the user that runs etcd.`;
+  const summary = `Another user owns the data of ${namesText(members)}. It is given to the user that runs etcd.`;
   return { case: "data-denied", summary, members, users };
 }
 

@@ -28,7 +28,7 @@ function hasNoKey(member: MemberEvidence): boolean {
   return lacksData(member) || hasNothingLeft(member) || (member.data?.files !== undefined && isEmpty(member));
 }
 
-/** The files of a running member are not read. This one has begun without data, and still waits for its first quorum. */
+/** A running member's files are not read. This one has begun without data, and still waits for its first quorum. */
 function isBootstrapping(evidence: ClusterEvidence, member: MemberEvidence): boolean {
   const has = (kind: string): boolean => eventsOfLastRun(member, kind).length > 0;
   if (isLed(member) || !has("began-empty") || has("ready")) return false;
