@@ -9,6 +9,7 @@ import { repairFor } from "../../src/engine/diagnosis/repair.js";
 import { goalFor } from "../../src/engine/plan/goals/goals.js";
 import { hazards } from "../../src/engine/plan/hazards.js";
 import { noUpkeep } from "../../src/engine/plan/upkeep.js";
+import { deniedData } from "../../src/engine/recovery/denied-data.js";
 import { stopAll } from "../../src/engine/recovery/situation.js";
 import { adviceFor, originAt, withAdviceFor } from "../../src/platforms/of-cluster.js";
 import { clustersOf } from "../../src/use-cases/workload/clusters.js";
@@ -73,6 +74,19 @@ test.each([
   const member = { name: "a", data: { path: "/data", content }, origin: originAt(place), log };
   const evidence = { at: 0, access: { ...accessTo(spec), canRepair: true } as const, sources: [], members: [member] };
   expect(repairFor(diagnose(evidence), evidence)).toMatchObject({ kind, finding: { id: "permission-denied" } });
+});
+
+test.each([
+  ["has exited", "no", { state: "stopped", restarts: 0 }, ["a"]],
+  ["crash-loops", "no", { state: "running", restarts: 4 }, ["a"]],
+  ["runs, and cannot be asked", "no", { state: "running", restarts: 0 }, undefined],
+  ["serves", "yes", { state: "running", restarts: 4 }, undefined],
+])("only a member that is down is stopped for its data's owner: it %s", async (_, serving, service, stopped) => {
+  const place = { kind: "engine", engine: { program: "docker" }, container: "a", user: "1001" } as const;
+  const spec = await specOf([container("a", { place, command: memberFlags("a", ["a"]) })]);
+  const observation = { hosts: { a: { reach: "reachable", service, data: { kind: "denied", path: "/data" } } } };
+  const facts = { members: { a: { serving, dataDenied: true } } };
+  expect(deniedData({ spec, observation, facts } as never)?.members).toEqual(stopped);
 });
 
 test("containers are stopped by their engine, since `quorate stop` needs a cluster file", async () => {

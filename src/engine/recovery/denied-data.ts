@@ -22,6 +22,9 @@ export function deniedData(situation: Situation): Diagnosis | undefined {
 /** An empty directory of root's may be a wrong mount, on which etcd must not bootstrap. */
 function isDenied({ observation, facts }: Situation, name: string): boolean {
   const { dataDenied, serving } = facts.members[name] ?? {};
-  const content = reachableHost(observation, name)?.data.kind;
-  return dataDenied === true && serving !== "yes" && (content === "denied" || content === "member");
+  const host = reachableHost(observation, name);
+  if (host === undefined || dataDenied !== true) return false;
+  // A process that has lasted has its files open, and may vote although quorate cannot ask it.
+  const mayServe = serving === "yes" || (host.service.state === "running" && host.service.restarts === 0);
+  return !mayServe && (host.data.kind === "denied" || host.data.kind === "member");
 }
