@@ -113,6 +113,7 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
   "exchange-data": exchangeData,
   "return-data": returnData,
   "own-data": () => undefined,
+  "try-own-data": () => undefined,
   "try-exchange": () => undefined,
   "try-stop": () => undefined,
   "try-unit": (_machine, { answer }) => answer(undefined),

@@ -42,6 +42,17 @@ describe("with the user 1001, and the WAL in the data directory", () => {
     });
   });
 
+  test("a file that root cannot change refuses the repair before any step", async () => {
+    const database = `${scene.place.volumeOf("etcd-1")}/member/snap/db`;
+    const listing = () => site.host.must(`find ${scene.place.volumeOf("etcd-1")} -printf '%U %P\\n' | sort`);
+    const before = await listing();
+    await site.host.must(`chattr +i ${database}`);
+    const ended = await scene.fix().finally(() => site.host.must(`chattr -i ${database}`));
+    expect(ended.code, said(ended)).not.toBe(0);
+    expect(said(ended)).toMatch(/not even root may change \S+\/member\/snap\/db/);
+    expect(await listing()).toBe(before);
+  });
+
   test("`doctor --fix` gives etcd its files, keeps the member, and leaves the owner's file", async () => {
     const members = await scene.place.memberList();
     const ended = await scene.fix();

@@ -106,6 +106,8 @@ export type HostAction =
   | (Owner & DataDirectory & { readonly do: "try-exchange"; readonly scratch: string })
   /** As root, give the directory and etcd's entries in it to `user` (UID or UID:GID). It is created if need be. */
   | (DataDirectory & { readonly do: "own-data"; readonly user: string })
+  /** Fail where "own-data" would. It leaves no file. */
+  | (DataDirectory & { readonly do: "try-own-data"; readonly user: string })
   /** Undo `exchange-data`: move the new data in `path` to `undone`, and the content of `aside` back. */
   | (DataDirectory & {
       readonly do: "return-data";

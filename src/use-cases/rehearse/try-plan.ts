@@ -6,6 +6,7 @@ import { reachableHost } from "../../engine/observe/observation.js";
 import { restoreFolders } from "../../engine/observe/restore-folders.js";
 import { trialOf } from "../../engine/steps/fault.js";
 import { kindOf, type Step } from "../../engine/steps/kinds.js";
+import type { OwnData } from "../../engine/steps/own-data.js";
 import { platformKeeps } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
 import type { Planned } from "../change/compare-before-adding.js";
@@ -37,6 +38,7 @@ export function tryPlan(
   const firstStarts = membersWith(joinsByLog).flatMap((member) => firstStartTrial(member, surveyed, world));
   const trials = [
     ...steps.flatMap((step) => faultTrials(step, planned, world)),
+    ...steps.filter((step) => step.kind === "own-data").map((step) => ownerTrial(step, world)),
     ...membersWith(movesData).map((member) => exchangeTrial(member, planned, world)),
     ...(isOwners ? membersWith(switchesProcess).map((member) => stopTrial(member, world)) : []),
     ...firstStarts,
@@ -81,6 +83,16 @@ const exchangeTrial = (member: MemberSpec, { surveyed }: Planned, world: World):
       group,
     }));
     await world.host(member.name).act(actions);
+    return undefined;
+  },
+});
+
+const ownerTrial = ({ member, user, directories, state }: OwnData, world: World): Trial => ({
+  what: "the change of the data's owner",
+  member,
+  async run() {
+    const actions = [{ path: state }, ...directories].map((one): HostAction => ({ do: "try-own-data", user, ...one }));
+    await world.host(member).act(actions);
     return undefined;
   },
 });

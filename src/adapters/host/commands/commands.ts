@@ -123,6 +123,7 @@ function commandFor(
     case "try-exchange":
       return tryExchange(action);
     case "own-data":
+    case "try-own-data":
       return ownData(action);
     case "return-data":
       return returnData(action);

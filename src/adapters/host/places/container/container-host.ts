@@ -31,7 +31,7 @@ const isForRuntime = (action: HostAction): action is RuntimeAction => ["start", 
 
 const movesData = (action: HostAction): boolean => action.do === "exchange-data" || action.do === "move-aside";
 
-const needsRoot = (action: HostAction): boolean => action.do === "own-data";
+const needsRoot = (action: HostAction): boolean => action.do === "own-data" || action.do === "try-own-data";
 
 const inPlaceOfFile = (path: string): HostAction[] => [
   { do: "remove", path },
