@@ -6,14 +6,14 @@ import { holderOf, takeLock } from "../../engine/apply/lock.js";
 import { firstOf } from "../../engine/plan/rules/reliable-members.js";
 import { recordDrill } from "../../use-cases/drill/drill.js";
 import { removeDrillKeys } from "../../use-cases/drill/load.js";
+import { actionToFinish } from "../../use-cases/drill/open-loss.js";
 import { finishedReport, isUnfinished } from "../../use-cases/drill/report.js";
 import { untilHealthy } from "../../use-cases/drill/until-healthy.js";
-import type { HealAction } from "../../use-cases/heal/decision.js";
 import type { HostSite } from "../../world/upkeep-world.js";
 import type { ChangeOptions } from "../change/options.js";
 import type { ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
-import { isListed, repairLoss } from "./repair-loss.js";
+import { listedMembers, repairLoss, type Listed } from "./repair-loss.js";
 
 export interface Finished extends ChangeResult {
   readonly drill: DrillReport;
@@ -33,9 +33,10 @@ export async function finishLast(
   if (last === undefined || last.fault === "transfer-leadership") return undefined;
   const { member, openLoss: loss } = last;
   if (loss === undefined && !isUnfinished(last)) return undefined;
-  const isRemoved = loss !== undefined && (await isListed(site, loss)) === false;
+  const listed = loss && (await listedMembers(site));
+  const isRemoved = loss !== undefined && listed !== undefined && !listed.has(loss.memberId);
   await tidyUp(context, site, member, isRemoved ? "cancel-undo" : "undo-now");
-  if (loss !== undefined && isRemoved) return finishRepair(context, site, { last, loss }, options);
+  if (isRemoved) return finishRepair(context, site, { last, loss, listed }, options);
   options.onEvent?.({ type: "finishing-drill", text: `The last drill did not end; waiting until ${member} serves.` });
   const isBack = await untilHealthy(site, options.signal);
   if (isBack && loss !== undefined) await recordDrill(world.ledger, { ...last, openLoss: undefined });
@@ -65,25 +66,36 @@ async function tidyUp(
   }
 }
 
+interface Removal {
+  readonly last: DrillReport;
+  readonly loss: Loss;
+  readonly listed: Listed;
+}
+
 async function finishRepair(
   context: Context,
   site: HostSite,
-  { last, loss }: { readonly last: DrillReport; readonly loss: Loss },
+  { last, loss, listed }: Removal,
   options: ChangeOptions,
 ): Promise<Finished | undefined> {
-  const { member, spare } = loss;
-  const known = [...site.spec.members, ...(site.spec.heal?.spares ?? [])].map(({ name }) => name);
-  // The operator has changed the cluster file since, and so has taken over.
-  if (!known.includes(spare ?? member)) return undefined;
-  const text = `The last drill has removed ${member}. This run finishes its repair, and starts no new drill.`;
+  const { spec, world } = site;
+  const action = actionToFinish(loss, {
+    desired: spec.members.map(({ name }) => name),
+    spares: spec.heal?.spares.map(({ name }) => name) ?? [],
+    listed: [...listed.values()],
+  });
+  if (action === undefined) {
+    await recordDrill(world.ledger, { ...last, openLoss: undefined });
+    return undefined;
+  }
+  const text = `The last drill has removed ${loss.member}. This run finishes its repair, and starts no new drill.`;
   options.onEvent?.({ type: "finishing-drill", text });
-  const action: HealAction = spare === undefined ? { kind: "rebuild", member } : { kind: "replace", member, spare };
   const healed = await repairLoss(context, site, { ...options, loss, action });
   if (healed.outcome !== "repaired" || healed.result === undefined)
     throw new QuorateError("E_DRILL", `the repair is not finished: ${healed.text}`, {
       next: "resolve the cause, and run the same command again",
     });
   const drill = finishedReport(last, healed);
-  await recordDrill(site.world.ledger, drill);
+  await recordDrill(world.ledger, drill);
   return { ...healed.result, drill };
 }

@@ -40,7 +40,7 @@ export async function repairLoss(context: Context, site: HostSite, repair: LossR
   const spec = withReplacements(site.spec, added);
   const hosts = new Map(action.kind === "replace" ? [[loss.member, lostHost(loss.member)]] : []);
   const { result, failure } = await attempt(withHosts(context, hosts), action, repair);
-  const isRemoved = failure === undefined || (await isListed(site, loss)) === false;
+  const isRemoved = failure === undefined || (await listedMembers(site))?.has(loss.memberId) === false;
   if (isRemoved && added.length > 0) await writeReplacements(spec.stateDir, spec.replacements ?? []);
   if (failure !== undefined) {
     const outcome = repair.signal?.aborted === true ? "open" : "failed";
@@ -57,10 +57,14 @@ export async function repairLoss(context: Context, site: HostSite, repair: LossR
   return { ...done, spare, advice: [...tasks, ...(await retire(repaired, repair))] };
 }
 
+/** The names in etcd's member list, by ID. */
+export type Listed = ReadonlyMap<string, string>;
+
 /** @returns undefined when no member gives the list */
-export async function isListed({ spec, world }: HostSite, { memberId }: Loss): Promise<boolean | undefined> {
+export async function listedMembers({ spec, world }: HostSite): Promise<Listed | undefined> {
   const { leader, members } = await observeApi(spec, world, () => undefined);
-  return leader === undefined ? undefined : members.some((member) => member.memberId === memberId);
+  if (leader === undefined) return undefined;
+  return new Map(members.flatMap(({ memberId, name }) => (memberId === undefined ? [] : [[memberId, name]])));
 }
 
 interface Attempt {
