@@ -47,6 +47,8 @@ export interface Context {
   readonly namedBy?: "file" | "caller" | "search" | undefined;
   /** Of a caller with rules of its own, as `serve` has. Without it, every plan goes on to consent. */
   readonly decide?: Decide | undefined;
+  /** The job is a part of a drill, which decides by itself until when a host may put a lost member back. */
+  readonly isWithinDrill?: true | undefined;
   /**
    * The spec of a cluster file, or else the connection from flags, variables or a connection file. It is read once.
    * @throws QuorateError E_NO_FILE, E_USAGE; QuorateErrors with every problem of the file

@@ -59,6 +59,25 @@ test("lost data is rebuilt by healing's job after a tested backup, and the old d
   expect((await cluster.must("backups")).stdout).toMatch(/^0001-.* \d+\w+ ago /m);
 });
 
+test("the host of a killed drill does not put old data back in the middle of another repair", async () => {
+  const member = await cluster.nameOf("follower");
+  // Right before the drill's own repair would remove the member.
+  const killed = await cluster.killedAt(7, "drill", "lose-data", "--member", member, ...consent);
+  // Held, so that its time runs out only after the removal.
+  const waiting = cluster.awaitingUndo(member);
+  for (const pid of waiting) process.kill(pid, "SIGSTOP");
+  expect([killed.code, waiting.length > 0], said(killed)).toEqual([255, true]);
+  const removal = await cluster.killedAt(2, "recover", "--yes");
+  for (const pid of waiting) process.kill(pid, "SIGCONT");
+  expect(await cluster.etcdctl("member", "list"), said(removal)).not.toContain(member);
+  await until(() => cluster.awaitingUndo(member).length === 0, 180_000);
+  expect(existsSync(join(cluster.dataOf(member), "member"))).toBe(false);
+  await cluster.must("recover", "--yes");
+  const finished = await cluster.quorate("drill", ...consent);
+  expect(finished.code, said(finished)).toBe(3);
+  expect((await cluster.etcdctl("member", "list")).match(/started.*false$/gm)).toHaveLength(3);
+}, 600_000);
+
 test("Ctrl-C ends a freeze early, and the report says so", async () => {
   const state = join(cluster.dataOf(await cluster.nameOf("leader")), "..", "state");
   const pid = Number.parseInt(readFileSync(join(state, "etcd.pid"), "utf8"), 10);

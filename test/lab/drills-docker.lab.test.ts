@@ -3,7 +3,7 @@ import { afterAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.js";
 import { said, Scene } from "./anywhere.js";
 import { createDockerLab } from "./by-docker.js";
-import { allHeld, expectNoTraces, verdictsIn } from "./drill-traces.js";
+import { allHeld, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.js";
 import { slowlyUntil } from "./place.js";
 
 needClients();
@@ -34,4 +34,16 @@ test("the engine's machine puts a member back by itself when quorate is killed",
   await slowlyUntil("the helpers to end", async () => (await place.objects()).length === scene.objects.length);
   await place.untilServing();
   expect([await place.memberList(), await setAside()]).toEqual([members, ""]);
+}, 900_000);
+
+test("its operator's repair after a killed drill leaves nothing that would still put the member back", async () => {
+  const { place } = scene;
+  const killed = await scene.killed(6, "drill", "lose-data", ...consent);
+  expect(killed.code, said(killed)).toBe(255);
+  const repaired = await place.asOperator(["recover", ...place.operatorWords, "--yes"]);
+  expect([repaired.code, await tracesOn([place.host])], said(repaired)).toEqual([0, ""]);
+  // The next drill removes the keys of the killed one.
+  const next = await place.asOperator(["drill", "transfer-leadership", ...place.operatorWords, ...consent]);
+  await slowlyUntil("the helpers to end", async () => (await place.objects()).length === scene.objects.length);
+  await scene.expectWhole(next);
 }, 900_000);

@@ -107,7 +107,7 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
   }
 
   /** Runs quorate on the operator's machine. @param killedAt the step boundary at which it is killed */
-  protected asOperator(args: readonly string[], options: ExecuteOptions = {}, killedAt?: number): Promise<Ended> {
+  asOperator(args: readonly string[], options: ExecuteOptions = {}, killedAt?: number): Promise<Ended> {
     const program = killedAt === undefined ? [join(project, "dist/cli/main.js")] : crashingQuorate(killedAt);
     const settings = { cwd: this.folder, timeout: limitMs, ...options, env: { ...this.env, ...options.env } };
     return this.lab.run([process.execPath, ...program, ...args], settings);

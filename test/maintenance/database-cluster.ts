@@ -126,6 +126,14 @@ export class DatabaseCluster extends LocalOperator implements WithFiles {
     return join(this.folder, ".quorate", "trial", "members", member, "data");
   }
 
+  /** The processes that wait to end a drill's fault on this member. */
+  awaitingUndo(member: string): number[] {
+    const script = join(this.dataOf(member), "..", "state", "drill", "await");
+    return readdirSync("/proc")
+      .filter((name) => /^\d+$/.test(name) && argvOf(name).includes(script))
+      .map(Number);
+  }
+
   /** Stops etcd on this member. */
   async stopMember(member: string): Promise<void> {
     if ((await this.#end([member], "SIGTERM")) === 0) throw new Error(`${member} does not run`);

@@ -11,6 +11,7 @@ import { planAgain } from "../../use-cases/change/plan-again.js";
 import { secureReleases } from "../../use-cases/change/secure-releases.js";
 import { settledPlan } from "../../use-cases/change/settled-plan.js";
 import type { PlanOptions, Survey } from "../../use-cases/change/survey.js";
+import { takeOverLostMember } from "../../use-cases/drill/take-over.js";
 import { tryPlan } from "../../use-cases/rehearse/try-plan.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
@@ -131,6 +132,8 @@ async function askAndApply(context: Context, prepared: Applicable, options: Opti
   await obtainConsent(options, question);
   demandNotAborted(options);
   await prepared.onConsent?.();
+  if (hasHosts(prepared.site) && context.isWithinDrill !== true)
+    await takeOverLostMember(prepared.site, plan, context.command);
   const report = await inPhase(options, "apply", () =>
     prepared.run({
       command: context.command,

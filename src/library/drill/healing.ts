@@ -26,7 +26,7 @@ export class DrillHealing implements Healing {
   /** @param site that of the drill, which has the lock when a method is called */
   constructor(context: Context, site: HostSite, isHostLost: boolean, signal: AbortSignal | undefined) {
     const hosts = site.spec.members.map(({ name }) => [name, lent(site.world.host(name))] as const);
-    this.#context = withHosts({ ...context, decide: undefined }, new Map(hosts));
+    this.#context = withHosts({ ...context, decide: undefined, isWithinDrill: true }, new Map(hosts));
     this.#site = site;
     this.#isHostLost = isHostLost;
     this.#signal = signal;

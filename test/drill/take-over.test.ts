@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import type { DrillReport } from "../../src/adapters/records/drill-report.js";
+import type { Step } from "../../src/engine/steps/kinds.js";
+import { unfinishedReport } from "../../src/use-cases/drill/report.js";
+import { memberToTakeOver } from "../../src/use-cases/drill/take-over.js";
+
+const at = "2026-01-01T00:00:00.000Z";
+const soon = Date.parse("2026-01-01T00:01:00.000Z");
+const ended = unfinishedReport({ run: "1", cluster: "x", at, fault: "lose-data", member: "b", version: "3.5.30" });
+const killed: DrillReport = { ...ended, openLoss: { member: "b", memberId: "b1", moves: [] } };
+
+const planWith = (kind: string, member: string) => [{ kind, member } as Step];
+
+test.each(["remove-member", "start-member", "stop-member", "exchange-data"])(
+  "a plan with %s takes the lost member over",
+  (kind) => {
+    expect(memberToTakeOver(killed, planWith(kind, "b"), soon)).toBe("b");
+  },
+);
+
+test("its host still puts it back after a plan that only writes files there, or acts on others", () => {
+  expect(memberToTakeOver(killed, planWith("install-trust", "b"), soon)).toBeUndefined();
+  expect(memberToTakeOver(killed, planWith("stop-member", "a"), soon)).toBeUndefined();
+});
+
+test("no host is asked without an open loss, or days after one", () => {
+  const plan = planWith("remove-member", "b");
+  expect(memberToTakeOver(undefined, plan, soon)).toBeUndefined();
+  expect(memberToTakeOver(ended, plan, soon)).toBeUndefined();
+  expect(memberToTakeOver(killed, plan, Date.parse("2026-01-03T00:00:00.000Z"))).toBeUndefined();
+});
