@@ -72,7 +72,13 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 }, 120_000);
 
-const ofVersion = ["warn watch-too-wide", "warn handshake-stall", "note defragment-unsynced", "note snapshot-unsynced"];
+const ofVersion = [
+  "warn watch-too-wide",
+  "warn handshake-stall",
+  "note defragment-unsynced",
+  "note snapshot-unsynced",
+  "note upgrade-check",
+];
 
 test("a new cluster gets advice only about known bugs of its version", async () => {
   expect(await advised(spec)).toEqual(ofVersion);
