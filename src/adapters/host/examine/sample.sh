@@ -5,7 +5,7 @@
 # Arguments: PID PATH...
 #   PID   0 for no process
 #   PATH  a file or directory whose last change is wanted, with those of the WAL and snapshot files in it
-# Output: the section files, with lines `PATH:LINE`; the section changes, with lines `TIME PATH`; for a process also the
+# Output: the section changes, with lines `TIME PATH`; the section files, with lines `PATH:LINE`; for a process also the
 #   sections start-*
 # Exit codes: 0
 
@@ -43,6 +43,11 @@ print_groups() {
   grep -s '' /dev/null "$@"
 }
 
+section changes
+for watched; do
+  TZ=UTC0 stat -L -c '%z %n' -- "$watched" "$watched"/*.wal "$watched"/*.snap 2>/dev/null
+done
+
 section files
 grep -s '' /proc/uptime /proc/pressure/* /proc/diskstats "/proc/$pid/stat" "/proc/$pid/task/"*/schedstat
 # By this path it is not taken for the member's process.
@@ -51,11 +56,6 @@ grep -sE '^(cpu|btime)' /dev/null /proc/stat
 # A node of Kubernetes may have thousands of mounts.
 grep -s '' /dev/null /proc/self/mountinfo | head -c 2097152
 echo
-
-section changes
-for watched; do
-  TZ=UTC0 stat -L -c '%z %n' -- "$watched" "$watched"/*.wal "$watched"/*.snap 2>/dev/null
-done
 
 [ -r "/proc/$pid/cgroup" ] || exit 0
 while IFS=: read -r _ controllers group; do
