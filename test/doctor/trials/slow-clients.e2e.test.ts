@@ -14,6 +14,17 @@ const pending = "etcd_server_proposals_pending";
 
 const firstOf = ({ members }: Staged): StagedMember => must(members[0], "there is a member");
 
+const stallMs = 600;
+
+/** Rewrites 5,000 keys so many times, and compacts that history. */
+async function compactionMs(member: StagedMember, rounds: number): Promise<number> {
+  for (let round = 0; round < rounds; round += 1) await fill(member, 5000, 1);
+  const { header } = await member.client.maintenance.status();
+  const start = performance.now();
+  await member.client.kv.compact(must(header, "there is a header").revision, { physical: true });
+  return performance.now() - start;
+}
+
 runTrials([
   {
     name: "a client lists 100,000 keys again and again",
@@ -97,14 +108,14 @@ runTrials([
     causes: [],
     past: ["long-compaction"],
     async stage(setting) {
-      const batch = `--${setting.version.startsWith("3.5.") ? "experimental-" : ""}compaction-batch-limit=1000000`;
+      const batch = `--${setting.version.startsWith("3.5.") ? "experimental-" : ""}compaction-batch-limit=100000000`;
       const cluster = await plainCluster(setting, { size: 1, flags: ["--max-txn-ops=5000", batch] });
       const member = firstOf(cluster);
-      for (let round = 0; round < 60; round += 1) await fill(member, 5000, 1);
-      const { header } = await member.client.maintenance.status();
       repeat(setting, { clients: 2, pauseMs: 20 }, () => member.client.kv.put("/app", "value"));
-      await member.client.kv.compact(must(header, "there is a header").revision, { physical: true });
-      await untilLogged(member, /finished scheduled compaction/, 1);
+      let compactions = 1;
+      // A fast machine needs a longer history for a stall that is worth a finding.
+      while ((await compactionMs(member, 30 * 2 ** compactions)) < stallMs && compactions < 4) compactions += 1;
+      await untilLogged(member, /finished scheduled compaction/, compactions);
       await until("quick writes", 60_000, () => isQuick(member, 200));
       return { looks: { logs: cluster.logs, both: [...cluster.endpoints, ...cluster.logs] }, shell: cluster.shell };
     },
