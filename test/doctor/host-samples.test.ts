@@ -126,7 +126,7 @@ it("reads the control groups of a real process, and the changes of its files wit
   const watched = [process.execPath];
   await host.act([{ do: "sample", pid: process.pid, paths: [], watched, answer: (sample) => seen.push(sample) }]);
   expect(seen[0]?.groups.map(({ folder }) => folder)).toContainEqual(expect.stringMatching(/^\/sys\/fs\/cgroup/));
-  expect(seen[0]?.changes.map(({ path }) => path)).toEqual(watched);
+  expect(seen[0]?.changes?.map(({ path }) => path)).toEqual(watched);
 });
 
 it("sees a real process run, pause and end", async () => {
