@@ -25,7 +25,7 @@ function openssl(folder: string, ...args: string[]): void {
 }
 
 /** @param folder an existing folder of the test, for all files */
-export function testAuthority(folder: string, name = "test-ca"): TestAuthority {
+export function testAuthority(folder: string, name = "test-ca", authorityDays = 2): TestAuthority {
   openssl(
     folder,
     "req",
@@ -36,7 +36,7 @@ export function testAuthority(folder: string, name = "test-ca"): TestAuthority {
     "-out",
     `${name}.crt`,
     "-days",
-    "2",
+    String(authorityDays),
     "-subj",
     `/CN=${name}`,
   );
