@@ -32,5 +32,21 @@ export function metricsUrlAt({ members, metricsUrls = [] }: Connection, clientUr
     return ofHost[endpoints.indexOf(clientUrl)] ?? clientUrl;
   if (endpoints.some((url) => url !== clientUrl)) return clientUrl;
   const fitting = ofHost[0] ?? metricsUrls.find(isEveryAddress);
-  return fitting === undefined ? clientUrl : Object.assign(new URL(fitting), { hostname: host }).origin;
+  return fitting === undefined ? clientUrl : underHostOf(clientUrl, fitting);
 }
+
+/**
+ * Returns the listeners with a member's metrics, or none if its client port serves them.
+ * @param settings its flags, without dashes
+ */
+export function metricsListenersOf(settings: Readonly<Record<string, string>> = {}): string[] {
+  if (!settings["listen-client-http-urls"]) return [];
+  return ["listen-metrics-urls", "listen-client-http-urls"]
+    .flatMap((flag) => settings[flag]?.split(",") ?? [])
+    .map((url) => url.trim())
+    .filter(isMetricsUrl);
+}
+
+/** A listener is asked under the host of its member's client URL, which the certificate has. */
+export const underHostOf = (clientUrl: string, listener: string): string =>
+  Object.assign(new URL(listener), { hostname: hostOf(clientUrl) }).origin;

@@ -31,7 +31,7 @@ export async function openEndpoints(
     ...clusterOptionsOf(login, authority),
     timeouts: transportTimeouts(connection),
     mayBeBalanced: true,
-    metricsUrlAt: (clientUrl) => metricsUrlAt(connection, clientUrl),
+    metricsRoutesOf: (clientUrl) => [{ url: metricsUrlAt(connection, clientUrl) }],
   });
   return { cluster, authority, clock, close: () => cluster.close() };
 }

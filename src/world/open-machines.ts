@@ -7,6 +7,7 @@ import { addressIn } from "../cluster-file/any-address.js";
 import type { Machines, MemberAddresses } from "../cluster-file/machines.js";
 import type { HostSpec } from "../cluster-file/spec.js";
 import { openFoundLogin, type FoundLogin } from "./found-trust.js";
+import { openMetricsRoutes } from "./open-metrics.js";
 
 export interface OpenedMachines extends FoundLogin {
   close(): Promise<void>;
@@ -20,9 +21,11 @@ const openingMs = 15_000;
  * are dialled from the first machine, as that member does.
  */
 export async function openMachines(machines: Machines, { login, others = [] }: Connection): Promise<OpenedMachines> {
-  const { options, authority } = await openFoundLogin(machines, login);
+  const { options: ofLogin, authority } = await openFoundLogin(machines, login);
   const [{ place: first }] = machines.members;
-  if (first.machine.kind === "local") return { options, authority, close: async () => undefined };
+  const metrics = openMetricsRoutes(machines);
+  const options = { ...ofLogin, metricsRoutesOf: metrics.routesOf };
+  if (first.machine.kind === "local") return { options, authority, close: async () => metrics.close() };
   const tunnels = new Map<string, Tunnel>();
   function open(machine: HostSpec, ports: readonly Port[]): Tunnel | undefined {
     if (machine.kind === "local") return undefined;
@@ -36,7 +39,8 @@ export async function openMachines(machines: Machines, { login, others = [] }: C
   ].filter((tunnel) => tunnel !== undefined);
   await within(openingMs, Promise.allSettled(opened.map((tunnel) => tunnel.begin())), []);
   const through: Through = async (port) => (tunnels.get(keyOf(port)) ?? open(first.machine, [port]))?.pathTo(port);
-  const close = async (): Promise<void> => new Set([...opened, ...tunnels.values()]).forEach((one) => one.close());
+  const close = async (): Promise<void> =>
+    new Set([metrics, ...opened, ...tunnels.values()]).forEach((one) => one.close());
   return { options: { ...options, through }, authority, close };
 }
 

@@ -13,6 +13,7 @@ import type { Workload } from "../cluster-file/workload.js";
 import { openFoundLogin } from "./found-trust.js";
 import { withoutStrangers } from "./strangers.js";
 import type { ClientTrust, Containers } from "./world.js";
+import { metricsListenersOf, underHostOf } from "../cluster-file/metrics-urls.js";
 
 export { searchEngines } from "../adapters/host/places/container/engine/find.js";
 export { searchPods } from "../adapters/host/places/container/pod/find.js";
@@ -46,7 +47,8 @@ export async function openWorkload(workload: Workload, login: Login | undefined)
     await close();
     throw error;
   });
-  return { options: { ...options, through }, authority, containers, close };
+  const metricsRoutesOf = metricsInContainers(workload, containers);
+  return { options: { ...options, through, metricsRoutesOf }, authority, containers, close };
 }
 
 function containersOf({ members, helperImage }: Workload, opened: ReturnType<typeof openContainers>): Containers {
@@ -80,5 +82,16 @@ function throughContainers({ members }: Workload, containers: Containers): Throu
     const isOfThisMachine = isAnyAddress(host) || /^(?:localhost|127\..+|::1)$/.test(host);
     if (areAllPods || isOfThisMachine) throw new Error("it is the address of none of the containers that were found");
     return undefined;
+  };
+}
+
+function metricsInContainers({ members }: Workload, containers: Containers): ClusterOptions["metricsRoutesOf"] {
+  return (clientUrl) => {
+    const member = members.find(({ client }) => client.urls.includes(clientUrl));
+    if (member === undefined) return [];
+    return metricsListenersOf(member.settings).map((listener) => ({
+      url: underHostOf(clientUrl, listener),
+      through: ({ port }) => containers.of(member.name).routeTo(port),
+    }));
   };
 }

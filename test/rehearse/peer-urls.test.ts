@@ -1,17 +1,29 @@
 import { expect, test } from "vitest";
+import { statusIn } from "../../src/adapters/etcd/member-state.js";
+import { StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
+import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
+import type { ServingEndpoint } from "../../src/engine/observe/observation.js";
 import { runTrials } from "../../src/use-cases/rehearse/trial.js";
 import { peerUrlTrials } from "../../src/use-cases/rehearse/try-peer-urls.js";
+import { connectionOf } from "../../src/use-cases/workload/connection.js";
+import { readStart, type ContainerStart } from "../../src/use-cases/workload/read-start.js";
+import { memberFlags, pod } from "../containers/found.js";
+
+const startOf = (name: string): Promise<ContainerStart> =>
+  readStart(pod(name, { command: memberFlags(name, ["a", "b"]) }));
 
 test.each([
-  ["http://a:2380", "1", []],
-  ["http://10.0.0.1:2380", "1", ["E_ADOPT_LAYOUT"]],
-  ["http://10.0.0.1:2380", undefined, []],
-])("a pod with the URL http://a:2380 is listed at %s, and its leader is %s: %j", async (listed, leaderId, codes) => {
-  const members = ["a", "b"].map((name) => ({ name, place: { kind: "pod" }, peer: { url: `http://${name}:2380` } }));
-  const listing = { members: [{ id: "1", peerUrls: [listed] }] };
-  const observation = { etcd: { a: { state: "serving", status: { memberId: "1", leaderId }, listing } } };
-  const { obstacles } = await runTrials(
-    peerUrlTrials({ spec: { members, workload: { members } }, observation } as never),
-  );
+  ["http://a:2380", 1n, []],
+  ["http://10.0.0.1:2380", 1n, ["E_ADOPT_LAYOUT"]],
+  ["http://10.0.0.1:2380", 0n, []],
+])("a pod with the URL http://a:2380 is listed at %s, and its leader is %s: %j", async (listed, leader, codes) => {
+  const starts = [await startOf("a"), await startOf("b")] as const;
+  const connection = await connectionOf({ name: "etcd", starts }, {}, { HOME: "/home/me" });
+  const spec = specOfWorkload(connection, connection.workload, "/records");
+  const status = statusIn(StatusResponse.create({ header: { memberId: 1n, clusterId: 9n }, leader }), 1);
+  const members = [{ id: "1", name: "a", peerUrls: [listed], clientUrls: ["http://a:2379"], isLearner: false }];
+  const a: ServingEndpoint = { state: "serving", status, listing: { clusterId: "9", members }, alarms: [] };
+  const observation = { at: 0, hosts: {}, trust: {}, etcd: { a } };
+  const { obstacles } = await runTrials(peerUrlTrials({ spec, observation }));
   expect(obstacles.map(({ code }) => code)).toEqual(codes);
 });

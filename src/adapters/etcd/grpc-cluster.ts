@@ -6,7 +6,7 @@ import { memberAuth } from "./member-auth.js";
 import { memberChanges } from "./member-changes.js";
 import { memberState } from "./member-state.js";
 import { metricsIn, readMetricsText } from "./metrics.js";
-import { peerLinks } from "./peer-links.js";
+import { linksIn } from "./peer-links.js";
 import { openPeerProbe } from "./peer-probe.js";
 import { Caller, type UserCredentials } from "./transport/caller.js";
 import { Connection, type ConnectionOptions } from "./transport/connection.js";
@@ -15,10 +15,14 @@ import { withLoadedIdentity } from "./transport/identity-time.js";
 export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "timeouts" | "mayBeBalanced"> {
   /** Logs in with this password. Absent: etcd takes the user from the client certificate. */
   readonly userLogin?: UserLogin | undefined;
-  /** Where the member at a client URL serves its metrics; by default there. */
-  readonly metricsUrlAt?: (clientUrl: string) => string;
+  /** Where the member at a client URL may serve its metrics, best first. With none, it does so at that URL. */
+  readonly metricsRoutesOf?: (clientUrl: string) => readonly MetricsRoute[];
   /** Certificate and CA for peer listeners; `tls` unless set. */
   readonly probe?: ConnectionOptions["tls"];
+}
+
+export interface MetricsRoute extends Pick<ConnectionOptions, "through"> {
+  readonly url: string;
 }
 
 /** Does not connect yet: the first call to a member opens its connection. */
@@ -43,8 +47,10 @@ export function openCluster(options: ClusterOptions): Cluster {
       return known.member;
     },
     ...openPeerProbe({ tls: options.probe ?? options.tls, through: options.through }),
-    peerLinks: async (clientUrl, deadline) =>
-      peerLinks(options.metricsUrlAt?.(clientUrl) ?? clientUrl, await withLoadedIdentity(clientUrl, options), deadline),
+    async peerLinks(clientUrl, deadline) {
+      const text = await metricsTextOf(clientUrl, options, deadline);
+      return text === undefined ? undefined : linksIn(text);
+    },
     async listenerAt(clientUrl, deadline) {
       const { probeListener } = await import("./listener-probe.js");
       return probeListener(clientUrl, await withLoadedIdentity(clientUrl, options), deadline).catch(() => undefined);
@@ -65,7 +71,7 @@ function memberOf(caller: Caller, options: ClusterOptions): Member {
     defragmentOnly: (memberId, deadline) =>
       defragmentOnly({ ...memberState(caller), ...memberChanges(caller) }, caller.connection, memberId, deadline),
     async metrics(deadline) {
-      const text = await readMetricsText(options.metricsUrlAt?.(url) ?? url, await loaded(), deadline);
+      const text = await metricsTextOf(url, options, deadline);
       return text === undefined ? undefined : metricsIn(text);
     },
     httpAnswer: async (api, deadline) =>
@@ -76,4 +82,18 @@ function memberOf(caller: Caller, options: ClusterOptions): Member {
     readKeys: async (reading) => (await import("./keys/read-keys.js")).readKeys((await keys()).kv, reading),
     v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(url, await loaded(), deadline),
   };
+}
+
+/** @param deadline milliseconds for each route */
+async function metricsTextOf(
+  clientUrl: string,
+  options: ClusterOptions,
+  deadline: number,
+): Promise<string | undefined> {
+  const routes = options.metricsRoutesOf?.(clientUrl) ?? [];
+  for (const { url, through = options.through } of routes.length > 0 ? routes : [{ url: clientUrl }]) {
+    const text = await readMetricsText(url, await withLoadedIdentity(url, { tls: options.tls, through }), deadline);
+    if (text !== undefined) return text;
+  }
+  return undefined;
 }

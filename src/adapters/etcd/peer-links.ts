@@ -1,25 +1,13 @@
 /** Reads a member's peer connections from its metrics, which its client port serves to any client certificate. */
 import type { PeerLink } from "./cluster.js";
-import { readMetricsText } from "./metrics.js";
-import type { ConnectionOptions } from "./transport/connection.js";
 
 /**
  * Reads the gauge etcd_network_active_peers and the counter etcd_network_disconnected_peers_total
  * (rafthttp/peer_status.go), which exist since 3.4. A peer becomes active when either side has dialled the other
  * (rafthttp/stream.go), and inactive when a dial, a read or a write fails. So until this member's own dial has had time
  * to fail, an active peer does not prove that this member can reach it.
- * @returns undefined when the metrics cannot be read within `deadline` milliseconds. Never throws.
+ * @param text metrics in Prometheus' text format
  */
-export async function peerLinks(
-  clientUrl: string,
-  options: Pick<ConnectionOptions, "tls" | "through">,
-  deadline: number,
-): Promise<readonly PeerLink[] | undefined> {
-  const text = await readMetricsText(clientUrl, options, deadline);
-  return text === undefined ? undefined : linksIn(text);
-}
-
-/** @param text metrics in Prometheus' text format */
 export function linksIn(text: string): PeerLink[] {
   const disconnects = new Map(
     readings(text, "etcd_network_disconnected_peers_total").map(({ to, value }) => [to, value]),

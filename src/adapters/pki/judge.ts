@@ -1,13 +1,13 @@
 /** Checks of a member's certificates. Synchronous and fast, since every observation of every host runs them. */
-import { isIP } from "node:net";
 import type { X509Certificate } from "node:crypto";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import type { Remedy } from "../../base/errors/remedy.js";
 import type { CertificateCheck } from "./authority.js";
 import { chainTo } from "./chain.js";
-import { alternativeNames, certificatesIn, commonNameOf, fingerprintsOf, validityOf } from "./pem.js";
+import { certificatesIn, commonNameOf, fingerprintsOf, validityOf } from "./pem.js";
 import { usageIds, type Usage } from "./profile.js";
 import { daysLeft, issuedAt, shareLeft, wholeSecond, type Validity } from "./validity.js";
+import { isValidFor } from "../../cluster-file/certificate-names.js";
 
 /** What a certificate must have. */
 export interface Requirement {
@@ -183,12 +183,7 @@ function missingUsages(certificate: X509Certificate, usages: readonly Usage[]): 
 
 /** The required IP addresses and host names that a certificate does not cover. The CN is ignored, as in Go. */
 export function missingNames(certificate: X509Certificate, names: readonly string[]): string[] {
-  return names.filter((name) => {
-    if (isIP(name) !== 0) return certificate.checkIP(name) === undefined;
-    // A required wildcard is covered if the certificate lists the same wildcard.
-    const isListed = alternativeNames(certificate).some((listed) => listed.toLowerCase() === name.toLowerCase());
-    return !isListed && certificate.checkHost(name, { subject: "never" }) === undefined;
-  });
+  return names.filter((name) => !isValidFor(certificate, name));
 }
 
 /** Why a certificate is not valid at this instant; empty when it is. */

@@ -12,6 +12,7 @@ import { observe, observeEndpoint, peersIn } from "../observe/observe.js";
 import { hasHosts, type RunWorld } from "../../world/upkeep-world.js";
 import { unreadable } from "./read-back.js";
 import type { Watcher } from "./watcher.js";
+import { differingAfterRebuild, failedReads, survivorsClusterId } from "./prove-repair.js";
 
 /** Milliseconds for elections, for connections and for members to catch up. */
 const settlingTime = 60_000;
@@ -41,7 +42,9 @@ export async function observeFinally(look: FinalObservation): Promise<Deviation[
     if (deviations.length === 0) {
       // Only once: a member that crashes at this read would pass the next one, without its keys.
       const failed = await unreadable(look.world.cluster, look.expected, evidence.observation);
-      return failed === undefined ? deviations : deviationsFrom(look.expected, { ...evidence, unreadable: failed });
+      if (failed === undefined) return deviations;
+      const differing = await differingAfterRebuild(look.world, look.expected, evidence.observation);
+      return deviationsFrom(look.expected, { ...evidence, unreadable: failed, differing });
     }
     const mayPass = look.watcher.awaitsProof() || deviations.every(({ transient }) => transient === true);
     if (!mayPass || clock.elapsed() >= until) return deviations;
@@ -55,6 +58,8 @@ async function gather(look: FinalObservation): Promise<Evidence> {
   return {
     observation,
     unexpectedMembers,
+    failedReads: await failedReads(world, expected, observation),
+    survivorsClusterId: survivorsClusterId(expected, look.before),
     unwritten: await unwritten(world, expected, observation),
     uncompacted: await uncompacted(world, expected, observation),
   };

@@ -207,7 +207,9 @@ async function seeAll(begun: readonly Begun[], failures: Failures, stageContext:
     if (startsProcess(one.step) || kindOf(one.step).process === "interrupts")
       stageContext.watcher.forget(one.step.member);
     try {
-      await waitForEffect(one.step, kindOf(one.step).confirmLater === true ? elsewhere : everywhere, stageContext);
+      const sources = kindOf(one.step).confirmLater === true ? elsewhere : everywhere;
+      const warning = await waitForEffect(one.step, sources, stageContext);
+      if (warning !== undefined) doingOf(one, stageContext).warn(warning);
     } catch (error) {
       failures.set(one, error);
       return;

@@ -21,6 +21,8 @@ const hostPause = 1_000;
 const hostAlonePause = (waited: number): number => Math.min(hostPause, Math.max(100, waited / 20));
 /** Milliseconds between two searches for a reason why the members that a step waits for will never serve. */
 const hopelessPause = 20_000;
+/** A process that has run for so many milliseconds counts as started, although its peer port cannot be probed. */
+const unprobedMs = 10_000;
 
 /**
  * @throws QuorateError with the guard's own code when the guard still refuses at the timeout, E_MEMBER_FAILED when
@@ -69,10 +71,15 @@ export async function waitForGuard(step: Step, before: Facts, waiting: Waiting):
 
 /**
  * Observes `sources` until they show the effect of the step.
+ * @returns a warning when a part of the effect could not be seen
  * @throws QuorateError E_NO_EFFECT at the timeout, E_MEMBER_FAILED when the host reports that the process has failed,
  * E_NOT_CONNECTED when it runs without connections to the other members, E_NO_QUORUM when the quorum is lost
  */
-export async function waitForEffect(step: Step, sources: readonly FactSource[], waiting: Waiting): Promise<void> {
+export async function waitForEffect(
+  step: Step,
+  sources: readonly FactSource[],
+  waiting: Waiting,
+): Promise<string | undefined> {
   const { world, watcher } = waiting;
   const { timeoutMs, risk, process, initialDelayMs } = kindOf(step);
   const started = world.clock.elapsed();
@@ -81,10 +88,14 @@ export async function waitForEffect(step: Step, sources: readonly FactSource[], 
   let hostSeenAt = sources.includes("host") ? Number.NEGATIVE_INFINITY : started;
   const quorumWatch = new QuorumWatch(step.member, waiting);
   const connecting = new Connecting(step.member, world, watcher);
+  let unprobedSince: number | undefined;
   for (;;) {
     const open = missing(step, watcher.facts()).filter((source) => sources.includes(source));
-    if (open.length === 0) return;
+    if (open.length === 0) return undefined;
     const now = world.clock.elapsed();
+    unprobedSince = lacksOnlyProbe(step, watcher.facts()) ? (unprobedSince ?? now) : undefined;
+    if (unprobedSince !== undefined && now - unprobedSince >= unprobedMs)
+      return "etcd runs, but its peer port does not answer this machine; it is checked once a quorum runs";
     if (now - started > timeoutMs) throw await noEffect(step, watcher, now - started);
     const network = open.filter((source) => source !== "host");
     const around = network.includes("cluster");
@@ -112,6 +123,10 @@ export async function waitForEffect(step: Step, sources: readonly FactSource[], 
       await world.clock.sleep(networkPause(now - started));
   }
 }
+
+/** A member that runs on its data need not serve before a quorum runs, so until then only its peer port could answer. */
+const lacksOnlyProbe = (step: Step, now: Facts): boolean =>
+  step.kind === "start-member" && step.bootstrap === undefined && equal(missing(step, now), ["peer"]);
 
 /** The sources that do not show the effect of a step yet. */
 export function missing(step: Step, now: Facts): FactSource[] {

@@ -258,7 +258,7 @@ function keepLinks(now: Observation["etcd"], before: Observation["etcd"]): Obser
       const known = before[name];
       if (endpoint.state !== "serving" || known?.state !== "serving") return [name, endpoint];
       const same = endpoint.status.memberId === known.status.memberId;
-      return [name, same ? { ...endpoint, links: known.links } : endpoint];
+      return [name, same ? { ...endpoint, links: known.links, follows: known.follows } : endpoint];
     }),
   );
 }

@@ -55,6 +55,10 @@ export interface Evidence {
   readonly uncompacted?: Readonly<Record<string, "answers" | "unknown">> | undefined;
   /** Why the keys of these members, by name, could not be read after a repair. */
   readonly unreadable?: Readonly<Record<string, string>> | undefined;
+  /** Why these members, by name, have not answered a linearizable read after a repair. */
+  readonly failedReads?: Readonly<Record<string, string>> | undefined;
+  /** The cluster ID (hex) in the data from which a recovery has started. */
+  readonly survivorsClusterId?: string | undefined;
   /** Members, by name, whose data differs from the majority's, where hashes were compared. */
   readonly differing?: readonly string[] | undefined;
   /** Keys that were to be written and differ from their source. */

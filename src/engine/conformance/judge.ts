@@ -31,11 +31,13 @@ import {
 import { restoreDeviations, undoDeviations } from "./restored.js";
 import { recoveryDeviations } from "./recovered.js";
 import { userDeviations } from "./users.js";
+import { repairDeviations } from "./answers.js";
 
 type Check<C extends Connection = Spec> = (expected: Expectation<C>, evidence: Evidence) => Deviation[];
 
 const service: Check<Connection> = ({ spec }, { observation }) => serviceDeviations(spec, observation);
 const membership: Check = ({ spec }, { observation }) => membershipDeviations(spec, observation);
+const answers: Check = (_expected, evidence) => repairDeviations(evidence);
 const alarms: Check<Connection> = (_expected, { observation }) => alarmDeviations(observation);
 
 /** Users and roles are those of the backup, and the usual advice, to repeat the command, would restore again. */
@@ -88,8 +90,8 @@ export const judges: Readonly<Record<Goal, readonly Check[]>> = {
   "restore-undone": [undoDeviations],
   restarted: [service],
   ...upkeepJudges,
-  recovered: [recoveryDeviations],
-  rebuilt: [service, membership, alarms, (_expected, evidence) => dataDeviations(evidence)],
+  recovered: [recoveryDeviations, answers],
+  rebuilt: [service, membership, alarms, answers, (_expected, evidence) => dataDeviations(evidence)],
 };
 
 /** A node that was reset, or whose member was removed on request, waits for `kubeadm join`. The plan reports that. */

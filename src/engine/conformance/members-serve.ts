@@ -56,14 +56,16 @@ function lagDeviations(name: string, status: MemberStatus, answers: readonly Ans
   return lag <= tolerableLag ? [] : [transient(deviates(name, "caught up with the others", `${lag} entries behind`))];
 }
 
-function connectionDeviations(answers: readonly Answer[], { peers }: Observation): Deviation[] {
+function connectionDeviations(answers: readonly Answer[], { peers, etcd }: Observation): Deviation[] {
   if (peers === undefined) return [];
   return answers.flatMap(({ name }) => {
     const connected = peers[name];
     const others = answers.filter((other) => other.name !== name);
     if (others.length === 0) return [];
-    if (connected === undefined)
-      return [transient(notSeen(name, "connections to the others", "it does not list them"))];
+    if (connected === undefined) {
+      const follows = servingIn(etcd).some((one) => one.name === name && one.follows === true);
+      return follows ? [] : [transient(notSeen(name, "connections to the others", "it does not list them"))];
+    }
     return others
       .filter(({ status }) => !connected.includes(status.memberId))
       .map((other) => transient(deviates(name, `a connection to ${other.name}`, "none")));

@@ -184,7 +184,7 @@ type HostFacts = Pick<
   | "issuer"
   | "list"
 >;
-type EndpointFacts = Pick<MemberFacts, keyof typeof silent | "peer" | "learner">;
+type EndpointFacts = Pick<MemberFacts, keyof typeof silent | "peer" | "learner" | "linksUnread">;
 
 function reachableFacts(context: FactsContext, member: MemberSpec, host: Reachable): HostFacts {
   const { spec, observation, clusterId, isFormed, listing } = context;
@@ -252,6 +252,8 @@ export function endpointFacts(
   const own: EndpointObservation | undefined = all[name];
   const serving = own?.state === "serving" ? "yes" : own?.state === "silent" ? "no" : "unknown";
   const status = own?.state === "serving" ? own.status : undefined;
+  const byMetrics = serving === "yes" ? (connectedMembers(all, awaited).get(name) ?? "unknown") : serving;
+  const isInferred = byMetrics === "unknown" && own?.state === "serving" && own.follows === true;
   return {
     peer: serving === "yes" ? "yes" : "unknown",
     serving,
@@ -260,7 +262,8 @@ export function endpointFacts(
     version: status?.version ?? "",
     storage: status?.storageVersion ?? "",
     caughtUp: caughtUp(own, all),
-    connected: serving === "yes" ? (connectedMembers(all, awaited).get(name) ?? "unknown") : serving,
+    connected: isInferred ? "yes" : byMetrics,
+    ...(isInferred && { linksUnread: true }),
     fragmented: status === undefined ? "unknown" : isFragmented(spec, status),
     belowQuota: status === undefined ? "unknown" : isBelowQuota(spec, status),
   };

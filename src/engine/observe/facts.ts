@@ -182,9 +182,11 @@ export interface MemberFacts {
   readonly caughtUp: TriState;
   /**
    * The member serves and is connected with the others in both directions (connections.ts). unknown: the metrics of a
-   * member could not be read.
+   * member could not be read, and this member's own answers do not show it either.
    */
   readonly connected: TriState;
+  /** `connected` rests on the member's own answers alone, which do not show that it can dial each of its peers. */
+  readonly linksUnread?: true | undefined;
   /** Enough of the database file is free for defragmenting to be worth the pause. */
   readonly fragmented?: TriState | undefined;
   /** The database file is smaller than its quota. */

@@ -13,3 +13,7 @@ export function endpointAfter({ status, message, kind, cause }: EtcdError): Endp
   if (isDenied && code !== failureCodes.notEtcd) return { state: "denied", why: message };
   return { state: "silent", why: message, kind, ...(typeof code === "string" && { code }) };
 }
+
+/** Returns why quorate and a listener have refused each other's TLS. The member behind it may well serve its clients. */
+export const tlsRefusalOf = (endpoint: EndpointObservation | undefined): string | undefined =>
+  endpoint?.state === "silent" && endpoint.kind === "tls" ? endpoint.why : undefined;

@@ -104,6 +104,8 @@ export type EndpointObservation =
       readonly evidence?: Pick<DataIdentity, "kubeSystem" | "sample"> | undefined;
       /** Connections with its peers; absent when not observed, or when the metrics could not be read. */
       readonly links?: readonly PeerLink[] | undefined;
+      /** Its own answers show that it works with a leader. It is asked only while the `links` of a member are absent. */
+      readonly follows?: true | undefined;
       /** A gRPC proxy, which hides the members. The status is that of any one of them, and there is no `listing`. */
       readonly isProxy?: true;
       /** URL of another process that has the same member ID, and counts as the member. */

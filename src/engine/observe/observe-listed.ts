@@ -1,11 +1,12 @@
 /** The observation from which maintenance is planned without hosts: etcd's member list takes the place of the file. */
-import { ifEtcdFails, type Cluster, type ListedMember, type MemberListing } from "../../adapters/etcd/cluster.js";
+import { type Cluster, type ListedMember, type MemberListing } from "../../adapters/etcd/cluster.js";
 import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { healthDeadline } from "./health.js";
 import { servingIn, type EndpointObservation, type Observation, type ServingEndpoint } from "./observation.js";
 import { observeMembers } from "./observe-members.js";
 import { perMember } from "./observe.js";
+import { answersRead } from "./following.js";
 
 /** `etcd` and `unseen` have the members of the list, and nothing else. */
 export interface ListedObservation extends Observation {
@@ -81,12 +82,6 @@ async function withOwnLinks(cluster: Cluster, url: string, endpoint: ServingEndp
   const areOwn = links.length > 0 && links.every(({ from }) => from === endpoint.status.memberId);
   return { ...endpoint, url, links: areOwn ? links : undefined };
 }
-
-const answersRead = (cluster: Cluster, url: string): Promise<boolean> =>
-  cluster
-    .member(url)
-    .proveQuorum(healthDeadline)
-    .then(() => true, ifEtcdFails(false));
 
 /** @returns undefined unless every member reports its connections */
 function peersOf(serving: Readonly<Record<string, ServingEndpoint>>): Observation["peers"] {

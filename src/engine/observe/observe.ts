@@ -19,6 +19,7 @@ import { refuseNewerHostRecords } from "./host-records.js";
 import { readListing } from "./member-list.js";
 import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
 import { otherClientUrls, questionFor, trustPaths } from "./question.js";
+import { withFollowing } from "./following.js";
 
 /**
  * @param versions releases to check on each host: the desired version, and those that the cluster may run now
@@ -71,7 +72,7 @@ export async function withLinks(spec: Spec, world: World, observation: Observati
       return [name, { ...endpoint, links: undefined }];
     }),
   );
-  return { ...observation, etcd: Object.fromEntries(etcd) };
+  return { ...observation, etcd: await withFollowing(everyone(spec), world.cluster, Object.fromEntries(etcd)) };
 }
 
 /** Adds the users and roles that a serving member reports. */

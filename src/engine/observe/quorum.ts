@@ -71,9 +71,19 @@ export const answeringQuorum = (facts: Facts): Quorum => countVoters(facts, answ
 
 /** Whether the remaining voters keep a quorum without this member: of connected voters, if there is one now. */
 export function canRemove(facts: Facts, name: string): boolean {
-  const others = without(facts, name);
-  if (quorum(facts).spare >= 0 && quorum(others).spare < 0) return false;
+  const known = facts.members[name]?.serving === "yes" ? byMetricsAlone(facts) : facts;
+  const others = without(known, name);
+  if (quorum(known).spare >= 0 && quorum(others).spare < 0) return false;
   return answeringQuorum(others).spare >= 0 && Object.values(others.members).some(isVoter);
+}
+
+/** Before a serving voter stops, the others must be known to reach each other, and only their metrics show that. */
+export function byMetricsAlone(facts: Facts): Facts {
+  const members = Object.entries(facts.members).map(([name, member]): [string, MemberFacts] => [
+    name,
+    member.linksUnread === true ? { ...member, connected: "unknown" } : member,
+  ]);
+  return { ...facts, members: Object.fromEntries(members) };
 }
 
 export function without(facts: Facts, name: string): Facts {

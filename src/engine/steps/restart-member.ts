@@ -1,6 +1,6 @@
 import type { HostAction, HostObservation } from "../../adapters/host/host.js";
 import { silent, withFindings, withMember, type Facts } from "../observe/facts.js";
-import { canSpare, isHealthy, isVoter } from "../observe/quorum.js";
+import { byMetricsAlone, canSpare, isHealthy, isVoter } from "../observe/quorum.js";
 import { digestOf } from "../../base/files/digest.js";
 import { configIn } from "../observe/unit-command.js";
 import { installing, withUnit, type UnitFile } from "./install-unit.js";
@@ -63,7 +63,7 @@ export const restartMember: StepKind<RestartMember> = {
     `restart it${withControlPlane === true ? " and the control plane" : ""}: ${why}${(file?.dropIns ?? []).length > 0 ? " (drop-ins set aside)" : ""}`,
   guard(step, now) {
     if (step.downtime) return undefined;
-    const unhealthy = Object.entries(now.members).find(
+    const unhealthy = Object.entries(byMetricsAlone(now).members).find(
       ([name, member]) => name !== step.member && isVoter(member) && !isHealthy(member),
     );
     if (unhealthy !== undefined) {

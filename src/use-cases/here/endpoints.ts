@@ -7,9 +7,11 @@ import type { Url } from "../../cluster-file/resolve/endpoint.js";
 import { valueOf, type DiscoveredMember } from "../adopt/discovered-member.js";
 import { anchorPathOf, anchorsOf, keyPathOf, leafOf, leafPathOf, roles } from "../adopt/member-certificates.js";
 import { kubeadmCertificates } from "../adopt/pods.js";
-import { metricsUrlsOf, urlsIn, urlText, usualUrls } from "../adopt/urls.js";
+import { urlsIn, urlText, usualUrls } from "../adopt/urls.js";
 import type { FoundMember } from "../doctor/hosts/find-member.js";
 import { peersAmong } from "../doctor/hosts/peers.js";
+import { metricsListenersOf } from "../../cluster-file/metrics-urls.js";
+import { settingsOf } from "../doctor/hosts/settings.js";
 
 export type OwnLogin = Pick<ConnectionRequest, "ca" | "cert" | "key">;
 
@@ -33,8 +35,9 @@ export function endpointsOf(
   const ofRecords = urlsIn(recorded.join(",")).filter(({ scheme }) => scheme === own.scheme);
   const others = isListening(found, own) ? [] : [...ofRecords, ...othersOf(member, own)];
   const endpoints = [...new Set([own, ...others].map(urlText))];
-  const hasOnlyGrpc = valueOf(member.flags, "listen-client-http-urls") !== undefined;
-  const metricsUrls = hasOnlyGrpc ? metricsUrlsOf(member.flags) : undefined;
+  const listeners = metricsListenersOf(settingsOf(member.flags));
+  const metricsUrls =
+    listeners.length === 0 ? undefined : listeners.map((url) => url.replace("//localhost:", "//127.0.0.1:"));
   if (own.scheme !== "https") return { endpoints, metricsUrls };
   // A connection that stays on this machine needs no proof of who answers.
   const isUnverified = login.ca === undefined && endpoints.length === 1 && isLoopback(own.host);

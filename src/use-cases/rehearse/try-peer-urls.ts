@@ -6,13 +6,13 @@ import type { Survey } from "../change/survey.js";
 import type { Trial } from "./trial.js";
 
 /** None for a single member, which nobody dials, and none without a leader: the addresses may have changed. */
-export function peerUrlTrials({ spec, observation }: Survey): Trial[] {
+export function peerUrlTrials({ spec, observation }: Pick<Survey, "spec" | "observation">): Trial[] {
   const { members = [] } = spec.workload ?? {};
   if (members.length < 2 || members.some(({ place }) => place.kind !== "pod")) return [];
   return servingIn(observation.etcd).flatMap(({ name, status, listing }): Trial[] => {
     const member = spec.members.find((one) => one.name === name);
     const listed = listing?.members.find(({ id }) => id === status.memberId);
-    if (member === undefined || listed === undefined || status.leaderId === undefined) return [];
+    if (member === undefined || listed === undefined || status.leaderId === "0") return [];
     return [
       {
         what: "the peer URL, against the member list",

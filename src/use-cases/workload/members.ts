@@ -8,6 +8,7 @@ import { tidy } from "../../cluster-file/spec.js";
 import type { ContainerListener, ContainerStorage, WorkloadMember } from "../../cluster-file/workload.js";
 import { containerName } from "./clusters.js";
 import type { ContainerStart } from "./read-start.js";
+import { isLoopback } from "../../cluster-file/address.js";
 
 /** @throws QuorateError E_CONTAINER when two members cannot be told apart */
 export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
@@ -67,7 +68,9 @@ function listenerOf(
   const listening = urlsIn(start, listened);
   // A listener on the container's loopback is the last that can be reached from outside.
   const outward = listening.filter((url) => isAnyAddress(addressIn(url).host));
-  const candidates = [...outward, ...listening];
+  // In a pod it comes next, since a port-forward leads there.
+  const forwarded = start.found.place.kind === "pod" ? listening.filter((url) => isLoopback(addressIn(url).host)) : [];
+  const candidates = [...outward, ...forwarded, ...listening];
   const fitting = candidates.find((url) => named !== undefined && new URL(url).protocol === new URL(named).protocol);
   const listener = fitting ?? candidates[0] ?? named ?? usual;
   const { host: bound, port } = addressIn(listener);

@@ -1,9 +1,10 @@
 /** Opens the socket to an endpoint. */
 import { X509Certificate } from "node:crypto";
-import { connect as connectTcp, isIP, type Socket } from "node:net";
+import { connect as connectTcp, type Socket } from "node:net";
 import { checkServerIdentity, connect as connectTls, createSecureContext, type PeerCertificate } from "node:tls";
 import { dialTarget } from "../../../cluster-file/route.js";
 import type { Address } from "./address.js";
+import { isValidFor } from "../../../cluster-file/certificate-names.js";
 
 /** PEM texts. Without `ca`, the system's CAs are trusted; without `cert` and `key`, no client certificate is sent. */
 export interface TlsMaterial {
@@ -54,13 +55,12 @@ function contextOf(material: TlsMaterial = {}): ReturnType<typeof createSecureCo
 }
 
 /**
- * Uses Node's check. Some releases of Node 22 find no IPv6 address in any certificate, so OpenSSL checks an IP address
- * again that Node has rejected.
+ * Accepts what etcdctl accepts, where Node's check refuses it: a short wildcard, and with some releases of Node 22 any
+ * IPv6 address.
  */
 function checkIdentity(host: string, certificate: PeerCertificate): Error | undefined {
   const refusal = checkServerIdentity(host, certificate);
-  if (refusal === undefined || isIP(host) === 0) return refusal;
-  return new X509Certificate(certificate.raw).checkIP(host) === undefined ? refusal : undefined;
+  return refusal === undefined || isValidFor(new X509Certificate(certificate.raw), host) ? undefined : refusal;
 }
 
 export const readyEvent = (address: Address): string => (address.secure ? "secureConnect" : "connect");

@@ -6,8 +6,16 @@ import { joinRoomHazards } from "./join-room.js";
 import { loggedInputHazards } from "./logged-input.js";
 import { installHazards } from "./machine.js";
 import { stopHazards } from "./stop-effects.js";
+import { unreadMetricsHazards } from "./unseen.js";
 
-const checks = [installHazards, loggedInputHazards, stopHazards, firstLogHazards, joinRoomHazards];
+const checks = [
+  installHazards,
+  loggedInputHazards,
+  stopHazards,
+  firstLogHazards,
+  joinRoomHazards,
+  unreadMetricsHazards,
+];
 
 export const hazardsOfSteps = (context: HazardContext, plan: Plan): Problem[] =>
   checks.flatMap((check) => check(context, plan));

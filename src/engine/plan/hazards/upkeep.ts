@@ -29,6 +29,7 @@ import { isDiskMounted } from "./data.js";
 import { nameEachMember, unseenHazards } from "./endpoints.js";
 import { placelessHazards, reachHazards } from "./reach.js";
 import { tlsOffHazards } from "./trust.js";
+import { unaskedHazards } from "./unseen.js";
 
 const nobodyFit = "no voter in the cluster file serves and is known to have caught up with the others";
 const nobodyReads = "no voter that was seen answers a linearizable read and has caught up with the others";
@@ -43,11 +44,14 @@ const isOfFile = (context: HazardContext<Connection>): context is HazardContext 
   specBehind(context.spec) !== undefined;
 
 /** Maintenance needs a quorum, and no sign that the members' data differs. */
-export const soundHazards: HazardCheck<Connection> = ({ spec, facts, observation }) => {
+export const soundHazards: HazardCheck<Connection> = (context) => {
+  const { spec, facts, observation } = context;
   if (specBehind(spec) === undefined && fitMembers(spec, facts).length === 0) {
     const code = mayHaveQuorum(observation) ? "E_NOT_SERVING" : "E_NO_QUORUM";
     return [{ ...refuse(code, undefined, nobodyReads), passing: true }];
   }
+  const unasked = fitMembers(spec, facts).length === 0 ? unaskedHazards(context) : [];
+  if (unasked.length > 0) return unasked;
   const { live, voters, needed } = runningQuorum(facts);
   if (!canAgree(facts))
     return [refuse("E_NO_QUORUM", undefined, `${live} of ${voters} voters run and ${needed} are needed to agree`)];
@@ -185,6 +189,8 @@ export const rebuildHazards: HazardCheck = (context) => {
       refuse("E_HOST_UNREACHABLE", rebuild, message, host?.reach === "unreachable" ? host.error.next : undefined),
     ];
   }
+  const unasked = canRemove(context.facts, rebuild) ? [] : unaskedHazards(context);
+  if (unasked.length > 0) return unasked;
   if (now.listed === "unknown") {
     const advice = adviceFor(context.spec, byHand`run ${quorate("recover")}`);
     return [

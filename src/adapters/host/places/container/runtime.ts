@@ -20,6 +20,8 @@ export interface HelperRequest {
   readonly image: string;
   /** Mount points of the member. */
   readonly volumes: readonly string[];
+  /** The helper passes connections on to the members, and has a name of its own. */
+  readonly isRelay?: true;
   /** For a drill: another helper, which is privileged and among the processes of its machine. */
   readonly privileged?: { readonly command: readonly string[] } | undefined;
 }

@@ -7,13 +7,15 @@ import type { HelperContainer, HelperRequest } from "./runtime.js";
 
 const idleSeconds = 30;
 
-type Kind = Pick<HelperRequest, "privileged">;
+type Kind = Pick<HelperRequest, "privileged" | "isRelay">;
 
 export const helperCommand = ({ privileged }: Kind = {}): readonly string[] =>
   privileged?.command ?? ["/bin/sh", "-c", shellScript("host/places/container/keep-helper.sh", [idleSeconds])];
 
-export const helperName = (member: string, { privileged }: Kind = {}): string =>
-  privileged === undefined ? `quorate-${member}` : `quorate-drill-${member}`;
+export function helperName(member: string, { privileged, isRelay }: Kind = {}): string {
+  if (isRelay === true) return `quorate-relay-${member}`;
+  return privileged === undefined ? `quorate-${member}` : `quorate-drill-${member}`;
+}
 
 export class HelperShell {
   readonly #helper: HelperContainer;

@@ -1,6 +1,6 @@
 /** The members' pods. Only `editSet` changes their StatefulSet. A pod that it holds back is created. */
 import { QuorateError } from "../../../../../base/errors/errors.js";
-import type { ContainerPlace, PodPlace } from "../../../../../cluster-file/workload.js";
+import type { ContainerPlace, PodPlace, Workload } from "../../../../../cluster-file/workload.js";
 import type { HostLine, StopEffect } from "../../../host.js";
 import type { ContainerState, SetEditor, SetState } from "../container.js";
 import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
@@ -14,6 +14,8 @@ import { PodLabels, type HelperLabel } from "./pod-label.js";
 import { effectsOfHook, stateOf, statusOf } from "./pod-state.js";
 import { PodSwitch } from "./pod-switch.js";
 import { hasRollout, waitingPod } from "./stateful-set.js";
+import { podRouteTo } from "../listeners.js";
+import { Relay } from "./relay.js";
 
 interface Readings {
   readonly pods: SharedReading<readonly Pod[]>;
@@ -22,10 +24,19 @@ interface Readings {
   readonly labels: PodLabels;
   readonly service: ServiceReader;
   readonly places: readonly [PodPlace, ...PodPlace[]];
+  readonly members: Workload["members"];
+  readonly relay: Relay | undefined;
 }
 
-/** @param places of one namespace */
-export function openPods(places: readonly PodPlace[], env: NodeJS.ProcessEnv): Map<ContainerPlace, OpenedContainer> {
+/**
+ * @param places of one namespace
+ * @param workload says where they listen; without it, every port is forwarded
+ */
+export function openPods(
+  places: readonly PodPlace[],
+  env: NodeJS.ProcessEnv,
+  workload?: Pick<Workload, "members" | "helperImage">,
+): Map<ContainerPlace, OpenedContainer> {
   const [first, ...others] = places;
   if (first === undefined) return new Map();
   const kubectl = new Kubectl(first.kubectl, first.namespace, env);
@@ -36,8 +47,25 @@ export function openPods(places: readonly PodPlace[], env: NodeJS.ProcessEnv): M
     labels: new PodLabels(kubectl),
     service: serviceReader(kubectl),
     places: [first, ...others],
+    members: workload?.members ?? [],
+    relay: workload && new Relay(kubectl, first.pod, workload.helperImage, () => runningMember(readings)),
   };
   return new Map(places.map((place) => [place, new PodContainer(place, kubectl, readings)]));
+}
+
+/** A pod on a dead node still reports a running container, so a ready one comes first. */
+async function runningMember({ pods, places: [first] }: Readings): Promise<MemberPod> {
+  const running = (await pods.get(maxAge.route)).flatMap((pod) => {
+    const container = pod.spec.containers.find(({ name }) => name === first.container);
+    return container !== undefined && statusOf(pod, container)?.state?.running !== undefined
+      ? [{ pod, container }]
+      : [];
+  });
+  const isReady = ({ pod }: MemberPod): boolean =>
+    pod.status?.conditions?.some(({ type, status }) => type === "Ready" && status === "True") === true;
+  const member = running.find(isReady) ?? running[0];
+  if (member === undefined) throw notRunning(`the pod ${first.pod}`);
+  return member;
 }
 
 /** Milliseconds for which a reading of the StatefulSet or its Service serves. No repair changes them. */
@@ -163,6 +191,10 @@ class PodContainer implements OpenedContainer {
 
   /** A brief connection often ends with a reset, for which kubectl ends all others. So those have another forward. */
   async routeTo(port: number, isLasting = false): Promise<string> {
+    const { members, relay } = this.#readings;
+    const member = members.find(({ place }) => place === this.#place);
+    const route = member === undefined ? "forward" : podRouteTo(member, port);
+    if (route === "none") throw new Error(`a port-forward does not reach port ${port} at the pod's own address`);
     const key = `${port} ${isLasting ? "lasting" : "brief"}`;
     const forward = this.#forwards.get(key) ?? new Forward(this.#kubectl, this.#place.pod, port);
     this.#forwards.set(key, forward);
@@ -170,7 +202,8 @@ class PodContainer implements OpenedContainer {
     const found = await this.#find(maxAge.route);
     if (this.#isClosed || found === undefined || statusOf(found.pod, found.container)?.state?.running === undefined)
       throw notRunning(`the pod ${this.#place.pod}`);
-    return forward.address();
+    const address = found.pod.status?.podIP;
+    return route === "relay" && relay && address !== undefined ? relay.routeTo(address, port) : forward.address();
   }
 
   helper(request: HelperRequest): HelperContainer {
@@ -191,6 +224,7 @@ class PodContainer implements OpenedContainer {
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const forward of this.#forwards.values()) forward.close();
+    if (this.#place === this.#readings.places[0]) await this.#readings.relay?.close();
   }
 
   async #find(maxAgeMs: number): Promise<MemberPod | undefined> {

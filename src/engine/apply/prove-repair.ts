@@ -1,0 +1,43 @@
+/** These requests end a repair: etcd's own answers must show that it has worked. */
+import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.js";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import type { RunWorld } from "../../world/upkeep-world.js";
+import type { Evidence, Expectation } from "../conformance/expectation.js";
+import { compareHashes } from "../observe/hashes.js";
+import { healthDeadline } from "../observe/health.js";
+import { endpointsIn, reachableHost, type Observation } from "../observe/observation.js";
+
+/** Returns why a linearizable read fails, for each voter with a leader. A restore has a step of its own for that. */
+export async function failedReads(
+  { cluster }: RunWorld,
+  { spec, goal }: Expectation<Connection>,
+  observation: Observation,
+): Promise<Evidence["failedReads"]> {
+  if (goal !== "rebuilt" && goal !== "recovered") return undefined;
+  const asking = endpointsIn(spec, observation).members.map(async ({ name, client }): Promise<[string, string][]> => {
+    const endpoint = observation.etcd[name];
+    if (endpoint?.state !== "serving" || endpoint.status.isLearner || endpoint.status.leaderId === "0") return [];
+    const read = await cluster.member(client.url).proveQuorum(healthDeadline).catch(asEtcdError);
+    // A start needs no credentials, so a refusal says nothing against it.
+    return read instanceof EtcdError && refusalIn(read.message) === undefined ? [[name, read.message]] : [];
+  });
+  return Object.fromEntries((await Promise.all(asking)).flat());
+}
+
+/** Returns the rebuilt member if its hash differs. A recovery and a restore compare the hashes in a step. */
+export async function differingAfterRebuild(
+  { cluster, clock }: RunWorld,
+  { spec, goal, rebuild }: Expectation<Connection>,
+  observation: Observation,
+): Promise<Evidence["differing"]> {
+  if (goal !== "rebuilt" || rebuild === undefined) return undefined;
+  const { verdict, odd, majority } = await compareHashes(endpointsIn(spec, observation), cluster, clock);
+  return odd.includes(rebuild) || (verdict === "differ" && !majority) ? [rebuild] : [];
+}
+
+/** A recovery keeps the cluster ID that its survivor's data had when the run began. */
+export function survivorsClusterId({ recovered }: Expectation<Connection>, before: Observation): string | undefined {
+  const data = recovered?.record && reachableHost(before, recovered.record.survivor)?.data;
+  return data?.kind === "member" ? data.clusterId : undefined;
+}

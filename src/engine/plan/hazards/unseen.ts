@@ -1,0 +1,45 @@
+/** These hazards are about what quorate cannot see of members that may well work. */
+import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
+import type { Connection } from "../../../cluster-file/connection.js";
+import { adviceFor } from "../../../platforms/of-cluster.js";
+import { tlsRefusalOf } from "../../observe/failed-request.js";
+import { servingIn } from "../../observe/observation.js";
+import { isVoter } from "../../observe/quorum.js";
+import type { Step } from "../../steps/kinds.js";
+import type { HazardCheck, HazardContext } from "../hazards.js";
+import { refuse, type Plan, type Problem } from "../plan.js";
+
+/** Metrics that cannot be read refuse a plan that takes a serving voter away. Any other plan only gets a warning. */
+export function unreadMetricsHazards({ facts, observation }: HazardContext, plan: Plan): Problem[] {
+  const steps = plan.stages.flatMap((stage) => stage.steps);
+  const unread = servingIn(observation.etcd).flatMap(({ name, links }) => (links === undefined ? [name] : []));
+  if (steps.length === 0 || unread.length === 0) return [];
+  const lack = `the metrics of ${namesText(unread)} cannot be read`;
+  const next = "let this machine reach the port with the metrics, or set listen-metrics-urls";
+  const isUnproven = Object.values(facts.members).some((member) => isVoter(member) && member.linksUnread === true);
+  const stopped = isUnproven ? steps.find((step) => stopsServingVoter(step, plan))?.member : undefined;
+  if (stopped === undefined) {
+    const message = `${lack}, so the members are checked by their own answers, and not each connection between them`;
+    return [{ code: "E_METRICS_UNREAD", member: undefined, message, severity: "warn", next }];
+  }
+  const message = `${stopped} serves, and it is unknown whether the others stay connected without it: ${lack}`;
+  const otherwise = plan.goal === "rebuilt" ? `; or stop ${stopped} yourself, and run the same command again` : "";
+  return [{ ...refuse("E_METRICS_UNREAD", stopped, message, `${next}${otherwise}`), passing: true }];
+}
+
+function stopsServingVoter(step: Step, { goal, before }: Plan): boolean {
+  const member = before.members[step.member];
+  if (member?.serving !== "yes" || !isVoter(member)) return false;
+  if (step.kind === "restart-member") return !step.downtime;
+  return goal === "drilled" || (goal === "rebuilt" && step.kind === "remove-member");
+}
+
+/** This check comes before any refusal for a lack of quorum, since members whose TLS has failed may form one. */
+export const unaskedHazards: HazardCheck<Connection> = ({ spec, observation }) => {
+  const unasked = Object.entries(observation.etcd).filter(([, endpoint]) => tlsRefusalOf(endpoint) !== undefined);
+  if (unasked.length === 0) return [];
+  const message = `it is unknown whether there is a quorum: TLS with ${namesText(unasked.map(([name]) => name))} fails`;
+  const advice = adviceFor(spec, byHand`run ${quorate("doctor")}, which checks the certificates`);
+  const found = unasked.map(([, endpoint]) => tlsRefusalOf(endpoint)).join("\n");
+  return [{ ...refuse("E_MAY_SERVE", undefined, message, advice), found }];
+};
