@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { firstLogHazards } from "../../src/engine/plan/hazards/first-log.js";
 import { joiningSettings } from "../../src/engine/steps/first-start.js";
 
-const bare = { "listen-peer-urls": "http://10.0.0.1:2380" };
+const withoutV2 = { "listen-peer-urls": "http://10.0.0.1:2380" };
+const bare = { ...withoutV2, "enable-v2": "true" };
 const whole = { ...bare, "initial-advertise-peer-urls": "http://10.0.0.1:2380" };
 
 /** The settings of each member; undefined for one whose host is not named. The member a joins. */
@@ -19,8 +20,12 @@ function advice(members: Record<string, object | undefined>, joinsByLog = true, 
   return firstLogHazards(context as never, plan as never).map(({ message }) => message);
 }
 
-test("a join is refused when another member would tell it to answer on localhost", () => {
-  expect(advice({ a: whole, b: bare, c: whole })).toEqual([expect.stringContaining("the settings of b have no")]);
+test("with the v2 API, a join is refused when another member would tell it to answer on localhost", () => {
+  expect(advice({ a: whole, b: bare, c: whole })).toEqual([expect.stringContaining("a could not join")]);
+});
+
+test("without the v2 API, such a member joins on a snapshot", () => {
+  expect(advice({ a: withoutV2, b: withoutV2, c: withoutV2 })).toEqual([]);
 });
 
 test("the flag is not needed by the member that joins, nor by a listener on every address without TLS", () => {
@@ -29,7 +34,7 @@ test("the flag is not needed by the member that joins, nor by a listener on ever
 });
 
 test("members that were not read are taken to be set up like the one that was", () => {
-  expect(advice({ a: bare, b: undefined, c: undefined })).toEqual([expect.stringContaining("can join only if")]);
+  expect(advice({ a: bare, b: undefined, c: undefined })).toEqual([expect.stringContaining("a could not join")]);
   expect(advice({ a: whole, b: undefined, c: undefined })).toEqual([]);
 });
 

@@ -45,12 +45,7 @@ export interface DatabaseState extends LogPosition {
 
 /** Make the database that of these members at this entry. @throws DamagedDatabase */
 export function setDatabaseState(path: string, { index, term, membership, clearsAlarms, bumpTo }: DatabaseState): void {
-  const meta = withBoltFile(
-    path,
-    (file) => new Map(Array.from(file.entries("meta"), ({ key, value }) => [key.toString(), value])),
-    { mayBeCut: true },
-  );
-  meta.set("consistent_index", eightBytes(index));
+  const meta = metaAt(path, index);
   // etcd tells the version of the file by these two, which came with 3.5.
   if (meta.has("term")) meta.set("term", eightBytes(term));
   if (meta.has("confState")) meta.set("confState", Buffer.from(confStateJson(membership.members)));
@@ -64,6 +59,20 @@ export function setDatabaseState(path: string, { index, term, membership, clears
     },
     appended: bumpTo === undefined ? {} : { key: { key: revisionKey(bumpTo), value: Buffer.alloc(0) } },
   });
+}
+
+/** Changes only the index of the last applied entry. @throws DamagedDatabase */
+export function setAppliedIndex(path: string, index: bigint): void {
+  patchBoltFile(path, { replaced: { meta: bucketOf([...metaAt(path, index)]) } });
+}
+
+function metaAt(path: string, index: bigint): Map<string, Buffer> {
+  const meta = withBoltFile(
+    path,
+    (file) => new Map(Array.from(file.entries("meta"), ({ key, value }) => [key.toString(), value])),
+    { mayBeCut: true },
+  );
+  return meta.set("consistent_index", eightBytes(index));
 }
 
 const bucketOf = (entries: readonly (readonly [string, string | Buffer])[]): Pair[] =>

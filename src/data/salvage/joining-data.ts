@@ -4,11 +4,13 @@ import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
 import { emptyV2Store, v2StoreJson, withMembership } from "../../adapters/etcd/wal/v2-store.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
-import { databaseIn, makeDataFolder, writeRaftFiles } from "./data-folder.js";
+import { databaseIn, makeDataFolder, setAppliedIndex, writeRaftFiles } from "./data-folder.js";
 import { contentOf } from "./gather.js";
 import type { Joining, SalvagedFile } from "./order.js";
 import { filesOf } from "./salvage.js";
 import { saveDatabase } from "./served-database.js";
+
+const deadlineMs = 10_000;
 
 /** See `World.withJoiningData`. */
 export const withJoiningData = (
@@ -20,11 +22,10 @@ export const withJoiningData = (
     const data = `${folder}/data`;
     await makeDataFolder(data);
     const database = databaseIn(data);
-    await saveDatabase(source, database);
-    const { consistentIndex: index, term, clusterVersion, removed } = contentOf(database);
+    const { consistentIndex: index, term, clusterVersion, removed } = await saveWithPosition(source, database);
     const { listed: members } = joining;
     const stored = withBoltFile(database, (file) => Array.from(file.entries("members"), ({ key }) => key.toString()));
-    if (term === undefined || members.some(({ id }) => !stored.includes(id)))
+    if (members.some(({ id }) => !stored.includes(id)))
       throw new QuorateError("E_CHANGED", "the snapshot for the new member does not have the present member list");
     const idsOf = (areLearners: boolean): string[] =>
       members.filter(({ isLearner }) => isLearner === areLearners).map(({ id }) => id);
@@ -32,3 +33,21 @@ export const withJoiningData = (
     await writeRaftFiles(data, joining, { index, term, voters: idsOf(false), learners: idsOf(true), v2Store });
     await use(await filesOf(data, true));
   });
+
+/**
+ * etcd 3.4 stores no term, and only the index of its last change of a key. After a linearizable read, the last applied
+ * entry is of the present term, and a later snapshot includes it.
+ */
+async function saveWithPosition(source: Member, to: string): Promise<ReturnType<typeof contentOf> & { term: bigint }> {
+  const { raftTerm } = await source.status(deadlineMs);
+  await source.proveQuorum(deadlineMs);
+  const { raftAppliedIndex } = await source.status(deadlineMs);
+  await saveDatabase(source, to);
+  const content = contentOf(to);
+  if (content.term !== undefined) return { ...content, term: content.term };
+  if ((await source.status(deadlineMs)).raftTerm !== raftTerm)
+    throw new QuorateError("E_CHANGED", "the leader has changed during the snapshot for the new member");
+  const consistentIndex = content.consistentIndex > raftAppliedIndex ? content.consistentIndex : raftAppliedIndex;
+  setAppliedIndex(to, consistentIndex);
+  return { ...content, consistentIndex, term: raftTerm };
+}

@@ -12,33 +12,26 @@ import { startOf } from "./member-start.js";
 
 export const advertisingFlag = "initial-advertise-peer-urls";
 
-export interface Unadvertised {
-  /** The members whose settings lack the flag. */
-  readonly members: readonly string[];
-  /** false: this is the one that joins, and others were not read. Members are usually set up alike. */
-  readonly mayLead: boolean;
-}
-
-/** @returns undefined when a member that joins with an empty WAL will find the leader */
-export function unadvertisedPeers(
+/** Members that were not read are taken to be set up like the one that joins. */
+export function hasUnadvertisedPeers(
   spec: Spec,
   hostOf: (member: string) => HostObservation | undefined,
   joiner: string,
-): Unadvertised | undefined {
+): boolean {
   // In a workload, a script of the image may set the flag.
-  if (clusterTargetOf(spec).kind !== "machines") return undefined;
+  if (clusterTargetOf(spec).kind !== "machines") return false;
   const lacking = spec.members.filter((one) => advertisesLoopback(one, hostOf(one.name))).map(({ name }) => name);
-  const ofOthers = lacking.filter((name) => name !== joiner);
-  if (ofOthers.length > 0) return { members: ofOthers, mayLead: true };
+  if (lacking.some((name) => name !== joiner)) return true;
   const areAllRead = spec.members.every((member) => hasPlace(spec, member));
-  return lacking.length === 0 || areAllRead ? undefined : { members: lacking, mayLead: false };
+  return lacking.length > 0 && !areAllRead;
 }
 
-/** The other members of a workload that advertise a short name, which only they themselves may be able to resolve. */
-export const advertisingShortNames = ({ workload }: Spec, joiner: string): WorkloadMember[] =>
-  (workload?.members ?? []).filter(
-    ({ name, peer, settings }) => name !== joiner && isQualifiedFormOf(peer.urls[0], settings[advertisingFlag] ?? ""),
-  );
+/** The other members of a workload that advertise no URL, or a short name that only they may be able to resolve. */
+export const misleadingContainers = ({ workload }: Spec, joiner: string): WorkloadMember[] =>
+  (workload?.members ?? []).filter(({ name, peer, settings, hasAllSettings }) => {
+    const advertised = settings[advertisingFlag];
+    return name !== joiner && (advertised === undefined ? hasAllSettings : isQualifiedFormOf(peer.urls[0], advertised));
+  });
 
 function advertisesLoopback(member: MemberSpec, host: HostObservation | undefined): boolean {
   const flags = startOf(member, host?.reach === "reachable" ? host : undefined)?.flags ?? {};

@@ -8,9 +8,9 @@ import { firstSegment, segmentFrames } from "../../adapters/etcd/wal/write-log.j
 import type { HostAction } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { sha256Of } from "../../base/files/digest.js";
-import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
+import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
 import type { Joining, SalvagedFile } from "../../data/salvage/order.js";
-import { advertisingShortNames, unadvertisedPeers } from "../observe/advertised-peers.js";
+import { misleadingContainers, hasUnadvertisedPeers } from "../observe/advertised-peers.js";
 import { restoreFolders } from "../observe/restore-folders.js";
 import { ownersProgramOf, startOnce } from "./first-start.js";
 import { receiving } from "./send-data.js";
@@ -23,16 +23,22 @@ interface NewEntry extends Joining {
   readonly source: Member;
 }
 
+/** With an empty WAL this member would not find the leader, and its program cannot run with other flags either. */
+export function joinsOnSnapshot(spec: Spec, hostOf: StepContext["hostOf"], name: string): boolean {
+  if (misleadingContainers(spec, name).length > 0) return true;
+  return hasUnadvertisedPeers(spec, hostOf, name) && ownersProgramOf(spec, memberNamed(spec, name)) === undefined;
+}
+
 /** Gives the member its first data, so that a start with its owner's settings joins. */
 export async function giveFirstLog(name: string, context: StepContext): Promise<void> {
   const { spec, world, hostOf } = context;
   const member = memberNamed(spec, name);
   const entry = await newEntryOf(name, context);
-  if (world.withJoiningData !== undefined && advertisingShortNames(spec, name).length > 0)
+  if (world.withJoiningData !== undefined && joinsOnSnapshot(spec, hostOf, name))
     return world.withJoiningData(entry.source, entry, (files) =>
       world.host(name).act(exchangeActions(member, { files }, context)),
     );
-  const program = unadvertisedPeers(spec, hostOf, name) === undefined ? undefined : ownersProgramOf(spec, member);
+  const program = hasUnadvertisedPeers(spec, hostOf, name) ? ownersProgramOf(spec, member) : undefined;
   await world.host(name).act(exchangeActions(member, program === undefined ? { entry } : {}, context));
   if (program !== undefined) await startOnce(member, program, entry.listed, context);
 }

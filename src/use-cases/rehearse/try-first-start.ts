@@ -4,7 +4,7 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
 import { machinePlaceOf } from "../../cluster-file/target.js";
 import { throwAwayUnit } from "../../cluster-file/throw-away-unit.js";
-import { unadvertisedPeers } from "../../engine/observe/advertised-peers.js";
+import { hasUnadvertisedPeers } from "../../engine/observe/advertised-peers.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { restoreFolders } from "../../engine/observe/restore-folders.js";
 import { joiningSettings, ownersProgramOf } from "../../engine/steps/first-start.js";
@@ -16,7 +16,7 @@ import type { Trial } from "./trial.js";
 export function firstStartTrial(member: MemberSpec, { spec, observation }: Survey, world: World): Trial[] {
   const { name } = member;
   const program = ownersProgramOf(spec, member);
-  if (program === undefined || unadvertisedPeers(spec, (one) => observation.hosts[one], name) === undefined) return [];
+  if (program === undefined || !hasUnadvertisedPeers(spec, (one) => observation.hosts[one], name)) return [];
   const { user, group } = spec.service;
   const [{ aside: data } = { aside: "" }] = restoreFolders(member, reachableHost(observation, name), "trial");
   const settings = aloneOnLoopback(member, machinePlaceOf(spec, member)?.definition?.settings ?? {}, data);
