@@ -34,7 +34,7 @@ export function followChange(session: Session, context: Context, flags: Followin
   });
   async function confirm({ text, needsName }: Question): Promise<true> {
     if (needsName) {
-      const spec = await context.readSpec();
+      const spec = await context.readConnection();
       demandName(session, spec, flags);
       await demandTypedName(session, spec, flags, text);
     } else {
@@ -65,6 +65,12 @@ function changeView(session: Session): (event: JobEvent) => void {
     if (event.type === "phase-started" && event.phase === "apply") view = viewOf(session, surveyed);
     if (event.type === "run") view?.show(event.event);
     if (event.type === "phase-ended" && event.phase === "apply") view?.end();
+    if (event.type === "members-removed") printRemoval(session, event);
     if (event.type === "result") printResult(session, event.result, view);
   };
+}
+
+function printRemoval(session: Session, event: Extract<JobEvent, { type: "members-removed" }>): void {
+  session.event(event);
+  session.print(`Removed: ${event.members.join(", ")}. The snapshot from before is:`, `  ${event.snapshot}`);
 }

@@ -88,6 +88,8 @@ export type JobEvent =
   | { readonly type: "diagnosed"; readonly recovery: PlannedRecovery; readonly repairs: number }
   /** rebuild: the data that is replaced may have writes that the others lack. */
   | { readonly type: "loss-found"; readonly setAside: readonly SetAside[] }
+  /** recover: members that are gone have left the member list. snapshot: the path of the one from before. */
+  | { readonly type: "members-removed"; readonly members: readonly string[]; readonly snapshot: string }
   /** fix: an examination, and what follows from it. repairs: the number of those that this call has made before. */
   | {
       readonly type: "examined";

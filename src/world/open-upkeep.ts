@@ -12,7 +12,10 @@ export function openUpkeep(world: ConnectedWorld): UpkeepWorld {
     cluster: steadyCluster(world.cluster),
     authority: world.authority,
     clock: world.clock,
-    ledger: { append: async (run, lines) => openLedger(await world.recordsFolder()).append(run, lines) },
+    ledger: {
+      append: async (run, lines) => openLedger(await world.recordsFolder()).append(run, lines),
+      saveSnapshot: async (label, stream) => openLedger(await world.recordsFolder()).saveSnapshot(label, stream),
+    },
     lockRecords: async (holder) => lockFolder(await world.recordsFolder(), holder),
   };
 }
@@ -23,8 +26,13 @@ export async function saveInRecords(
   label: string,
   stream: AsyncIterable<Uint8Array>,
 ): Promise<string> {
+  await openLedger(await world.recordsFolder()).saveSnapshot(label, stream);
+  return lastSaved(world, label);
+}
+
+/** @returns the path of the newest snapshot that was saved under this label */
+export async function lastSaved(world: Pick<ConnectedWorld, "recordsFolder">, label: string): Promise<string> {
   const ledger = openLedger(await world.recordsFolder());
-  await ledger.saveSnapshot(label, stream);
   const saved = (await ledger.snapshots()).findLast((one) => one.label === label);
   invariant(saved !== undefined, "a snapshot that was saved is listed");
   return saved.path;

@@ -244,6 +244,7 @@ export const events = [
   answer({ type: z.enum(["refused", "nothing-to-do"]), cluster: text, problems: z.array(problem) }),
   answer(diagnosis),
   answer({ type: z.literal("loss-found"), setAside }),
+  answer({ type: z.literal("members-removed"), members: z.array(text), snapshot: text }),
   answer({ type: z.literal("recovery-plan"), ...plan }),
   answer({ type: z.literal("examined"), ...examination }),
   answer({ type: z.literal("copy-saved"), member: text, path: text }),

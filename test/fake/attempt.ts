@@ -60,6 +60,7 @@ const commands: Readonly<Record<Goal, string>> = {
   absent: "quorate destroy",
   renewed: "quorate certs renew",
   "keys-written": "quorate import keys",
+  removed: "quorate recover --gone b",
   recovered: "quorate recover",
   compacted: "quorate compact",
   defragmented: "quorate defrag",

@@ -223,6 +223,7 @@ export const catalogue = define({
   E_NO_LEADER: { title: "the cluster has no leader", ...step(seeStatus, joined("; ", byHand`bring enough members back for a quorum`), withFile(joined(", or ", byHand`run ${quorate("recover")}`))) },
   E_NO_QUORUM: { title: "the cluster has no quorum", ...step(withFile(byHand`bring enough members back`), withoutFile(byHand`see ${quorate("status")}, bring enough members back`), again, withFile(onlyIf("they are lost", byHand`run ${quorate("recover")}`))) },
   E_QUORUM_ALIVE: { title: "the quorum is not lost", ...step(byHand`run ${quorate("status")}, which names the cause where errors and logs show it`) },
+  E_NOT_GONE: { title: "a member that was called gone still runs", next: "check the name or the ID; if this member is meant, stop it for good, and run the same command again" },
   E_MAY_SERVE: { title: "a member that quorate cannot stop may still serve", next: "make its host reachable, or switch it off and name it with --gone" },
   E_NO_SURVIVOR: { title: "there is no member to recover from", ...step(byHand`bring a host with data back, or run ${quorate("restore")}`) },
   E_DATA_FORMAT: { title: "a member's data has an unknown format", ...step(byHand`use a newer quorate, or run ${quorate("restore")}`) },

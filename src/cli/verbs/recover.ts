@@ -4,7 +4,7 @@ import type { JobEvent } from "../../library/events.js";
 import { recover, type RecoverResult } from "../../library/upkeep/recover.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
-import { declareWorkload } from "../connection/flags.js";
+import { declareConnection } from "../connection/flags.js";
 import { followChange } from "../follow-change.js";
 import { forRepair } from "../connection/for-repair.js";
 import { codeOf, printResult } from "../print-result.js";
@@ -24,7 +24,7 @@ export const verb: Verb = {
   declare(command) {
     command
       .option("--dry-run", "print the survey, the possible loss and the plan; change nothing")
-      .option("--gone <member>", "its unreachable host is switched off or destroyed; repeatable", collect)
+      .option("--gone <member>", "name or ID of a member that will not return; repeatable", collect)
       .option("--from <member>", "continue from this survivor, not from the most advanced one")
       .option("--keep-uncommitted", "keep the survivor's entries beyond the commit point")
       .option(
@@ -35,14 +35,15 @@ export const verb: Verb = {
       .option("--exact", "keep Patroni's leader keys although writes may be lost; it may promote a stale node")
       .option("--replace-data <member>", "give up the data of this member, which does not serve; repeatable", collect)
       .option("--start-over", "choose a survivor again instead of continuing a recovery")
-      .option("--name <cluster>", "name of the cluster; --yes needs it where writes may be lost");
+      .option("--name <cluster>", "name of the cluster; --yes needs it to lose writes or a voter");
     declareSecrets(declareChange(command));
     declareTrials(command);
-    declareWorkload(command);
+    declareConnection(command);
     examples(command, [
       ["quorate recover --dry-run", "what is broken, and what is lost"],
       ["quorate recover --rehearse", "whether it would work if the quorum were lost"],
       ["quorate recover --gone b --gone c", "two of three hosts are destroyed"],
+      ["quorate recover --gone c --endpoints a:2379", "remove a dead member"],
     ]);
   },
 
@@ -51,7 +52,7 @@ export const verb: Verb = {
 
 async function recoverCluster(session: Session, options: Options): Promise<number> {
   const context = contextOf(session, options);
-  if (options.name !== undefined) demandName(session, await context.readSpec(), { ...options, yes: true });
+  if (options.name !== undefined) demandName(session, await context.readConnection(), { ...options, yes: true });
   if (options.rehearse === true) return printRehearsal(session, context, { ...options, repair: "recover" });
   const onEvent = (event: JobEvent): void => printDiagnosis(session, event);
   const result = await recover(context, { ...options, ...followChange(session, context, { ...options, onEvent }) });

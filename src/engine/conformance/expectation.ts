@@ -42,6 +42,8 @@ export interface Expectation<C extends Connection = Spec> {
   readonly rebuild?: string | undefined;
   /** Revision (decimal) up to which history was to be compacted; "" or undefined when none was. */
   readonly compactTo?: string | undefined;
+  /** IDs (hex) of the members that were to be removed through the API alone. */
+  readonly goneIds?: readonly string[] | undefined;
   /** The operator's own threshold for defragmenting. */
   readonly threshold?: { readonly freePercent: number; readonly sizeBytes: number } | undefined;
 }

@@ -18,6 +18,7 @@ import { markerDeviations } from "./marked.js";
 import { membershipDeviations } from "./membership.js";
 import { apiServerDeviations, awaitsJoin, givenBackDeviations, podDeviations } from "./nodes.js";
 import { serviceDeviations } from "./members-serve.js";
+import { removalDeviations } from "./removed.js";
 import {
   compactionDeviations,
   dataDeviations,
@@ -69,6 +70,7 @@ const upkeepJudges = {
   compacted: [serviceOfLive, alarms, compactionDeviations],
   defragmented: [service, alarms, files],
   "keys-written": [serviceOfLive, alarms, (_expected, evidence) => keyDeviations(evidence)],
+  removed: [removalDeviations],
   writable: [service, alarms],
 } satisfies Partial<Record<Goal, readonly Check<Connection>[]>>;
 

@@ -2,6 +2,7 @@ import type { ByHand } from "../../base/errors/remedy.js";
 import type { DefragThreshold } from "../observe/database.js";
 import { withMember, type Facts } from "../observe/facts.js";
 import type { KeySummary } from "../steps/write-keys.js";
+import type { Removal } from "./gone-members.js";
 
 /** Input for maintaining the database besides the facts: the operator's options, and results of the database survey. */
 export interface Upkeep {
@@ -25,6 +26,8 @@ export interface Upkeep {
   readonly cleared: readonly string[];
   /** Why the others cannot be relied on to have the right data; "" when they can. */
   readonly doubt: string;
+  /** The members that are gone, for their removal. */
+  readonly removal?: Removal | undefined;
   /** The keys to write; absent when none differs. */
   readonly keys?: KeySummary | undefined;
   /** What will still be missing from a namespace once the keys are written. */

@@ -119,7 +119,7 @@ export async function waitUntilListed(context: StepContext, peerUrl: string): Pr
  * @throws QuorateError E_CHANGE_REFUSED with the last error
  */
 export async function changeCluster(
-  context: StepContext,
+  context: RequestContext,
   isDone: () => Promise<boolean>,
   change: (leader: Member) => Promise<void>,
 ): Promise<void> {

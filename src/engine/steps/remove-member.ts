@@ -1,24 +1,30 @@
-import { withMember } from "../observe/facts.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import { withMember, type Facts } from "../observe/facts.js";
 import { answeringQuorum, canRemove, formatQuorum, quorum, without } from "../observe/quorum.js";
 import { callDeadline, changeCluster, entryAt } from "./ask-cluster.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { RequestContext, RequestKind, StepBase } from "./step.js";
 
 /** Remove a member from the cluster. It can never return with this member ID; its process exits. */
 export interface RemoveMember extends StepBase<"remove-member"> {
   readonly peerUrl: string;
+  /** The ID of a member that the operator has called gone. No other member at its peer URL is removed. */
+  readonly goneId?: string;
 }
 
-export const removeMember: StepKind<RemoveMember> = {
+export const removeMember: RequestKind<RemoveMember> = {
   kind: "remove-member",
   risk: "membership",
   sign: () => "-",
   actsOn: "cluster",
+  needsNoHost: true,
   guardedBy: ["cluster"],
   timeoutMs: 30_000,
   title: (step) => `remove it from the cluster (${step.peerUrl})`,
   final: () => "its member ID: if it is added again, it gets a new one",
   guard(step, now) {
-    if (canRemove(now, step.member)) return undefined;
+    if (step.goneId !== undefined && now.members[step.member]?.serving === "yes")
+      return { code: "E_NOT_GONE", message: `${step.member} is not gone: it answers again` };
+    if (canRemove(now, step.member) || isOutsideOfQuorum(now, step.member)) return undefined;
     const others = without(now, step.member);
     const [connected, answering] = [quorum(others), answeringQuorum(others)];
     const counted = formatQuorum(answering.spare < connected.spare ? answering : connected);
@@ -38,10 +44,21 @@ export const removeMember: StepKind<RemoveMember> = {
   run: (step, context) =>
     changeCluster(
       context,
-      async () => (await entryAt(context, step.peerUrl)) === undefined,
+      async () => (await entryOf(step, context)) === undefined,
       async (leader) => {
-        const entry = await entryAt(context, step.peerUrl);
+        const entry = await entryOf(step, context);
         if (entry !== undefined) await leader.removeMember(entry.id, callDeadline);
       },
     ),
 };
+
+/** A read has proven a quorum to which the member gives no vote, so the other voters need not be seen. */
+function isOutsideOfQuorum({ quorumProven, members }: Facts, name: string): boolean {
+  const { learner, serving, unseen } = members[name] ?? {};
+  return quorumProven === true && (learner === true || (serving === "no" && unseen !== true));
+}
+
+async function entryOf({ peerUrl, goneId }: RemoveMember, context: RequestContext): Promise<ListedMember | undefined> {
+  const entry = await entryAt(context, peerUrl);
+  return goneId === undefined || entry?.id === goneId ? entry : undefined;
+}

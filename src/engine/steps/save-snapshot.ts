@@ -1,5 +1,5 @@
 import { failsAs } from "./ask-cluster.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { RequestKind, StepBase } from "./step.js";
 
 /** Save the whole database on the operator's machine before a change that cannot be undone in another way. */
 export interface SaveSnapshot extends StepBase<"save-snapshot"> {
@@ -9,10 +9,11 @@ export interface SaveSnapshot extends StepBase<"save-snapshot"> {
   readonly label: string;
 }
 
-export const saveSnapshot: StepKind<SaveSnapshot> = {
+export const saveSnapshot: RequestKind<SaveSnapshot> = {
   kind: "save-snapshot",
   risk: "none",
   actsOn: "cluster",
+  needsNoHost: true,
   guardedBy: ["client"],
   timeoutMs: 60_000,
   title: (step) => `save a snapshot of the database, as "${step.label}"`,

@@ -1,5 +1,6 @@
 /** The jobs whose plans only send requests to etcd. They work with a cluster file, and with a connection alone. */
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
+import type { Plan } from "../../engine/plan/plan.js";
 import { withAdviceFor } from "../../platforms/of-cluster.js";
 import { applyPlan } from "../../use-cases/change/apply-plan.js";
 import { applyListed, planListed, type UpkeepPlanning } from "../../use-cases/change/plan-listed.js";
@@ -19,6 +20,8 @@ export interface Maintenance<More extends object = object> {
   readonly planning: UpkeepPlanning;
   /** The text for `confirm`. */
   question(cluster: string): string;
+  /** Replaces the question for a plan on endpoints that needs the cluster's name. */
+  warning?(plan: Plan): string | undefined;
   /** Adds to the survey what only this plan needs. */
   closer<C extends Connection>(surveyed: Survey<C>, world: Site["world"]): Promise<Survey<C>>;
   /** Called before a run that writes keys. */
@@ -42,15 +45,21 @@ export async function maintain<More extends object>(
   return context.inConnection(async (connection, opened) => {
     const site = { spec: connection, world: openUpkeep(opened) };
     try {
-      const result = await withPlanningAgain(options, async () =>
-        carryOut(context, await prepareOnEndpoints(job, site), options),
-      );
+      const result = await changeOnEndpoints(context, site, options, job);
       return await complete(result, { ...site, spec: result.survey.spec });
     } catch (error) {
       throw withAdviceFor(connection, error);
     }
   });
 }
+
+export const changeOnEndpoints = (
+  context: Context,
+  site: Site<Connection, UpkeepWorld>,
+  options: ChangeOptions,
+  job: Maintenance,
+): Promise<ChangeResult> =>
+  withPlanningAgain(options, async () => carryOut(context, await prepareOnEndpoints(job, site), options));
 
 function changeOnHosts(job: Maintenance, { spec, world }: HostSite): Change {
   return {
@@ -74,9 +83,11 @@ async function prepareOnEndpoints(
     const surveyed = await job.closer(await surveyListed(connection, world), world);
     return { surveyed, plan: planListed(surveyed, job.planning) };
   });
+  const warning = job.warning?.(plan);
+  const text = warning ?? job.question(connection.name);
   return preparedOf({
     site: { spec: survey.spec, world },
-    question: { cluster: survey.spec.name, text: job.question(connection.name), plan, needsName: false },
+    question: { cluster: survey.spec.name, text, plan, needsName: warning !== undefined },
     plan,
     // Results and events were released with this type. Without a cluster file, their `survey.spec` is the connection.
     survey: survey as Survey,

@@ -4,13 +4,14 @@ import { planAgain } from "../../use-cases/change/plan-again.js";
 import { behindFenceIfAsked } from "../change/fence.js";
 import type { ChangeOptions, TrialOptions } from "../change/options.js";
 import type { Fenced } from "../change/prepared.js";
-import type { ChangeResult } from "../change/result.js";
+import { hasEnded, type ChangeResult } from "../change/result.js";
 import { demandMembers } from "../check-options.js";
 import { demandSameName, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
 import { applyCase, prepareCase, type AppliedCase, type Cases, type PreparedCase } from "./recovery-case.js";
+import { afterRemoval, isRemovalDue, removalsIn, removeGone } from "./remove-gone.js";
 
-/** `name` is needed only where writes may be lost. */
+/** `name` is needed only where writes may be lost, or a voter is removed. */
 export interface RecoverOptions extends ChangeOptions, NameOptions, RecoveryOptions, TrialOptions {}
 
 /** The result of the last case. */
@@ -38,13 +39,45 @@ export interface CaseChoice {
 export const recover = (context: Context, options: RecoverOptions = {}): Promise<RecoverResult> =>
   recoverChosen(context, options, {});
 
-export const recoverChosen = (context: Context, options: RecoverOptions, choice: CaseChoice): Promise<RecoverResult> =>
+/** Members that are gone are removed as soon as there is a quorum, since etcd may accept no new member before that. */
+export async function recoverChosen(
+  context: Context,
+  options: RecoverOptions,
+  choice: CaseChoice,
+): Promise<RecoverResult> {
+  const { gone = [] } = options;
+  let isDue = await isRemovalDue(context, gone, { warns: true });
+  if (!isDue) {
+    const result = await repairCases(context, options, choice, async () => (isDue = await isRemovalDue(context, gone)));
+    if (!isDue) return result;
+  }
+  const removal = await removeGone(context, { ...options, gone });
+  if (hasEnded(removal) && (await context.readConnection()).canRepair === true)
+    return repairCases(afterRemoval(context, removal.plan), options, choice);
+  const members = removalsIn(removal.plan).map(({ member }) => member);
+  const summary = `The member list is not to have ${gone.join(", ")}.`;
+  return { ...removal, diagnosis: { case: "member-list", summary, members } };
+}
+
+/** It is asked after each repair whether the cases end there. */
+type Pause = () => Promise<boolean>;
+
+const repairCases = (
+  context: Context,
+  options: RecoverOptions,
+  choice: CaseChoice,
+  pauses?: Pause,
+): Promise<RecoverResult> =>
   behindFenceIfAsked((behindFence) =>
-    context.inWorld({ behindFence }, (spec, world) => repairAll({ context, spec, world, options }, choice)),
+    context.inWorld({ behindFence }, (spec, world) => repairAll({ context, spec, world, options }, choice, pauses)),
   );
 
 /** Ends, because no case is repaired twice. */
-async function repairAll(cases: Omit<Cases, "repaired">, choice: CaseChoice): Promise<RecoverResult | Fenced> {
+async function repairAll(
+  cases: Omit<Cases, "repaired">,
+  choice: CaseChoice,
+  pauses?: Pause,
+): Promise<RecoverResult | Fenced> {
   const { spec, options } = cases;
   demandMembers(spec, options.replaceData ?? [], "--replace-data");
   demandSameName(spec.name, options);
@@ -54,7 +87,7 @@ async function repairAll(cases: Omit<Cases, "repaired">, choice: CaseChoice): Pr
     const once = (): Promise<AppliedCase | Fenced> => repairNext({ ...cases, repaired }, choice);
     const applied = await (options.planAgain === false ? once() : planAgain(once, onAgain));
     if (applied.kind === "fenced") return applied;
-    if (applied.kind === "ended") return applied.result;
+    if (applied.kind === "ended" || (await pauses?.()) === true) return applied.result;
     repaired.push(applied.result);
   }
 }

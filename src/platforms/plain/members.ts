@@ -17,6 +17,14 @@ export function removeMember(member: SiteMember): Remedy {
   return say`run ${remove}, with the ID that ${elsewhere(member, "member", "list")} shows for ${member.name}`;
 }
 
+/** `recover --gone` refuses a member that runs, and lets one join again whose host it has. */
+export function removeForGood(member: SiteMember, { access, canRepair }: Site): Remedy {
+  const wouldRejoin = canRepair === true && member.dataDir !== undefined;
+  if (access !== "connection" || member.servingUrl !== undefined || wouldRejoin) return removeMember(member);
+  const remove = line("quorate", "recover", "--gone", known(member.id ?? member.etcdName, "ID"));
+  return say`run ${{ ...remove, flags: "quorate" }}`;
+}
+
 export const promoteMember = (member: SiteMember): Remedy =>
   say`run ${elsewhere(member, "member", "promote", known(member.id, "ID"))}`;
 

@@ -9,7 +9,7 @@ import { membersText, say } from "../words.js";
 import { addAddress, renewCa, renewCertificates } from "./certificates.js";
 import { liftCpuLimit } from "./cpu-limit.js";
 import { copyData, restore, setDataAside } from "./data.js";
-import { addMember, recover, promoteMember, removeMember, replaceMember, setPeerUrls } from "./members.js";
+import { addMember, recover, promoteMember, removeForGood, replaceMember, setPeerUrls } from "./members.js";
 import { ownData } from "./owner.js";
 
 export const plain: Platform = { id: "plain", name: "plain etcd", recognizes: () => true, translate: () => undefined };
@@ -50,7 +50,7 @@ export function plainWay(remedy: Exclude<Remedy, ByHand>, site: Site): readonly 
     case "add-member":
       return addMember(remedy, site);
     case "remove-member":
-      return [removeMember(memberAt(site, remedy.member))];
+      return [removeForGood(memberAt(site, remedy.member), site)];
     case "promote-member":
       return [promoteMember(memberAt(site, remedy.member))];
     case "replace-member":

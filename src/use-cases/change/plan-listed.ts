@@ -78,5 +78,12 @@ function expectationOf(
   const members = Object.entries(listed?.entries ?? {})
     .filter(([name, { isLearner }]) => !isLearner && etcd[name] !== undefined)
     .map(([name, { clientUrls }]) => ({ name, client: { url: clientUrls[0] ?? "" } }));
-  return { spec: { ...spec, members }, goal, version, compactTo: upkeep?.compactTo, threshold: upkeep?.threshold };
+  return {
+    spec: { ...spec, members },
+    goal,
+    version,
+    compactTo: upkeep?.compactTo,
+    threshold: upkeep?.threshold,
+    goneIds: upkeep?.removal?.members.map(({ id }) => id),
+  };
 }

@@ -4,6 +4,7 @@ export { compacted } from "./compacted.js";
 export { defragmented } from "./defragmented.js";
 export { drilled } from "./drilled.js";
 export { rebuilt } from "./rebuilt.js";
+export { removed } from "./removed.js";
 export { renewed } from "./renewed.js";
 export { restarted } from "./restarted.js";
 export { restored } from "./restored.js";

@@ -1,0 +1,116 @@
+/** Removes members that will not return from a cluster that has a quorum. It needs only etcd's API. */
+import { byHand, quorate } from "../../base/errors/advice.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import { hasClusterFile, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
+import { clusterTargetOf, hasPlace } from "../../cluster-file/target.js";
+import { removalLabel } from "../../engine/plan/goals/removed.js";
+import { matchGone } from "../../engine/plan/gone-members.js";
+import { matchProblems } from "../../engine/plan/hazards/gone.js";
+import type { Plan } from "../../engine/plan/plan.js";
+import type { RemoveMember } from "../../engine/steps/remove-member.js";
+import { withAdviceFor } from "../../platforms/of-cluster.js";
+import { findQuorum, surveyGone, type GoneRequest } from "../../use-cases/change/survey-gone.js";
+import { lastSaved, openUpkeep } from "../../world/open-upkeep.js";
+import { changeOnEndpoints, type Maintenance } from "../change/maintain.js";
+import type { ChangeOptions } from "../change/options.js";
+import { hasEnded, type ChangeResult } from "../change/result.js";
+import { demandSameName, type NameOptions } from "../consent.js";
+import type { Context } from "../context.js";
+
+/** `name` is needed to remove a voter. */
+export interface RemoveGoneOptions extends ChangeOptions, NameOptions {
+  /** Names or IDs. A name never means a member that was found at its listed address, such as a successor. */
+  readonly gone: readonly string[];
+}
+
+/** @throws QuorateError E_USAGE with a cluster file; E_NOT_CONFIRMED, E_NOT_SERVING, E_AUTH_REFUSED */
+export async function removeGone(context: Context, options: RemoveGoneOptions): Promise<ChangeResult> {
+  const connection = await context.readConnection();
+  if (hasClusterFile(connection))
+    throw new QuorateError("E_USAGE", "the cluster file says which members this cluster has", {
+      remedies: [byHand`remove or replace the member in the file, and run ${quorate("up")}`],
+    });
+  demandSameName(connection.name, options);
+  const { endpoints, request } = await searchOf(context, options.gone);
+  return context.inConnection(async (_, opened) => {
+    const quorum = request.found.length === 0 ? undefined : await findQuorum(endpoints, opened.cluster, request);
+    const site = { spec: { ...connection, members: quorum?.endpoints ?? endpoints }, world: openUpkeep(opened) };
+    const result = await changeOnEndpoints(context, site, options, jobOf(request)).catch((error: unknown) =>
+      Promise.reject(withAdviceFor(connection, error)),
+    );
+    if (result.report !== undefined && hasEnded(result)) {
+      const members = removalsIn(result.plan).map(({ member }) => member);
+      options.onEvent?.({ type: "members-removed", members, snapshot: await lastSaved(opened, removalLabel) });
+    }
+    return result;
+  });
+}
+
+/** Whether `recover` turns to `removeGone` now. Without a quorum, `--gone` is a statement for the recovery. */
+export async function isRemovalDue(
+  context: Context,
+  gone: readonly string[],
+  { warns = false } = {},
+): Promise<boolean> {
+  if (gone.length === 0) return false;
+  const connection = await context.readConnection();
+  if (hasClusterFile(connection) || connection.workload?.owner !== undefined) return false;
+  if (clusterTargetOf(connection).kind === "endpoints") return true;
+  const { endpoints, request } = await searchOf(context, gone);
+  const quorum = await context.inConnection((_, { cluster }) => findQuorum(endpoints, cluster, request));
+  if (quorum === undefined) return false;
+  if (quorum.listsGone || connection.canRepair !== true) return true;
+  const { members } = quorum.listing;
+  const problems = gone.flatMap((word) => matchProblems(matchGone(word, members, request.found), members));
+  if (warns) for (const { message, next } of problems) context.options.warn?.(`${message}; ${next}`);
+  return false;
+}
+
+interface Search {
+  readonly endpoints: readonly MemberEndpoint[];
+  readonly request: GoneRequest;
+}
+
+async function searchOf(context: Context, words: readonly string[]): Promise<Search> {
+  const { members, canRepair } = await context.readConnection();
+  if (canRepair !== true) return { endpoints: members, request: { words, found: [] } };
+  const spec = await context.readSpec();
+  const placed = spec.members.filter((member) => hasPlace(spec, member));
+  return {
+    endpoints: spec.members.map(({ name, client }) => ({ name, client })),
+    request: { words, found: placed.map(({ name, peer }) => ({ name, peerUrl: peer.url })) },
+  };
+}
+
+const jobOf = (request: GoneRequest): Maintenance => ({
+  planning: { goal: "removed" },
+  closer: (surveyed, { cluster }) => surveyGone(surveyed, cluster, request),
+  question: (cluster) => `Apply this plan to ${cluster}? It removes no voter.`,
+  warning(plan) {
+    const names = removalsIn(plan).map(({ member }) => member);
+    if (names.every((name) => plan.before.members[name]?.learner === true)) return undefined;
+    return `This removes ${names.join(", ")} for good from the cluster ${plan.cluster}.`;
+  },
+});
+
+export const removalsIn = ({ stages }: Plan): RemoveMember[] =>
+  stages.flatMap(({ steps }) => steps).filter((step) => step.kind === "remove-member");
+
+/** A context reads its members once. The one that is returned lacks those without a place that the plan has removed. */
+export function afterRemoval(context: Context, plan: Plan): Context {
+  const urls = removalsIn(plan).map(({ peerUrl }) => peerUrl);
+  function withoutRemoved<C extends Connection>(connection: C): C {
+    const removed = (connection.others ?? []).filter(({ peerUrl }) => urls.includes(peerUrl));
+    const stays = ({ name }: { readonly name: string }): boolean => !removed.some((one) => one.name === name);
+    return { ...connection, members: connection.members.filter(stays), others: connection.others?.filter(stays) };
+  }
+  const readSpec: Context["readSpec"] = (how) => context.readSpec(how).then(withoutRemoved);
+  return {
+    ...context,
+    readSpec,
+    readConnection: () => context.readConnection().then(withoutRemoved),
+    inConnection: (work) => context.inConnection((connection, world) => work(withoutRemoved(connection), world)),
+    inApi: (work) => context.inApi((spec, api) => work(withoutRemoved(spec), api)),
+    inWorld: async (needs, work) => context.inWorld({ ...needs, spec: needs.spec ?? (await readSpec()) }, work),
+  };
+}

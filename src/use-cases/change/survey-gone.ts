@@ -1,0 +1,66 @@
+/** Finds the members that the operator has called gone in the member list of a running cluster. Changes nothing. */
+import { ifEtcdFails, type Cluster, type MemberListing } from "../../adapters/etcd/cluster.js";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
+import type { ListedObservation } from "../../engine/observe/observe-listed.js";
+import { matchGone, type FoundAddress, type GoneMember } from "../../engine/plan/gone-members.js";
+import { noUpkeep } from "../../engine/plan/upkeep.js";
+import type { Survey } from "./survey.js";
+
+export interface GoneRequest {
+  /** The values of `--gone`. */
+  readonly words: readonly string[];
+  readonly found: readonly FoundAddress[];
+}
+
+const deadlineMs = 3_000;
+
+export async function surveyGone<C extends Connection>(
+  surveyed: Survey<C>,
+  cluster: Cluster,
+  { words, found }: GoneRequest,
+): Promise<Survey<C>> {
+  const { listed }: ListedObservation = surveyed.observation;
+  const matches = words.map((word) => matchGone(word, listed?.listing?.members ?? [], found));
+  const asking = Object.entries(listed?.entries ?? {})
+    .filter(([, { id }]) => matches.some((match) => match.kind === "listed" && match.entry.id === id))
+    .map(async ([name, { id, peerUrls }]): Promise<GoneMember> => {
+      const url = peerUrls.find((one) => /^https?:/.test(one));
+      return { name, id, peerPortAnswers: url !== undefined && (await cluster.peerServes(url, deadlineMs)) };
+    });
+  return { ...surveyed, upkeep: { ...noUpkeep, removal: { matches, members: await Promise.all(asking) } } };
+}
+
+/** The members of one cluster that answer a linearizable read. */
+export interface ServingQuorum {
+  readonly endpoints: readonly MemberEndpoint[];
+  readonly listing: MemberListing;
+  /** Its list has a member that is gone. */
+  readonly listsGone: boolean;
+}
+
+/**
+ * A successor may have bootstrapped a cluster of its own, so those members count first that list one that is gone.
+ * @returns undefined when these have no quorum, or belong to different clusters
+ */
+export async function findQuorum(
+  endpoints: readonly MemberEndpoint[],
+  cluster: Cluster,
+  { words, found }: GoneRequest,
+): Promise<ServingQuorum | undefined> {
+  const asking = endpoints.map(async (endpoint) => {
+    const member = cluster.member(endpoint.client.url);
+    const listing = await member.memberList(deadlineMs).catch(ifEtcdFails(undefined));
+    if (listing === undefined) return [];
+    const kinds = words.map((word) => matchGone(word, listing.members, found).kind);
+    const reads = await member.proveQuorum(deadlineMs).then(() => true, ifEtcdFails(false));
+    return [{ endpoint, listing, reads, listsGone: kinds.includes("listed") || kinds.includes("ambiguous") }];
+  });
+  const answers = (await Promise.all(asking)).flat();
+  const listsGone = answers.some((answer) => answer.listsGone);
+  const counted = answers.filter((answer) => answer.listsGone === listsGone);
+  const reading = counted.filter(({ reads }) => reads);
+  const listing = reading[0]?.listing;
+  if (listing === undefined || counted.some((answer) => answer.listing.clusterId !== listing.clusterId))
+    return undefined;
+  return { endpoints: reading.map(({ endpoint }) => endpoint), listing, listsGone };
+}
