@@ -23,6 +23,7 @@ test.each([
   ["the same version before an earlier folder", "3.5.21", "3.5.21"],
   ["another patch of the line", "3.5.9", "3.5.30"],
   ["any patch for a bare line", "3.4", "3.4.23"],
+  ["any version for a file that names none", "unnamed", "3.6.4"],
   ["a later line for one that has ended", "3.1.6", "3.5.30"],
 ])("PATH gives %s", async (_, wanted, version) => {
   const folders = [installed("3.6.4"), installed("3.5.30"), installed("3.5.21"), installed("3.4.23", "etcdctl")];

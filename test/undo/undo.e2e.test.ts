@@ -63,6 +63,16 @@ it("brings a prefix back with no backup, from a private copy of the history, and
   expect((await intoLive("/none/", "--before-deletion")).stdout).toContain("E_NO_DELETION");
 });
 
+it("keeps the history that it has advised for an overwritten value through the next search", async () => {
+  await cluster.kv.put("/over/a", "wanted");
+  await cluster.kv.put("/over/a", "wrong");
+  const { stdout } = await intoLive("/over/", "--before-deletion");
+  const advised = /--revision \d+ --snapshot \S+\.db/.exec(stdout)?.[0].split(" ") ?? [];
+  await intoLive("/none/", "--before-deletion");
+  const ended = await intoLive("/over/", ...advised);
+  expect(await keysBelow("/over/"), said(ended)).toEqual({ "/over/a": "wanted" });
+});
+
 it("lists several deletions, and undoes the chosen one after a compaction, from the saved history", async () => {
   for (const name of ["a", "b", "c"]) await cluster.kv.put(`/two/${name}`, name);
   await cluster.kv.deleteRange("/two/a");

@@ -1,7 +1,7 @@
 /** Snapshots in the records that keep etcd's history from the next compaction. */
 import { createHash } from "node:crypto";
-import { mkdir, rm, statfs } from "node:fs/promises";
-import { join } from "node:path";
+import { link, mkdir, rm, statfs } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
 import { invariant, QuorateError } from "../../base/errors/errors.js";
 import { makeRecordsFolder, replaceFile } from "../../base/files/durable-file.js";
 import { saveIn, savedIn } from "./folder-ledger.js";
@@ -44,6 +44,19 @@ export async function saveHistory(
   const [newest, ...earlier] = saved.map(({ path }) => path).reverse();
   invariant(newest !== undefined, "a snapshot that was saved is listed");
   return { newest, earlier };
+}
+
+/**
+ * The next search may replace a saved history. Under a second name, this one stays until it is a day old.
+ * @returns the second path
+ */
+export async function keepHistory(path: string): Promise<string> {
+  const kept = join(dirname(path), basename(path).replace(".", "-advised."));
+  await link(path, kept).catch(({ code, message }: NodeJS.ErrnoException) => {
+    if (code !== "EEXIST")
+      throw new QuorateError("E_JOURNAL", `etcd's history cannot be kept: ${message}`, { where: kept });
+  });
+  return kept;
 }
 
 export const forgetHistory = (path: string): Promise<void> => rm(path, { force: true });

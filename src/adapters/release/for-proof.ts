@@ -1,7 +1,7 @@
 /** Finds an etcd that serves a snapshot on this machine: of the version that wrote it, or else of the same line. */
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { choose } from "../../base/versions/policy.js";
-import { compareVersions, lineOf } from "../../base/versions/versions.js";
+import { compareVersions, isExactVersion, lineOf, unnamedVersion } from "../../base/versions/versions.js";
 import type { ReleaseSource, ReleaseSpec } from "../../cluster-file/release-spec.js";
 import { usualRelease } from "../../cluster-file/resolve/resolve.js";
 import { thisArch } from "./arch.js";
@@ -23,13 +23,16 @@ const noSuchVersion: readonly ErrorCode[] = ["E_RELEASE_REFUSED", "E_RELEASE_VER
 /** Failures that say only that a source lacks a version. */
 const absent: readonly ErrorCode[] = ["E_RELEASE_NOT_FOUND", "E_RELEASE_UNREACHABLE", ...noSuchVersion];
 
-/** No source has etcd before 3.4. These lines read its snapshots, and still serve its v2 keys. */
-const linesFor = (version: string): string[] =>
-  compareVersions(`${lineOf(version)}.0`, "3.4.0") < 0 ? ["3.4", "3.5"] : [lineOf(version)];
+function linesFor(version: string): string[] {
+  // 3.5 comes first, since it opens the files of all earlier versions.
+  if (version === unnamedVersion) return ["3.5", "3.6", "3.7", "3.4"];
+  // No source has etcd before 3.4. These lines read its snapshots, and still serve its v2 keys.
+  return compareVersions(`${lineOf(version)}.0`, "3.4.0") < 0 ? ["3.4", "3.5"] : [lineOf(version)];
+}
 
 /**
  * @param spec the sources of a cluster file; undefined: PATH and the usual sources
- * @param version or a line, such as "3.5"
+ * @param version or a line, such as "3.5", or `unnamedVersion`
  * @throws QuorateError E_RELEASE_*
  */
 export function etcdForProof(
@@ -50,8 +53,13 @@ async function fromSources(spec: ReleaseSpec, version: string, environment: Node
   } catch (error) {
     const isAbsent = error instanceof QuorateError && absent.includes(error.code);
     const other = isAbsent ? await ofLines(release, linesFor(version)) : undefined;
-    if (other === undefined) throw error;
-    return other;
+    if (other !== undefined) return other;
+    if (!isAbsent || isExactVersion(version)) throw error;
+    const { versions, unasked } = await release.offers(thisArch());
+    throw new QuorateError("E_RELEASE_NOT_FOUND", `no source has a usable etcd ${linesFor(version).join(" or ")}`, {
+      found: [versions.join(", ") || "no version", ...unasked].join("\n"),
+      next: "name such a release as `release.from`, or add to `release.sources`",
+    });
   }
 }
 

@@ -85,3 +85,6 @@ function adviceFor(text: string): string {
     return "leave the version out, and the newest available one is used; or write one such as 3.5.30";
   return "write three numbers, for example 3.5.30, or leave the version out to get the newest available one";
 }
+
+/** It stands for the version of a database that names none, as one that a restore has written and no etcd has opened. */
+export const unnamedVersion = "unnamed";

@@ -148,7 +148,8 @@ const guardOf = ({ key, before }: KeyDifference): ReturnType<typeof compare.modR
 export async function unwrittenKeys(member: Member, { source, prefix, differences }: KeyWrites): Promise<string[]> {
   const planned = new Set(differences.map(({ key }) => keyText(key)));
   const left: string[] = [];
-  for await (const { key } of keyDifferences(await livingKeys(member, "the cluster"), source, prefix))
+  const live = await livingKeys(member, "the cluster", undefined, prefix);
+  for await (const { key } of keyDifferences(live, source, prefix))
     if (planned.has(keyText(key))) left.push(keyText(key));
   return left;
 }

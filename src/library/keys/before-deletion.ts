@@ -61,7 +61,7 @@ export function withKeysBeforeDeletion<T>(
         },
       );
     onEvent?.({ type: "deletions-found", deletions, chosen: undone, unread: found.unread });
-    if (chosen.length === 0) throw noChoice(found, target, options.deletions ?? []);
+    if (chosen.length === 0) throw await noChoice(found, target, options.deletions ?? []);
     const possible = possibleValues(chosen);
     if (possible.size > 0) {
       const path = await savePossibleValues(await world.recordsFolder(), possibleLines(possible));
@@ -80,7 +80,11 @@ function chosenAmong(candidates: readonly Candidate[], ids: readonly string[]): 
   return obvious === undefined ? [] : [obvious];
 }
 
-function noChoice({ candidates, histories }: FoundDeletions, target: Target, ids: readonly string[]): QuorateError {
+async function noChoice(
+  { candidates, histories }: FoundDeletions,
+  target: Target,
+  ids: readonly string[],
+): Promise<QuorateError> {
   const { subject, place } = target;
   const prefix = keyText(Buffer.from(subject.prefix, "latin1"));
   const what = place === undefined ? `of keys that begin with "${prefix}"` : `in the namespace ${place.namespace}`;

@@ -1,4 +1,5 @@
 /** The error for a search that finds no deletion. Where values were lost in another way, it says how they come back. */
+import { keepHistory } from "../../adapters/records/saved-histories.js";
 import { byHand, onVaults, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { keyText } from "../../data/keys/key-text.js";
@@ -8,7 +9,11 @@ import { lossesIn, type Loss } from "../../data/undo/other-losses.js";
 const textOf = (key: string): string => keyText(Buffer.from(key, "latin1"));
 
 /** @param prefix undefined for a namespace, whose restore overwrites nothing */
-export function noDeletion(histories: readonly KeyHistory[], what: string, prefix: string | undefined): QuorateError {
+export async function noDeletion(
+  histories: readonly KeyHistory[],
+  what: string,
+  prefix: string | undefined,
+): Promise<QuorateError> {
   const message = `no source has a deletion ${what} with the values before it`;
   for (const history of histories) {
     const { origin } = history;
@@ -21,7 +26,12 @@ export function noDeletion(histories: readonly KeyHistory[], what: string, prefi
     const choice = ["--into-live", "--prefix", textOf(prefix), "--revision", revision];
     const restore =
       "file" in origin
-        ? quorate("restore", ...choice, "--snapshot", origin.file)
+        ? quorate(
+            "restore",
+            ...choice,
+            "--snapshot",
+            history.source.kind === "history" ? await keepHistory(origin.file) : origin.file,
+          )
         : onVaults("restore", origin.backup, ...choice);
     return new QuorateError("E_NO_DELETION", message, {
       found: [...new Set([largest, newest])].map(lossText).join("\n"),

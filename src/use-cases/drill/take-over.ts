@@ -4,6 +4,7 @@
  */
 import type { DrillReport } from "../../adapters/records/drill-report.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { asFailure } from "../../data/backup/failure.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import { kindOf, type Step } from "../../engine/steps/kinds.js";
 import { affectsMember } from "../../engine/steps/step.js";
@@ -49,9 +50,4 @@ export async function takeOverLostMember(
     `The undo of an unfinished drill was not cancelled: ${failure.message} (${failure.code}). ` +
     `If the host of ${member} still waits to run it, it may start the old data during this run.`
   );
-}
-
-function asFailure(error: unknown): QuorateError {
-  if (error instanceof QuorateError) return error;
-  throw error;
 }

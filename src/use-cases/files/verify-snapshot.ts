@@ -2,7 +2,7 @@
 import { contentOfFile } from "../../data/backup/unpack/file-content.js";
 import { compareWithManifest } from "../../data/backup/proof.js";
 import type { UnpackedSnapshot } from "../../data/backup/unpack/unpack-snapshot.js";
-import { lineOf } from "../../base/versions/versions.js";
+import { lineOf, unnamedVersion } from "../../base/versions/versions.js";
 import type { BackupWorld } from "../../world/world.js";
 
 export interface VerifiedSnapshot {
@@ -17,21 +17,19 @@ export interface VerifiedSnapshot {
   readonly rtoMs: number;
 }
 
-/** Tried for a file that names no version of etcd, since it opens the files of all earlier ones. */
-const usualVersion = "3.5.0";
 const deadlineMs = 60_000;
 
 /** @throws DamagedDatabase; QuorateError E_BACKUP_PROOF, E_SCRATCH_ETCD, E_RELEASE_* */
 export async function proveSnapshot(world: BackupWorld, { file, title }: UnpackedSnapshot): Promise<VerifiedSnapshot> {
-  const { revision, compactRevision, keys, hashKv, clusterVersion = usualVersion } = contentOfFile(file);
+  const { revision, compactRevision, keys, hashKv, clusterVersion } = contentOfFile(file);
   const claims = {
-    version: clusterVersion,
+    ...(clusterVersion !== undefined && { version: clusterVersion }),
     revision: String(revision),
     compactRevision: String(compactRevision),
     source: { revision: String(revision), hashKv, keys },
   };
   const begun = world.clock.elapsed();
-  const scratch = await world.scratchEtcd(file, lineOf(clusterVersion));
+  const scratch = await world.scratchEtcd(file, clusterVersion === undefined ? unnamedVersion : lineOf(clusterVersion));
   const rtoMs = Math.round(world.clock.elapsed() - begun);
   try {
     await compareWithManifest(scratch.member, claims, file);

@@ -57,7 +57,7 @@ export async function compareKeys(
     throw new QuorateError("E_NO_KEY", `${source.source} has no key that begins with "${keyText(prefix)}"`);
   const { scope = Buffer.of() } = source;
   const member = await currentMember(connection, world);
-  const live = await livingKeys(member, `cluster ${connection.name}`);
+  const live = await livingKeys(member, `cluster ${connection.name}`, undefined, prefix);
   const all: KeyDifference[] = [];
   let extra = 0;
   for await (const one of keyDifferences(live, source, prefix)) {

@@ -1,6 +1,8 @@
 /** Reads what `whySkipped` must know of the source and of the running cluster. */
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { asFailure } from "../../data/backup/failure.js";
 import { patroniScopes, type JudgedKey } from "../../data/coordination/coordination.js";
 import { holdersLeases, whySkipped, type SkippedKey } from "../../data/coordination/live-writes.js";
 import { readingsOf } from "../../data/coordination/patroni.js";
@@ -54,11 +56,37 @@ async function scopesOf(differences: readonly KeyDifference[], sets: ComparedSet
   const widest = [...asked].map(parseKey).reduce((one, other) => (other.length < one.length ? other : one), prefix);
   const isEvidence = (key: Uint8Array): boolean => readingsOf(keyText(key)).some(({ scope }) => asked.has(scope));
   const evidence: JudgedKey[] = [];
-  for (const keys of [source, live]) {
+  async function read(keys: KeySet, below: Uint8Array): Promise<void> {
     // Without the filter `only`, a cluster is read in pages, and not with a request for each scope.
-    for await (const kv of keys.list(widest)) if (isEvidence(kv.key)) evidence.push(copyOf(kv));
+    for await (const kv of keys.list(below)) if (isEvidence(kv.key)) evidence.push(copyOf(kv));
   }
-  return patroniScopes(evidence);
+  await read(source, widest);
+  const failure = await read(live, widest).catch(asFailure);
+  if (failure === undefined) return patroniScopes(evidence);
+  if (refusalIn(failure.message) !== "permission-denied") throw failure;
+  await read(live, prefix);
+  const scopes = patroniScopes(evidence);
+  demandJudged(differences, scopes, prefix);
+  return scopes;
+}
+
+/**
+ * A scope that the user may not read can be Patroni's. A member's key shows that by its own value, and `config` is
+ * written in either case.
+ */
+function demandJudged(differences: readonly KeyDifference[], scopes: ReadonlySet<string>, prefix: Uint8Array): void {
+  for (const { key } of differences)
+    for (const { scope, role } of readingsOf(keyText(key))) {
+      if (scopes.has(scope) || parseKey(scope).length >= prefix.length || role === "member" || role === "config")
+        continue;
+      throw new QuorateError(
+        "E_KEYS_READ",
+        `${keyText(key)} may be a key of Patroni, and this user cannot read ${scope} to find out`,
+        {
+          next: "use a user who can read that prefix; or add --exact, if Patroni does not use it",
+        },
+      );
+    }
 }
 
 /** A copy does not keep a whole page of values in memory. */
