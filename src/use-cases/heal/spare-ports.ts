@@ -1,7 +1,9 @@
 /** Whether a spare and the members reach each other's peer ports. It is tried before a member is removed for it. */
+import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
 import type { Host, Route } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
+import { healthDeadline } from "../../engine/observe/health.js";
 import type { World } from "../../world/world.js";
 
 /**
@@ -13,13 +15,13 @@ import type { World } from "../../world/world.js";
 export async function closedPort(
   spare: MemberSpec,
   serving: readonly MemberSpec[],
-  world: Pick<World, "host">,
+  world: Pick<World, "host" | "cluster">,
 ): Promise<string | undefined> {
   const host = world.host(spare.name);
   const outward = await dial(host, serving);
   for (const [index, member] of serving.entries()) {
     const { connection = "open" } = outward[index] ?? {};
-    if (connection !== "open") return failureText(spare, member, connection);
+    if (connection !== "open" && (await stillServes(member, world))) return failureText(spare, member, connection);
   }
   let pid: number | undefined;
   await host.act([{ do: "hold-port", port: spare.peer.port, answer: (found) => (pid = found) }]);
@@ -28,13 +30,20 @@ export async function closedPort(
     for (const [index, member] of serving.entries()) {
       const { connection = "open" } = inward[index]?.[0] ?? {};
       const passes = connection === "open" || (connection === "refused" && pid === undefined);
-      if (!passes) return failureText(member, spare, connection);
+      if (!passes && (await stillServes(member, world))) return failureText(member, spare, connection);
     }
     return undefined;
   } finally {
     if (pid !== undefined) await host.act([{ do: "release-port", pid }]);
   }
 }
+
+/** A member may have died since the last observation, and then says nothing about the spare. */
+const stillServes = ({ client }: MemberSpec, { cluster }: Pick<World, "cluster">): Promise<boolean> =>
+  cluster
+    .member(client.url)
+    .status(healthDeadline)
+    .then(() => true, ifEtcdFails(false));
 
 async function dial(host: Host, members: readonly MemberSpec[]): Promise<readonly Route[]> {
   let routes: readonly Route[] = [];
