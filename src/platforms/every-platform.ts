@@ -4,6 +4,7 @@ import { compose } from "./compose/platform.js";
 import { ofContainers } from "./containers.js";
 import { controller } from "./controller/platform.js";
 import { docker } from "./docker/platform.js";
+import { k0s } from "./k0s/platform.js";
 import { kubeadm } from "./kubeadm/platform.js";
 import { own } from "./own/platform.js";
 import { plain } from "./plain/platform.js";
@@ -12,12 +13,15 @@ import { k3s, rke2 } from "./rancher/platform.js";
 import type { Site } from "./site.js";
 import { statefulSet } from "./statefulset/platform.js";
 import { systemd } from "./systemd/platform.js";
+import { talos } from "./talos/platform.js";
 
 /** The first that recognizes a cluster is taken, so one that builds on another comes before it. */
 export const everyPlatform: readonly Platform[] = [
   own,
   rke2,
   k3s,
+  k0s,
+  talos,
   kubeadm,
   controller,
   ofContainers(bitnamiChart),

@@ -33,7 +33,7 @@ describe.each(every)("%s", (id, site) => {
     expect(next).not.toMatch(/[` "]rm[ "]|delete (?!pod |it\b)|\bdown\b|volume rm|kubeadm reset/);
   });
 
-  test.each(["--kubeconfig=/tmp/x", "x`; reboot `", "x\n  do  reboot", "x\u202Ey", "x'; reboot; '"])(
+  test.each(["--kubeconfig=/tmp/x", "x`; halt `", "x\n  do  halt", "x\u202Ey", "x'; halt; '"])(
     "keeps %j as one word that is no flag, or leaves a blank",
     (text) => {
       const members = site.members.map(({ origin, settings, ...member }, index) => ({
@@ -49,7 +49,7 @@ describe.each(every)("%s", (id, site) => {
       expect(steps.filter((step) => /\p{C}/u.test(step.text))).toEqual([]);
       const printed = steps.flatMap((step) => step.text.split("`").filter((_, index) => index % 2 === 1));
       const unquoted = printed.map((command) => command.replaceAll(/'[^']*'|\\'/g, ""));
-      expect(unquoted.filter((command) => /reboot|;| --kubeconfig/.test(command))).toEqual([]);
+      expect(unquoted.filter((command) => /halt|;| --kubeconfig/.test(command))).toEqual([]);
     },
   );
 });

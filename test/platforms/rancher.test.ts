@@ -70,3 +70,8 @@ test("no step for RKE2 ends other pods, moves its snapshots, or expects kubectl 
     "systemctl start --no-block rke2-server",
   ]);
 });
+
+test("a restore unpacks its snapshot before any server stops, and sets the old data aside before the reset", () => {
+  const { next } = instructionsFor([{ kind: "restore" }], sites.k3s);
+  expect(next).toMatch(/^(?:(?!systemctl stop).)*`unzip .*systemctl stop.*`mv \S+\/etcd\/member .*--cluster-reset /);
+});

@@ -68,6 +68,8 @@ export const sites = {
   }),
   k3s: siteWith(servers, ofHost, withData("/var/lib/rancher/k3s/server/db/etcd")),
   rke2: siteWith(servers, ofHost, withData("/var/lib/rancher/rke2/server/db/etcd")),
+  k0s: siteWith(hosts, ofHost, withData("/var/lib/k0s/etcd")),
+  talos: siteWith(hosts, ofHost, withData("/var/lib/etcd", { "cert-file": "/system/secrets/etcd/server.crt" })),
 } satisfies Record<string, Site>;
 
 /** One of each kind that depends on the platform. */

@@ -53,7 +53,9 @@ export async function connectionFromFlags(session: Session, name?: string): Prom
   connectionTo(request);
   const connection = connectionTo({ ...request, user: await userLoginOf(session, flags, variables) });
   const ofVariable = origin === "ETCDCTL_ENDPOINTS" && { endpoints };
-  return { connection: { ...connection, words: wordsOf({ ...ofVariable, ...flags }) }, origin };
+  // No log or host shows Talos to a pod on its node.
+  const platform = flags.preset === "talos" && { platform: flags.preset };
+  return { connection: { ...connection, ...platform, words: wordsOf({ ...ofVariable, ...flags }) }, origin };
 }
 
 /** As in etcdctl, SRV records win over endpoints, except that no variable wins over a flag. */

@@ -15,15 +15,19 @@ export function restore({ snapshot, member }: RemedyOf<"restore">, site: Site, l
   const [only] = site.members.length === 1 && site.members[0]?.isListed === true ? site.members : [];
   const name = member ?? only?.name ?? `the member with the ${snapshot === undefined ? "snapshot" : "data"}`;
   if (snapshot !== undefined) return aloneAndThenAll(name, site, fromDirectory(name, snapshot, site, layout));
-  const { program, root } = layout;
+  const { program, root, etcd } = layout;
   const snapshots = `${root}/server/db/snapshots`;
   const path = { blank: `--cluster-reset-restore-path=${snapshots}/SNAPSHOT` };
-  // With S3 in its configuration, it would take the path for a name in the bucket. It sets the old data aside itself.
+  // With S3 in its configuration, it would take the path for a name in the bucket.
   const run = reset(name, layout, "--etcd-s3=false", path);
   return [
     say`choose a snapshot with ${line("ls", "-lt", snapshots)}`,
+    // Some releases do not find a compressed snapshot by its path (k3s-io/k3s#14526).
+    say`where its name ends in .zip, unpack it with ${line("unzip", "-j", { blank: `${snapshots}/SNAPSHOT.zip` }, "-d", snapshots)}, and use the unpacked file`,
     ...aloneAndThenAll(name, site, [
       say`where ${root}/server/token is missing, export ${program.toUpperCase()}_TOKEN with the token of the snapshot's cluster`,
+      // The reset renames etcd's directory, which must exist. So only the data in it moves, which may be damaged.
+      say`where ${name} still has data, set it aside with ${line("mv", `${etcd}/member`, `${etcd}.member-${stampOf(site)}`)}`,
       run,
     ]),
   ];

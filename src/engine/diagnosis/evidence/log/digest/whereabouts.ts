@@ -15,7 +15,7 @@ export function joinedOrigins(known: Origin | undefined, more: Origin | undefine
   return { ...known, ...Object.fromEntries(Object.entries(more).filter(([, value]) => value !== undefined)), wrappers };
 }
 
-export const unitOfEtcd = /(?:^|[\s:])((?:[a-z][\w@.-]{0,60})?(?:etcd|k3s|rke2)[\w@.-]{0,60}\.service)\b/;
+export const unitOfEtcd = /(?:^|[\s:])((?:[a-z][\w@.-]{0,60})?(?:etcd|k3s|rke2|k0scontroller)[\w@.-]{0,60}\.service)\b/;
 const rancher =
   /\/var\/lib\/rancher\/(k3s|rke2)\/|^Starting (k3s|rke2) v|^(?:starting kubernetes: |Failed to reconcile with temporary etcd)/;
 
@@ -23,7 +23,7 @@ const rancher =
 export function originOfEnvelope({ envelope, program }: ParsedLine): Origin | undefined {
   const { wrapper, pod, container } = envelope;
   if (wrapper === undefined) return undefined;
-  const wrappers = program === "k3s" || program === "rke2" ? [wrapper, program] : [wrapper];
+  const wrappers = program === "k3s" || program === "rke2" || program === "k0s" ? [wrapper, program] : [wrapper];
   return { wrappers, pod, container };
 }
 
@@ -41,7 +41,7 @@ export function originInText({ message, envelope, format, program }: ParsedLine)
 }
 
 export function ofUnit(unit: string): Origin {
-  return { wrappers: ["systemd", ...(/^(?:k3s|rke2)/.exec(unit) ?? [])], unit };
+  return { wrappers: ["systemd", ...(/^(?:k3s|rke2|k0s)/.exec(unit) ?? [])], unit };
 }
 
 export function originOfDirectory(dataDir = ""): Origin | undefined {
@@ -75,8 +75,9 @@ function originOfCommand(command: string): Origin {
     words.find((word, index) => flags.includes(words[index - 1] ?? "") && isName(word));
   const namespace = after("-n", "--namespace");
   const isValue = (index: number): boolean => /^(?:-[ncl]|--namespace|--container)$/.test(words[index - 1] ?? "");
-  const name = words.find((word, index) => /etcd|k3s|rke2/.test(word) && isName(word) && !isValue(index));
+  const name = words.find((word, index) => /etcd|k3s|rke2|k0scontroller/.test(word) && isName(word) && !isValue(index));
   if (name === undefined) return {};
+  if (words.includes("talosctl")) return { wrappers: ["talos"] };
   if (/\b(?:journalctl|systemctl) /.test(command)) return ofUnit(name.replace(/(?:\.service)?$/, ".service"));
   if (!/ (?:logs|describe) /.test(command)) return {};
   if (/\bdocker[ -]compose /.test(command)) return { wrappers: ["compose"] };
