@@ -31,7 +31,8 @@ export function addLearner({ replica, process, now }: Asked, peerUrl: string): v
   const voters = votersOf(replica);
   const connected = connectedFor(replica, process, now);
   // Older versions refuse when any member is down, even if there is a quorum (etcd-io/etcd#21667, #21669).
-  const needed = isPatched(process, "3.5.30", "3.6.11") ? quorumOf(voters.length) : voters.length;
+  const needed =
+    isPatched(process, "3.5.30", "3.6.11") && voters.length > 1 ? quorumOf(voters.length + 1) : voters.length;
   if (connected < needed) throw unhealthy();
   const entries = [...replica.members.values()];
   if (entries.some((entry) => entry.peerUrl === peerUrl)) throw precondition("Peer URLs already exists");

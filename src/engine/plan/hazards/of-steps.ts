@@ -5,6 +5,7 @@ import { firstLogHazards } from "./first-log.js";
 import { joinRoomHazards } from "./join-room.js";
 import { loggedInputHazards } from "./logged-input.js";
 import { installHazards } from "./machine.js";
+import { reconfigHazards } from "./reconfig.js";
 import { stopHazards } from "./stop-effects.js";
 import { unreadMetricsHazards } from "./unseen.js";
 
@@ -15,6 +16,7 @@ const checks = [
   firstLogHazards,
   joinRoomHazards,
   unreadMetricsHazards,
+  reconfigHazards,
 ];
 
 export const hazardsOfSteps = (context: HazardContext, plan: Plan): Problem[] =>
