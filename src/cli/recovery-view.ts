@@ -28,9 +28,11 @@ export function printSurvivor(session: Session, { plan, survivor }: Pick<Recover
     `${plan.cluster} serves again. The earlier data of ${survivor.name} is kept on its host:`,
     ...survivor.kept.map((path) => `  ${path}`),
   );
-  if (survivor.missing.length === 0) return;
+  // A member that is called NAME@HOST has a successor.
+  const missing = survivor.missing.filter((name) => !name.includes("@"));
+  if (missing.length === 0) return;
   session.print(
-    `Not members yet: ${survivor.missing.join(", ")}.`,
-    `When their hosts are back, or replaced in the file, run ${quorateText(flagsOfRun(session), "recover")} again.`,
+    `Not members yet: ${missing.join(", ")}.`,
+    `When their hosts are back, or replaced, run ${quorateText(flagsOfRun(session), "recover")} again.`,
   );
 }

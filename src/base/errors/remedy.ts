@@ -81,7 +81,13 @@ export type Action =
       readonly gone?: readonly string[] | undefined;
     }
   /** From the newest backup, or from a snapshot or data directory. `member` is the one on whose host that is. */
-  | { readonly kind: "restore"; readonly snapshot?: string | undefined; readonly member?: string | undefined }
+  | {
+      readonly kind: "restore";
+      readonly snapshot?: string | undefined;
+      readonly member?: string | undefined;
+      /** As in `recover`. */
+      readonly gone?: readonly string[] | undefined;
+    }
   | { readonly kind: "recover-space" | "disarm-alarms" }
   | { readonly kind: "compact"; readonly keep: number }
   | { readonly kind: "defragment"; readonly acceptsDowntime: boolean }

@@ -27,6 +27,7 @@ export interface JobFlags extends ChangeOptions, MomentOptions {
   readonly fence?: boolean;
   readonly skipHostChecks?: boolean;
   readonly moveAside?: readonly string[];
+  readonly gone?: readonly string[];
   readonly anew?: boolean;
   readonly undo?: boolean;
   readonly intoLiving?: boolean;
@@ -82,6 +83,7 @@ function declareWholeCluster(command: Command): void {
     )
     .option("--fence", "keep clients out until the started members are checked; needs a second start")
     .option("--no-fence", "start the members once; the default, unless the restore was begun with the fence")
+    .option("--gone <member>", "without a cluster file: leave out one that will not return; repeatable", collect)
     .option("--move-aside <member>", "rename another cluster's data that is in this member's way; repeatable", collect);
 }
 

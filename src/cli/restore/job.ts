@@ -20,7 +20,7 @@ export interface ClusterJob extends ChangingJob {
   readonly source: SourceChoice;
   readonly options: Pick<
     JobFlags,
-    "dropV2" | "exact" | "bumpRevision" | "fence" | "skipHostChecks" | "moveAside" | "anew"
+    "dropV2" | "exact" | "bumpRevision" | "fence" | "skipHostChecks" | "moveAside" | "gone" | "anew"
   >;
 }
 
@@ -66,7 +66,17 @@ export function jobOf(backup: string | undefined, flags: RestoreFlags): RestoreJ
   const orDeletion = { ...source, beforeDeletion: flags.beforeDeletion, deletions: flags.deletion };
   switch (kind) {
     case "cluster": {
-      const options = pick(flags, "dropV2", "exact", "bumpRevision", "fence", "skipHostChecks", "moveAside", "anew");
+      const options = pick(
+        flags,
+        "dropV2",
+        "exact",
+        "bumpRevision",
+        "fence",
+        "skipHostChecks",
+        "moveAside",
+        "gone",
+        "anew",
+      );
       return { kind, ...changing, source, options, ...pick(flags, "rehearse") };
     }
     case "undo":

@@ -24,6 +24,7 @@ const ofCluster: readonly Flag[] = [
   "fence",
   "skipHostChecks",
   "moveAside",
+  "gone",
   "anew",
   "rehearse",
 ];

@@ -1,7 +1,9 @@
 /** `quorate recover`: find out what is broken, and repair one case after the other. */
+import { QuorateError } from "../../base/errors/errors.js";
 import type { RecoveryOptions } from "../../engine/recovery/situation.js";
 import type { JobEvent } from "../../library/events.js";
 import { recover, type RecoverResult } from "../../library/upkeep/recover.js";
+import { isRemovalDue } from "../../library/upkeep/remove-gone.js";
 import { planLines } from "../../render/plan-text.js";
 import { planJson } from "../../render/run-json.js";
 import { declareConnection } from "../connection/flags.js";
@@ -53,6 +55,10 @@ export const verb: Verb = {
 async function recoverCluster(session: Session, options: Options): Promise<number> {
   const context = contextOf(session, options);
   if (options.name !== undefined) demandName(session, await context.readConnection(), { ...options, yes: true });
+  if (options.rehearse === true && (await isRemovalDue(context, options.gone ?? [])))
+    throw new QuorateError("E_USAGE", "the removal of a member has no rehearsal", {
+      next: "give --dry-run in place of --rehearse",
+    });
   if (options.rehearse === true) return printRehearsal(session, context, { ...options, repair: "recover" });
   const onEvent = (event: JobEvent): void => printDiagnosis(session, event);
   const result = await recover(context, { ...options, ...followChange(session, context, { ...options, onEvent }) });

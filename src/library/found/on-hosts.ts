@@ -1,7 +1,9 @@
 /** Finds the members on hosts that were named for ssh, whatever runs them. Changes nothing. */
+import { QuorateError } from "../../base/errors/errors.js";
 import { defaultName } from "../../cluster-file/connection-to.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { HostsRequest } from "../../cluster-file/machines.js";
+import { isHostDown } from "../../engine/plan/hazards/reach.js";
 import { hostName, machineAt, targetsOf } from "../../use-cases/adopt/target.js";
 import { findMember } from "../../use-cases/doctor/hosts/find-member.js";
 import { sshWords } from "../../use-cases/found/access-over-ssh.js";
@@ -17,19 +19,42 @@ export interface HostsOptions extends Pick<ClusterOptions, "sudoPassword" | "war
   readonly helperImage?: string | undefined;
 }
 
-/** @throws QuorateError E_USAGE, E_ADOPT_*, E_NEEDS_HOSTS, E_NOT_ROOT, or the error of a host that cannot be reached */
+/** A host that refuses the login or has another key is alive, and the operator has to correct that. */
+function ifDead(error: unknown): QuorateError {
+  if (error instanceof QuorateError && (isHostDown(error.code) || error.code === "E_SSH_NAME")) return error;
+  throw error;
+}
+
+/**
+ * The member on a host that does not answer has no place, like one whose host was not named.
+ * @throws QuorateError E_USAGE, E_ADOPT_*, E_NEEDS_HOSTS, E_NOT_ROOT, E_SSH_*; the first host's error if none answers
+ */
 export async function findOnHosts(request: HostsRequest, options: HostsOptions): Promise<Connection> {
   const { env, login, helperImage } = options;
   const unit = request.unit?.replace(/\.service$/, "");
-  const opened = targetsOf(request.ssh).map((target) => {
+  const opened = targetsOf(request.ssh).map((target, index) => {
     const machine = machineAt(target, request);
-    return { target, machine, host: openBareHost(hostName(target), machine, options.sudoPassword) };
+    return {
+      word: request.ssh[index] ?? "",
+      target,
+      machine,
+      host: openBareHost(hostName(target), machine, options.sudoPassword),
+    };
   });
   try {
-    const searches = await Promise.all(
-      opened.map(async ({ target, ...rest }) => ({ ...rest, found: await findMember(rest.host, target, unit) })),
+    const results = await Promise.all(
+      opened.map(async ({ target, ...rest }) => ({
+        ...rest,
+        found: await findMember(rest.host, target, unit).catch(ifDead),
+      })),
     );
-    const container = searches.flatMap((search, index) => containerAt(request.ssh[index] ?? "", search));
+    const searches = results.flatMap(({ found, ...rest }) => (found instanceof QuorateError ? [] : { ...rest, found }));
+    for (const { word, found } of results) {
+      if (!(found instanceof QuorateError)) continue;
+      if (searches.length === 0) throw found;
+      options.warn?.(`${word} cannot be reached, so nothing is read or changed there: ${found.message}`);
+    }
+    const container = searches.flatMap((search) => containerAt(search.word, search));
     if (container.length === searches.length) {
       const found = await findWorkload({ container, helperImage }, options);
       return { ...found, login: { ...login, user: login?.user ?? found.login?.user } };

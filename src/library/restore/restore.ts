@@ -24,13 +24,17 @@ import { inheritRecords } from "./inherit-records.js";
 import type { LostNodes } from "./lost-nodes.js";
 import { sourceOf, type SourceChoice } from "./source.js";
 import { canUndoRestore, undoUnlessUsed } from "./undo-restore.js";
+import { withoutGone } from "./without-gone.js";
 
 export interface RestoreOptions
   extends
     ChangeOptions,
     SourceChoice,
     Pick<Allowances, "moveAside">,
-    Omit<RestoreChoices, "source" | "folder" | "isRehearsal"> {}
+    Omit<RestoreChoices, "source" | "folder" | "isRehearsal"> {
+  /** Without a cluster file: the names of members whose hosts will not return. The restored cluster lacks them. */
+  readonly gone?: readonly string[] | undefined;
+}
 
 export interface RestoreResult extends ChangeResult {
   /** What is restored, and the cluster ID and revision that result. */
@@ -72,11 +76,12 @@ export async function restore(
     );
   const hasNodes = platformOfCluster(await context.readSpec()).hasControlPlane === true;
   const nodes = hasNodes ? await (await import("./lost-nodes.js")).lostNodes(context, options) : undefined;
+  const ofRest = await withoutGone(context, options.gone ?? []);
   return behindFenceIfAsked<RestoreResult>((isAsked) => {
     const fence = isAsked || options.fence;
     return inWorkFolder((folder) =>
-      context.inWorld({ check: true, behindFence: fence === true }, (spec, world) =>
-        restoreIn(context, spec, nodes?.equip(world) ?? world, { ...options, fence, folder }, nodes),
+      ofRest.inWorld({ check: true, behindFence: fence === true }, (spec, world) =>
+        restoreIn(ofRest, spec, nodes?.equip(world) ?? world, { ...options, fence, folder }, nodes),
       ),
     );
   });

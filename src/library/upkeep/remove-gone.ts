@@ -1,19 +1,20 @@
 /** Removes members that will not return from a cluster that has a quorum. It needs only etcd's API. */
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import { hasClusterFile, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
-import { clusterTargetOf, hasPlace } from "../../cluster-file/target.js";
+import { hasClusterFile, type MemberEndpoint } from "../../cluster-file/connection.js";
+import { clusterTargetOf } from "../../cluster-file/target.js";
 import { removalLabel } from "../../engine/plan/goals/removed.js";
 import { matchGone } from "../../engine/plan/gone-members.js";
 import { matchProblems } from "../../engine/plan/hazards/gone.js";
 import type { Plan } from "../../engine/plan/plan.js";
 import type { RemoveMember } from "../../engine/steps/remove-member.js";
 import { withAdviceFor } from "../../platforms/of-cluster.js";
-import { findQuorum, surveyGone, type GoneRequest } from "../../use-cases/change/survey-gone.js";
+import { findQuorum, foundAddresses, surveyGone, type GoneRequest } from "../../use-cases/change/survey-gone.js";
 import { lastSaved, openUpkeep } from "../../world/open-upkeep.js";
 import { changeOnEndpoints, type Maintenance } from "../change/maintain.js";
 import type { ChangeOptions } from "../change/options.js";
 import { hasEnded, type ChangeResult } from "../change/result.js";
+import { withoutMembersAt } from "../change/without-members.js";
 import { demandSameName, type NameOptions } from "../consent.js";
 import type { Context } from "../context.js";
 
@@ -33,7 +34,7 @@ export async function removeGone(context: Context, options: RemoveGoneOptions): 
   demandSameName(connection.name, options);
   const { endpoints, request } = await searchOf(context, options.gone);
   return context.inConnection(async (_, opened) => {
-    const quorum = request.found.length === 0 ? undefined : await findQuorum(endpoints, opened.cluster, request);
+    const quorum = connection.canRepair === true ? await findQuorum(endpoints, opened.cluster, request) : undefined;
     const site = { spec: { ...connection, members: quorum?.endpoints ?? endpoints }, world: openUpkeep(opened) };
     const result = await changeOnEndpoints(context, site, options, jobOf(request)).catch((error: unknown) =>
       Promise.reject(withAdviceFor(connection, error)),
@@ -75,10 +76,9 @@ async function searchOf(context: Context, words: readonly string[]): Promise<Sea
   const { members, canRepair } = await context.readConnection();
   if (canRepair !== true) return { endpoints: members, request: { words, found: [] } };
   const spec = await context.readSpec();
-  const placed = spec.members.filter((member) => hasPlace(spec, member));
   return {
     endpoints: spec.members.map(({ name, client }) => ({ name, client })),
-    request: { words, found: placed.map(({ name, peer }) => ({ name, peerUrl: peer.url })) },
+    request: { words, found: await context.inConnection((_, { cluster }) => foundAddresses(spec, cluster)) },
   };
 }
 
@@ -96,21 +96,9 @@ const jobOf = (request: GoneRequest): Maintenance => ({
 export const removalsIn = ({ stages }: Plan): RemoveMember[] =>
   stages.flatMap(({ steps }) => steps).filter((step) => step.kind === "remove-member");
 
-/** A context reads its members once. The one that is returned lacks those without a place that the plan has removed. */
-export function afterRemoval(context: Context, plan: Plan): Context {
-  const urls = removalsIn(plan).map(({ peerUrl }) => peerUrl);
-  function withoutRemoved<C extends Connection>(connection: C): C {
-    const removed = (connection.others ?? []).filter(({ peerUrl }) => urls.includes(peerUrl));
-    const stays = ({ name }: { readonly name: string }): boolean => !removed.some((one) => one.name === name);
-    return { ...connection, members: connection.members.filter(stays), others: connection.others?.filter(stays) };
-  }
-  const readSpec: Context["readSpec"] = (how) => context.readSpec(how).then(withoutRemoved);
-  return {
-    ...context,
-    readSpec,
-    readConnection: () => context.readConnection().then(withoutRemoved),
-    inConnection: (work) => context.inConnection((connection, world) => work(withoutRemoved(connection), world)),
-    inApi: (work) => context.inApi((spec, api) => work(withoutRemoved(spec), api)),
-    inWorld: async (needs, work) => context.inWorld({ ...needs, spec: needs.spec ?? (await readSpec()) }, work),
-  };
-}
+/** The context without the members that the plan has removed, as far as they have no place in which to join again. */
+export const afterRemoval = (context: Context, plan: Plan): Context =>
+  withoutMembersAt(
+    context,
+    removalsIn(plan).map(({ peerUrl }) => peerUrl),
+  );

@@ -46,11 +46,11 @@ export function byVerbs(remedy: Remedy, site: Site): readonly Remedy[] | undefin
     case "replace-member":
       return [byHand`run ${onMember(remedy.member, "rebuild")}, which copies the data of the others`];
     case "recover":
-      return [recoverWithout(remedy.gone ?? [])];
-    case "restore":
-      return [
-        byHand`run ${quorate("restore", ...(remedy.snapshot === undefined ? [] : ["--snapshot", remedy.snapshot]))}`,
-      ];
+      return [runWithout(remedy.gone ?? [], "recover")];
+    case "restore": {
+      const source = remedy.snapshot === undefined ? [] : ["--snapshot", remedy.snapshot];
+      return [runWithout(site.access === "cluster-file" ? [] : (remedy.gone ?? []), "restore", ...source)];
+    }
     case "renew-certificates":
     case "add-certificate-address":
     case "replace-ca":
@@ -60,12 +60,12 @@ export function byVerbs(remedy: Remedy, site: Site): readonly Remedy[] | undefin
   }
 }
 
-function recoverWithout(gone: readonly string[]): Remedy {
-  if (gone.length === 0) return byHand`run ${quorate("recover")}`;
+function runWithout(gone: readonly string[], ...args: readonly string[]): Remedy {
+  if (gone.length === 0) return byHand`run ${quorate(...args)}`;
   const flags = gone.flatMap((name) => ["--gone", known(name, "MEMBER")]);
-  const recover: Command = { ...line("quorate", "recover", ...flags), flags: "quorate" };
+  const repair: Command = { ...line("quorate", ...args, ...flags), flags: "quorate" };
   const hosts = gone.length === 1 ? `the host of ${namesText(gone)} is` : `the hosts of ${namesText(gone)} are`;
-  return say`make sure that ${hosts} switched off or destroyed, and run ${recover}`;
+  return say`make sure that ${hosts} switched off or destroyed, and run ${repair}`;
 }
 
 /** The name of a member that the file does not have is outside text. */

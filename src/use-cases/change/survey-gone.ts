@@ -1,6 +1,8 @@
 /** Finds the members that the operator has called gone in the member list of a running cluster. Changes nothing. */
 import { ifEtcdFails, type Cluster, type MemberListing } from "../../adapters/etcd/cluster.js";
 import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
+import type { Spec } from "../../cluster-file/spec.js";
+import { placeOf } from "../../cluster-file/target.js";
 import type { ListedObservation } from "../../engine/observe/observe-listed.js";
 import { matchGone, type FoundAddress, type GoneMember } from "../../engine/plan/gone-members.js";
 import { noUpkeep } from "../../engine/plan/upkeep.js";
@@ -13,6 +15,20 @@ export interface GoneRequest {
 }
 
 const deadlineMs = 3_000;
+
+/** Kubernetes keeps a pod whose node is gone, so a pod counts as found only while its member answers. */
+export async function foundAddresses(spec: Spec, cluster: Cluster): Promise<FoundAddress[]> {
+  const asking = spec.members.map(async (member): Promise<FoundAddress[]> => {
+    const { kind } = placeOf(spec, member);
+    const found = kind === "none" ? [] : [{ name: member.name, peerUrl: member.peer.url }];
+    if (kind !== "pod") return found;
+    return cluster
+      .member(member.client.url)
+      .status(deadlineMs)
+      .then(() => found, ifEtcdFails([]));
+  });
+  return (await Promise.all(asking)).flat();
+}
 
 export async function surveyGone<C extends Connection>(
   surveyed: Survey<C>,

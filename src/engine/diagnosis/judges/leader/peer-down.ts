@@ -23,6 +23,9 @@ export const peerDown: Judge = {
     if (absent.length === 0 || !(isLed || isUntold)) return [];
     const mayBeFirewall = !isLed && lastingLinks(evidence, "undelivered").length > 0;
     const members = namesOf(absent.map(({ peer }) => peer));
+    const removals = (isLed && evidence.access.kind === "connection" ? members : []).map((member) =>
+      onlyIf(`${member} is gone for good`, { kind: "remove-member", member }),
+    );
     return [
       {
         ...outageOf(evidence, members, []),
@@ -33,7 +36,11 @@ export const peerDown: Judge = {
           : undefined,
         what: `${namesText(members)} ${members.length === 1 ? "does" : "do"} not run, or cannot be reached`,
         evidence: absent.slice(0, 2).map(({ sign }) => sign),
-        remedies: [{ kind: "start", members }, onlyIf("that fails", byHand`give doctor the log with --logs FILE`)],
+        remedies: [
+          { kind: "start", members },
+          onlyIf("that fails", byHand`give doctor the log with --logs FILE`),
+          ...removals,
+        ],
         explains: isLed ? undefined : [{ id: "waits-for-quorum" }],
       },
     ];

@@ -1,0 +1,46 @@
+/** A restore without a cluster file makes a cluster of the members that were found, once the others are gone. */
+import { ifEtcdFails, type Cluster } from "../../adapters/etcd/cluster.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { MemberAddresses } from "../../cluster-file/machines.js";
+import { wasFound } from "../../cluster-file/target.js";
+import { healthDeadline } from "../../engine/observe/health.js";
+import { withoutMembersAt } from "../change/without-members.js";
+import type { Context } from "../context.js";
+
+/**
+ * A member whose name another host has taken is called NAME@HOST. It is left out without being named, as one is that a
+ * cluster file has moved.
+ * @throws QuorateError E_USAGE with a cluster file; E_OLD_MEMBER for one that answers
+ */
+export async function withoutGone(context: Context, gone: readonly string[]): Promise<Context> {
+  const spec = await context.readSpec();
+  if (gone.length > 0 && !wasFound(spec))
+    throw new QuorateError("E_USAGE", "the cluster file says which members the restored cluster has", {
+      next: "remove or replace the member in the file, and leave out --gone",
+    });
+  const leaving = (spec.others ?? []).filter(({ name }) => name.includes("@") || gone.includes(name));
+  if (leaving.length === 0) return context;
+  await context.inApi((_, { cluster }) => Promise.all(leaving.map((member) => demandNoAnswer(member, cluster))));
+  for (const { name } of leaving)
+    context.options.warn?.(
+      `${name} is left out. Its etcd must not start again, since it would answer clients with the old data.`,
+    );
+  return withoutMembersAt(
+    context,
+    leaving.map(({ peerUrl }) => peerUrl),
+  );
+}
+
+async function demandNoAnswer({ name, clientUrl, peerUrl }: MemberAddresses, cluster: Cluster): Promise<void> {
+  const answers = await Promise.all([
+    cluster
+      .member(clientUrl)
+      .status(healthDeadline)
+      .then(() => true, ifEtcdFails(false)),
+    cluster.peerServes(peerUrl, healthDeadline),
+  ]);
+  if (answers.includes(true))
+    throw new QuorateError("E_OLD_MEMBER", `${name} is not gone: it answers, and quorate cannot stop it`, {
+      next: "stop its etcd for good, and run the same command again",
+    });
+}
