@@ -30,6 +30,8 @@ export interface LabOptions {
   readonly quickSsh?: boolean;
   /** A folder for each host with what an earlier lab has changed on its disk. It is only read. */
   readonly disks?: (host: string) => string;
+  /** The hosts stay switched off until their `boot` is called. */
+  readonly startsOff?: boolean;
 }
 
 export interface Lab {
@@ -64,7 +66,7 @@ export async function createLab(options: LabOptions = {}): Promise<Lab> {
     const hosts = wanted.map((host) => new LabHost(name, host.name, host.address, join(folder, host.name)));
     const layersOf = (host: string): string => (options.disks ? `${options.disks(host)}:${rootfs}` : rootfs);
     const operator = await equipOperator(join(folder, "operator"), hosts, layersOf, options.quickSsh);
-    await Promise.all(hosts.map((host) => host.boot()));
+    if (options.startsOff !== true) await Promise.all(hosts.map((host) => host.boot()));
     const names = join(folder, "operator", "hosts");
     await writeFile(names, `127.0.0.1 localhost\n${hosts.map((host) => `${host.address} ${host.name}\n`).join("")}`);
     return labOf(name, join(folder, "operator"), hosts, operator, options.resolves === true ? names : undefined);

@@ -1,0 +1,125 @@
+/** Gives a site the cluster of a case, and its history, with etcd's own tools. */
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { etcdFolder } from "../support/etcd-binaries.js";
+import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.js";
+import { harm, harms } from "../truth/catalogue/harms.js";
+import { placeOf, victimsOf, type RepairCase } from "./case.js";
+import { firstBootstrapOf, formerMember, foundersOf, initialClusterOf, lastBootstrapOf } from "./settings.js";
+import { peerUrlOf, rootPassword, type Bootstrap } from "./settings.js";
+import type { Site } from "./site.js";
+import { oldestKey } from "./writes.js";
+
+const first = "etcd-0";
+
+export async function buildCluster(site: Site, one: RepairCase): Promise<void> {
+  const owner = new Owner(site, one);
+  await owner.bootstrap();
+  await insist(site, first, ["put", oldestKey, "oldest"]);
+  if (one.history === "rebuilt") await owner.rebuild(victimsOf(one)[0] ?? first);
+  if (one.history === "restored") await owner.restore();
+  await owner.define(site.members, (member) => lastBootstrapOf(one, member));
+  await untilServing(site);
+  if (one.security !== "password") return;
+  await insist(site, first, ["user", "add", `root:${rootPassword}`]);
+  await insist(site, first, ["auth", "enable"]);
+}
+
+class Owner {
+  readonly #defined = new Map<string, Bootstrap>();
+
+  constructor(
+    private readonly site: Site,
+    private readonly one: RepairCase,
+  ) {}
+
+  /** Restarts only the members whose settings change, and those with equal settings together. */
+  async define(members: readonly string[], bootstrapOf: (member: string) => Bootstrap): Promise<void> {
+    for (const member of members) {
+      const bootstrap = bootstrapOf(member);
+      if (isDeepStrictEqual(this.#defined.get(member), bootstrap)) continue;
+      const alike = members.filter((other) => isDeepStrictEqual(bootstrapOf(other), bootstrap));
+      await this.site.define(alike, bootstrap);
+      for (const other of alike) this.#defined.set(other, bootstrap);
+    }
+  }
+
+  async bootstrap(): Promise<void> {
+    const { site, one } = this;
+    const founders = foundersOf(one);
+    await this.#start(founders);
+    if (one.bootstrap === "outdated") await this.#remove(formerMember, first);
+    for (const member of site.members.filter((name) => !founders.includes(name))) {
+      await this.#add(member, first);
+      await this.#start([member]);
+    }
+  }
+
+  async rebuild(member: string): Promise<void> {
+    const { site, one } = this;
+    const through = site.members.find((name) => name !== member) ?? member;
+    const edited = placeOf(one) === "pods" ? site.members : [member];
+    await this.define(edited, () => ({ listed: site.members, state: "existing" }));
+    await untilServing(site);
+    await this.#remove(member, through);
+    await this.#add(member, through);
+    await harm(site, "emptied", [member]);
+    await untilServing(site);
+  }
+
+  /** The restored cluster has another token, and so other IDs, than the settings give. */
+  async restore(): Promise<void> {
+    const { site } = this;
+    const scratch = mkdtempSync(join(tmpdir(), "quorate-restored-"));
+    try {
+      await insist(site, first, ["snapshot", "save", join(scratch, "snapshot.db")]);
+      await site.whileDown(site.members, () => {
+        for (const member of site.members) this.#restoreData(member, scratch);
+      });
+    } finally {
+      rmSync(scratch, { recursive: true });
+    }
+    await untilServing(site);
+  }
+
+  #restoreData(member: string, scratch: string): void {
+    const { site, one } = this;
+    const programs = etcdFolder(one.version);
+    const tool = join(programs, existsSync(join(programs, "etcdutl")) ? "etcdutl" : "etcdctl");
+    const flags = [
+      `--name=${member}`,
+      `--data-dir=${member}`,
+      `--initial-cluster=${initialClusterOf(one, site.layout, site.members)}`,
+      `--initial-advertise-peer-urls=${peerUrlOf(one, site.layout, member)}`,
+      "--initial-cluster-token=restored",
+    ];
+    execFileSync("unshare", ["--net", tool, "snapshot", "restore", "snapshot.db", ...flags], {
+      cwd: scratch,
+      stdio: "pipe",
+    });
+    const data = site.dataOf(member);
+    harms["data removed"](data);
+    cpSync(join(scratch, member, "member"), join(data, "member"), { recursive: true });
+    execFileSync("chown", ["-R", `--reference=${data}`, join(data, "member")]);
+  }
+
+  async #start(members: readonly string[]): Promise<void> {
+    await this.define(members, (member) => firstBootstrapOf(this.one, member));
+    for (const member of members) await insist(this.site, member, ["get", "/"]);
+  }
+
+  async #add(member: string, through: string): Promise<void> {
+    const url = peerUrlOf(this.one, this.site.layout, member);
+    await insist(this.site, through, ["member", "add", member, `--peer-urls=${url}`]);
+  }
+
+  async #remove(member: string, through: string): Promise<void> {
+    const listed = (await memberList(this.site, through)).find(({ name }) => name === member);
+    if (listed === undefined) throw new Error(`etcd lists no member ${member}`);
+    await insist(this.site, through, ["member", "remove", listed.id]);
+    await insist(this.site, through, ["get", "/"]);
+  }
+}

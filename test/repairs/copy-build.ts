@@ -1,0 +1,22 @@
+/** A run has its own copy of quorate, so that the checkout can be built again meanwhile. */
+import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { must } from "../lab/execute.js";
+import { labFolder } from "../lab/folders.js";
+import { quickMain } from "../releases/bundle-release.js";
+
+export const packageParts: readonly string[] = ["dist", "schema", "package.json"];
+
+/** @param source a checkout or a release that is built @returns a directory that the caller removes */
+export async function copyBuild(source: string): Promise<string> {
+  mkdirSync(labFolder, { recursive: true });
+  const build = mkdtempSync(join(labFolder, "build-"));
+  await must(["cp", "-r", ...packageParts.map((name) => join(source, name)), build]);
+  symlinkSync(join(source, "node_modules"), join(build, "node_modules"));
+  const [bundled, usual] = [dirname(quickMain(build)), join(build, "dist", "cli")];
+  if (bundled !== usual) {
+    rmSync(usual, { recursive: true });
+    renameSync(bundled, usual);
+  }
+  return build;
+}

@@ -1,0 +1,124 @@
+/** Draws cases from seeds, and makes the matrix. An ID always gives the same case. Pure. */
+import { createHash } from "node:crypto";
+import { places, traitValues, whyImpossible } from "./case.js";
+import type { PlaceName, RepairCase, TraitName, Traits } from "./case.js";
+
+type Choices = { readonly [Name in TraitName]?: readonly Traits[Name][] };
+
+export const traitNames = Object.keys(traitValues) as readonly TraitName[];
+
+const traitsBy = (valueOf: (name: TraitName) => unknown): Traits =>
+  Object.fromEntries(traitNames.map((name) => [name, valueOf(name)])) as Traits;
+
+export const plainTraits: Traits = traitsBy((name) => traitValues[name][0]);
+
+/** The matrix varies these traits. Another one here would change the case of every ID. */
+export const matrixTraits: readonly TraitName[] = traitNames.slice(0, traitNames.indexOf("deadHost") + 1);
+
+const viewsOf = { units: ["ssh", "host"], docker: ["container"], pods: ["kube"] } as const;
+const mostAttempts = 200;
+const candidatesPerCell = 40;
+
+/** Each trait has a hash of its own, so that a new trait leaves the others as they are. */
+function draw(label: string, choices: Choices): Traits | undefined {
+  for (let attempt = 0; attempt < mostAttempts; attempt += 1) {
+    const traits = traitsBy((name) => {
+      const values = choices[name] ?? traitValues[name];
+      if (values.length === 1) return values[0];
+      return values[createHash("sha256").update(`${label} ${attempt} ${name}`).digest().readUInt32BE() % values.length];
+    });
+    if (whyImpossible(traits) === undefined) return traits;
+  }
+  return undefined;
+}
+
+/** Most real clusters have three members. */
+const choicesIn = (place: PlaceName): Choices => ({ seenFrom: viewsOf[place], members: [1, 2, 3, 3, 3, 5] });
+
+/** Of four seeds in a row, one is in pods and one in Docker. */
+function placeOfSeed(seed: number): PlaceName {
+  if (seed % 2 === 1) return "units";
+  return seed % 4 === 0 ? "pods" : "docker";
+}
+
+export function drawnCase(seed: number, place: PlaceName = placeOfSeed(seed)): RepairCase {
+  const id = `${place}-${seed}`;
+  const traits = draw(id, choicesIn(place));
+  if (traits === undefined) throw new Error(`no possible case was found for ${id}`);
+  return { id, ...traits };
+}
+
+export function pairsOf(traits: Traits): string[] {
+  const values = matrixTraits.map((name) => `${name}=${traits[name]}`);
+  return values.flatMap((one, index) => values.slice(index + 1).map((other) => `${one} ${other}`));
+}
+
+/** Every possible bootstrap, victims and fault on units. Each takes the candidate that adds the most pairs. */
+export function matrix(): RepairCase[] {
+  const cells = traitValues.bootstrap.flatMap((bootstrap) =>
+    traitValues.victims.flatMap((victims) => traitValues.fault.map((fault) => ({ bootstrap, victims, fault }))),
+  );
+  const unvaried = traitNames.filter((name) => !matrixTraits.includes(name));
+  const plain: Choices = Object.fromEntries(unvaried.map((name) => [name, [plainTraits[name]]]));
+  const covered = new Set<string>();
+  const cases: RepairCase[] = [];
+  for (const { bootstrap, victims, fault } of cells) {
+    if (whyImpossible({ ...plainTraits, bootstrap, victims, fault }) !== undefined) continue;
+    const id = `${bootstrap}-${victims}-${fault}`;
+    const choices = { ...plain, ...choicesIn("units"), bootstrap: [bootstrap], victims: [victims], fault: [fault] };
+    const candidates = Array.from({ length: candidatesPerCell }, (_, index) => draw(`${id} ${index}`, choices) ?? []);
+    const best = candidates
+      .flat()
+      .map((traits) => ({ traits, gain: pairsOf(traits).filter((pair) => !covered.has(pair)).length }))
+      .reduce((most, candidate) => (candidate.gain > most.gain ? candidate : most));
+    for (const pair of pairsOf(best.traits)) covered.add(pair);
+    cases.push({ id, ...best.traits });
+  }
+  return cases;
+}
+
+/** Only the survivor's files have the member list in this case. */
+const largeCase: RepairCase = {
+  id: "large",
+  ...plainTraits,
+  bootstrap: "stripped",
+  victims: "majority",
+  version: "3.5.30",
+  age: "aged",
+  megabytes: 500,
+};
+
+/** @throws Error when no case has one of the IDs */
+export function casesNamed(ids: readonly string[]): RepairCase[] {
+  const known = [largeCase, ...matrix()];
+  return ids.map((id) => {
+    const [, prefix, seed] = /^([a-z]+)-(\d+)$/.exec(id) ?? [];
+    const place = places.find((name) => name === prefix);
+    const found = place === undefined ? known.find((one) => one.id === id) : drawnCase(Number(seed), place);
+    if (found === undefined) throw new Error(`no case has the ID "${id}"; --list prints IDs`);
+    return found;
+  });
+}
+
+/** @param assignments such as `fault=wal,members=5` @throws Error for an unknown value or an impossible case */
+export function withTraits(base: RepairCase, assignments: string): RepairCase {
+  let changed = base;
+  for (const assignment of assignments.split(",")) {
+    const [key, text] = assignment.split("=");
+    const name = traitNames.find((one) => one === key);
+    if (name === undefined) throw new Error(`"${key}" is none of the traits ${traitNames.join(", ")}`);
+    const value = traitValues[name].find((one) => String(one) === text);
+    if (value === undefined) throw new Error(`${name} takes one of ${traitValues[name].join(", ")}`);
+    changed = { ...changed, [name]: value, id: `${changed.id}+${assignment}` };
+  }
+  const why = whyImpossible(changed);
+  if (why !== undefined) throw new Error(`${changed.id} is impossible: ${why}`);
+  return changed;
+}
+
+/** @returns the traits that are not plain, as `--traits` takes them */
+export const describeTraits = (traits: Traits): string =>
+  traitNames
+    .filter((name) => traits[name] !== plainTraits[name])
+    .map((name) => `${name}=${traits[name]}`)
+    .join();

@@ -1,0 +1,68 @@
+/** `npm run test:repairs`: runs the chosen cases, prints a line for each, and counts the outcomes. */
+import { rmSync } from "node:fs";
+import { labLacks } from "../../scripts/lab-needs.mjs";
+import { buildIfStale } from "../../scripts/ready.mjs";
+import { installClients } from "../../scripts/test-clients.mjs";
+import { testEtcdLacks } from "../../scripts/test-etcd.mjs";
+import { project } from "../lab/folders.js";
+import { releaseFolder } from "../releases/build-release.js";
+import { bundleRelease } from "../releases/bundle-release.js";
+import { buildReleases } from "../releases/releases.js";
+import { placeOf } from "./case.js";
+import { copyBuild } from "./copy-build.js";
+import { describeTraits } from "./generate.js";
+import { optionsOf, usage, type Options } from "./options.js";
+import { isPass, latestResults, readResults, summaryLines } from "./results.js";
+import { Run } from "./run-cases.js";
+
+function exitWith(code: number, message: string): never {
+  console.error(message);
+  process.exit(code);
+}
+
+function readOptions(args: readonly string[]): Options {
+  if (args.includes("--help")) exitWith(0, usage);
+  try {
+    return optionsOf(args);
+  } catch (error) {
+    return exitWith(2, `${(error as Error).message}\n${usage}`);
+  }
+}
+
+/** @returns the directory of the quorate that is judged */
+async function buildSubject(release: string | undefined): Promise<string> {
+  if (release === undefined) {
+    buildIfStale();
+    return project;
+  }
+  await buildReleases([release]);
+  await bundleRelease(releaseFolder(release));
+  return releaseFolder(release);
+}
+
+async function runDue(options: Options): Promise<void> {
+  const hasContainers = options.due.some((one) => placeOf(one) !== "units");
+  const lacks = labLacks() ?? testEtcdLacks() ?? (hasContainers ? installClients() : undefined);
+  if (lacks !== undefined) exitWith(3, lacks);
+  const build = await copyBuild(await buildSubject(options.release));
+  const run = new Run(options, build);
+  process.on("exit", () => rmSync(build, { recursive: true, force: true }));
+  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void run.close().then(() => process.exit(130)));
+  await run.runAll().finally(() => run.close());
+}
+
+/** @returns the exit code */
+async function main(options: Options): Promise<number> {
+  const ofOtherRuns = options.resumes ? 0 : readResults(options.results).length;
+  if (options.due.length > 0) await runDue(options);
+  const results = readResults(options.results)
+    .slice(ofOtherRuns)
+    .filter((result) => result.release === options.release && options.cases.some(({ id }) => id === result.case.id));
+  console.log(`\n${summaryLines(results).join("\n")}`);
+  const latest = latestResults(results);
+  return latest.length > 0 && latest.every(isPass) ? 0 : 1;
+}
+
+const options = readOptions(process.argv.slice(2));
+if (options.list) console.log(options.due.map((one) => `${one.id} | ${describeTraits(one)}`).join("\n"));
+else process.exitCode = await main(options);

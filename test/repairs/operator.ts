@@ -1,0 +1,129 @@
+/** The operator of a case runs the first command that doctor prints, and answers at most one question. */
+import { copyFileSync, existsSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Ended } from "../lab/execute.js";
+import { hasLostHosts, stepsToFirstCommand, type DoctorAnswer } from "./advice.js";
+import { placeOf, victimsOf, type RepairCase } from "./case.js";
+import type { Complaint } from "./judge.js";
+import { rootPassword } from "./settings.js";
+import type { Shell } from "./site.js";
+import type { Transcript } from "./transcript.js";
+
+/** A case's directory has the evidence of the last examination under this name. */
+export const bundleName = "bundle.json";
+
+const limitsMs = { units: 200_000, docker: 300_000, pods: 480_000 };
+const limitPerMegabyteMs = 2_000;
+
+const outputOf = ({ stdout, stderr }: Ended): string => `${stdout}\n${stderr}`;
+
+/** Exit code 3 says that something is left to do, and etcdctl decides whether that matters. */
+function complaintAbout(verb: string | undefined, ended: Ended): Complaint {
+  if (ended.code === 0 || ended.code === 3) return undefined;
+  const error = /^.*\bE_[A-Z_]+\b.*$/m.exec(outputOf(ended))?.[0] ?? outputOf(ended).trim().split("\n").at(-1) ?? "";
+  return `${verb} exits with ${ended.code}: ${error.trim().slice(0, 200)}`;
+}
+
+export class Operator {
+  /** The repairs that were run and the answer that was given, in their order. */
+  readonly acts: string[] = [];
+  hasRunRepair = false;
+  /** A command that was killed at its time limit may have left processes in the lab. */
+  hasKilledCommand = false;
+  #hasAnswered = false;
+
+  constructor(
+    private readonly shell: Shell,
+    private readonly one: RepairCase,
+    private readonly transcript: Transcript,
+  ) {}
+
+  async backUp(): Promise<Complaint> {
+    return complaintAbout("backup", await this.#run(["backup", ...this.shell.target()]));
+  }
+
+  /** @param isWhole tells whether a command that reports success has left nothing to ask about */
+  async repair(isWhole: () => Promise<boolean>, target: readonly string[] = this.shell.target()): Promise<Complaint> {
+    const { answer, text, complaint } = await this.examine(target);
+    const steps = answer === undefined ? [] : stepsToFirstCommand(answer, this.one);
+    const offer = (answer?.repair.kind ?? "none") === "none" ? [] : ["quorate", "doctor", "--fix", ...target];
+    const command = steps.at(-1)?.commands[0] ?? offer;
+    const [program, ...printed] = command[0] === "sudo" ? command.slice(1) : command;
+    const isRunnable = program === "quorate";
+    const asked = isRunnable ? steps.map((step) => step.text).join("\n") : text;
+    if (this.#asksForHosts(asked)) return await this.repair(isWhole, this.#answerHosts());
+    if (!isRunnable && !this.#asksWhoIsGone(asked)) {
+      if (program !== undefined) return `the first command is a step by hand: ${command.join(" ")}`;
+      return complaint ?? `doctor advises no command: ${answer?.diagnosis.summary}`;
+    }
+    const args = isRunnable ? printed : this.#answerGone(["recover", ...target]);
+    const ended = await this.#consenting(args);
+    const output = outputOf(ended);
+    const [wantsHosts, wantsGone] = [this.#asksForHosts(output), this.#asksWhoIsGone(output)];
+    if (!(wantsHosts || wantsGone) || (await isWhole())) return complaintAbout(args[0], ended);
+    // With every host that is left in sight, their names would add nothing.
+    const seesAll = this.one.fault === "gone" && this.one.members - victimsOf(this.one).length === 1;
+    if (wantsHosts && !(wantsGone && seesAll)) return await this.repair(isWhole, this.#answerHosts());
+    const recovery = this.#answerGone(args[0] === "recover" ? args : ["recover", ...target]);
+    return complaintAbout("recover", await this.#consenting(recovery));
+  }
+
+  /** The JSON has the steps with their conditions. The text for people comes from the same evidence. */
+  async examine(target: readonly string[]): Promise<{ answer?: DoctorAnswer; text: string; complaint?: Complaint }> {
+    const ended = await this.#run(["doctor", ...target, "--sample", "0.5", "--json", "--bundle", bundleName]);
+    const [made, kept] = [join(this.shell.directory, bundleName), join(this.transcript.directory, bundleName)];
+    if (!existsSync(made)) return { text: outputOf(ended), complaint: complaintAbout("doctor", ended) };
+    if (existsSync(kept)) renameSync(kept, join(this.transcript.directory, `first-${bundleName}`));
+    copyFileSync(made, kept);
+    const { stdout: text } = await this.#runExactly(["doctor", bundleName, "--verbose"], {});
+    rmSync(made);
+    const answer = JSON.parse(ended.stdout || "{}") as DoctorAnswer | { readonly diagnosis?: undefined };
+    return answer.diagnosis === undefined ? { text, complaint: complaintAbout("doctor", ended) } : { answer, text };
+  }
+
+  #asksForHosts(text: string): boolean {
+    return !this.#hasAnswered && this.shell.everyHost !== undefined && text.includes("--ssh");
+  }
+
+  #asksWhoIsGone(text: string): boolean {
+    return !this.#hasAnswered && hasLostHosts(this.one) && text.includes("--gone");
+  }
+
+  #answerHosts(): readonly string[] {
+    this.#hasAnswered = true;
+    this.acts.push("answers --ssh");
+    return this.shell.everyHost?.() ?? [];
+  }
+
+  #answerGone(args: readonly string[]): string[] {
+    this.#hasAnswered = true;
+    this.acts.push("answers --gone");
+    const others = args.filter((word, index) => word !== "--gone" && args[index - 1] !== "--gone");
+    return [...others, ...victimsOf(this.one).flatMap((member) => ["--gone", member])];
+  }
+
+  async #consenting(args: readonly string[]): Promise<Ended> {
+    this.hasRunRepair = true;
+    this.acts.push(args.join(" ").replaceAll(/ --(ssh|kube|container|user|here) \S+/g, ""));
+    const ended = await this.#run([...args, "--yes"]);
+    const name = ended.code === 0 ? undefined : /--yes --name ([\w./-]*\w)/.exec(outputOf(ended))?.[1];
+    return name === undefined ? ended : await this.#run([...args, "--yes", "--name", name]);
+  }
+
+  #run(args: readonly string[]): Promise<Ended> {
+    if (this.one.security !== "password") return this.#runExactly(args, {});
+    writeFileSync(join(this.shell.directory, "password"), rootPassword, { mode: 0o600 });
+    const user = args.includes("--user") ? [] : ["--user", "root"];
+    return this.#runExactly([...args, ...user], { QUORATE_PASSWORD_FILE: "password" });
+  }
+
+  async #runExactly(args: readonly string[], env: Readonly<Record<string, string>>): Promise<Ended> {
+    const limitMs = limitsMs[placeOf(this.one)] + (this.one.megabytes ?? 0) * limitPerMegabyteMs;
+    this.transcript.note(`$ quorate ${args.join(" ")}`);
+    const ended = await this.shell.quorate(args, env, limitMs);
+    this.hasKilledCommand ||= ended.took >= limitMs;
+    const stdout = args.includes("--json") ? `${ended.stdout.replaceAll(/\n\s*/g, "")}\n` : ended.stdout;
+    this.transcript.note(`exit ${ended.code}\n${stdout}${ended.stderr}`);
+    return ended;
+  }
+}

@@ -1,0 +1,43 @@
+/** The results of a run are one line of JSON for each attempt at a case. */
+import { existsSync, readFileSync } from "node:fs";
+import type { RepairCase } from "./case.js";
+import { describeTraits } from "./generate.js";
+import type { Verdict } from "./run-case.js";
+
+export interface Result extends Verdict {
+  readonly case: RepairCase;
+  /** A result without one is of the checkout. */
+  readonly release?: string | undefined;
+  readonly acts: readonly string[];
+  readonly seconds: number;
+  readonly directory: string;
+}
+
+export const isPass = ({ outcome }: Verdict): boolean => outcome === "passed" || outcome === "healed";
+
+export function readResults(path: string): Result[] {
+  const lines = existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
+  return lines.map((line) => JSON.parse(line) as Result);
+}
+
+export const latestResults = (results: readonly Result[]): Result[] => [
+  ...new Map(results.map((result) => [result.case.id, result])).values(),
+];
+
+export function resultLine({ outcome, case: one, seconds, acts, complaint }: Result): string {
+  const parts = [`${outcome.padEnd(6)} ${one.id}`, `${seconds} s`, describeTraits(one), acts.join(" > "), complaint];
+  return parts.filter(Boolean).join(" | ");
+}
+
+/** An error of the generator is no attempt of quorate's. */
+export function summaryLines(results: readonly Result[]): string[] {
+  const latest = latestResults(results);
+  const first = latestResults(results.filter(({ outcome }) => outcome !== "error").toReversed());
+  const count = (outcome: Verdict["outcome"]): number => latest.filter((result) => result.outcome === outcome).length;
+  return [
+    ...latest.filter((result) => !isPass(result)).map(({ outcome, directory }) => `${outcome}: ${directory}`),
+    `cases: ${latest.length}; repaired: ${count("passed")}; healed by themselves: ${count("healed")}`,
+    `failed: ${count("failed")}; errors of the generator: ${count("error")}`,
+    `passed at the first attempt: ${first.filter(isPass).length} of ${first.length}`,
+  ];
+}

@@ -1,0 +1,56 @@
+/** One case on its site, from the first start to the verdict. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { buildCluster } from "./build-cluster.js";
+import type { RepairCase } from "./case.js";
+import { judgeMembers, judgeRepair, type Complaint } from "./judge.js";
+import { Operator } from "./operator.js";
+import type { Site } from "./site.js";
+import { stageFault } from "./stage-fault.js";
+import type { Transcript } from "./transcript.js";
+import { mustKeepLateWrites, writeAfterBackup, writeBeforeBackup } from "./writes.js";
+
+export interface Verdict {
+  /** A `healed` cluster needed no command. An `error` is the generator's, and says nothing about quorate. */
+  readonly outcome: "passed" | "healed" | "failed" | "error";
+  readonly complaint?: Complaint;
+}
+
+export interface CaseReport extends Verdict {
+  readonly acts: readonly string[];
+  readonly isLabSpoiled: boolean;
+}
+
+export async function runCase(site: Site, one: RepairCase, transcript: Transcript): Promise<CaseReport> {
+  const operator = new Operator(site.shell, one, transcript);
+  transcript.note(JSON.stringify(one));
+  const verdict = await tryRepair(site, one, operator, transcript).catch((error: unknown): Verdict => {
+    transcript.note((error as Error).stack ?? String(error));
+    return { outcome: "error", complaint: String(error).split("\n")[0] };
+  });
+  transcript.note(`${verdict.outcome} ${verdict.complaint ?? ""}`);
+  for (const member of site.members)
+    writeFileSync(join(transcript.directory, `${member}.log`), await site.logOf(member).catch(String));
+  return { ...verdict, acts: operator.acts, isLabSpoiled: operator.hasKilledCommand };
+}
+
+async function tryRepair(site: Site, one: RepairCase, operator: Operator, transcript: Transcript): Promise<Verdict> {
+  await buildCluster(site, one);
+  const backedUp = await writeBeforeBackup(site, one);
+  const ofBackup = await operator.backUp();
+  const latest = await writeAfterBackup(site, backedUp);
+  transcript.note("The fault is staged.");
+  await stageFault(site, one);
+  const expected = { keys: mustKeepLateWrites(one) ? [latest] : [backedUp, latest], files: await site.ownersFiles() };
+  const isWhole = async (): Promise<boolean> => (await judgeMembers(site, one, expected.keys, 0)) === undefined;
+  const mayHeal = one.fault === "emptied" || one.fault === "replaced";
+  let ofRepair: Complaint;
+  if (mayHeal && (await isWhole())) await operator.examine(site.shell.target());
+  else ofRepair = await operator.repair(isWhole);
+  // The cluster may also have healed while doctor examined it.
+  if (ofRepair === undefined || (mayHeal && !operator.hasRunRepair && (await isWhole())))
+    ofRepair = await judgeRepair(site, one, expected);
+  const complaint = [ofBackup, ofRepair].filter(Boolean).join("; ");
+  if (complaint !== "") return { outcome: "failed", complaint };
+  return { outcome: operator.hasRunRepair ? "passed" : "healed" };
+}

@@ -1,0 +1,91 @@
+/** Takes cases through labs: one place after the other, and a lab for each job. */
+import { once } from "node:events";
+import { appendFileSync } from "node:fs";
+import { join } from "node:path";
+import { placeOf, places, type PlaceName, type RepairCase } from "./case.js";
+import { createRepairLab } from "./labs.js";
+import type { Options } from "./options.js";
+import { isPass, readResults, resultLine, type Result } from "./results.js";
+import { runCase, type CaseReport } from "./run-case.js";
+import type { RepairLab, Site } from "./site.js";
+import { Transcript } from "./transcript.js";
+
+export class Run {
+  readonly #labs = new Set<RepairLab>();
+  #isClosed = false;
+
+  constructor(
+    private readonly options: Options,
+    private readonly build: string,
+  ) {}
+
+  async runAll(): Promise<void> {
+    for (const place of places) {
+      const waiting = this.options.due.filter((one) => placeOf(one) === place);
+      // A control plane leaves no room for a second one.
+      const jobs = place === "pods" ? 1 : this.options.jobs;
+      await Promise.all(Array.from({ length: jobs }, () => this.#work(place, waiting)));
+    }
+  }
+
+  /** The cases that are under way get no result. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled([...this.#labs].map((lab) => lab.destroy()));
+  }
+
+  async #work(place: PlaceName, waiting: RepairCase[]): Promise<void> {
+    for (let one = waiting.shift(); one !== undefined && !this.#isClosed; one = waiting.shift()) {
+      const lab = await createRepairLab(place, this.build);
+      this.#labs.add(lab);
+      while (one !== undefined && (await this.#runIn(lab, one))) one = waiting.shift();
+      await lab.destroy();
+      this.#labs.delete(lab);
+    }
+  }
+
+  /** @returns whether the lab can take another case */
+  async #runIn(lab: RepairLab, one: RepairCase): Promise<boolean> {
+    const transcript = new Transcript(this.#directoryOf(one));
+    let site: Site;
+    try {
+      site = await lab.open(one);
+    } catch (error) {
+      this.#keepResult(one, transcript, { outcome: "error", complaint: String(error), acts: [] });
+      return false;
+    }
+    const { isLabSpoiled, ...report } = await runCase(site, one, transcript);
+    this.#keepResult(one, transcript, report);
+    if (this.options.keep && !isPass(report)) await holdForLook(site);
+    if (isLabSpoiled || this.#isClosed) return false;
+    return await site.remove().then(
+      () => true,
+      (error: unknown) => {
+        console.error(`The lab is replaced after ${one.id}: ${String(error)}`);
+        return false;
+      },
+    );
+  }
+
+  /** Each attempt has a directory of its own, beside the file of results. */
+  #directoryOf({ id }: RepairCase): string {
+    const { results } = this.options;
+    const earlier = readResults(results).filter((result) => result.case.id === id).length;
+    return join(`${results.replace(/\.jsonl$/, "")}-cases`, earlier === 0 ? id : `${id}.${earlier + 1}`);
+  }
+
+  #keepResult(one: RepairCase, { seconds, directory }: Transcript, report: Omit<CaseReport, "isLabSpoiled">): void {
+    if (this.#isClosed) return;
+    const result: Result = { case: one, release: this.options.release, ...report, seconds, directory };
+    appendFileSync(this.options.results, `${JSON.stringify(result)}\n`);
+    console.log(resultLine(result));
+  }
+}
+
+/** The next lab on this machine would remove one whose process has ended. */
+async function holdForLook(site: Site): Promise<void> {
+  console.log(`${site.describeAccess()}\n\`kill ${process.pid}\` ends the run; \`kill -USR2 ${process.pid}\` goes on.`);
+  const keepsAlive = setInterval(() => undefined, 60_000);
+  await once(process, "SIGUSR2");
+  clearInterval(keepsAlive);
+}

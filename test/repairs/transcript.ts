@@ -1,0 +1,22 @@
+/** The directory of a case, with all that quorate has printed and the judge has found. */
+import { appendFileSync, mkdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+
+export class Transcript {
+  readonly path: string;
+  readonly #began = performance.now();
+
+  constructor(readonly directory: string) {
+    this.path = join(directory, "transcript.txt");
+    rmSync(directory, { recursive: true, force: true });
+    mkdirSync(directory, { recursive: true });
+  }
+
+  get seconds(): number {
+    return Math.round((performance.now() - this.#began) / 1000);
+  }
+
+  note(text: string): void {
+    appendFileSync(this.path, `[${this.seconds} s] ${text}\n`);
+  }
+}

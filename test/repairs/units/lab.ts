@@ -1,0 +1,63 @@
+/** A lab of hosts for systemd units. A host boots when a case first needs it, and is wiped after each. */
+import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { must } from "../../lab/execute.js";
+import { createLab, type Lab } from "../../lab/lab.js";
+import { etcdFolder, minorVersions } from "../../support/etcd-binaries.js";
+import { createCertificates } from "../certificates.js";
+import { packageParts } from "../copy-build.js";
+import type { CreateRepairLab } from "../site.js";
+import { labHosts } from "./hosts.js";
+import { UnitsSite } from "./site.js";
+
+export const createUnitsRepairLab: CreateRepairLab = async (build) => {
+  const programs = await layerOfPrograms(build);
+  const lab = await createLab({
+    hosts: labHosts,
+    resolves: true,
+    quickSsh: true,
+    startsOff: true,
+    disks: () => programs,
+  });
+  equipHosts(lab);
+  const certificatesFor = createCertificates(lab.folder);
+  return {
+    async open(one) {
+      const site = new UnitsSite(lab, one, build, certificatesFor);
+      await site.install(site.members);
+      return site;
+    },
+    async destroy() {
+      await lab.destroy();
+      rmSync(programs, { recursive: true, force: true });
+    },
+  };
+};
+
+/** All hosts share this layer of their disks. They have etcd, but neither etcdctl nor etcdutl. */
+async function layerOfPrograms(build: string): Promise<string> {
+  const layer = mkdtempSync(join(build, "layer-"));
+  chmodSync(layer, 0o755);
+  const add = async (directory: string, sources: readonly string[]): Promise<void> => {
+    mkdirSync(join(layer, directory), { recursive: true });
+    const paths = [...sources, join(layer, directory)];
+    await must(["cp", "-rLl", ...paths]).catch(() => must(["cp", "-rL", ...paths]));
+  };
+  await add("opt/quorate", [realpathSync(process.execPath)]);
+  await add(
+    "opt/quorate",
+    packageParts.map((name) => join(build, name)),
+  );
+  for (const version of minorVersions) await add(`opt/etcd-${version}`, [join(etcdFolder(version), "etcd")]);
+  return layer;
+}
+
+/** An operator on one host can log in to the others. A lookup or a download fails at once, on the host itself. */
+function equipHosts(lab: Lab): void {
+  for (const { root } of lab.hosts) {
+    copyFileSync(lab.identity, join(root, "root/.ssh/id_ed25519"));
+    copyFileSync(lab.knownHosts, join(root, "root/.ssh/known_hosts"));
+    writeFileSync(join(root, "root/.ssh/config"), "KexAlgorithms curve25519-sha256\nConnectTimeout 10\n");
+    writeFileSync(join(root, "etc/resolv.conf"), "nameserver 127.0.0.1\n");
+  }
+}

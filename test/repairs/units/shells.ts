@@ -1,0 +1,64 @@
+/** The operator of units works on a machine of their own with `--ssh`, or as root on one host. */
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Lab } from "../../lab/lab.js";
+import { quoted } from "../../lab/place.js";
+import { plainOutput } from "../../support/plain-output.js";
+import { hostedOf, membersOf, victimsOf, type Traits } from "../case.js";
+import type { Shell } from "../site.js";
+import type { Hosts } from "./hosts.js";
+
+export const homeOnHost = "/root/operator";
+
+/** The operator logs in to the first victim's host or its successor, or else to a survivor. */
+export const seatOf = (traits: Traits): string =>
+  (traits.fault === "gone" ? hostedOf(traits) : victimsOf(traits))[0] ?? "";
+
+const assignments = (variables: object): string[] => Object.entries(variables).map((pair) => pair.join("="));
+
+function everyHost(hosts: Hosts, traits: Traits): string[] {
+  const named = traits.deadHost === "named" ? membersOf(traits) : hosts.hostedMembers;
+  return named.flatMap((member) => ["--ssh", `root@${hosts.addressOf(member)}`]);
+}
+
+export function shellOverSsh(lab: Lab, hosts: Hosts, traits: Traits, build: string): Shell {
+  const directory = mkdtempSync(join(lab.folder, "home-"));
+  const own = { HOME: directory, PATH: "/usr/bin:/bin", QUORATE_FIND: "off", ...lab.env, ...plainOutput };
+  const program = [process.execPath, join(build, "dist/cli/main.js")];
+  writeFileSync(join(lab.folder, "environment"), assignments(own).join("\n"));
+  return {
+    directory,
+    target: () => everyHost(hosts, traits),
+    quorate: (args, env, timeout) =>
+      lab.run(["env", "-i", ...assignments({ ...own, ...env }), ...program, ...args], { cwd: directory, timeout }),
+  };
+}
+
+const programOnHost = ["/opt/quorate/node", "/opt/quorate/dist/cli/main.js"];
+
+export function shellOnHost(hosts: Hosts, traits: Traits): Shell {
+  return {
+    get directory() {
+      return join(hosts.of(seatOf(traits)).root, homeOnHost);
+    },
+    // As with etcdctl, `--user` alone means the default endpoint.
+    target: () => (traits.security === "password" ? ["--here", "etcd"] : []),
+    everyHost: () => everyHost(hosts, traits),
+    quorate(args, env, timeout) {
+      const words = ["env", ...assignments({ HOME: homeOnHost, ...plainOutput, ...env }), ...programOnHost, ...args];
+      return hosts.of(seatOf(traits)).exec(`cd ${homeOnHost} && exec ${quoted(words)}`, { timeout });
+    },
+  };
+}
+
+/** @returns commands with which a person continues where the operator has stopped */
+export function describeShells(lab: Lab, hosts: Hosts, traits: Traits): string {
+  const enter = (member: string): string => `nsenter -t ${hosts.of(member).init} -m -u -i -n -p -r -w`;
+  const withNames = `unshare -m sh -c 'mount --bind ${lab.folder}/hosts /etc/hosts && exec "$@"' sh`;
+  const overSsh = `nsenter --net=/run/netns/${lab.name} ${withNames} env $(cat ${lab.folder}/environment)`;
+  const doctor =
+    traits.seenFrom === "host"
+      ? `${enter(seatOf(traits))} env -i PATH=$PATH HOME=${homeOnHost} ${programOnHost.join(" ")} doctor`
+      : `${overSsh} node dist/cli/main.js doctor ${everyHost(hosts, traits).join(" ")}`;
+  return [...hosts.hostedMembers.map((member) => `${member}: ${enter(member)}`), `operator: ${doctor}`].join("\n");
+}
