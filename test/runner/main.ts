@@ -10,6 +10,7 @@ import { checkName, jobsOf, scriptsOf } from "./jobs.js";
 import { passedNames, readLedger } from "./ledger.js";
 import { killRunning } from "./measured.js";
 import { optionsOf, usage, UsageError, type Options } from "./options.js";
+import { jobsOfPart } from "./parts.js";
 import { sumOf } from "./results.js";
 import { runJobs } from "./run-jobs.js";
 import { failuresOf, linesOf, type Summary } from "./summary.js";
@@ -22,12 +23,23 @@ interface Chosen {
 
 const exploreMinutes = 60;
 
-function choose({ set, words }: Options): Chosen {
+function chooseByWords({ set, words }: Options): Chosen {
   const files = set === "explore" ? exploredFiles() : filesOf(set);
   if (words.length === 0) return { files, scripts: scriptsOf[set] };
   const unknown = words.find((word) => !files.some((file) => file.includes(word)));
   if (unknown !== undefined) throw new UsageError(`no file of this set has "${unknown}" in its path`);
   return { files: files.filter((file) => words.some((word) => file.includes(word))), scripts: [] };
+}
+
+/** A part is chosen before the ledger is read, so it is the same on every machine. */
+function choose(options: Options): Chosen {
+  const chosen = chooseByWords(options);
+  if (options.part === undefined) return chosen;
+  const jobs = jobsOfPart(jobsOf(chosen.files, chosen.scripts, readDurations()), options.part);
+  return {
+    files: jobs.flatMap((job) => (job.kind === "tests" ? job.files : [])).sort(),
+    scripts: jobs.flatMap((job) => (job.kind === "check" ? [job.script] : [])),
+  };
 }
 
 /** Only `test:all` goes on from earlier runs. CI always runs its whole set. */

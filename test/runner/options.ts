@@ -1,6 +1,7 @@
 /** The command line of the runner. */
 import { parseArgs } from "node:util";
 import type { SetName } from "./files.js";
+import type { Part } from "./parts.js";
 
 export interface Options {
   readonly set: SetName;
@@ -9,6 +10,7 @@ export interface Options {
   readonly list: boolean;
   readonly minutes: number | undefined;
   readonly since: string | undefined;
+  readonly part: Part | undefined;
   readonly again: boolean;
   readonly seed: number | undefined;
   readonly writeDurations: boolean;
@@ -17,19 +19,20 @@ export interface Options {
 export class UsageError extends Error {}
 
 export const usage = `npm test | npm run test:gate  [-- WORD… --list]
-npm run test:all      [-- WORD… --list --minutes N --since COMMIT --again --write-durations]
+npm run test:all      [-- WORD… --list --minutes N --part K/N --since COMMIT --again --write-durations]
 npm run test:explore  [-- WORD… --list --minutes N --seed N]`;
 
 const flagsBySet: Readonly<Record<SetName, readonly string[]>> = {
   quick: ["list"],
   gate: ["list"],
-  all: ["list", "minutes", "since", "again", "write-durations"],
+  all: ["list", "minutes", "part", "since", "again", "write-durations"],
   explore: ["list", "minutes", "seed"],
 };
 
 const flags = {
   list: { type: "boolean" },
   minutes: { type: "string" },
+  part: { type: "string" },
   since: { type: "string" },
   again: { type: "boolean" },
   seed: { type: "string" },
@@ -52,6 +55,13 @@ function wholeNumber(flag: string, text: string | undefined): number | undefined
   return Number(text);
 }
 
+function partOf(text: string | undefined): Part | undefined {
+  if (text === undefined) return undefined;
+  const [index = 0, count = 0] = /^\d+\/\d+$/.test(text) ? text.split("/").map(Number) : [];
+  if (index < 1 || index > count) throw new UsageError(`--part needs K/N with K from 1 to N, not "${text}"`);
+  return { index, count };
+}
+
 /** @param args the set, and what follows `--` @throws UsageError */
 export function optionsOf(args: readonly string[]): Options {
   const { values, positionals } = parsed(args);
@@ -66,6 +76,7 @@ export function optionsOf(args: readonly string[]): Options {
     list: values.list === true,
     minutes: wholeNumber("minutes", values.minutes),
     since: values.since,
+    part: partOf(values.part),
     again: values.again === true,
     seed: wholeNumber("seed", values.seed),
     writeDurations: values["write-durations"] === true,
