@@ -21,7 +21,7 @@ const outputOf = ({ stdout, stderr }: Ended): string => `${stdout}\n${stderr}`;
 function complaintAbout(verb: string | undefined, ended: Ended): Complaint {
   if (ended.code === 0 || ended.code === 3) return undefined;
   const error = /^.*\bE_[A-Z_]+\b.*$/m.exec(outputOf(ended))?.[0] ?? outputOf(ended).trim().split("\n").at(-1) ?? "";
-  return `${verb} exits with ${ended.code}: ${error.trim().slice(0, 200)}`;
+  return `${verb} exits with ${ended.code}: ${error.trim().replaceAll(/ +/g, " ").slice(0, 200)}`;
 }
 
 export class Operator {

@@ -22,9 +22,7 @@ export class Run {
   async runAll(): Promise<void> {
     for (const place of places) {
       const waiting = this.options.due.filter((one) => placeOf(one) === place);
-      // A control plane leaves no room for a second one.
-      const jobs = place === "pods" ? 1 : this.options.jobs;
-      await Promise.all(Array.from({ length: jobs }, () => this.#work(place, waiting)));
+      await Promise.all(Array.from({ length: this.options.jobs }, () => this.#work(place, waiting)));
     }
   }
 

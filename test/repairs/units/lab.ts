@@ -34,7 +34,7 @@ export const createUnitsRepairLab: CreateRepairLab = async (build) => {
   };
 };
 
-/** All hosts share this layer of their disks. They have etcd, but neither etcdctl nor etcdutl. */
+/** All hosts share this layer of their disks. */
 async function layerOfPrograms(build: string): Promise<string> {
   const layer = mkdtempSync(join(build, "layer-"));
   chmodSync(layer, 0o755);
@@ -48,7 +48,7 @@ async function layerOfPrograms(build: string): Promise<string> {
     "opt/quorate",
     packageParts.map((name) => join(build, name)),
   );
-  for (const version of minorVersions) await add(`opt/etcd-${version}`, [join(etcdFolder(version), "etcd")]);
+  for (const version of minorVersions) await add(`opt/etcd-${version}`, [`${etcdFolder(version)}/.`]);
   return layer;
 }
 

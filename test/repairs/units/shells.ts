@@ -3,6 +3,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Lab } from "../../lab/lab.js";
 import { quoted } from "../../lab/place.js";
+import { etcdFolder } from "../../support/etcd-binaries.js";
 import { plainOutput } from "../../support/plain-output.js";
 import { hostedOf, membersOf, victimsOf, type Traits } from "../case.js";
 import type { Shell } from "../site.js";
@@ -23,7 +24,9 @@ function everyHost(hosts: Hosts, traits: Traits): string[] {
 
 export function shellOverSsh(lab: Lab, hosts: Hosts, traits: Traits, build: string): Shell {
   const directory = mkdtempSync(join(lab.folder, "home-"));
-  const own = { HOME: directory, PATH: "/usr/bin:/bin", QUORATE_FIND: "off", ...lab.env, ...plainOutput };
+  // These programs stand in for the download, which a lab does not have.
+  const PATH = `${etcdFolder(traits.version)}:/usr/bin:/bin`;
+  const own = { HOME: directory, PATH, QUORATE_FIND: "off", ...lab.env, ...plainOutput };
   const program = [process.execPath, join(build, "dist/cli/main.js")];
   writeFileSync(join(lab.folder, "environment"), assignments(own).join("\n"));
   return {

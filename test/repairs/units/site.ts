@@ -42,7 +42,7 @@ export class UnitsSite implements Site {
     this.shell = one.seenFrom === "host" ? shellOnHost(this.layout, one) : shellOverSsh(lab, this.layout, one, build);
   }
 
-  /** Gives the hosts of these members the program, a user, an empty data directory, and a certificate of their own. */
+  /** Gives the hosts of these members the programs, a user, an empty data directory, and a certificate of their own. */
   async install(members: readonly string[]): Promise<void> {
     const { lab, layout, one } = this;
     for (const directory of [lab.folder, ...lab.hosts.map(({ root }) => join(root, "etc"))])
@@ -54,7 +54,7 @@ export class UnitsSite implements Site {
     }
     const script = `set -e
       id etcd || useradd --system etcd
-      ln -s /opt/etcd-${one.version}/etcd /usr/local/bin/etcd
+      ln -s /opt/etcd-${one.version}/etcd* /usr/local/bin/
       ln -s /etc/systemd/system/etcd.service /etc/systemd/system/multi-user.target.wants/
       mkdir -p -m 700 /etc/etcd ${layout.dataDirectory} ${homeOnHost}
       chown -R etcd: /etc/etcd ${layout.dataDirectory}`;
