@@ -21,8 +21,10 @@ const floors = [
   "data/(archive|salvage|undo)",
   "data/upgrade",
   "world",
+  "engine/members",
   "engine/observe",
   "engine/copies",
+  "engine/triage",
   "engine/diagnosis",
   "engine/recovery",
   "engine/steps",
@@ -67,7 +69,7 @@ module.exports = {
       name: "planning-is-pure",
       comment: "planning must not use disk, network or processes, not even through other modules",
       severity: "error",
-      from: { path: "^src/(engine/(plan|observe|copies|diagnosis|steps|upgrade|conformance)|platforms)/" },
+      from: { path: "^src/(engine/(plan|members|observe|copies|triage|diagnosis|steps|upgrade|conformance)|platforms)/" },
       to: {
         path: "^(node:)?(fs|fs/promises|child_process|dns|net|http|https|http2|tls|dgram|worker_threads)$",
         reachable: true,
@@ -85,7 +87,7 @@ module.exports = {
     between(
       "adapters-in-one-place",
       "only the composition roots import real hosts, clusters, authorities and releases",
-      "^src/(engine/(observe|copies|diagnosis|plan|steps|apply)|render|use-cases/(export/formats|change/(survey|apply-plan|upgrade)|inspect/health|adopt/adopt\\.ts$))",
+      "^src/(engine/(members|observe|copies|triage|diagnosis|plan|steps|apply)|render|use-cases/(export/formats|change/(survey|apply-plan|upgrade)|inspect/health|adopt/adopt\\.ts$))",
       "^src/adapters/(host|etcd|pki|release)/",
       {
         to: shared,

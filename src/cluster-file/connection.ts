@@ -6,6 +6,7 @@ import type { HealSpec } from "./heal.js";
 import type { Login } from "./login.js";
 import type { Machines, MemberAddresses } from "./machines.js";
 import type { MaintenanceSpec } from "./maintenance.js";
+import type { MemberList } from "./member-list.js";
 import type { ReleaseSpec } from "./release-spec.js";
 import type { Spec } from "./spec.js";
 import type { Workload, WorkloadRequest } from "./workload.js";
@@ -32,6 +33,8 @@ export interface Connection {
   readonly machines?: Machines | undefined;
   /** The cluster's members besides those of `workload` or `machines`. Only their API is reached. */
   readonly others?: readonly MemberAddresses[] | undefined;
+  /** For members that were found: the list from which their peer URLs and `others` are taken, with its source. */
+  readonly memberList?: MemberList | undefined;
   /** What a connection file names in place of endpoints, and its `name`. There are no members until it is found. */
   readonly sought?: (WorkloadRequest & { readonly name?: string | undefined }) | undefined;
   /** Members that are to leave the cluster, and may still serve. */

@@ -38,6 +38,8 @@ export interface MachineMember extends MemberAddresses {
   readonly title: string;
   /** Without .service. */
   readonly unit?: string | undefined;
+  /** Its host was named for ssh, and is the machine on which quorate runs. */
+  readonly isOnThisMachine?: boolean | undefined;
   readonly manifest?: string | undefined;
   /** Paths on its machine. */
   readonly data: string;

@@ -21,6 +21,8 @@ function actionText(repair: Repair): string {
       return `give the data of ${repair.member} to the user that runs etcd, and start it`;
     case "promote":
       return `promote ${repair.member} to a voter`;
+    case "remove":
+      return `remove ${namesText(repair.members)} from the member list`;
     case "renew":
       return "renew the certificates";
     case "recover":
@@ -42,6 +44,11 @@ export function offerLines(repair: Repair | NoRepair, evidence: ClusterEvidence,
 }
 
 function offerText(repair: Repair | NoRepair, evidence: ClusterEvidence): string | undefined {
+  if (repair.kind === "none" && repair.obstacle !== undefined)
+    return `not yet, since its plan is refused with ${repair.obstacle.code}: ${repair.obstacle.message}`.replaceAll(
+      /\s+/g,
+      " ",
+    );
   if (repair.kind === "none")
     return repair.reason === "no-hosts" && evidence.access.sudo === "needs"
       ? `${fixText(evidence)} also reads this member's files, and makes the repairs that need root`

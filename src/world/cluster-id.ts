@@ -66,7 +66,8 @@ function isLocalToOtherHost({ machines }: Connection, url: string): boolean {
 /** A URL is no place, since a forwarded port may lead anywhere. Neither is the ID of a process. */
 function placesOf({ here, machines }: Connection): string[] {
   if (here !== undefined) return /^\d+$/.test(here) ? [] : [`${hostname()} ${here}`];
-  return (machines?.members ?? []).flatMap(({ place: { machine }, state }) =>
-    machine.kind === "ssh" ? `${machine.host}:${machine.port ?? 22} ${state}` : [],
-  );
+  return (machines?.members ?? []).flatMap(({ place: { machine }, state, unit, platform, isOnThisMachine }) => [
+    ...(machine.kind === "ssh" ? [`${machine.host}:${machine.port ?? 22} ${state}`] : []),
+    ...(isOnThisMachine === true ? [`${hostname()} ${unit ?? platform}`] : []),
+  ]);
 }

@@ -55,7 +55,9 @@ export function backupsForRepair(
   const { backup = {}, env = process.env } = options;
   if (spec.machines === undefined || backup.from !== undefined) return openBackups(backup, spec);
   const endpoints = { ...spec, records: undefined };
-  const shared = openBackupsOfEndpoints(backup, endpoints, () => clusterIdOf(spec, cluster, env));
+  // Whatever answers beside a list from a disk or a backup has bootstrapped an empty cluster.
+  const known = spec.memberList?.source === "answer" ? undefined : spec.memberList?.clusterId;
+  const shared = openBackupsOfEndpoints(backup, endpoints, async () => known ?? clusterIdOf(spec, cluster, env));
   let chosen: Promise<Store> | undefined;
   async function choose(): Promise<Store> {
     const { connectionStoreOf } = await import("../data/backup/open-store.js");

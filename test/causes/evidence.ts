@@ -39,6 +39,7 @@ export const answering = (memberId: string, leaderId: string, more = {}): Endpoi
     isLearner: false,
     raftIndex: 9n,
     raftAppliedIndex: 9n,
+    revision: 5n,
   } as MemberStatus,
   listing: undefined,
   alarms: [],

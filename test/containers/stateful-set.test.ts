@@ -127,5 +127,8 @@ test.each([
   const members = [{ ...(await read(lines.join("\n"))).members[0], name: "etcd-0", settings }, ...held];
   const access = { ...healthy.access, canRepair: true };
   const evidence = { at: healthy.at, access, sources: [], members, lastBackup: { at: 0, revision: 9 } } as never;
-  expect(repairFor(diagnose(evidence), evidence)).toMatchObject({ kind, finding: { id: "pod-held-back" } });
+  const diagnosis = diagnose(evidence);
+  const id = kind === "restore" ? "all-data-lost" : "pod-held-back";
+  expect(repairFor(diagnosis, evidence)).toMatchObject({ kind, finding: { id } });
+  expect(diagnosis.findings.find((one) => one.id === "pod-held-back")?.remedies).toEqual([{ kind }]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { memberListOf } from "../../src/use-cases/found/other-members.js";
+import { readMemberList } from "../../src/use-cases/found/read-member-list.js";
 
 const entry = (number: number) => ({
   id: `${number}f`,
@@ -18,23 +18,32 @@ async function namesWith(lists: Record<string, (typeof one)[]>, known: object): 
     const answer = (value: object) => async () => (members ? value : Promise.reject(new EtcdError("unreachable", url)));
     return { status: answer({ memberId: members?.[0]?.id }), memberList: answer({ members }) };
   };
-  const list = await memberListOf({ member } as never, { placed, earlier: [], ...known });
-  return [...new Set(list.map(({ name }) => name))].sort();
+  const list = await readMemberList({ member } as never, { placed, earlier: [], ...known });
+  return [...new Set(list?.members.map(({ name }) => name))].sort();
 }
 
 test("the list of a member that has peers wins over an earlier one", async () => {
-  expect(await namesWith({ 1: [one, four], 2: [two, three] }, { earlier: [[one, two]] })).toEqual(["m1", "m4"]);
+  expect(
+    await namesWith({ 1: [one, four], 2: [two, three] }, { earlier: [{ source: "settings", members: [one, two] }] }),
+  ).toEqual(["m1", "m4"]);
 });
 
 test("a member that lists only itself does not hide the cluster of its earlier peers", async () => {
-  expect(await namesWith({ 1: [one], 2: [two, one, three] }, { earlier: [[one, two]] })).toEqual(["m1", "m2", "m3"]);
+  expect(
+    await namesWith({ 1: [one], 2: [two, one, three] }, { earlier: [{ source: "settings", members: [one, two] }] }),
+  ).toEqual(["m1", "m2", "m3"]);
 });
 
 test("another etcd at an earlier member's address is not believed", async () => {
-  expect(await namesWith({ 1: [one], 2: [four, three] }, { earlier: [[one, two]] })).toEqual(["m1"]);
+  expect(
+    await namesWith({ 1: [one], 2: [four, three] }, { earlier: [{ source: "settings", members: [one, two] }] }),
+  ).toEqual(["m1"]);
 });
 
 test("when nobody answers, the list on the disk wins over an earlier one", async () => {
-  const known = { earlier: [[one, two]], readList: async () => [one, three] };
+  const known = {
+    earlier: [{ source: "settings", members: [one, two] }],
+    readStored: async () => [{ source: "data", members: [one, three] }],
+  };
   expect(await namesWith({}, known)).toEqual(["m1", "m3"]);
 });

@@ -1,7 +1,9 @@
 /** Which members a cluster has besides those that were found. */
 import { describe, expect, test } from "vitest";
 import { EtcdError, type Cluster, type ListedMember } from "../../src/adapters/etcd/cluster.js";
-import { memberListOf, othersIn, type Entry, type Known } from "../../src/use-cases/found/other-members.js";
+import type { MemberEntry } from "../../src/cluster-file/member-list.js";
+import { othersIn } from "../../src/use-cases/found/other-members.js";
+import { readMemberList, type ListSources } from "../../src/use-cases/found/read-member-list.js";
 
 const listed = (name: string, host = `${name}.example`): ListedMember => ({
   id: `${name}1`,
@@ -10,7 +12,7 @@ const listed = (name: string, host = `${name}.example`): ListedMember => ({
   clientUrls: [`https://${host}:2379`],
   isLearner: false,
 });
-const inFlags = (name: string): Entry => ({ name, peerUrls: [`https://${name}.example:2380`] });
+const inFlags = (name: string): MemberEntry => ({ name, peerUrls: [`https://${name}.example:2380`] });
 const placed = [{ name: "a", clientUrl: "https://a.example:2379", peerUrl: "https://a.example:2380" }] as const;
 
 /** @param answers by the host that is asked: the member that answers, and its list */
@@ -26,13 +28,13 @@ function clusterOf(answers: Readonly<Record<string, readonly [string, readonly L
   return { member } as unknown as Cluster;
 }
 
-async function othersWith(answers: Parameters<typeof clusterOf>[0], known: Partial<Known>): Promise<string[]> {
-  const list = await memberListOf(clusterOf(answers), { placed, earlier: [], ...known });
-  return othersIn(list, placed).map(({ name }) => name);
+async function othersWith(answers: Parameters<typeof clusterOf>[0], known: Partial<ListSources>): Promise<string[]> {
+  const list = await readMemberList(clusterOf(answers), { placed, earlier: [], ...known });
+  return othersIn(list?.members ?? [], placed).map(({ name }) => name);
 }
 
 describe("the member list", () => {
-  const earlier = [["a", "b", "c"].map(inFlags)];
+  const earlier = [{ source: "settings", members: ["a", "b", "c"].map(inFlags) }] as const;
   const today = ["a", "b", "d"].map((name) => listed(name));
 
   test("is that of the member itself while it answers, not that of its first start", async () => {
@@ -58,11 +60,19 @@ describe("the member list", () => {
   });
 
   test("is the one in its data when nobody answers, and else the newest earlier one", async () => {
-    expect(await othersWith({}, { earlier, readList: async () => today })).toEqual(["b", "d"]);
-    expect(await othersWith({}, { earlier: [[], today, ...earlier], readList: async () => undefined })).toEqual([
+    expect(await othersWith({}, { earlier, readStored: async () => [{ source: "data", members: today }] })).toEqual([
       "b",
       "d",
     ]);
+    expect(
+      await othersWith(
+        {},
+        {
+          earlier: [{ source: "record", members: [] }, { source: "record", members: today }, ...earlier],
+          readStored: async () => [],
+        },
+      ),
+    ).toEqual(["b", "d"]);
   });
 });
 

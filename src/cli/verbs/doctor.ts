@@ -198,6 +198,11 @@ async function examine(session: Session, from: string | undefined, flags: Doctor
   const { ssh, unit, become, since, bundle, maskKeys, sample, dataDir: dataDirs } = flags;
   const logs = logInputs(session, readsInput || flags.logs);
   const options: DoctorOptions = { logs, dataDirs, ssh, unit, become, since, bundle, maskKeys };
+  const asking = { ...options, sampleMs: sample && sample * 1000 };
+  if (ssh !== undefined && !namesCluster(session)) {
+    const examined = await (await import("../doctor/over-ssh.js")).examineOverSsh(session, flags, asking);
+    if (examined !== undefined) return examined;
+  }
   if (readsInput || (hasSources && !namesCluster(session))) {
     const { sudoPassword } = secretsOf(session, flags);
     return doctorWithoutCluster({
@@ -209,5 +214,5 @@ async function examine(session: Session, from: string | undefined, flags: Doctor
     });
   }
   const { contextOf } = await import("../world.js");
-  return doctor(contextOf(await forRepair(session), flags), { ...options, sampleMs: sample && sample * 1000 });
+  return doctor(contextOf(await forRepair(session), flags), asking);
 }

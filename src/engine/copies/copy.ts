@@ -1,6 +1,7 @@
 /** What is known of one member's data: its database, its write-ahead log (WAL), and the names of its snapshots. */
 import type { KvHash, ListedMember } from "../../adapters/etcd/cluster.js";
 import type { LogPosition, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import { isWrite } from "../../adapters/etcd/wal/requests.js";
 
 /** What is absent was not read. */
 export interface Copy {
@@ -126,6 +127,13 @@ export const hasEveryWrite = (one: Copy): boolean =>
 /** etcd has made its files in an empty directory, and has stored nothing in them. */
 export const isBlank = ({ log, store, namedIndex = 0n }: Copy): boolean =>
   store?.consistentIndex === 0n && store.revision <= 1n && log?.lastIndex === 0n && !log.damage && namedIndex === 0n;
+
+/** A WAL rules out every write only if it begins with the cluster, and each of its entries was looked at. */
+export function mayHaveWrites(log: RaftLog): boolean {
+  const { recent } = log.trail;
+  const isWhole = log.damage?.torn !== false && !beginsWithRestore(log) && BigInt(recent.length) >= log.lastIndex;
+  return !isWhole || recent.some(isWrite);
+}
 
 /** It runs, and no key was ever written to it. It may still have users or leases. */
 export const hasNoKeys = ({ store }: Copy): boolean => store?.source === "api" && store.revision <= 1n;

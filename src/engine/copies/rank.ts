@@ -24,6 +24,9 @@ export const endOf = (one: Copy): bigint => highest([one.log?.lastIndex ?? 0n, a
 export const reachOf = (one: Copy): bigint =>
   logOf(one).firstIndex <= appliedOf(one) + 1n ? endOf(one) : appliedOf(one);
 
+/** The highest revision that it may reach, since each entry adds at most one. */
+export const mostRevisionOf = (one: Copy): bigint => (one.store?.revision ?? 1n) + reachOf(one) - appliedOf(one);
+
 /** The last entry of its log that is known to be committed, or that a restart of the readable members would commit. */
 export function committedFor(one: Copy, all: readonly Copy[]): bigint {
   const logged = all.filter((other) => !isOfOtherHistory(other) || other === one);

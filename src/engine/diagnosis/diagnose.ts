@@ -3,14 +3,14 @@ import { instructionsFor } from "../../platforms/instructions.js";
 import { earned } from "./certainty.js";
 import type { ClusterEvidence, SourceReport } from "./evidence/cluster-evidence.js";
 import { namesIn } from "./judges/of-observed.js";
-import { platformOf } from "./site-of.js";
+import { withoutEffectsOfLoss } from "./members/after-loss.js";
+import { platformOf, siteOf } from "./site-of.js";
 import { stateOf, summaryOf } from "./state.js";
 import type { Diagnosis } from "./diagnosis.js";
 import { everyJudge } from "./judges/every-judge.js";
 import type { Finding, Judge } from "./finding.js";
 import { findingsIn, ranked, withoutConsequences, withoutGeneral } from "./rank.js";
 import { withSavedCauses } from "./saved-causes.js";
-import { siteOf } from "./site-of.js";
 import { stepToKnowMore, unexplainedSigns } from "./unexplained.js";
 import { unusedLines } from "./unused-lines.js";
 
@@ -18,7 +18,7 @@ export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = e
   const judged = withSavedCauses(evidence, findingsIn(evidence, judges), judges);
   const found = withoutGeneral(judged, judges);
   const unexplainedOn = namesIn(evidence.members.filter((one) => unusedLines(evidence, one, found).length > 0));
-  const roots = withoutConsequences(found, judges);
+  const roots = withoutConsequences(withoutEffectsOfLoss(found, evidence), judges);
   const doubts = { findings: roots.filter(isFault).filter(lasts), unexplainedOn };
   const all = roots.map((finding) => (lasts(finding) ? earned(finding, evidence, doubts) : finding));
   const faults = all.filter(isFault);

@@ -3,14 +3,18 @@ import { instructionsFor } from "../../platforms/instructions.js";
 import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
 import type { Finding, Judge } from "./finding.js";
 import { withLoss } from "./loss.js";
+import { withTriage } from "./members/advised-repair.js";
+import { withoutRefused } from "./refused-repair.js";
 import { siteOf } from "./site-of.js";
 
 export function findingsIn(evidence: ClusterEvidence, judges: readonly Judge[]): Finding[] {
   const site = siteOf(evidence);
   return judges.flatMap((one) =>
     one.judge(evidence).map((judged): Finding => {
-      const found = withLoss(judged, evidence);
-      return { id: one.id, ...found, ...instructionsFor(found.remedies, site) };
+      const remedies = judged.isPast === true ? judged.remedies : withTriage(judged.remedies, evidence);
+      const isKept = remedies === judged.remedies;
+      const found = withLoss(isKept ? judged : { ...judged, remedies, restoreIsUseless: undefined }, evidence);
+      return { id: one.id, ...found, ...instructionsFor(withoutRefused(found.remedies, evidence), site) };
     }),
   );
 }

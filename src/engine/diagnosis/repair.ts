@@ -1,15 +1,17 @@
-/** Which of a diagnosis's remedies quorate can carry out itself, or why it does not act. Pure. */
+/** What quorate carries out by itself, or why it does not act. The triage chooses the repair of members. Pure. */
 import type { Remedy } from "../../base/errors/remedy.js";
 import { userIdOf } from "../../platforms/plain/owner.js";
 import { keeps } from "../../platforms/platform.js";
 import type { Diagnosis } from "./diagnosis.js";
 import { hasRepairs } from "./evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
+import type { ClusterEvidence, MemberEvidence, RefusalEvidence } from "./evidence/cluster-evidence.js";
 import type { Finding } from "./finding.js";
 import { isEmpty } from "./judges/copies.js";
-import { othersOf } from "./judges/ending/others.js";
+import { isLed } from "./judges/of-observed.js";
 import { raisersOf } from "./judges/space/fullness.js";
 import { mayHaveOwnWrites, memberNamed } from "./loss.js";
+import { jobFor } from "./members/advised-repair.js";
+import { triageOf, wreckIn } from "./members/wreck-in-evidence.js";
 import { isOutage } from "./rank.js";
 import { platformOf } from "./site-of.js";
 
@@ -26,6 +28,8 @@ export type RepairAction =
   | { readonly kind: "own-data"; readonly member: string }
   /** A learner becomes a voter. */
   | { readonly kind: "promote"; readonly member: string }
+  /** Learners that have never started leave the member list. */
+  | { readonly kind: "remove"; readonly members: readonly string[] }
   /** Certificates that quorate can issue have expired. */
   | { readonly kind: "renew"; readonly members: readonly string[] }
   /** The cluster goes on from one member's data, or a recovery is continued. */
@@ -61,6 +65,8 @@ export interface NoRepair {
   readonly reason: "no-fault" | "unknown-cause" | "not-certain" | "person" | "owner" | "no-hosts";
   /** The first of those that are left. */
   readonly finding?: Finding | undefined;
+  /** There is a repair, and its plan is refused until a person has removed this. */
+  readonly obstacle?: RefusalEvidence | undefined;
 }
 
 /**
@@ -68,14 +74,19 @@ export interface NoRepair {
  * go before those of the database's size: a member can pause for a defragmentation only while all others serve.
  */
 export function repairFor(diagnosis: Diagnosis, evidence: ClusterEvidence): Repair | NoRepair {
+  const { refusal: obstacle } = evidence;
+  if (obstacle !== undefined) return { kind: "none", reason: "person", finding: diagnosis.findings[0], obstacle };
   const unfinished = continuation(diagnosis, evidence);
   if (unfinished !== undefined) return unfinished;
-  const choices = diagnosis.findings.map((finding) => choiceFor(finding, evidence));
+  const choices = diagnosis.findings.flatMap((finding) => choiceFor(finding, evidence) ?? []);
   const left = choices.filter((choice) => choice.kind === "none");
   const open = choices
     .filter((choice) => choice.kind !== "none")
     .filter((choice) => !left.some((one) => holdsBack(one, choice)));
   const repair = open.find(needsHosts) ?? open[0];
+  const [waiting] = diagnosis.findings;
+  if (repair === undefined && left.length === 0 && waiting !== undefined)
+    return { kind: "none", reason: "person", finding: waiting };
   const isSound = diagnosis.state === "healthy" || diagnosis.state === "no-findings";
   return repair ?? left[0] ?? { kind: "none", reason: isSound ? "no-fault" : "unknown-cause" };
 }
@@ -95,7 +106,20 @@ function holdsBack({ finding }: NoRepair, repair: Repair): boolean {
   return finding.members.some((name) => repair.finding.members.includes(name));
 }
 
-function choiceFor(finding: Finding, evidence: ClusterEvidence): Repair | NoRepair {
+/** A finding whose first step is one of these has nothing for a person to do first. */
+const leftToTriage: readonly Remedy["kind"][] = [
+  "start",
+  "replace-member",
+  "set-data-aside",
+  "add-member",
+  "promote-member",
+  "remove-member",
+  "recover",
+  "restore",
+];
+
+/** @returns undefined for a finding whose members have their turn later */
+function choiceFor(finding: Finding, evidence: ClusterEvidence): Repair | NoRepair | undefined {
   const none = (reason: NoRepair["reason"]): NoRepair => ({ kind: "none", reason, finding });
   const hasFile = evidence.access.kind === "cluster-file";
   const remedies = finding.remedies
@@ -103,10 +127,13 @@ function choiceFor(finding: Finding, evidence: ClusterEvidence): Repair | NoRepa
     .filter(({ kind }) => kind !== "stop");
   const at = remedies.findIndex((remedy) => remedy.if === undefined);
   const [first, ...later] = at < 0 ? remedies.filter(({ kind }) => kind !== "by-hand") : remedies.slice(at);
-  const action = first && actionOf(first, later, finding, evidence);
-  if (action === undefined) return none("person");
+  const isTriaged = first !== undefined && leftToTriage.includes(first.kind);
+  const action = isTriaged ? triagedAction(finding, first, evidence) : first && actionOf(first, later, evidence);
+  if (action === undefined && !isTriaged) return none(waitsForHosts(finding, evidence) ? "no-hosts" : "person");
   if (platformOf(evidence).repairsItself === true) return none("owner");
-  if (evidence.access.kind === "files" || !reachesHosts(action, evidence)) return none("no-hosts");
+  const lacksHosts = (action === undefined || needsHosts(action)) && !hasRepairs(evidence.access);
+  if (evidence.access.kind === "files" || lacksHosts || waitsForHosts(finding, evidence)) return none("no-hosts");
+  if (action === undefined) return undefined;
   const mayLoseData = mayLose(action, evidence);
   if (at < 0 || !isWarranted(action, finding, evidence, mayLoseData)) return none("not-certain");
   const unless = remedies.slice(0, at).flatMap((remedy) => remedy.if ?? []);
@@ -115,50 +142,38 @@ function choiceFor(finding: Finding, evidence: ClusterEvidence): Repair | NoRepa
   return { ...action, finding, mayLoseData, unless: [...new Set(unless)] };
 }
 
-export const needsHosts = ({ kind }: RepairAction): boolean => kind !== "recover-space" && kind !== "shrink";
+export const needsHosts = ({ kind }: RepairAction): boolean => !["recover-space", "shrink", "remove"].includes(kind);
 
-/** On one machine of a cluster, the others' hosts are not read. */
-function reachesHosts(action: RepairAction, { access, members }: ClusterEvidence): boolean {
-  if (!needsHosts(action)) return true;
-  if (!hasRepairs(access)) return false;
-  // One that serves another cluster is known by its address, and only its settings have the listed name.
-  const reached = members
-    .filter(({ host }) => host?.state === "reached")
-    .flatMap(({ name, settings }) => [name, settings?.["name"]]);
-  if (reached.length === 0) return true;
-  if (action.kind === "start" || action.kind === "renew") return action.members.some((name) => reached.includes(name));
-  return action.kind !== "rebuild" || reached.includes(action.member);
+function waitsForHosts(finding: Finding, evidence: ClusterEvidence): boolean {
+  const choice = evidence.access.canRepair === true ? triageOf(evidence) : undefined;
+  return choice?.kind === "ask" && finding.members.some((name) => choice.members.includes(name));
 }
 
-function actionOf(
-  remedy: Remedy,
-  later: readonly Remedy[],
-  { members }: Finding,
-  evidence: ClusterEvidence,
-): RepairAction | undefined {
+/** @returns the triage's choice, if that concerns the members of the finding */
+function triagedAction({ members }: Finding, advised: Remedy, evidence: ClusterEvidence): RepairAction | undefined {
+  const choice = triageOf(evidence);
+  // The job reads what is left to be read.
+  if (choice.kind === "recover" || choice.kind === "read") return { kind: "recover" };
+  // The same job goes on after the start, to members that need more than that.
+  if (choice.kind === "start" && advised.kind === "recover") return { kind: "recover" };
+  if (choice.kind === "restore") return { kind: "restore" };
+  if (choice.kind === "nothing" || choice.kind === "wait" || choice.kind === "ask") return undefined;
+  const own = choice.members.filter((name) => members.includes(name));
+  if (choice.kind !== "rebuild") return own.length === 0 ? undefined : { kind: choice.kind, members: own };
+  const [member = ""] = choice.members;
+  if (!own.includes(member)) return undefined;
+  const { state, seat } = wreckIn(evidence).members.find(({ name }) => name === member) ?? {};
+  if (state === "serving" && seat === "learner") return { kind: "promote", member };
+  return { kind: "rebuild", member, job: jobFor(member, evidence) };
+}
+
+/** The repairs that leave the members and their data as they are. */
+function actionOf(remedy: Remedy, later: readonly Remedy[], evidence: ClusterEvidence): RepairAction | undefined {
   switch (remedy.kind) {
-    case "start":
-      return { kind: "start", members: remedy.members.length === 0 ? members : remedy.members };
-    case "replace-member":
-      return { kind: "rebuild", member: remedy.member, job: "rebuild" };
     case "own-data":
       return canOwnData(memberNamed(evidence, remedy.member)) ? { kind: "own-data", member: remedy.member } : undefined;
-    case "promote-member":
-      return { kind: "promote", member: remedy.member };
     case "renew-certificates":
       return canRenew(evidence) ? { kind: "renew", members: remedy.members } : undefined;
-    case "set-data-aside":
-    case "add-member": {
-      const lacksQuorum = othersOf(evidence, memberNamed(evidence, remedy.member)) === "no-quorum";
-      return lacksQuorum ? { kind: "recover" } : { kind: "rebuild", member: remedy.member, job: "recover" };
-    }
-    case "recover": {
-      const [member] = members;
-      const hasQuorum = member !== undefined && othersOf(evidence, memberNamed(evidence, member)) === "quorum";
-      return hasQuorum ? { kind: "rebuild", member, job: "recover" } : { kind: "recover" };
-    }
-    case "restore":
-      return { kind: "restore" };
     case "recover-space":
       return { kind: "recover-space", keepsHistory: false };
     case "disarm-alarms":
@@ -209,6 +224,7 @@ function isWarranted(
     case "start":
     case "own-data":
     case "promote":
+    case "remove":
     case "recover":
       return certainty === "likely";
     // The job renews only what is due.
@@ -216,9 +232,9 @@ function isWarranted(
       return true;
     case "rebuild":
       return certainty === "likely" && (action.job === "recover" || !mayLoseData);
-    // There is nothing that it could replace.
+    // A cluster that has begun again and has keys may be meant to stay.
     case "restore":
-      return evidence.members.every((member) => isEmpty(member) || member.compared?.hasOwnCluster === true);
+      return certainty === "likely" && evidence.members.every((member) => !isLed(member) || isEmpty(member));
     // The alarm is a fact, whatever has filled the database.
     case "recover-space":
       return raisersOf(evidence, "NOSPACE").length > 0;

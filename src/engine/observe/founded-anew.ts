@@ -15,6 +15,8 @@ import { compareLineage, reasonText, wasBroughtIn } from "../../data/lineage/com
 import { identityInHistory, identityInStatus, type DataIdentity } from "../../data/lineage/identity.js";
 import { adviceFor, platformOfCluster } from "../../platforms/of-cluster.js";
 import type { World } from "../../world/world.js";
+import { defaultPeerUrl } from "../members/bootstrapped.js";
+import { asFounder, bootstrappedAnswers, foundedAnew } from "./bootstrapped-answers.js";
 import { identityOnDisk } from "./data-owner.js";
 import { dataAgeOn, isInPlace } from "./in-place.js";
 import { readMarker } from "./member-marker.js";
@@ -30,16 +32,13 @@ import { settingOf } from "./member-start.js";
 
 type Hosts = Pick<Observation, "hosts">;
 
-/** The `kind` of such a member's silent endpoint. */
-export const foundedAnew = "founded-anew";
-
 /** Whether the data has the IDs that etcd derives from a list of this member alone. One that has joined has others. */
 function hasFirstId(host: Reachable, member: MemberSpec): boolean {
   const { data } = host;
   if (data.kind !== "member" || !isInPlace(host) || dataAgeOn(host)?.isRestored === true) return false;
   const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
   // The second is etcd's default, for settings from which initial-advertise-peer-urls was removed.
-  const firstIds = [member.peer.url, "http://localhost:2380"].map((url) => memberIdOf([url], token));
+  const firstIds = [member.peer.url, defaultPeerUrl].map((url) => memberIdOf([url], token));
   return firstIds.includes(data.memberId) && data.clusterId === clusterIdOf([data.memberId]);
 }
 
@@ -68,6 +67,15 @@ function hasYoungData(spec: Spec, observation: Hosts, member: MemberSpec, host: 
 export function mayBeFoundedAnew(spec: Spec, observation: Hosts, member: MemberSpec): boolean {
   const host = reachableHost(observation, member.name);
   return host !== undefined && hasFirstId(host, member) && hasYoungData(spec, observation, member, host);
+}
+
+/** Whether the data has the IDs that etcd derives from the member's settings, and these are not the cluster's. */
+export function hasIdsOfSettings(observation: Hosts, member: MemberSpec, clusterId: string): boolean {
+  const host = reachableHost(observation, member.name);
+  if (host?.data.kind !== "member" || !isInPlace(host) || host.data.clusterId === clusterId) return false;
+  const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
+  const firstIds = [member.peer.url, defaultPeerUrl].map((url) => memberIdOf([url], token));
+  return firstIds.includes(host.data.memberId) && dataAgeOn(host)?.isRestored !== true;
 }
 
 /** Data that was restored by hand, or copied to a new disk, looks the same from outside. */
@@ -182,8 +190,10 @@ export function withoutFounders(
   const founders = spec.members.flatMap((member): [string, EndpointObservation][] => {
     const endpoint = answered[member.name];
     if (!isAlone(endpoint) || !isFoundedAnew(spec, observation, member, endpoint)) return [];
-    const why = `it was started without its data, and serves a new cluster of its own at revision ${endpoint.status.revision}`;
-    return [[member.name, { state: "silent", why, kind: foundedAnew }]];
+    return [[member.name, asFounder(endpoint)]];
   });
-  return { ...observation, etcd: { ...observation.etcd, ...Object.fromEntries(founders) } };
+  const byOtherLists = Object.entries(bootstrappedAnswers(spec, answered)).filter(
+    ([name]) => dataAgeOn(reachableHost(observation, name))?.isRestored !== true,
+  );
+  return { ...observation, etcd: { ...observation.etcd, ...Object.fromEntries([...founders, ...byOtherLists]) } };
 }

@@ -4,6 +4,7 @@
  */
 import type { ListedMember, MemberListing, MemberMetrics } from "../../adapters/etcd/cluster.js";
 import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
+import { addressesOf } from "../../cluster-file/workload-spec.js";
 import { freshest } from "./member-list.js";
 import { isConnectedPeer } from "./member-metrics.js";
 import type { EndpointObservation, Observation, Unseen } from "./observation.js";
@@ -58,7 +59,7 @@ export function identifyMembers(connection: Connection, answers: MemberAnswers):
   const listing = newestListing([...atEndpoints, ...ofCluster]) ?? earlier;
   const entries = listing?.members ?? [];
   const listed = entries
-    .map((entry) => identify(entry, entries, answers))
+    .map((entry) => identify(entry, entries, answers, connection))
     .sort((a, b) => a.member.name.localeCompare(b.member.name, "en", { numeric: true }));
   const loose = connection.members.flatMap((member, index): Identified[] => {
     const answer = atEndpoints[index];
@@ -78,10 +79,24 @@ export function identifyMembers(connection: Connection, answers: MemberAnswers):
   };
 }
 
-function identify(entry: ListedMember, entries: readonly ListedMember[], answers: MemberAnswers): Identified {
+/** The name under which a repair knows the member at the entry's peer URL. Mere endpoints have none. */
+export function foundNameOf({ peerUrls }: ListedMember, connection: Connection): string | undefined {
+  const { machines, workload, others = [] } = connection;
+  const placed = machines?.members ?? workload?.members.map(addressesOf) ?? [];
+  return [...placed, ...others].find(({ peerUrl }) => peerUrls.includes(peerUrl))?.name;
+}
+
+function identify(
+  entry: ListedMember,
+  entries: readonly ListedMember[],
+  answers: MemberAnswers,
+  connection: Connection,
+): Identified {
+  const foundName = foundNameOf(entry, connection);
+  const ofFound = answers.atEndpoints[connection.members.findIndex(({ name }) => name === foundName)];
   const all = [...answers.atEndpoints, ...answers.atAdvertised];
   const at = (url: string = entry.clientUrls[0] ?? ""): MemberEndpoint => ({
-    name: nameOf(entry, entries),
+    name: foundName ?? nameOf(entry, entries),
     client: { url },
     peer: { url: entry.peerUrls[0] ?? "" },
   });
@@ -89,7 +104,7 @@ function identify(entry: ListedMember, entries: readonly ListedMember[], answers
     entries.every((one) => one.clientUrls.includes(url) === (one.id === entry.id));
   const answer =
     all.find((one) => isFrom(one, entry.id)) ??
-    answers.atEndpoints.find(({ url, endpoint }) => endpoint.state !== "serving" && isOwnUrl(url));
+    answers.atEndpoints.find((one) => one.endpoint.state !== "serving" && (one === ofFound || isOwnUrl(one.url)));
   if (answer !== undefined) return { member: at(answer.url), endpoint: answer.endpoint };
   if (entry.clientUrls.length === 0) return { member: at(), endpoint: silence("it has never started") };
   const why = whyNotReached(entry, all);

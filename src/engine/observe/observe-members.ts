@@ -8,9 +8,18 @@ import {
 } from "../../adapters/etcd/cluster.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { ConnectionWorld } from "../../world/world.js";
+import { bootstrappedAnswers } from "./bootstrapped-answers.js";
 import { endpointAfter } from "./failed-request.js";
+import { isFounder } from "./founded-anew.js";
 import { deadlineOf } from "./health.js";
-import { identifyMembers, isFrom, newestListing, type UrlAnswer, type SeenMembers } from "./identify-members.js";
+import {
+  foundNameOf,
+  identifyMembers,
+  isFrom,
+  newestListing,
+  type SeenMembers,
+  type UrlAnswer,
+} from "./identify-members.js";
 import { reporterOf, withMetrics } from "./member-metrics.js";
 import { observeEndpoint, observeEndpoints } from "./observe.js";
 import { findTwins } from "./twins.js";
@@ -34,7 +43,8 @@ export async function observeMembers(
   earlier?: MemberListing,
 ): Promise<SeenMembers> {
   const at = world.clock.now();
-  const byName = await observeEndpoints(connection, world);
+  const answered = await observeEndpoints(connection, world);
+  const byName = { ...answered, ...bootstrappedAnswers(connection, answered) };
   const asking = { cluster: world.cluster, deadline: deadlineOf(connection) };
   const endpoints = await withTwins(
     asking,
@@ -44,7 +54,9 @@ export async function observeMembers(
     })),
   );
   const listed = (newestListing(endpoints) ?? earlier)?.members ?? [];
-  const others = listed.filter(({ id }) => !endpoints.some((answer) => isFrom(answer, id)));
+  const others = listed
+    .filter(({ id }) => !endpoints.some((answer) => isFrom(answer, id)))
+    .filter((entry) => !isFounder(byName[foundNameOf(entry, connection) ?? ""]));
   const advertised = await Promise.all(others.map((entry) => askAdvertised(asking, entry, endpoints)));
   const metrics: MemberMetrics[] = [];
   const complete = async ({ url, endpoint }: UrlAnswer): Promise<UrlAnswer> => {

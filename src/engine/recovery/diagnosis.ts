@@ -8,6 +8,7 @@ import type { SalvageOrder } from "../../data/salvage/order.js";
 import type { Coordination } from "../../data/coordination/coordination.js";
 import type { Continuation } from "../copies/continuation.js";
 import type { SetAside } from "../copies/set-aside.js";
+import type { Wreck } from "../triage/triage.js";
 import { configOf, versionOf, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
 
@@ -42,6 +43,8 @@ export interface Diagnosis {
   readonly units?: Readonly<Record<string, Record<"config" | "version", string | undefined>>>;
   /** By member whose data is denied: the user that runs etcd, as UID or UID:GID. */
   readonly users?: Readonly<Record<string, string>>;
+  /** The members' states, from which the case was chosen; absent when the case is clear without their files. */
+  readonly wreck?: Wreck;
   readonly objections?: readonly Objection[];
   readonly choice?: Choice;
   /** What a choice that may lose writes does about leaders, locks and leases; "unread" when reading them failed. */

@@ -7,7 +7,7 @@ import { snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-sn
 import { hasStoredContent, v2ContentOf } from "../../adapters/etcd/wal/v2-content.js";
 import { parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
 import type { StoredFiles } from "../../data/salvage/member-files.js";
-import { beginsWithCluster, hasEveryWrite } from "../copies/copy.js";
+import { beginsWithCluster, hasEveryWrite, mayHaveWrites } from "../copies/copy.js";
 import type { DamageEvidence, DatabaseEvidence, FilesEvidence } from "../diagnosis/evidence/data-evidence.js";
 import { raftMembers } from "./raft-members.js";
 import { readFiles } from "./read-files.js";
@@ -53,6 +53,7 @@ export async function filesEvidence({ files, memberId, version, copy }: FilesRea
     lastIndex: Number(log.lastIndex),
     commitIndex: Number(log.commit),
     hasEveryWrite: hasEveryWrite({ ...found, name: "", id: memberId }),
+    hasKeys: store === undefined || store.revision > 1n || mayHaveWrites(log),
     wal: {
       firstIndex: Number(log.firstIndex),
       lastTerm: Number(log.lastTerm),

@@ -1,8 +1,15 @@
 /** What has to be resolved before any case can be diagnosed. */
 import { everyone, memberNamed } from "../../cluster-file/spec.js";
 import { adviceWord, byHand, quorate, withBlank } from "../../base/errors/advice.js";
+import { wasFound } from "../../cluster-file/target.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
-import { mayBeFoundedAnew, replacedData, replacedDataStep } from "../observe/founded-anew.js";
+import {
+  hasIdsOfSettings,
+  isFounder,
+  mayBeFoundedAnew,
+  replacedData,
+  replacedDataStep,
+} from "../observe/founded-anew.js";
 import { missingDisk } from "../observe/marked-disks.js";
 import { reachableHost } from "../observe/observation.js";
 import type { Objection } from "./diagnosis.js";
@@ -51,6 +58,9 @@ function onHost({ spec, facts, observation, options }: Situation, member: string
   if (options.replaceData?.includes(member) === true && (occupied !== true || isEmpty)) return [];
   const serves = observation.etcd[member]?.state === "serving";
   if (!serves && mayBeFoundedAnew(spec, observation, memberNamed(spec, member))) return [];
+  // The survey reads such data, and shows what is in it.
+  if (wasFound(spec) && hasIdsOfSettings(observation, memberNamed(spec, member), facts.formed)) return [];
+  if (isFounder(observation.etcd[member])) return [];
   const givingUp = `add --replace-data ${adviceWord(member)}`;
   const isOther =
     data.kind === "member"

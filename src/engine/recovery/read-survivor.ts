@@ -1,9 +1,11 @@
 /** Surveys one member, and finds damage in its data. Changes nothing. */
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { Damage } from "../copies/copy.js";
+import { wasFound } from "../../cluster-file/target.js";
+import { mayHaveWrites, type Damage } from "../copies/copy.js";
 import { membersOf } from "../copies/rank.js";
 import { identityOnDisk, otherOwner } from "../observe/data-owner.js";
-import { beganEmpty, isFounder, mayBeFoundedAnew } from "../observe/founded-anew.js";
+import { beganEmpty, hasIdsOfSettings, isFounder, mayBeFoundedAnew } from "../observe/founded-anew.js";
 import { reachableHost, servingIn, servingUrl } from "../observe/observation.js";
 import { removedBy } from "../observe/recovery-record.js";
 import type { DataIdentity } from "../../data/lineage/identity.js";
@@ -52,6 +54,10 @@ const identityOf = (store: OpenStore | undefined): DataIdentity =>
     ? {}
     : { revision: store.revision, raftIndex: store.consistentIndex, kubeSystem: store.kubeSystem?.() };
 
+/** The first term of a cluster has no leader, and no other entries than those of its members. */
+const hasOnlyBootstrapped = ({ log, store }: Pick<OpenSurvivor, "store"> & { readonly log: RaftLog }): boolean =>
+  log.lastTerm === 1n && !mayHaveWrites(log) && store !== undefined && store.revision <= 1n;
+
 const keptAside = "what clients wrote there is only kept on its node";
 
 async function readMember(situation: Situation, world: World, member: MemberSpec, copy: string): Promise<OpenSurvivor> {
@@ -69,10 +75,11 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   if (isFounder(endpoint)) return damaged("founded-anew", keptAside);
   // What a member serves was judged when it was observed.
   const isSuspect = serving === undefined && mayBeFoundedAnew(situation.spec, observation, member);
+  const hasOwnIds = wasFound(situation.spec) && hasIdsOfSettings(observation, member, facts.formed);
   const api = world.cluster.member(servingUrl(observation, member));
   const served = serving?.listing === undefined ? undefined : storeByApi(api, serving);
   // With a quorum, the files of a running member change while they are read.
-  if (data === undefined || (hasQuorum && isRunning(situation, name) && !(isSuspect && isOfOtherCluster)))
+  if (data === undefined || (hasQuorum && isRunning(situation, name) && !(isSuspect && isOfOtherCluster) && !hasOwnIds))
     return { ...known, store: await served };
   const host = world.host(name);
   const isStopped = facts.members[name]?.process !== "up";
@@ -91,6 +98,9 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   const listed = found.log && membersOf({ ...found, name, id: known.id ?? "", log: found.log });
   if (isSuspect && (isOfOtherCluster || listed?.length === 1) && beganEmpty(observation, name, identityOf(found.store)))
     return damaged("founded-anew", keptAside);
+  if (serving === undefined && wasFound(situation.spec) && hasOnlyBootstrapped(found))
+    return { name, id: undefined, damage: { kind: "lost-disk", detail: "it was started on an empty directory" } };
+  if (hasOwnIds) return { ...known, ...found, damage: { kind: "removed", detail: "its data is of another cluster" } };
   // Files that change while they are read look damaged, and a working cluster would look lost.
   return (await lastIndex()) === before ? { ...known, ...found } : { ...known, writing: true };
 }

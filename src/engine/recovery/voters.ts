@@ -5,6 +5,7 @@ import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { isUsable } from "../copies/copy.js";
 import { servingIn } from "../observe/observation.js";
+import { isSuccessorOf } from "../triage/triage.js";
 import type { Objection } from "./diagnosis.js";
 import { isRunning, stopAll, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
@@ -31,7 +32,7 @@ export function doubtsAbout(
   survivors: readonly Survivor[],
   voters: readonly Voter[],
 ): Objection[] {
-  const { spec, facts, observation, options } = situation;
+  const { spec, facts, observation } = situation;
   // A stale survivor does not know the members that have joined since.
   const later = spec.members
     .filter(({ name }) => facts.members[name]?.reachable !== "yes" && !voters.some((one) => one.name === name))
@@ -54,9 +55,12 @@ export function doubtsAbout(
       const message = `the host of ${name} cannot be reached, but its etcd still runs: ${sign}`;
       return [{ ...doubt, message, next: "make its host reachable, or switch it off", passing: true }];
     }
-    // A member that the file has moved to another host is called NAME@HOST.
-    if (options.gone?.some((word) => word === name || name.startsWith(`${word}@`)) === true) return [];
+    if (isSaidGone(situation, name, id)) return [];
     const next = `bring its host back; or make sure that it is switched off or destroyed, and add --gone ${adviceWord(name)}`;
     return [{ ...doubt, message: `${name} cannot be observed, and may still serve clients elsewhere`, next }];
   });
 }
+
+/** `--gone` takes a member's name or its ID. */
+export const isSaidGone = ({ options }: Situation, name: string, id?: string): boolean =>
+  options.gone?.some((word) => word === name || word === id || isSuccessorOf(word, name)) === true;

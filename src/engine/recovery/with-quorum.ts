@@ -1,24 +1,25 @@
 /** The diagnosis of a cluster that has a leader: at most single members need a repair. */
+import { invariant } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { clusterTargetOf, hasPlace, wasFound } from "../../cluster-file/target.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { describeDamage, isUsable, type Damage } from "../copies/copy.js";
+import { adviceFor, platformKeeps } from "../../platforms/of-cluster.js";
+import { describeDamage } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
 import { factsAbout } from "../observe/facts.js";
-import { reachableHost } from "../observe/observation.js";
 import { isVoter, quorumOf } from "../observe/quorum.js";
+import { isSuccessorOf, triage, type Triage } from "../triage/triage.js";
 import { stoppedMembers, unclear, type Diagnosis } from "./diagnosis.js";
-import { isRunning, type Situation } from "./situation.js";
+import type { Situation } from "./situation.js";
+import { isRepairable, troubleOf, wreckWithQuorum } from "./surveyed-wreck.js";
 import type { Survivor } from "./survivor.js";
 
+const found = "The cluster has a quorum.";
+
 export function withQuorum(situation: Situation, survivors: readonly Survivor[], split: boolean): Diagnosis {
-  const { spec, facts, observation } = situation;
-  const all = Object.entries(facts.members);
-  const voters = all.filter(([, member]) => isVoter(member));
+  const voters = Object.entries(situation.facts.members).filter(([, member]) => isVoter(member));
   const silent = voters.filter(([, { serving }]) => serving !== "yes").map(([name]) => name);
-  const found = "The cluster has a quorum.";
   if (voters.length - silent.length < quorumOf(voters.length)) {
     const message = `a member has a leader, so the cluster works, although ${silent.join(", ")} cannot be reached from here`;
     return unclear(found, { code: "E_QUORUM_ALIVE", member: undefined, message, passing: true });
@@ -29,55 +30,72 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
       member: undefined,
       message: "the members' data differs, and no majority agrees",
     });
-  const surplus = all.filter(
-    ([, { membership, listed, learner, serving }]) =>
-      membership !== "desired" && listed !== "absent" && (learner || membership === "former") && serving !== "yes",
-  );
-  if (surplus.length > 0) {
-    const what = surplus.map(
-      ([name, { learner }]) =>
-        `${name} is ${learner ? "a stuck learner" : "a lost member"} that the cluster file does not name.`,
-    );
-    const members = surplus.filter(([, { membership }]) => membership === "unexpected").map(([name]) => name);
-    return {
-      case: "member-list",
-      summary: `${found} ${what.join(" ")} The file is applied, as by \`quorate up\`.`,
-      members,
-    };
-  }
-  const [misled] =
-    voters.length === 1 && platformKeeps(spec, "nodes") ? spec.members.filter(isListedElsewhere(situation)) : [];
+  const wreck = wreckWithQuorum(situation, survivors);
+  return { ...caseOf(triage(wreck), situation, survivors), wreck };
+}
+
+function caseOf(choice: Triage, situation: Situation, survivors: readonly Survivor[]): Diagnosis {
+  const { spec, facts } = situation;
+  if (choice.kind === "remove") return removing(situation, choice.members);
+  const isAlone = Object.values(facts.members).filter(isVoter).length === 1;
+  const misled = isAlone && platformKeeps(spec, "nodes") ? spec.members.find(isListedElsewhere(situation)) : undefined;
   if (misled !== undefined) {
     const summary = `${found} ${misled.name} is listed at another peer URL. The file is applied, as by \`quorate up\`.`;
     return { case: "member-list", summary, members: [] };
   }
+  if (choice.kind === "rebuild") return rebuilding(situation, survivors, choice.members);
+  if (choice.kind === "start") return stoppedMembers(situation, choice.members);
+  const hasSuccessor = (name: string): boolean => spec.members.some((one) => isSuccessorOf(one.name, name));
+  const succeeded = choice.kind === "ask" && wasFound(spec) ? choice.members.filter(hasSuccessor) : [];
+  if (succeeded.length === 0) return undamaged(situation);
+  return unclear(found, {
+    code: "E_MAY_SERVE",
+    member: undefined,
+    message: `the cluster still lists ${succeeded.join(", ")}, so no successor can join`,
+    ...adviceFor(spec, { kind: "recover", gone: succeeded }),
+  });
+}
+
+function removing({ spec, facts }: Situation, names: readonly string[]): Diagnosis {
+  const isLearner = (name: string): boolean => factsAbout(facts, { name }).learner;
+  const withMembership = (wanted: string): string[] =>
+    names.filter((name) => factsAbout(facts, { name }).membership === wanted);
+  // A repair of members that were found has no file to apply.
+  const [unstarted] = withMembership("desired");
+  if (unstarted !== undefined)
+    return unclear(found, {
+      code: "E_LEARNER_WAITS",
+      member: unstarted,
+      message: `the learner ${unstarted} has never started, and keeps other members from joining`,
+      ...adviceFor(spec, { kind: "remove-member", member: unstarted }),
+    });
+  const what = names.map(
+    (name) =>
+      `${name} is ${isLearner(name) ? "a stuck learner" : "a lost member"} that the cluster file does not name.`,
+  );
+  const summary = `${found} ${what.join(" ")} The file is applied, as by \`quorate up\`.`;
+  return { case: "member-list", summary, members: withMembership("unexpected") };
+}
+
+/** The others are further cases. */
+function rebuilding(situation: Situation, survivors: readonly Survivor[], [name]: readonly string[]): Diagnosis {
+  const one = survivors.find((survivor) => survivor.name === name);
+  const damage = one && troubleOf(situation, one, survivors);
+  invariant(one !== undefined && damage !== undefined, "only a member with a trouble is rebuilt");
+  const summary = `${found} ${describeDamage(one.name, damage)}. It gets its data from the others, as by \`quorate rebuild\`.`;
+  const setAside = judgeCopies(survivors).replacing(one);
+  return { case: "damaged-member", summary, members: [one.name], setAside: setAside === undefined ? [] : [setAside] };
+}
+
+function undamaged(situation: Situation): Diagnosis {
+  const { spec, facts } = situation;
   const reachable = spec.members.filter((member) => factsAbout(facts, member).reachable === "yes");
-  // Only kubeadm can give a node a manifest.
-  const repairable = reachable.filter(({ name }) => reachableHost(observation, name)?.node?.manifest !== "absent");
-  // etcd allows one learner at a time, so that one comes first.
-  const ordered = survivors
-    .filter(({ name }) => repairable.some((member) => member.name === name))
-    .sort((a, b) => Number(factsAbout(facts, b).learner) - Number(factsAbout(facts, a).learner));
-  const rebuilding = (one: Survivor, damage: Damage): Diagnosis => {
-    const summary = `${found} ${describeDamage(one.name, damage)}. It gets its data from the others, as by \`quorate rebuild\`.`;
-    const setAside = judgeCopies(survivors).replacing(one);
-    return { case: "damaged-member", summary, members: [one.name], setAside: setAside === undefined ? [] : [setAside] };
-  };
-  for (const one of ordered) {
-    const damage = troubleOf(situation, one);
-    if (damage !== undefined) return rebuilding(one, damage);
-  }
-  const stopped = ordered.filter((one) => isUsable(one) && !isRunning(situation, one.name)).map(({ name }) => name);
-  if (stopped.length > 0) return stoppedMembers(situation, stopped);
-  const suspect = ordered.find((one) => factsAbout(facts, one).corrupt === true);
-  if (suspect !== undefined)
-    return rebuilding(suspect, { kind: "suspected", detail: "a CORRUPT alarm names it, so all writes are rejected" });
-  const isMissed = (member: MemberSpec): boolean => hasPlace(spec, member) || silent.includes(member.name);
+  const isMissed = (member: MemberSpec): boolean =>
+    hasPlace(spec, member) || (isVoter(factsAbout(facts, member)) && factsAbout(facts, member).serving !== "yes");
   const away = spec.members.filter((member) => !reachable.includes(member) && isMissed(member)).map(({ name }) => name);
-  const recover = quorateText(connectionFlags(spec), "recover");
-  const advice = `Bring back the host of ${away.join(", ")}, or ${toDoWithout(spec)}, and run ${recover} again.`;
-  const rest = `No damage was found${repairable.length < reachable.length ? " on the nodes that have a manifest" : ""}.`;
-  const sentences = [found, away.length > 0 ? advice : rest, ...unlessAlone(spec)];
+  const areAllRead = reachable.every(({ name }) => isRepairable(situation, name));
+  const rest = `No damage was found${areAllRead ? "" : " on the nodes that have a manifest"}.`;
+  const sentences = [found, away.length > 0 ? toDoAbout(spec, away) : rest, ...unlessAlone(spec)];
   return { case: "healthy", summary: sentences.join(" "), members: [] };
 }
 
@@ -96,21 +114,17 @@ const isListedElsewhere =
     return serving === "yes" && data === "ours" && listedPeerUrl !== "" && listedPeerUrl !== member.peer.url;
   };
 
-function troubleOf({ spec, facts }: Situation, one: Survivor): Damage | undefined {
-  const { listed, learner, serving, caughtUp } = factsAbout(facts, one);
-  if (listed === "absent") return { kind: "removed", detail: "the member list does not have it" };
-  if (!learner && listed === "unstarted" && serving !== "yes" && wasFound(spec))
-    return { kind: "never-started", detail: "it counts for the quorum all the same" };
-  if (!learner) return one.damage;
-  const detail =
-    serving !== "yes" ? "it does not serve" : caughtUp === "yes" ? "it was never promoted" : "it has not caught up";
-  return { kind: "stuck-learner", detail };
-}
-
-/** What takes a member out of the cluster whose host is gone. */
-function toDoWithout(spec: Spec): string {
-  if (!hasClusterFile(spec)) return "remove its member with `etcdctl member remove`";
-  return platformKeeps(spec, "nodes")
-    ? `remove its member with ${quorateText(connectionFlags(spec), "up", "--remove", "MEMBER")}`
+/** @param away the members whose hosts are not reached */
+function toDoAbout(spec: Spec, away: readonly string[]): string {
+  const run = (...words: readonly string[]): string => quorateText(connectionFlags(spec), ...words);
+  const host = `the host of ${away.join(", ")}`;
+  if (!hasClusterFile(spec)) {
+    const naming = clusterTargetOf(spec).kind === "machines" ? ", and name every host with --ssh" : "";
+    const gone = away.flatMap((name) => ["--gone", name]);
+    return `Bring back ${host}${naming}. If it is gone for good, run ${run("recover", ...gone)}.`;
+  }
+  const without = platformKeeps(spec, "nodes")
+    ? `remove its member with ${run("up", "--remove", "MEMBER")}`
     : "replace it in the cluster file";
+  return `Bring back ${host}, or ${without}, and run ${run("recover")} again.`;
 }

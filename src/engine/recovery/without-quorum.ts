@@ -1,14 +1,14 @@
 /** The diagnosis of a cluster in which no member reports a leader. */
-import { promotedBy } from "../../adapters/etcd/wal/member-changes.js";
 import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
-import { isUsable } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
-import { completeAmong, explainOrder } from "../copies/rank.js";
+import { explainOrder } from "../copies/rank.js";
 import { quorumOf } from "../observe/quorum.js";
+import { triage, type Triage } from "../triage/triage.js";
 import { choose } from "./choose.js";
 import { stoppedMembers, unclear, type Diagnosis, type Objection } from "./diagnosis.js";
-import { isRunning, type Situation } from "./situation.js";
+import type { Situation } from "./situation.js";
+import { isDecided, soundVoters, whyNoRestart, wreckWithoutQuorum } from "./surveyed-wreck.js";
 import { isSalvageable, type Salvageable, type Survivor } from "./survivor.js";
 import { doubtsAbout, type Voter } from "./voters.js";
 
@@ -26,30 +26,48 @@ export function withoutQuorum(
   voters: readonly Voter[],
   split: boolean,
 ): Diagnosis {
-  const { spec, facts, options } = situation;
-  const candidates = judgeCopies(survivors).ranking.filter(isSalvageable);
-  const [first, second] = candidates;
   const writing = survivors.filter((one) => one.writing).map(({ name }) => name);
   if (writing.length > 0) {
     const message = `the log of ${writing.join(", ")} grows, so there is a leader, although no member reports one to this machine`;
     return unclear("The cluster has a leader.", { ...objection("E_QUORUM_ALIVE", message), passing: true });
   }
-  if (first === undefined)
-    return unclear(
-      "No member reports a leader.",
-      objection("E_NO_SURVIVOR", "no member that can be reached has a sound database, or a log with every write"),
-    );
-  const sound = candidates.filter((one) => isUsable(one) && voters.some(({ id }) => id === one.id));
-  const needed = quorumOf(voters.length);
-  const counted = `Voters with usable data: ${sound.length} of ${voters.length}, ${needed} needed.`;
-  const phase = facts.recovery?.phase ?? "done";
-  const isDecided = phase === "begun" || (phase !== "done" && options.startOver === true);
-  const areEnough = sound.length >= needed && canElect(situation, sound, voters);
-  const isComplete = sound.some((one) => one === completeAmong(candidates));
-  if (areEnough && isComplete && !isDecided) {
-    const names = sound.map(({ name }) => name);
-    return withEnoughVoters(situation, names, voters, counted);
+  const wreck = wreckWithoutQuorum(situation, survivors, voters);
+  return { ...caseOf(triage(wreck), situation, { survivors, voters, split }), wreck };
+}
+
+interface Read {
+  readonly survivors: readonly Survivor[];
+  readonly voters: readonly Voter[];
+  readonly split: boolean;
+}
+
+function caseOf(choice: Triage, situation: Situation, read: Read): Diagnosis {
+  if (choice.kind === "start") return stoppedMembers(situation, choice.members);
+  const candidates = judgeCopies(read.survivors).ranking.filter(isSalvageable);
+  const [first, ...rest] = candidates;
+  if (first === undefined) {
+    const message = "no member that can be reached has a sound database, or a log with every write";
+    return unclear("No member reports a leader.", objection("E_NO_SURVIVOR", message));
   }
+  if (choice.kind === "wait") {
+    const message = `${choice.members.join(", ")} run with usable data and are enough for a quorum: they cannot reach each other, or cannot be reached from here`;
+    return unclear(countText(candidates, read.voters), { ...objection("E_QUORUM_ALIVE", message), passing: true });
+  }
+  // A question about hosts is shown with the recovery that its answer would allow.
+  return recovery(situation, [first, ...rest], read);
+}
+
+const countText = (candidates: readonly Salvageable[], voters: readonly Voter[]): string =>
+  `Voters with usable data: ${soundVoters(candidates, voters).length} of ${voters.length}, ${quorumOf(voters.length)} needed.`;
+
+function recovery(
+  situation: Situation,
+  candidates: readonly [Salvageable, ...Salvageable[]],
+  { survivors, voters, split }: Read,
+): Diagnosis {
+  const { spec, options } = situation;
+  const [first, second] = candidates;
+  const counted = countText(candidates, voters);
   const chosen = candidates.find(({ name }) => name === (options.from ?? first.name));
   if (chosen === undefined) {
     const next = `choose one of ${candidates.map(({ name }) => name).join(", ")}`;
@@ -60,9 +78,12 @@ export function withoutQuorum(
   }
   const objections = doubtsAbout(situation, survivors, voters);
   const lost = objections.length > 0 ? "The quorum may be lost." : "The quorum is lost.";
-  let behind = areEnough && !isComplete ? ` They lack committed entries that ${first.name} has.` : "";
-  if (!areEnough && sound.length >= needed) behind = " Their logs do not yet count one of them as a voter.";
-  const summary = `${isDecided ? "A recovery is unfinished." : lost} ${counted}${behind}`;
+  const behind = {
+    "too-few": "",
+    "no-election": " Their logs do not yet count one of them as a voter.",
+    incomplete: ` They lack committed entries that ${first.name} has.`,
+  }[whyNoRestart(situation, candidates, voters) ?? "too-few"];
+  const summary = `${isDecided(situation) ? "A recovery is unfinished." : lost} ${counted}${behind}`;
   if (!spec.members.some(({ name }) => name === chosen.name)) {
     const message = `the cluster file does not have the survivor ${chosen.name}`;
     objections.push(objection("E_NO_SURVIVOR", message, "put it back as it was, and change it after the recovery"));
@@ -85,33 +106,4 @@ export function withoutQuorum(
     objections,
     ...choose(situation, chosen, why, survivors, voters),
   };
-}
-
-/**
- * etcd syncs the commit index only with the next entry. So members that were killed right after a promotion take that
- * voter for a learner at their start, until a quorum of the other voters commits the promotion again.
- */
-function canElect({ facts }: Situation, sound: readonly Salvageable[], voters: readonly Voter[]): boolean {
-  if (sound.some(({ name }) => facts.members[name]?.serving === "yes")) return true;
-  return sound.some(({ log }) => {
-    const forgotten = log.changes.filter(({ index }) => index > log.commit);
-    const promoted = forgotten.flatMap((change) => promotedBy(change) ?? []);
-    const electors = voters.filter(({ id }) => !promoted.includes(id));
-    if (electors.length === 0) return true;
-    return electors.filter(({ id }) => sound.some((one) => one.id === id)).length >= quorumOf(electors.length);
-  });
-}
-
-function withEnoughVoters(
-  situation: Situation,
-  sound: readonly string[],
-  voters: readonly Voter[],
-  counted: string,
-): Diagnosis {
-  const stopped = sound.filter(
-    (name) => !isRunning(situation, name) && !voters.some((one) => one.name === name && one.answers),
-  );
-  if (stopped.length > 0) return stoppedMembers(situation, stopped);
-  const message = `${sound.join(", ")} run with usable data and are enough for a quorum: they cannot reach each other, or cannot be reached from here`;
-  return unclear(counted, { ...objection("E_QUORUM_ALIVE", message), passing: true });
 }

@@ -1,23 +1,19 @@
 /** Members that were found on machines → the connection whose spec repairs them. Changes nothing. */
+import { readFile } from "node:fs/promises";
 import type { Host } from "../../adapters/host/host.js";
 import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { versionOfImage } from "../../base/versions/image.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
-import { memberOnMachine } from "../../cluster-file/machines-spec.js";
 import type { HostsRequest, MachineMember, Machines } from "../../cluster-file/machines.js";
 import type { HostSpec } from "../../cluster-file/spec.js";
-import { MemberFiles } from "../../data/salvage/member-files.js";
-import { nameOf, valueOf } from "../../use-cases/adopt/discovered-member.js";
-import { readListOnDisk } from "../../use-cases/adopt/read-disk.js";
+import { nameOf } from "../../use-cases/adopt/discovered-member.js";
 import { readBinaryVersion } from "../../use-cases/adopt/read-host.js";
 import type { FoundMember } from "../../use-cases/doctor/hosts/find-member.js";
-import { placementOf, writtenPeerUrl, type Obstacle } from "../../use-cases/found/on-machine.js";
-import { memberListOf, othersIn, type Entry } from "../../use-cases/found/other-members.js";
+import { placementOf, type Obstacle } from "../../use-cases/found/on-machine.js";
 import { readTrustOn } from "../../use-cases/found/read-trust.js";
-import { openClusterApi } from "../../world/open.js";
-import { recordedMembers, recordsOf } from "./records.js";
+import { withMachinesListed } from "./machines-listed.js";
+import { recordsOf } from "./records.js";
 
 export interface FoundOnMachine {
   readonly host: Host;
@@ -25,7 +21,7 @@ export interface FoundOnMachine {
   readonly found: FoundMember;
 }
 
-interface Placed extends FoundOnMachine {
+export interface Placed extends FoundOnMachine {
   readonly member: MachineMember;
 }
 
@@ -42,21 +38,10 @@ export async function connectionOnMachines(
   if (first === undefined) throw new QuorateError("E_USAGE", "no host is named");
   demandAlike(first, rest);
   const trust = await readTrustOn(first.host, first.found.member);
-  const machinesOf = (members: Machines["members"]): Machines => ({
-    title: titleOf(members),
-    request,
-    members,
-    ...trust,
-  });
   const records = recordsOf(first.member, env);
-  const asFound = machinesOf([first.member, ...rest.map(({ member }) => member)]);
-  const recorded = await recordedMembers(records);
-  const list = await readMemberList({ ...base, machines: asFound }, [first, ...rest], recorded);
-  const listed = (one: Placed): MachineMember => withListedPeerUrl(one, list, recorded);
-  const machines = machinesOf([listed(first), ...rest.map(listed)]);
-  const others = othersIn(list, machines.members);
-  const members = [...machines.members, ...others].map(({ name, clientUrl: url }) => ({ name, client: { url } }));
-  return { ...base, members, machines, others, records, canRepair: true };
+  const members = [first.member, ...rest.map(({ member }) => member)] as const;
+  const machines: Machines = { title: titleOf(members), request, members, ...trust };
+  return withMachinesListed({ ...base, machines, records, canRepair: true }, [first, ...rest], env);
 }
 
 const byName = ({ member: a }: Placed, { member: b }: Placed): number =>
@@ -67,8 +52,16 @@ async function place(search: FoundOnMachine): Promise<Placed> {
   const { container } = found.member;
   const version = container ? versionOfImage(container.image) : await readBinaryVersion(host, found.member);
   const placement = placementOf(found, machine, version);
-  if (placement.kind === "placed") return { ...search, member: placement.member };
+  const isOnThisMachine = machine.kind === "ssh" && found.observed.machineId === (await ownMachineId());
+  if (placement.kind === "placed") return { ...search, member: { ...placement.member, isOnThisMachine } };
   throw obstacleError(placement.obstacle, `the member ${nameOf(found.member)} on ${host.name}`);
+}
+
+/** In the form in which a host reports its own. @returns undefined where this machine has none */
+async function ownMachineId(): Promise<string | undefined> {
+  const reading = ["/etc/machine-id", "/proc/sys/kernel/random/boot_id"].map((path) => readFile(path, "utf8"));
+  const parts = await Promise.all(reading).catch(() => undefined);
+  return parts?.map((part) => part.trim()).join(" ");
 }
 
 /** @param title of the member, in a sentence */
@@ -112,47 +105,4 @@ function demandAlike(first: Placed, rest: readonly Placed[]): void {
 function titleOf(members: Machines["members"]): string {
   const names = members.map(({ name }) => name).join(", ");
   return `${members[0].title} (${members.length === 1 ? "member" : "members"} ${names})`;
-}
-
-async function readMemberList(
-  connection: Connection & { readonly machines: Machines },
-  placed: readonly Placed[],
-  recorded: readonly Entry[],
-): Promise<readonly Entry[]> {
-  const firstLists = placed.map(({ found }) => initialMembers(valueOf(found.member.flags, "initial-cluster")));
-  const earlier = [recorded, ...firstLists.toSorted((a, b) => b.length - a.length)];
-  const api = await openClusterApi(connection);
-  try {
-    const readList = (): Promise<readonly Entry[] | undefined> => newestOnDisk(placed);
-    return await memberListOf(api.cluster, { placed: connection.machines.members, earlier, readList });
-  } finally {
-    await api.close();
-  }
-}
-
-async function newestOnDisk(placed: readonly Placed[]): Promise<readonly Entry[] | undefined> {
-  const reading = placed
-    .filter(({ found }) => !["absent", "empty"].includes(found.member.data.kind))
-    .map(({ host, member }) => readListOnDisk(new MemberFiles(host, memberOnMachine(member))));
-  const lists = (await Promise.all(reading)).filter((list) => list !== undefined);
-  return lists.toSorted((a, b) => Number(b.index - a.index))[0]?.members;
-}
-
-/** A member that joined again under etcd's default URL could not be reached by the others. */
-function withListedPeerUrl(
-  { member, found }: Placed,
-  list: readonly Entry[],
-  recorded: readonly Entry[],
-): MachineMember {
-  if (writtenPeerUrl(found.member) !== undefined) return member;
-  const [peerUrl] = [...list, ...recorded].find(({ name }) => name === member.name)?.peerUrls ?? [];
-  if (peerUrl !== undefined) return { ...member, peerUrl };
-  if (list.length === 0) return member;
-  throw new QuorateError(
-    "E_ADOPT_LAYOUT",
-    `neither its settings nor the member list have a peer URL of ${member.name}`,
-    {
-      next: "set --initial-advertise-peer-urls in its settings, and run the same command again",
-    },
-  );
 }

@@ -1,28 +1,66 @@
-/** Adds the members on other machines to those that were found in containers. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
+/** Completes the members that were found in containers from the member list: their peer URLs, and the other members. */
 import { addressIn } from "../../cluster-file/any-address.js";
+import type { Connection } from "../../cluster-file/connection.js";
+import { initialPeerUrl } from "../../cluster-file/flags/listed-peer-url.js";
+import type { MemberAddresses } from "../../cluster-file/machines.js";
+import type { MemberEntry, MemberList } from "../../cluster-file/member-list.js";
 import { addressesOf } from "../../cluster-file/workload-spec.js";
-import { memberListOf, othersIn, type Entry } from "../../use-cases/found/other-members.js";
+import type { Workload, WorkloadMember } from "../../cluster-file/workload.js";
+import { chooseMemberList } from "../../engine/members/choose-list.js";
+import { listInLastBackup } from "../../use-cases/found/last-backup.js";
+import { othersIn } from "../../use-cases/found/other-members.js";
+import { peerUrlOf } from "../../use-cases/found/peer-url.js";
+import { readMemberList } from "../../use-cases/found/read-member-list.js";
+import { openBackups } from "../../world/open-backups.js";
 import { openClusterApi } from "../../world/open.js";
-import { recordedMembers } from "./records.js";
+import { earlierLists } from "./records.js";
 
-/** No member is asked unless an earlier list names one that was not found. */
+/** No member is asked where the definitions have every peer URL, and no earlier list names a member that is missing. */
 export async function withOthers(connection: Connection): Promise<Connection> {
   const { workload, records } = connection;
-  const [first, ...rest] = workload?.members.filter(({ place }) => place.kind === "engine") ?? [];
-  if (first === undefined || records === undefined) return connection;
+  const [first, ...rest] = workload?.members ?? [];
+  if (workload === undefined || first === undefined || records === undefined) return connection;
   const placed = [addressesOf(first), ...rest.map(addressesOf)] as const;
-  const firstLists = [first, ...rest].map(({ settings }) => initialMembers(settings["initial-cluster"]));
-  const earlier = [await recordedMembers(records), ...firstLists].map((list) => list.filter(isOutsideOfEngine));
-  if (othersIn(earlier.flat(), placed).length === 0) return connection;
+  const initialClusters = workload.members.map(({ settings }) => settings["initial-cluster"]);
+  const earlier = [...(await savedLists(connection, workload)), ...(await earlierLists(records, initialClusters))];
+  const isElsewhere = (entry: MemberEntry): boolean => first.place.kind === "engine" && isOutsideOfEngine(entry);
+  const missingIn = ({ members }: MemberList): MemberAddresses[] => othersIn(members.filter(isElsewhere), placed);
+  if (workload.members.every(hasWrittenPeerUrl) && earlier.flatMap(missingIn).length === 0)
+    return { ...connection, memberList: chooseMemberList(earlier) };
   const api = await openClusterApi(connection);
-  const list = await memberListOf(api.cluster, { placed, earlier }).finally(() => api.close());
-  const others = othersIn(list.filter(isOutsideOfEngine), placed);
+  const reading = readMemberList(api.cluster, { placed, earlier, canDial: isElsewhere });
+  const memberList = await reading.finally(() => api.close());
+  if (memberList === undefined) return connection;
+  const others = missingIn(memberList);
+  const members = workload.members.map((member) => withListedPeerUrl(member, [memberList, ...earlier]));
   const endpoints = others.map(({ name, clientUrl: url }) => ({ name, client: { url } }));
-  return { ...connection, others, members: [...connection.members, ...endpoints] };
+  return {
+    ...connection,
+    workload: { ...workload, members },
+    others,
+    memberList,
+    members: [...connection.members, ...endpoints],
+  };
+}
+
+async function savedLists(connection: Connection, { env }: Workload): Promise<MemberList[]> {
+  const backups = openBackups({ env: env() }, connection);
+  return listInLastBackup(connection, backups).finally(() => backups.close());
 }
 
 /** A name without a dot is a container's, which means nothing on this machine. */
-const isOutsideOfEngine = ({ peerUrls: [url = ""] }: Entry): boolean =>
+const isOutsideOfEngine = ({ peerUrls: [url = ""] }: MemberEntry): boolean =>
   URL.canParse(url) && /[.:]/.test(addressIn(url).host);
+
+const hasWrittenPeerUrl = ({ settings }: WorkloadMember): boolean =>
+  (settings["initial-advertise-peer-urls"] ?? initialPeerUrl(settings["name"], settings["initial-cluster"])) !==
+  undefined;
+
+/** Until here, such a member has a peer URL that is guessed from its container's name. */
+function withListedPeerUrl(member: WorkloadMember, lists: readonly MemberList[]): WorkloadMember {
+  if (hasWrittenPeerUrl(member)) return member;
+  const { name, settings, peer } = member;
+  const { peerUrl } = peerUrlOf({ name, id: undefined, written: undefined, settings, addresses: [] }, lists);
+  const isAloneAtDefault = lists[0]?.members.every(({ peerUrls }) => peerUrls.includes(peer.urls[0])) === true;
+  return peerUrl === undefined || isAloneAtDefault ? member : { ...member, peer: { ...peer, urls: [peerUrl] } };
+}

@@ -18,7 +18,7 @@ export async function runAction(context: Context, action: HealAction, options: C
     const { repair, member } = action;
     // Only the job knows how far its last run has come.
     if (repair === undefined) return rebuild(context, { ...options, member });
-    return runRepair(context, repair, { ...options, exactly: true });
+    return runRepair(context, repair, options);
   }
   const changed = specAfter(action, await context.readSpec());
   // As `quorate up`, but no file has these members, so `undo` must not return to this run.

@@ -7,6 +7,7 @@ import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import { accessToFiles } from "../../engine/diagnosis/evidence/access.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
+import { repairFor } from "../../engine/diagnosis/repair.js";
 import { idleHealing } from "../../use-cases/inspect/idle-healing.js";
 import type { Access, ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
@@ -57,6 +58,29 @@ type Asked = Pick<Examination, "evidence" | "healing">;
 /** Say why the cluster is down or slow. A source that fails is named in the result, and the others are used. */
 export async function doctor(context: Context, options: DoctorOptions = {}): Promise<Examination> {
   await demandOutputs(context.cwd, options);
+  const { evidence, healing } = await collect(context, options);
+  const isPlanned = repairFor(diagnose(evidence), evidence).kind !== "none" && options.signal?.aborted !== true;
+  const { signal } = options;
+  const planned = isPlanned
+    ? await (await import("./plan-advice.js")).withPlan(context, evidence, { signal })
+    : evidence;
+  return { ...(await conclude(planned, context.cwd, options)), ...(healing && { healing }) };
+}
+
+/** As `doctor`, for a caller that goes on to the repair, and so makes its plan anyway. */
+export async function examineForRepair(
+  context: Context,
+  options: Pick<DoctorOptions, "sampleMs" | "signal">,
+): Promise<Examination> {
+  const [{ evidence, healing }, { withFilesRead }] = await Promise.all([
+    collect(context, options),
+    import("./plan-advice.js"),
+  ]);
+  const read = await withFilesRead(context, evidence, { signal: options.signal });
+  return { ...(await conclude(read, context.cwd, options)), ...(healing && { healing }) };
+}
+
+async function collect(context: Context, options: DoctorOptions): Promise<Asked> {
   const since = timeOf(options.since, Date.now());
   // A password is asked for before any deadline begins.
   const asking = context.readConnection();
@@ -76,7 +100,7 @@ export async function doctor(context: Context, options: DoctorOptions = {}): Pro
     withCollected,
     known,
   );
-  return { ...(await conclude(collected, context.cwd, options)), ...(healing && { healing }) };
+  return { evidence: collected, healing };
 }
 
 /**
@@ -135,18 +159,12 @@ async function askCluster(
   { sampleMs, signal }: DoctorOptions,
   since: number | undefined,
 ): Promise<Asked> {
-  const { examineCluster, examineConnection } = await import("../../use-cases/doctor/examine-cluster.js");
-  if (specBehind(connection) === undefined)
-    return context.inConnection(async (given, world) => {
-      const { lastBackupOf } = await import("../../use-cases/doctor/last-backup.js");
-      // First, so that no backup is later than what the members report.
-      const lastBackup = context.options.vaults?.from === undefined ? await lastBackupOf(given, world) : undefined;
-      const evidence = await examineConnection(given, world, { sampleMs, signal, sinceMs: reachMs(since) });
-      return {
-        evidence: { ...evidence, ...(lastBackup && { lastBackup }) },
-        healing: await idleHealing(connection, context.file),
-      };
-    });
+  if (specBehind(connection) === undefined) {
+    const { examineWithoutFile } = await import("./examine-without-file.js");
+    const evidence = await examineWithoutFile(context, connection, { sampleMs, signal, sinceMs: reachMs(since) });
+    return { evidence, healing: await idleHealing(connection, context.file) };
+  }
+  const { examineCluster } = await import("../../use-cases/doctor/examine-cluster.js");
   // The command line has put the file into the words already.
   const fileFlag =
     context.file === "cluster.yaml" || connection.words?.includes(context.file) === true

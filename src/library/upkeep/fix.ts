@@ -7,10 +7,11 @@ import { demandNotAborted } from "../change/change.js";
 import { hasEnded, type ChangeResult } from "../change/result.js";
 import { demandSameName } from "../consent.js";
 import type { Context } from "../context.js";
-import { doctor, type DoctorOptions, type Examination } from "../inspect/doctor.js";
+import { examineForRepair, type DoctorOptions, type Examination } from "../inspect/doctor.js";
+import { afterRemoval } from "./remove-gone.js";
 import { runRepair, type RepairOptions } from "./run-repair.js";
 
-export interface FixOptions extends Omit<RepairOptions, "copyFrom" | "exactly">, Pick<DoctorOptions, "sampleMs"> {
+export interface FixOptions extends Omit<RepairOptions, "copyFrom">, Pick<DoctorOptions, "sampleMs"> {
   /** false: save no snapshot before a repair. The plans set old data aside in any case. */
   readonly copy?: boolean | undefined;
 }
@@ -31,7 +32,8 @@ export interface FixResult extends Examination {
 /** More than a cluster of seven needs. */
 const mostRepairs = 8;
 
-export async function fix(context: Context, options: FixOptions = {}): Promise<FixResult> {
+export async function fix(given: Context, options: FixOptions = {}): Promise<FixResult> {
+  let context = given;
   demandSameName((await context.readConnection()).name, options);
   const repairs: RepairMade[] = [];
   const tried = new Set<string>();
@@ -53,15 +55,16 @@ export async function fix(context: Context, options: FixOptions = {}): Promise<F
     if (repair.kind === "none" || !mayGoOn(repairs) || tried.has(keyOf(repair, examination))) return ended;
     isChanged = false;
     const made = await attempt(context, repair, examination, watching);
-    repairs.push(...made);
-    for (const one of made) tried.add(keyOf(one.repair, examination));
-    if (!isChanged || made.some(({ result }) => result.outcome === "interrupted")) return ended;
+    repairs.push(made);
+    tried.add(keyOf(repair, examination));
+    if (!isChanged || made.result.outcome === "interrupted") return ended;
+    if (repair.kind === "remove" && hasEnded(made.result)) context = afterRemoval(context, made.result.plan);
   }
 }
 
 function examine(context: Context, options: FixOptions, last: ChangeResult | undefined): Promise<Examination> {
   const { sampleMs, signal } = options;
-  const once = (): Promise<Examination> => doctor(context, { sampleMs, signal });
+  const once = (): Promise<Examination> => examineForRepair(context, { sampleMs, signal });
   if (last === undefined || !hasEnded(last)) return once();
   return examineAfterRepair(once, async (milliseconds) => {
     await context.inConnection((_, { clock }) => clock.sleep(milliseconds, signal));
@@ -95,25 +98,15 @@ function keyOf(repair: Repair, { evidence }: Examination): string {
   return JSON.stringify([repair.kind, repair.finding.members, serving]);
 }
 
-/** Where `recover` finds no member to go on from, a backup is what is left. */
 async function attempt(
   context: Context,
   repair: Repair,
   { evidence }: Examination,
   options: FixOptions,
-): Promise<RepairMade[]> {
+): Promise<RepairMade> {
   const withCopy: RepairOptions = { ...options, copyFrom: options.copy === false ? undefined : evidence };
-  async function make(one: Repair): Promise<RepairMade> {
-    options.onEvent?.({ type: "repair-started", repair: one });
-    const made: RepairMade = { repair: one, result: await runRepair(context, one, withCopy) };
-    options.onEvent?.({ type: "repair-ended", ...made });
-    return made;
-  }
-  const first = await make(repair);
-  const { result } = first;
-  const hasNoSurvivor = result.outcome === "refused" && result.problems.some(({ code }) => code === "E_NO_SURVIVOR");
-  const areAllSeen = evidence.members.every(({ host }) => host?.state === "reached");
-  if (!hasNoSurvivor || !areAllSeen) return [first];
-  const restoring: Repair = { kind: "restore", finding: repair.finding, mayLoseData: true, unless: repair.unless };
-  return [first, await make(restoring)];
+  options.onEvent?.({ type: "repair-started", repair });
+  const made: RepairMade = { repair, result: await runRepair(context, repair, withCopy) };
+  options.onEvent?.({ type: "repair-ended", ...made });
+  return made;
 }

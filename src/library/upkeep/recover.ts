@@ -31,8 +31,6 @@ export interface RecoverResult extends ChangeResult {
 export interface CaseChoice {
   /** After a repair: whether the job ends with that, and leaves this next case unreported. */
   endsBefore?(next: PreparedCase): boolean;
-  /** Before each case is reported. @throws QuorateError */
-  check?(next: PreparedCase): void;
 }
 
 /** Find out what is broken, and repair one case after the other. */
@@ -97,6 +95,5 @@ async function repairNext(cases: Cases, choice: CaseChoice): Promise<AppliedCase
   if (next.kind === "fenced") return next;
   const last = cases.repaired.at(-1);
   if (last !== undefined && choice.endsBefore?.(next) === true) return { kind: "ended", result: last };
-  choice.check?.(next);
   return applyCase(cases, next);
 }

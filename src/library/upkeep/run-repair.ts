@@ -1,9 +1,6 @@
 /** One repair that a diagnosis calls for, carried out by the job that exists for it. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import type { Repair } from "../../engine/diagnosis/repair.js";
-import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
 import { copyBeforeRepair } from "../../use-cases/doctor/copy-before-repair.js";
 import { saveInRecords } from "../../world/open-upkeep.js";
 import { renewCertificates } from "../certificates/renew.js";
@@ -20,16 +17,12 @@ import { rebuild } from "./rebuild.js";
 import { recoverChosen } from "./recover.js";
 import { recoverSpace, wholeHistory } from "./recover-space.js";
 import { isAllWell } from "./recovery-case.js";
+import { removeGone } from "./remove-gone.js";
 
 /** `name` is needed only where writes may be lost. */
 export interface RepairOptions extends ChangeOptions, NameOptions, DowntimeOptions {
   /** Before the first question, save a snapshot from the best member in this evidence. */
   readonly copyFrom?: ClusterEvidence | undefined;
-  /**
-   * A start or a rebuild throws E_CHANGED when its own survey finds another trouble, or another member. By default it
-   * follows the survey, which has read more.
-   */
-  readonly exactly?: boolean | undefined;
 }
 
 /** @returns the result of the last job, also if that was refused or has failed */
@@ -48,6 +41,8 @@ export async function runRepair(caller: Context, repair: Repair, given: RepairOp
     case "rebuild":
       if (repair.job === "recover") return byRecover(context, repair, options);
       return rebuild(context, { ...options, member: repair.member });
+    case "remove":
+      return removeGone(context, { ...options, gone: repair.members });
     case "restore":
       return restore(context, options);
     case "recover-space":
@@ -77,7 +72,7 @@ const decideOn =
 function consentTo(context: Context, repair: Repair, options: RepairOptions): (question: Question) => Promise<true> {
   let copying: Promise<void> | undefined;
   return async (question) => {
-    if (repair.kind !== "start" && repair.kind !== "renew") await (copying ??= saveCopy(context, repair, options));
+    if (!["start", "renew", "remove"].includes(repair.kind)) await (copying ??= saveCopy(context, repair, options));
     await obtainConsent(options, questionFor(repair, question));
     return true;
   };
@@ -103,23 +98,8 @@ function byRecover(context: Context, repair: Repair, options: RepairOptions): Pr
   return recoverChosen(context, options, {
     endsBefore: ({ recovery }) =>
       recovery.diagnosis.case === "healthy" ? isAllWell(recovery) : !takesEveryCase(repair),
-    check({ recovery: { diagnosis } }) {
-      if (options.exactly !== true || diagnosis.case === "healthy" || isMeant(diagnosis, repair)) return;
-      throw new QuorateError("E_CHANGED", "the members' files show another trouble than the examination did", {
-        found: diagnosis.summary,
-        remedies: [byHand`run ${quorate("doctor")}`],
-      });
-    },
   });
 }
 
 /** Data that was denied is read only after its first case, and may be in any state. */
 const takesEveryCase = ({ kind }: Repair): boolean => kind === "recover" || kind === "own-data";
-
-/** "unclear" changes nothing, and its refusal says why. */
-function isMeant({ case: trouble, members }: Diagnosis, repair: Repair): boolean {
-  if (trouble === "unclear" || takesEveryCase(repair)) return true;
-  if (repair.kind === "start") return trouble === "stopped" && members.every((name) => repair.members.includes(name));
-  const isOfMember = repair.kind === "rebuild" || repair.kind === "promote";
-  return isOfMember && trouble === "damaged-member" && members.every((name) => name === repair.member);
-}

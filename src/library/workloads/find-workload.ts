@@ -1,5 +1,5 @@
 /** Finds the members of a cluster in pods, or in containers of Docker or Podman. Changes nothing. */
-import type { FoundContainer } from "../../adapters/host/host.js";
+import type { FoundContainer } from "../../adapters/host/places/container/container.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
@@ -24,7 +24,7 @@ export async function findWorkload(request: WorkloadRequest, options: SearchOpti
     throw new QuorateError("E_USAGE", "--kube and --container exclude each other: each names a cluster", {
       next: "leave one of them out",
     });
-  if (kube !== undefined) return findPods(kube, request, options);
+  if (kube !== undefined) return withOthers(await findPods(kube, request, options));
   if ((context ?? kubeconfig) !== undefined || container.length === 0)
     throw new QuorateError("E_USAGE", "--context and --kubeconfig are for --kube", { next: "add --kube" });
   return withOthers(await findContainers(container.flatMap((text) => text.split(",")).map(choiceOf), request, options));

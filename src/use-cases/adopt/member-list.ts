@@ -1,6 +1,8 @@
 /** Chooses the member list, and matches hosts with its entries. Pure. */
+import type { MemberList as OfSource } from "../../cluster-file/member-list.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import { chooseMemberList } from "../../engine/members/choose-list.js";
 import { nameOf, valueOf, type AskedMember, type InspectedMember, type MemberList } from "./discovered-member.js";
 import { dialable, urlsIn, urlText, usualUrls } from "./urls.js";
 import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
@@ -32,12 +34,20 @@ export function unread(listing: MemberList, members: readonly AskedMember[]): Li
  */
 export function listingOf(members: readonly AskedMember[]): MemberList {
   const clusterId = demandOneCluster(members);
-  const [best] = members
-    .filter(({ ownList }) => ownList !== undefined)
-    .toSorted((a, b) => Number(b.reached - a.reached));
-  if (best?.ownList === undefined) return { ...firstListOf(members), clusterId };
-  const source = best.status === undefined ? "disk" : "api";
-  return { source, of: nameOf(best), clusterId, members: best.ownList.members };
+  const best = chooseMemberList(members.flatMap(listsOf));
+  return { source: best?.reportedAs ?? "flags", of: best?.of ?? "", clusterId, members: best?.members ?? [] };
+}
+
+type Source = OfSource & Pick<MemberList, "members"> & { readonly reportedAs: MemberList["source"] };
+
+function listsOf(member: AskedMember): Source[] {
+  const { ownList, status, reached } = member;
+  const of = nameOf(member);
+  const written: Source = { source: "settings", reportedAs: "flags", of, members: initialCluster(member) };
+  if (ownList === undefined) return [written];
+  const own = { of, members: ownList.members, index: Number(reached) };
+  if (status === undefined) return [{ ...own, source: "data", reportedAs: "disk" }, written];
+  return [{ ...own, source: "answer", reportedAs: "api" }, written];
 }
 
 function demandOneCluster(members: readonly AskedMember[]): string | undefined {
@@ -60,13 +70,6 @@ function demandOneCluster(members: readonly AskedMember[]): string | undefined {
     throw new QuorateError("E_ADOPT_DIFFERS", message, { next: "name every host once" });
   }
   return clusterId;
-}
-
-/** The longest --initial-cluster: a member that was added later has the earlier ones in its own. */
-function firstListOf(members: readonly AskedMember[]): Omit<MemberList, "clusterId"> {
-  const lists = members.map((member) => ({ of: nameOf(member), members: initialCluster(member) }));
-  const [longest] = lists.toSorted((a, b) => b.members.length - a.members.length);
-  return { source: "flags", of: longest?.of ?? "", members: longest?.members ?? [] };
 }
 
 function initialCluster({ flags }: AskedMember): ListedMember[] {

@@ -1,4 +1,5 @@
 /** What the manifests say in place of the cluster file. */
+import type { MemberList } from "../../cluster-file/member-list.js";
 import type { Formed } from "../../adapters/records/ledger.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { hasPlace } from "../../cluster-file/target.js";
@@ -50,13 +51,15 @@ export async function formedOnVolumes(
   { ledger }: World,
   observation: Observation,
   recorded: Formed | undefined,
+  { clusterId: listed = "", source }: Partial<MemberList> = {},
 ): Promise<Formed | undefined> {
   const ids = Object.keys(observation.hosts)
     .flatMap((name) => reachableHost(observation, name) ?? [])
     .toSorted((a, b) => (dataAgeOn(a)?.dataSince ?? 0) - (dataAgeOn(b)?.dataSince ?? 0))
     .flatMap(({ data }) => (data.kind === "member" ? [data.clusterId] : []));
-  const [clusterId] = ids;
-  if (clusterId === undefined || ids.includes(recorded?.clusterId ?? "")) return recorded;
+  const ofData = source === "answer" || source === "data" ? listed : undefined;
+  const clusterId = [recorded?.clusterId, ofData].find((id) => ids.includes(id ?? "")) ?? ids[0];
+  if (clusterId === undefined || clusterId === recorded?.clusterId) return recorded;
   const formed = { clusterId, at: new Date(observation.at).toISOString() };
   await ledger.recordFormed(formed);
   return formed;

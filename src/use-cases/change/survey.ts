@@ -124,7 +124,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const first = [fileSpec.etcd.version ?? remembered].filter((one) => one !== undefined);
   const observation = await observe(spec, world, first);
   await rememberTrust(spec, world, observation);
-  const formed = wasFound(spec) ? await formedOnVolumes(world, observation, recorded) : recorded;
+  const formed = wasFound(spec) ? await formedOnVolumes(world, observation, recorded, spec.memberList) : recorded;
   const statuses = servingIn(observation.etcd).map(({ status }) => status);
   const running = oldestFirst(statuses.map((status) => status.version));
   const inUnits = running.length > 0 ? undefined : versionInUnits(fileSpec, observation, formed);

@@ -1,5 +1,6 @@
 /** The shape of the evidence in a bundle, which may come from anyone. A later quorate may add fields. */
 import { z } from "zod";
+import { repairShapes } from "./repair-shapes.js";
 
 const text = z.string();
 const texts = z.array(text);
@@ -261,7 +262,8 @@ export const evidenceShape: z.ZodType = object({
     firstOrdinal: number,
     refusal: text.optional(),
   }).optional(),
-  lastBackup: object({ at: time, revision: counter }).optional(),
+  ...repairShapes,
+  lastBackup: object({ at: time, revision: counter, clusterId: text.optional() }).optional(),
   usage: object({
     total: object(amounts),
     isWhole: flag,

@@ -3,10 +3,12 @@
  * Every part is optional, and a missing part is unknown. Times are milliseconds since the epoch, and IDs are lower-case
  * hex. It holds no value of a key, no private key and no password.
  */
+import type { MemberList } from "../../../cluster-file/member-list.js";
 import type { Sudo } from "../../../base/errors/remedy.js";
 import type { ReleasedAccess } from "../../../platforms/kubeadm/released.js";
 import type { Issuer, Origin } from "../../../platforms/site.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
+import type { Wreck } from "../../triage/triage.js";
 import type {
   ApiEvidence,
   CertificateEvidence,
@@ -38,15 +40,32 @@ export interface ClusterEvidence {
   readonly verdict?: ClusterVerdict | undefined;
   /** The newest member list that any member returned. */
   readonly listed?: readonly ListedEvidence[] | undefined;
+  /** The list with which members that were found are repaired, unless it is a member's answer. */
+  readonly memberList?: MemberList | undefined;
   readonly members: readonly MemberEvidence[];
+  /** The members' states as the survey for a repair has found them. It reads more than an examination. */
+  readonly surveyed?: Wreck | undefined;
+  /** Why the plan of the repair that the rest of the evidence calls for is refused. */
+  readonly refusal?: RefusalEvidence | undefined;
   /** The members whose hosts have the record of a restore or a recovery that has begun. */
   readonly unfinished?: Readonly<Partial<Record<"restore" | "recovery", readonly string[]>>> | undefined;
   readonly usage?: UsageEvidence | undefined;
   readonly statefulSet?: StatefulSetEvidence | undefined;
-  /** The newest one that the operator's records have of this workload. */
-  readonly lastBackup?: { readonly at: number; readonly revision: number } | undefined;
+  /** The newest one that the operator's records have of members that were found. */
+  readonly lastBackup?:
+    | { readonly at: number; readonly revision: number; readonly clusterId?: string | undefined }
+    | undefined;
   /** The names of keys are not the real ones, so no command may contain one. */
   readonly areKeysMasked?: boolean | undefined;
+}
+
+export interface RefusalEvidence {
+  /** The `kind` of the repair. */
+  readonly repair: string;
+  readonly code: string;
+  readonly message: string;
+  /** What removes the obstacle, as a clause. */
+  readonly next: string;
 }
 
 /** What creates the members' pods. */

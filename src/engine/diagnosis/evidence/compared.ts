@@ -41,6 +41,7 @@ function comparedAnswers({ observation, revisions = [], skipping }: Answers, nam
   const differing = doRevisionsDiffer(revisions) ? revisions.find((one) => one.name === name) : undefined;
   return {
     twinOf: endpoint?.state === "serving" ? endpoint.twinOf : undefined,
+    hasOwnCluster: isFounder(endpoint),
     skipsEntries: skipping?.includes(name),
     differingRevision: differing?.revision.toString(),
   };
@@ -55,7 +56,6 @@ function comparedData(spec: Spec, observation: Observation, name: string): Compa
     isFromBeforeRecovery: isOld && (record?.phase ?? "done") === "done",
     replacedData: replacedData(spec, observation, name),
     dataOwner: otherOwner(spec, observation, name, freshest(observation)?.members ?? []),
-    hasOwnCluster: isFounder(endpoint),
     isUnlisted: freshest(observation) !== undefined && !readListing(spec, observation).entries.has(name),
   };
 }

@@ -24,6 +24,8 @@ export interface FilesEvidence {
   readonly commitIndex: number;
   /** The log has every write since the cluster began, so the database can be made anew from it. */
   readonly hasEveryWrite: boolean;
+  /** false: neither the database nor the WAL has a write. Absent in bundles of earlier releases. */
+  readonly hasKeys?: boolean | undefined;
   /** Both are absent in bundles of earlier releases. */
   readonly wal?: WalEvidence | undefined;
   /** The last entry that the name of a snapshot has. */

@@ -71,6 +71,7 @@ export function evidenceOf(observed: Observed, verdict?: ClusterVerdict): Cluste
     sources: [],
     verdict,
     listed,
+    ...(spec.memberList !== undefined && spec.memberList.source !== "answer" && { memberList: spec.memberList }),
     members,
     unfinished: unfinishedIn(specBehind(spec)?.members ?? [], observation),
   };

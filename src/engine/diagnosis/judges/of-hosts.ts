@@ -3,6 +3,8 @@ import { byHand, namesText, onlyIf, quorate } from "../../../base/errors/advice.
 import type { Remedy } from "../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
 import type { Judge } from "../finding.js";
+import { advisedRepair } from "../members/advised-repair.js";
+import { triageOf } from "../members/wreck-in-evidence.js";
 import { hasLostData } from "./ending/data-missing.js";
 import { startOf, type Reason } from "./ending/ending.js";
 import { everyEnding } from "./ending/judges.js";
@@ -12,6 +14,7 @@ import { removalOf, stoppedPods } from "./nodes/nodes.js";
 import { isSshFailure } from "./of-access.js";
 import {
   areNodesKept,
+  firstWhy,
   givenMembers,
   installedOf,
   isLed,
@@ -88,7 +91,7 @@ const notRunning = judgeBySight({
         members: withoutLog,
         what: `etcd does not run on ${namesText(withoutLog)}, whose data has no readable write-ahead log`,
         evidence: [],
-        remedies: [{ kind: "recover" }],
+        remedies: advisedRepair(evidence),
       },
       {
         members: whole,
@@ -120,6 +123,7 @@ const hostUnreachable = judgeBySight({
   remedy: "bring the host back, or replace it",
   isGeneral: true,
   sight: (evidence) =>
+    unreachedAmongFound(evidence) ??
     silentMembers(evidence).flatMap((member) => {
       const { name, installation } = member;
       if (installation?.state !== "unseen" || !isOutOfReach(member)) return [];
@@ -131,6 +135,22 @@ const hostUnreachable = judgeBySight({
       };
     }),
 });
+
+/** @returns undefined unless the members were found, and the triage waits for hosts */
+function unreachedAmongFound(evidence: ClusterEvidence): Sighting[] | undefined {
+  const isExamined = evidence.access.canRepair === true && evidence.members.some(({ host }) => host !== undefined);
+  const choice = isExamined ? triageOf(evidence) : undefined;
+  if (choice?.kind !== "ask") return undefined;
+  const silent = silentMembers(evidence).filter(
+    ({ name, api, compared }) =>
+      choice.members.includes(name) && api.kind !== "tls" && compared?.hasOwnCluster !== true,
+  );
+  const members = namesIn(silent);
+  const what = `no answer comes from ${namesText(members)}, and quorate does not reach ${members.length === 1 ? "its host" : "their hosts"}`;
+  return members.length === 0
+    ? undefined
+    : [{ members, what, evidence: firstWhy(silent), remedies: advisedRepair(evidence) }];
+}
 
 const isOutOfReach = ({ api, installation }: MemberEvidence): boolean =>
   installation?.state === "unseen" && api?.state === "silent" && !isSshFailure(api);

@@ -3,8 +3,8 @@ import { byHand, command, namesText, onlyIf } from "../../../base/errors/advice.
 import { contextOf } from "../../../platforms/statefulset/pods.js";
 import type { ClusterEvidence, StatefulSetEvidence } from "../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../finding.js";
+import { advisedRepair } from "../members/advised-repair.js";
 import { siteOf } from "../site-of.js";
-import { recoverOrRestore } from "./ending/all-data-gone.js";
 import { isServing } from "./ending/runs.js";
 import { namesIn } from "./of-observed.js";
 import { lackOfQuorum, outageOf } from "./peers/outage.js";
@@ -75,7 +75,7 @@ const podHeldBack: Judge = {
         certainty: "certain",
         what: `the StatefulSet creates no pod for ${namesText(members)} until the pods before are ready`,
         evidence: ["its podManagementPolicy is OrderedReady"],
-        remedies: [recoverOrRestore(evidence)],
+        remedies: advisedRepair(evidence),
       },
     ];
   },

@@ -1,6 +1,7 @@
 /** Members whose data is not theirs, or no longer the cluster's. */
 import { byHand, namesText, onlyIf, quorate } from "../../../base/errors/advice.js";
 import type { Judge } from "../finding.js";
+import { advisedRepair } from "../members/advised-repair.js";
 import { absence, judgeBySight, namesIn } from "./of-observed.js";
 
 const common = { isCertain: true, degrades: true } as const;
@@ -11,8 +12,8 @@ const dataReplaced = judgeBySight({
   cause: "the only member serves other data than when its marker was written, as after a start on an empty disk",
   remedy: "`quorate restore`, or accept it with `quorate up --replace-data NAME`",
   leadsTo: ["started-empty"],
-  sight: ({ members }) =>
-    members.flatMap(({ name, compared }) => {
+  sight: (evidence) =>
+    evidence.members.flatMap(({ name, compared }) => {
       // A member that has lost only its write-ahead log has other IDs too, and a restore would drop its latest keys.
       if (compared?.replacedData === undefined || compared.skipsEntries === true) return [];
       const accept = byHand`run ${quorate("up", "--replace-data", name)} instead`;
@@ -20,7 +21,7 @@ const dataReplaced = judgeBySight({
         members: [name],
         what: `${name} does not serve the data that it had`,
         evidence: [`${name}: ${compared.replacedData}`],
-        remedies: [{ kind: "restore" }, onlyIf("this data is right", accept)],
+        remedies: [...advisedRepair(evidence), onlyIf("this data is right", accept)],
       };
     }),
 });
@@ -32,15 +33,15 @@ const dataMisplaced = judgeBySight({
   remedy: "`quorate recover`",
   leadsTo: [...absence, "process-failed"],
   restoreIsUseless: true,
-  sight: ({ members }) =>
-    members.flatMap(({ name, compared, service }) => {
+  sight: (evidence) =>
+    evidence.members.flatMap(({ name, compared, service }) => {
       const owner = compared?.dataOwner;
       if (owner === undefined) return [];
       return {
         members: [name],
         what: `${name} has the data of ${owner}`,
         evidence: [`host of ${name}: the write-ahead log in ${service?.folders[0]} has the member ID of ${owner}`],
-        remedies: [{ kind: "recover" }],
+        remedies: advisedRepair(evidence),
       };
     }),
 });

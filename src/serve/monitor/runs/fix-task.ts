@@ -14,11 +14,12 @@ import type { Decide } from "../../../library/change/prepared.js";
 import type { Question } from "../../../library/consent.js";
 import type { Context } from "../../../library/context.js";
 import type { JobEvent } from "../../../library/events.js";
-import { doctor } from "../../../library/inspect/doctor.js";
+import { doctor, examineForRepair } from "../../../library/inspect/doctor.js";
 import { runRepair } from "../../../library/upkeep/run-repair.js";
 import { coordinationSentences } from "../../../render/coordination-text.js";
 import type { Survey } from "../../../use-cases/change/survey.js";
-import type { IncidentCause, PlanView } from "../state.js";
+import type { IncidentCause } from "../incident-state.js";
+import type { PlanView } from "../views.js";
 import type { Watched } from "../watched.js";
 import { planView } from "./plan-view.js";
 import { repairContext } from "./repair-context.js";
@@ -26,7 +27,7 @@ import { endOf, type PlannedTask, type Task } from "./task.js";
 
 export const fixCommand = "quorate doctor --fix";
 
-const asPage = { planAgain: false, checkHealth: false, exactly: true };
+const asPage = { planAgain: false, checkHealth: false };
 
 /** @param acceptsLoss the operator has seen what the repair gives up */
 export function fixTask(watched: Watched, acceptsLoss: boolean): Task {
@@ -78,7 +79,7 @@ function leadersIn(event: JobEvent): string[] {
 }
 
 async function examine(context: Context, signal: AbortSignal) {
-  const examination = await doctor(context, { signal });
+  const examination = await examineForRepair(context, { signal });
   return { ...examination, repair: repairFor(examination.diagnosis, examination.evidence) };
 }
 

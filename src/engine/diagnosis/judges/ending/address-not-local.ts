@@ -1,9 +1,10 @@
 import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
+import { votersIn } from "../../members/list-in-evidence.js";
 import { installedOf } from "../of-observed.js";
 import { idleHostOf, startAgain } from "./cleared.js";
 import type { Ended, Ending, Reason } from "./ending.js";
-import { countVoters, foundersOf } from "./others.js";
+import { foundersOf } from "./others.js";
 import { platformOf } from "../../site-of.js";
 
 const forGood = "its address has changed for good";
@@ -20,7 +21,7 @@ export const addressNotLocal: Ending = {
     if (idleHostOf(evidence, member) && installedOf(member)?.addresses.includes(address)) return isBack(ended, address);
     const isNamed = !Object.values(settings).some((value) => value.includes(address));
     const hasTls = Object.keys(settings).some((flag) => flag.endsWith("cert-file"));
-    const voters = countVoters(evidence, member) ?? foundersOf(member).length;
+    const voters = votersIn(evidence) ?? foundersOf(member).length;
     const update: Remedy = { kind: "set-peer-urls", member: name, ...(voters === 1 && { isAlone: true }) };
     const moved: Remedy[] = [
       ...(voters === 1 ? [] : [update]),

@@ -6,7 +6,7 @@ import { lossOfMember, notNeeded, saveKeys } from "../../loss.js";
 import { isEmpty } from "../copies.js";
 import { ongoingEvents, spanOf } from "../log-events.js";
 import { replaceData } from "./replace-data.js";
-import { newBeginning } from "./started-empty.js";
+import { newBeginning } from "./beginnings.js";
 import { hasRepairs } from "../../evidence/access.js";
 
 const absence = ["peer-down", "voter-never-started", "peer-port-refused"];

@@ -1,8 +1,8 @@
 import { byHand, quorate } from "../../../../base/errors/advice.js";
-import type { StatusEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { judgeHashes, type HashComparison, type MemberHash } from "../../../observe/hashes.js";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import type { HashComparison } from "../../../observe/hashes.js";
 import type { Found, Judge } from "../../finding.js";
+import { hashesIn } from "../../members/hashes-in.js";
 import { isFollowedBy, lastEvent, ongoingEvents } from "../log-events.js";
 import { findingsOf, type Ending } from "./ending.js";
 import { replaceData } from "./replace-data.js";
@@ -38,7 +38,7 @@ export const dataInconsistent: Judge = {
 
 function amongRunning(evidence: ClusterEvidence): Found[] {
   const alarm = alarmSign(evidence);
-  const hashes = compareHashes(evidence);
+  const hashes = hashesIn(evidence);
   if (hashes.verdict !== "differ") return alarm === undefined ? [] : [onlyAlarm(evidence, alarm, hashes)];
   const each = hashes.members.flatMap(({ name, hash }) => (hash === undefined ? [] : [`${name} ${hash}`]));
   const common = {
@@ -104,25 +104,4 @@ function alarmSign(evidence: ClusterEvidence): string | undefined {
       return `log of ${member.name}: a follower has another hash`;
   }
   return undefined;
-}
-
-function compareHashes({ members, listed }: ClusterEvidence): HashComparison {
-  const voters = members.filter(({ id }) => listed?.some((one) => one.id === id && !one.isLearner) ?? true);
-  const hashOf = ({ api }: MemberEvidence): StatusEvidence["hash"] => (api?.state === "serving" ? api.hash : undefined);
-  const first = voters.find((member) => hashOf(member) !== undefined);
-  const revision = first && hashOf(first)?.revision;
-  const hashes = voters.map((member): MemberHash => {
-    const found = hashOf(member);
-    const isComparable = found !== undefined && found.revision === revision && member.clusterId === first?.clusterId;
-    return {
-      name: member.name,
-      url: member.api?.url ?? "",
-      memberId: member.id,
-      version: member.version,
-      hash: isComparable ? found.hash : undefined,
-      compactRevision: isComparable ? BigInt(found.compactRevision) : undefined,
-      why: undefined,
-    };
-  });
-  return judgeHashes(revision === undefined ? undefined : BigInt(revision), hashes);
 }

@@ -1,10 +1,12 @@
 import { namesText } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
+import { isSuccessorOf } from "../../../triage/triage.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Judge } from "../../finding.js";
+import { advisedRepair, hasServed } from "../../members/advised-repair.js";
+import { wreckIn } from "../../members/wreck-in-evidence.js";
 import { eventsOf } from "../log-events.js";
-import { asFound, fileMembers, installedOf, lacksData, namesIn, silentMembers, type Sighting } from "../of-observed.js";
-import { recoverOrRestore } from "./all-data-gone.js";
+import { asFound, installedOf, lacksData, namesIn, silentMembers, type Sighting } from "../of-observed.js";
 import { findingsOf, type Ending } from "./ending.js";
 import { replaceData, unlessUnmounted } from "./replace-data.js";
 import { lastingEnd } from "./runs.js";
@@ -14,6 +16,16 @@ import { hasRepairs } from "../../evidence/access.js";
 const hasServedFromNothing = (member: MemberEvidence): boolean =>
   member.service === undefined && lacksData(member) && eventsOf(member, "ready").length > 0;
 
+/** The member list shows that it is not new, whatever etcd makes of its bootstrap settings. */
+function isEmptiedMember(member: MemberEvidence, evidence: ClusterEvidence): boolean {
+  if (evidence.access.canRepair !== true || member.compared?.hasOwnCluster === true) return false;
+  const { members } = wreckIn(evidence);
+  const { state, seat, isUnstarted } = members.find(({ name }) => name === member.name) ?? {};
+  const isSuccessor = members.some(({ name }) => isSuccessorOf(member.name, name));
+  const wasMember = (seat === "voter" && isUnstarted !== true) || isSuccessor || eventsOf(member, "ready").length > 0;
+  return state === "empty" && wasMember && hasServed(evidence);
+}
+
 export const dataMissing: Ending = {
   id: "data-missing",
   texts: ["has already been bootstrapped"],
@@ -22,22 +34,24 @@ export const dataMissing: Ending = {
   leadsTo: ["damaged-log", "stopped-by-signal"],
   liesIn: "data",
   // etcd makes an empty database before it finds that it is not new.
-  inFiles: (member) => {
+  inFiles: (member, evidence) => {
     const { data } = member;
     if (hasServedFromNothing(member)) return `nothing is in ${data?.path}, although it has served`;
+    if (isEmptiedMember(member, evidence))
+      return "it has started on an empty directory, although the cluster has had it";
     const isEmpty = data?.files?.damage?.part === "no-log" && data.files.database?.appliedIndex === 0;
     // Any start that fails leaves such files.
     return isEmpty && lastingEnd(member) === undefined ? "there is no log, and the database is empty" : undefined;
   },
   explain: ({ evidence, member, event }) => {
     const replace: Remedy[] = hasRepairs(evidence.access)
-      ? [recoverOrRestore(evidence)]
+      ? advisedRepair(evidence)
       : replaceData(evidence, member, { id: event?.fields["id"], isEmpty: true });
     return {
       clause: "its data is missing",
       what: `the data of ${member.name} is missing`,
       ...(event === undefined &&
-        (hasServedFromNothing(member)
+        (hasServedFromNothing(member) || isEmptiedMember(member, evidence)
           ? { certainty: "likely" }
           : { certainty: "possible", test: "a new member that never joined has the same files" })),
       remedies: unlessUnmounted(replace),
@@ -71,7 +85,5 @@ const ofMarkers = (evidence: ClusterEvidence, emptied: readonly MemberEvidence[]
   members: namesIn(emptied),
   what: `the data of ${namesText(namesIn(emptied))} is missing`,
   evidence: emptied.map(({ name, data }) => `host of ${name}: nothing is in ${data?.path}`),
-  remedies: unlessUnmounted([
-    emptied.length === fileMembers(evidence).length ? { kind: "restore" } : { kind: "recover" },
-  ]),
+  remedies: unlessUnmounted(advisedRepair(evidence)),
 });

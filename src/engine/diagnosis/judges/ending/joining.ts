@@ -3,9 +3,8 @@ import { byHand } from "../../../../base/errors/advice.js";
 import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import type { Found, Judge } from "../../finding.js";
 import { eventsOf, eventsOfLastRun, isFollowedBy, lastEvent } from "../log-events.js";
-import { isAllDataGone } from "./all-data-gone.js";
 import { findingsOf, judgeOf, outageOf, startOf, type Ending } from "./ending.js";
-import { replaceData, unlessUnmounted } from "./replace-data.js";
+import { replaceData } from "./replace-data.js";
 import { lastingEnd } from "./runs.js";
 
 const obstacles: Partial<Record<Reason, string>> = {
@@ -54,12 +53,6 @@ export const joinFailed: Ending = {
         what: `the version of ${name} does not fit the cluster's, or no member tells that`,
         certainty: "likely",
         remedies: [{ kind: "set-version", member: name }, start],
-      };
-    if (isAllDataGone(evidence))
-      return {
-        clause: "it has no data, and neither have the others",
-        what: `${name} has no data, and neither have the others`,
-        remedies: unlessUnmounted([{ kind: "restore" }]),
       };
     const dial = eventsOf(member, "join-dial-failed").findLast(({ run }) => run === event?.run);
     const [rejection] = evidence.members.flatMap((other) =>

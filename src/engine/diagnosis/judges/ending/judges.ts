@@ -1,6 +1,7 @@
 import type { Judge } from "../../finding.js";
 import { tooManyFiles } from "../peers/warned.js";
 import { addressNotLocal } from "./address-not-local.js";
+import { allDataLost } from "./all-data-lost.js";
 import { binaryTooOld } from "./binary-too-old.js";
 import { clusterIdMismatch } from "./cluster-id-mismatch.js";
 import { conflictingVariable } from "./conflicting-variable.js";
@@ -82,6 +83,7 @@ const plainEndings: readonly Ending[] = [
 export const everyEnding: readonly Ending[] = [...plainEndings, inconsistentAtStart, killedForMemory];
 
 export const endingJudges: readonly Judge[] = [
+  allDataLost,
   ...plainEndings.map(
     (ending) =>
       [dataMissingJudge, joinFailedJudge, portTakenJudge].find(({ id }) => id === ending.id) ?? judgeOf(ending),

@@ -1,5 +1,7 @@
 import { onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
+import { advisedRepair } from "../../members/advised-repair.js";
+import { triageOf } from "../../members/wreck-in-evidence.js";
 import type { Ended, Ending } from "./ending.js";
 import { hasRepairs } from "../../evidence/access.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -36,7 +38,7 @@ function comeBack({ evidence, member, start }: Ended): Remedy[] {
   const { name, settings } = member;
   const setAside: Remedy = { kind: "set-data-aside", member: name };
   const add: Remedy = { kind: "add-member", member: name };
-  if (hasRepairs(evidence.access)) return [add];
+  if (hasRepairs(evidence.access)) return triageOf(evidence).kind === "rebuild" ? [add] : advisedRepair(evidence);
   const peerUrls = settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
   const isAdded = evidence.listed?.some((one) => one.peerUrls.some((url) => peerUrls.includes(url))) === true;
   const stop: Remedy = { kind: "stop", members: [name] };

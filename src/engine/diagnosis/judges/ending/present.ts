@@ -49,6 +49,10 @@ function signOfRemoval({ liesIn }: Pick<Ending, "liesIn">, member: MemberEvidenc
   return areSound && isUntried && change.state === "unknown" ? `files of ${name}: no damage is found now` : undefined;
 }
 
+/** Whether the data on which the member has ended may have been put right since. */
+export const mayBeMended = (member: MemberEvidence, liesIn: NonNullable<Ending["liesIn"]>): boolean =>
+  signOfRemoval({ liesIn }, member, changeSinceEnd(member, true)) !== undefined;
+
 /** @param reason what the member's last line says, where its files do not show the same */
 export function inThePresent(ending: Pick<Ending, "liesIn">, { member, start }: Ended, reason: Reason): Reason {
   if (reason.isOfPresent === true) return reason;

@@ -1,13 +1,12 @@
 /** How a member gets sound data again: from the others, or else from what is left of its own. */
-import { byHand, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.js";
+import { byHand, onlyIf, otherwise } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
+import { advisedRepair } from "../../members/advised-repair.js";
 import { rosterOf } from "../peers/roster.js";
 import { roomFirst } from "../space/disk-full.js";
-import { isAllDataGone } from "./all-data-gone.js";
 import { foundersOf, isBeyondQuorum, othersOf, survivorIn } from "./others.js";
-import { alsoIf, hasNothingLeft, hasOnlyRemains, salvage } from "./salvage.js";
-import { newBeginning } from "./started-empty.js";
+import { alsoIf, salvage } from "./salvage.js";
 import { hasRepairs } from "../../evidence/access.js";
 
 export interface Replacing {
@@ -20,30 +19,16 @@ export interface Replacing {
 }
 
 export function replaceData(evidence: ClusterEvidence, member: MemberEvidence, replacing: Replacing = {}): Remedy[] {
-  return [...roomFirst(member), ...waysToData(evidence, member, replacing)];
+  const ways = hasRepairs(evidence.access) ? advisedRepair(evidence) : waysByHand(evidence, member, replacing);
+  return [...roomFirst(member), ...ways];
 }
 
-const fromBackupOrRemains: readonly Remedy[] = [
-  { kind: "restore" },
-  onlyIf("there is no backup", byHand`${quorate("recover")} tries to save keys from the damaged databases`),
-];
-
-function waysToData(evidence: ClusterEvidence, member: MemberEvidence, replacing: Replacing): Remedy[] {
+/** Without quorate's repairs, little was read as a rule. So each way comes with its condition. */
+function waysByHand(evidence: ClusterEvidence, member: MemberEvidence, replacing: Replacing): Remedy[] {
   const { id, isAlarmed, isEmpty } = replacing;
   const others = othersOf(evidence, member);
   const replace: Remedy = { kind: "replace-member", member: member.name, id, isAlarmed };
-  // Their quorum is that of a cluster without the keys, which only this member may still have.
-  const areOthersAnew = evidence.members.some((other) => other !== member && newBeginning(other) !== undefined);
-  if (areOthersAnew && isEmpty !== true && hasRepairs(evidence.access)) return [{ kind: "recover" }];
   if (others === "quorum") return [replace];
-  if (hasRepairs(evidence.access)) {
-    const areAllDestroyed = others === "none" && evidence.members.every(hasNothingLeft);
-    if (areAllDestroyed || isAllDataGone(evidence)) return [{ kind: "restore" }];
-    if (others === "none" && evidence.members.every(hasOnlyRemains)) return [...fromBackupOrRemains];
-    return others === "unknown" && !isBeyondQuorum(evidence, member)
-      ? [replace, onlyIf("they have no quorum", { kind: "recover" })]
-      : [{ kind: "recover" }];
-  }
   const ofOwn = isEmpty === true ? [{ kind: "restore" } as const] : salvage(evidence, member);
   if (others === "none") return ofOwn;
   const survivor = survivorIn(evidence, member);

@@ -47,12 +47,6 @@ export function hasNothingLeft(member: MemberEvidence): boolean {
   return files.database === undefined && files.wal?.beginsWithCluster === false;
 }
 
-/** Its database cannot be read whole, and it has no WAL from which to fill the gaps. */
-export function hasOnlyRemains(member: MemberEvidence): boolean {
-  const files = member.data?.files;
-  return hasNothingLeft(member) || (files !== undefined && files.database === undefined && files.lastIndex === 0);
-}
-
 /** What its files still hold, as evidence. */
 export function whatIsLeft({ data }: MemberEvidence): string[] {
   const files = data?.files;

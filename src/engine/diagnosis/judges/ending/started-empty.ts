@@ -1,19 +1,26 @@
 import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { hasRepairs } from "../../evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
+import { advisedRepair } from "../../members/advised-repair.js";
+import { triageOf } from "../../members/wreck-in-evidence.js";
 import { dataDirOf } from "../../site-of.js";
-import { ageMs, eventsOf, lastEvent, spanOf } from "../log-events.js";
+import { ageMs, spanOf } from "../log-events.js";
+import { newBeginning, restartedEmpty } from "./beginnings.js";
 
 /** After this time, the new data is what clients rely on. */
 const dayMs = 86_400_000;
 
-const waysBack: readonly Remedy[] = [
-  onlyIf("the old volumes still exist", byHand`stop the clients and etcd, and start it on them`),
-  otherwise({ kind: "restore" }),
-];
+/** Where the members are in use with other data, the triage has nothing to say, and only a backup can set them back. */
+function waysBack(evidence: ClusterEvidence): Remedy[] {
+  const isTriaged = hasRepairs(evidence.access) && triageOf(evidence).kind !== "nothing";
+  const repair: Remedy[] = isTriaged ? advisedRepair(evidence) : [{ kind: "restore" }];
+  return [
+    onlyIf("the old volumes still exist", byHand`stop the clients and etcd, and start it on them`),
+    ...repair.map((remedy) => (remedy.if === undefined ? otherwise(remedy) : remedy)),
+  ];
+}
 
 export const startedEmpty: Judge = {
   id: "started-empty",
@@ -43,34 +50,19 @@ export const startedEmpty: Judge = {
         isPast: (ageMs(evidence, first.member, first.event) ?? 0) > dayMs,
         what: `${namesText(members)} had served before, and then began a new cluster on an empty directory`,
         evidence: [`log of ${first.member.name}: no data was in ${dataDirOf(first.member) ?? "its directory"}`],
-        remedies: areAllAnew && hasRepairs(evidence.access) ? waysBack : [byHandOnly],
+        remedies:
+          hasRepairs(evidence.access) && (areAllAnew || triageOf(evidence).kind !== "nothing")
+            ? waysBack(evidence)
+            : [byHandOnly],
         prevent: "set --initial-cluster-state=existing once the cluster has formed",
       },
     ];
   },
 };
 
-/** A member that joins begins without data too, but does not found a cluster, whose first term with a leader is 2. */
-export function newBeginning(member: MemberEvidence): LogEvent | undefined {
-  const began = restartedEmpty(member);
-  const hasFounded = eventsOf(member, "became-leader").some(
-    ({ run, fields }) => run === began?.run && fields["term"] === "2",
-  );
-  return hasFounded ? began : undefined;
-}
-
-/** It has served before, and its present run began without data. */
-function restartedEmpty(member: MemberEvidence): LogEvent | undefined {
-  const began = lastEvent(member, "began-empty");
-  if (began === undefined) return undefined;
-  const served = eventsOf(member, "ready").map(({ run }) => run);
-  // The old data may have been put back since.
-  const isCurrent = began.run === served.at(-1);
-  return isCurrent && served.some((run) => run < began.run) ? began : undefined;
-}
-
 /** A cluster's revision never goes down. New containers have no log that would show their empty start. */
-function behindBackup({ members, lastBackup }: ClusterEvidence): Found[] | undefined {
+function behindBackup(evidence: ClusterEvidence): Found[] | undefined {
+  const { members, lastBackup } = evidence;
   const revisions = members.flatMap(({ api }) => (api?.state === "serving" && api.leaderId ? [api.revision] : []));
   const revision = Math.max(...revisions);
   const haveAllAnswered = revisions.length > 0 && revisions.length === members.length;
@@ -84,7 +76,10 @@ function behindBackup({ members, lastBackup }: ClusterEvidence): Found[] | undef
       certainty: "likely",
       what: "the cluster has begun anew on empty volumes, or on older data",
       evidence: [`it is at revision ${revision}, and was at ${lastBackup.revision} in its backup of ${takenAt}`],
-      remedies: [...waysBack, onlyIf("that was meant", byHand`run ${quorate("backup")}, which ends this finding`)],
+      remedies: [
+        ...waysBack(evidence),
+        onlyIf("that was meant", byHand`run ${quorate("backup")}, which ends this finding`),
+      ],
       prevent: "keep the volumes when the containers are replaced",
     },
   ];

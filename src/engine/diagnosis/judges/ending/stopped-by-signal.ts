@@ -1,11 +1,12 @@
 import { byHand } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
+import { votersIn } from "../../members/list-in-evidence.js";
 import { lastResort } from "../leader/absent.js";
 import { eventsOf, lastEvent, lastRun, spanOf } from "../log-events.js";
 import { wasCutOff } from "../peers/member-state.js";
 import { outageOf, startOf } from "./ending.js";
-import { countVoters, othersOf } from "./others.js";
+import { othersOf } from "./others.js";
 import { crashLoops, isServing, lastingEnd } from "./runs.js";
 import { hasRepairs } from "../../evidence/access.js";
 
@@ -36,9 +37,7 @@ function ofMember(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
   const hint = mayBeKubelet ? " (kubelet: a failed probe, or SandboxChanged when cgroup drivers differ)" : "";
   // Where more than one is missing, `quorum-lost` has the way out.
   const isNeeded =
-    evidence.access.kind !== "cluster-file" &&
-    countVoters(evidence, member) === 2 &&
-    othersOf(evidence, member) === "no-quorum";
+    evidence.access.kind !== "cluster-file" && votersIn(evidence) === 2 && othersOf(evidence, member) === "no-quorum";
   const wayOut = isNeeded ? [lastResort(evidence)] : [];
   // Nothing stops it again, so a start is enough.
   const isKeptStopped = hasRepairs(evidence.access) && supervisor?.state === "stopped" && !isLoop;

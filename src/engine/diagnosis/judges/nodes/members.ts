@@ -2,16 +2,10 @@
 import { byHand, command, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Judge } from "../../finding.js";
-import {
-  absence,
-  areNodesKept,
-  fileMembers,
-  isLed,
-  isSilent,
-  judgeBySight,
-  silentMembers,
-  type Sighting,
-} from "../of-observed.js";
+import { advisedRepair } from "../../members/advised-repair.js";
+import { hasBegunEmpty } from "../../members/state-in-evidence.js";
+import { listedNameOf, triageOf } from "../../members/wreck-in-evidence.js";
+import { absence, areNodesKept, givenMembers, isLed, isSilent, judgeBySight, type Sighting } from "../of-observed.js";
 import { isReset, nodesIn, ofNode, removalOf } from "./nodes.js";
 
 const emptiness = [...absence, "data-missing", "process-failed", "member-removed", "damaged-log", "lost-entries"];
@@ -20,24 +14,27 @@ const foundedAnew = judgeBySight({
   ...ofNode,
   id: "founded-anew",
   texts: ["cluster ID mismatch"],
-  cause: "kubelet has started a member without its data, and it serves an empty cluster of its own",
+  cause: "a member was started without its data, and serves an empty cluster of its own",
   remedy: "`quorate recover`",
-  leadsTo: [...emptiness, "cluster-id-mismatch", "data-inconsistent"],
+  leadsTo: [...emptiness, "cluster-id-mismatch", "data-inconsistent", "started-empty"],
   sight(evidence) {
-    const founders = silentMembers(evidence).filter(({ compared }) => compared?.hasOwnCluster === true);
-    const isAll = founders.length === fileMembers(evidence).length;
-    return founders.map(({ name, api }) => ({
+    // A cluster that serves with all its members has a finding of its own.
+    if (evidence.members.every(isLed)) return [];
+    const founders = givenMembers(evidence).filter(
+      (member) => member.compared?.hasOwnCluster === true || (isLed(member) && hasBegunEmpty(evidence, member)),
+    );
+    const named = founders.map((member) => ({ ...member, name: listedNameOf(evidence, member) }));
+    return named.map(({ name, api }) => ({
       members: [name],
       what: `${name} has lost its data, and has bootstrapped an empty cluster`,
-      evidence: [`${name}: ${api.why}`],
-      remedies: [isAll ? { kind: "restore" } : { kind: "recover" }],
+      evidence: [`${name}: ${api?.state === "serving" ? `it serves revision ${api.revision}` : api?.why}`],
+      remedies: advisedRepair(evidence),
     }));
   },
 });
 
 function resetNodes(evidence: ClusterEvidence, haveLeft: boolean): Sighting[] {
   const reset = nodesIn(evidence).filter((one) => isReset(one) && isSilent(one));
-  const isAll = reset.length === fileMembers(evidence).length;
   const stillListed = evidence.listed === undefined ? "" : ", and etcd still lists its member";
   return reset
     .filter(({ compared }) => (compared?.isUnlisted === true) === haveLeft)
@@ -47,7 +44,7 @@ function resetNodes(evidence: ClusterEvidence, haveLeft: boolean): Sighting[] {
         ? `${one.name} is no member any more, and its node was reset`
         : `the node of ${one.name} was reset${stillListed}`,
       evidence: [`node ${one.name}: there is no ${one.unit}, and nothing in ${one.data?.path}`],
-      remedies: [isAll ? { kind: "restore" } : removalOf(evidence, one)],
+      remedies: triageOf(evidence).kind === "restore" ? advisedRepair(evidence) : [removalOf(evidence, one)],
     }));
 }
 

@@ -1,7 +1,8 @@
-/** The members of a cluster as their peers know them: from the member list, or else from the logs. */
+/** The entries of the member list, each with what was collected about its member. */
+import { hasRepairs } from "../../evidence/access.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { eventsOf, lastEvent } from "../log-events.js";
 import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
+import { memberListIn } from "../../members/list-in-evidence.js";
 
 export interface Peer {
   /** Its peer address, or else its ID, where no source has its name. */
@@ -14,16 +15,26 @@ export interface Peer {
 }
 
 export function rosterOf(evidence: ClusterEvidence): Peer[] {
-  const entries = evidence.listed ?? entriesInLogs(evidence);
-  const listed = entries.map(({ id, name, isLearner, peerUrls: [url] }): Peer => {
-    const known = name || nameInSettings(evidence, url) || url?.replace(/^\w+:\/\//, "") || id;
+  const { source, members: entries = [] } = memberListIn(evidence) ?? {};
+  const listed = entries.map(({ id, name, isLearner = false, peerUrls: [url] }): Peer => {
+    const known = name || nameInSettings(evidence, url) || url?.replace(/^\w+:\/\//, "") || (id ?? "");
+    const unclaimed = evidence.members.filter((member) => !entries.some((entry) => entry.id === (member.id ?? "")));
+    // Members that were found have the names of their entries, also when they have lost their data.
+    const mayHaveName = (member: MemberEvidence): boolean => member.id === undefined || hasRepairs(evidence.access);
     const seen =
-      evidence.members.find((member) => member.id === id) ??
-      evidence.members.find((member) => member.id === undefined && member.name === known) ??
-      evidence.members.find((member) => isAt(member, url) && !entries.some((entry) => entry.id === member.id));
-    return { name: seen?.name ?? known, id, url, isLearner, seen: seen ?? { name: known } };
+      evidence.members.find((member) => id !== undefined && member.id === id) ??
+      unclaimed.find((member) => member.name === `${known}@${placeOf(url)?.host}`) ??
+      unclaimed.find((member) => member.name === known && mayHaveName(member)) ??
+      unclaimed.find((member) => isAt(member, url));
+    return {
+      name: seen?.name ?? known,
+      id: id ?? seen?.id,
+      url: url ?? (seen && urlOf(seen)),
+      isLearner,
+      seen: seen ?? { name: known },
+    };
   });
-  if (evidence.listed !== undefined) return listed;
+  if (source === "answer" || (source === "data" && evidence.access.canRepair === true)) return listed;
   const others = evidence.members.filter((member) => !listed.some(({ seen }) => seen === member));
   // Without a cluster file, an endpoint that gives no answer may lead to any member, or to none.
   const isMember = ({ id, log, host }: MemberEvidence): boolean =>
@@ -43,42 +54,6 @@ const peerOf = (seen: MemberEvidence): Peer => ({
   isLearner: seen.api?.state === "serving" && seen.api.isLearner,
   seen,
 });
-
-interface Entry {
-  readonly id: string;
-  readonly name: string;
-  readonly isLearner: boolean;
-  readonly peerUrls: readonly string[];
-}
-
-/** A log that lacks the start of its process names a peer only when a dial fails. */
-function entriesInLogs({ members }: ClusterEvidence): Entry[] {
-  const urls = new Map<string, string>();
-  const events = members.flatMap(({ log }) => log?.events ?? []);
-  for (const { kind, fields } of events) {
-    const { peer = "", url = "" } = fields;
-    const isMention = kind === "dial-failed" || kind === "vote-request";
-    if (kind === "peer-added" || (isMention && !urls.has(peer))) urls.set(peer, url);
-  }
-  for (const member of members) {
-    // A member that receives a snapshot removes all its peers, and adds them again.
-    const changes = new Map(
-      eventsOf(member, "peer-added", "peer-removed").map((one) => [one.fields["peer"], one.kind]),
-    );
-    for (const [peer = "", kind] of changes) if (kind === "peer-removed") urls.delete(peer);
-  }
-  const learners = learnersInLogs(members);
-  return [...urls].map(([id, url]) => ({ id, name: "", isLearner: learners.has(id), peerUrls: url ? [url] : [] }));
-}
-
-/** Raft logs each new configuration, with the IDs in decimal. */
-function learnersInLogs(members: readonly MemberEvidence[]): Set<string> {
-  const lists = members.flatMap((member) => lastEvent(member, "voters") ?? lastEvent(member, "learner-added") ?? []);
-  const newest = lists.toSorted((a, b) => (a.last ?? 0) - (b.last ?? 0)).at(-1);
-  const decimals = newest?.fields["learners"]?.match(/\d{1,20}/g) ?? [];
-  const ids = decimals.map((id) => BigInt(id).toString(16));
-  return new Set(newest?.kind === "learner-added" ? [newest.fields["peer"] ?? ""] : ids);
-}
 
 function nameInSettings({ members }: ClusterEvidence, url: string | undefined): string | undefined {
   const initial = members.flatMap(({ settings }) => initialMembers(settings?.["initial-cluster"]));

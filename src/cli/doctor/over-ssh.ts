@@ -1,0 +1,24 @@
+/** `doctor --ssh` without another name for the cluster: the hosts name it, as they do for a repair. */
+import { QuorateError } from "../../base/errors/errors.js";
+import { asFailure } from "../../data/backup/failure.js";
+import { doctor, type DoctorOptions, type Examination } from "../../library/inspect/doctor.js";
+import { changedSession } from "../connection/access.js";
+import type { Session } from "../session.js";
+import { contextOf } from "../world.js";
+import type { FixFlags } from "./fix.js";
+
+/** @returns undefined when the members cannot be asked in this way, so that their hosts are all there is to read */
+export async function examineOverSsh(
+  session: Session,
+  flags: FixFlags,
+  options: DoctorOptions,
+): Promise<Examination | undefined> {
+  const { ssh, unit, become, ...rest } = options;
+  const context = contextOf(changedSession(session, { access: { ...session.access, ssh, unit, become } }), flags);
+  const connection = await context.readConnection().catch(asFailure);
+  if (connection instanceof QuorateError || connection.canRepair !== true) return undefined;
+  // A runtime shows nothing of the machines around its containers.
+  const examination = await doctor(context, connection.workload === undefined ? rest : options);
+  const isUnanswered = examination.diagnosis.state === "not-examined" && (options.logs ?? []).length === 0;
+  return isUnanswered ? undefined : examination;
+}

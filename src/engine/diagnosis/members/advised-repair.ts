@@ -1,0 +1,87 @@
+/** The triage's choice as advice, for an operator who has quorate's repairs. Judges call it, and choose none. Pure. */
+import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
+import type { Remedy } from "../../../base/errors/remedy.js";
+import { isSuccessorOf } from "../../triage/triage.js";
+import { hasRepairs } from "../evidence/access.js";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
+import { lastingEnd } from "../judges/ending/runs.js";
+import { hasNothingLeft } from "../judges/ending/salvage.js";
+import { eventsOf } from "../judges/log-events.js";
+import { installedOf } from "../judges/of-observed.js";
+import { memberListIn } from "./list-in-evidence.js";
+import { isQuorumSupposed, triageOf, wreckIn } from "./wreck-in-evidence.js";
+
+const withoutQuorum: Remedy = onlyIf("they have no quorum", { kind: "recover" });
+
+/** What gives the members sound data again. `recover` takes one trouble after the other, so it fits wherever several are. */
+export function advisedRepair(evidence: ClusterEvidence): Remedy[] {
+  const choice = triageOf(evidence);
+  const [member = "", another] = choice.kind === "rebuild" ? choice.members : [];
+  if (choice.kind === "rebuild" && another === undefined && jobFor(member, evidence) === "rebuild")
+    return [{ kind: "replace-member", member }, ...(isQuorumSupposed(evidence) ? [withoutQuorum] : [])];
+  if (choice.kind === "restore") return [{ kind: "restore" }, ...fromRemains(evidence)];
+  if (choice.kind === "ask" && choice.question === "hosts") return askAboutHosts(choice.members, evidence);
+  return [{ kind: "recover", ...(choice.kind === "remove" && { gone: choice.members }) }];
+}
+
+/** `rebuild` replaces data that is wrong. `recover` also takes a member that is emptied, removed or a learner. */
+export function jobFor(name: string, evidence: ClusterEvidence): "rebuild" | "recover" {
+  const { state, seat } = wreckIn(evidence).members.find((member) => member.name === name) ?? {};
+  const seen = evidence.members.find((member) => member.name === name) ?? { name };
+  const { clusterId, api } = seen;
+  if (installedOf(seen)?.lacksLog === true && lastingEnd(seen) === undefined) return "recover";
+  const isOfThisCluster = clusterId === memberListIn(evidence)?.clusterId && api?.state !== "serving";
+  return seat === "voter" && (state === "damaged" || (state === "other-history" && !isOfThisCluster))
+    ? "rebuild"
+    : "recover";
+}
+
+function fromRemains({ members }: ClusterEvidence): Remedy[] {
+  const mayBeMended = members.some(
+    (member) => member.data?.files?.damage?.part === "database" && !hasNothingLeft(member),
+  );
+  if (!mayBeMended) return [];
+  return [onlyIf("there is no backup", byHand`${quorate("recover")} tries to save keys from the damaged databases`)];
+}
+
+/** Only the operator knows how these hosts are reached, or that they will not return. */
+function askAboutHosts(names: readonly string[], evidence: ClusterEvidence): Remedy[] {
+  const { hasQuorum, bestCopy, members } = wreckIn(evidence);
+  const hosts = `the ${names.length === 1 ? "host" : "hosts"} of ${namesText(names)}`;
+  const canGoOn = hasQuorum || bestCopy !== undefined || members.some(({ isUnread }) => isUnread === true);
+  const without: Remedy[] = canGoOn ? [{ kind: "recover", gone: names }] : [];
+  const isSucceeded = (name: string): boolean => members.some((member) => isSuccessorOf(member.name, name));
+  if (canGoOn && names.every(isSucceeded)) return without;
+  const ifGone = without.map((remedy) => onlyIf(`${names.length === 1 ? "it is" : "they are"} gone for good`, remedy));
+  const asked = evidence.members.filter(({ name }) => names.includes(name));
+  const couldBeNamed = evidence.access.kind !== "cluster-file" && evidence.statefulSet === undefined;
+  if (!couldBeNamed || (asked.length > 0 && asked.every(({ host }) => host !== undefined)))
+    return [byHand`bring ${hosts} back`, ...ifGone];
+  const everyHost = withBlank(command("quorate", "doctor", "--ssh", "HOST"));
+  return [byHand`so that quorate reaches ${hosts}, run ${everyHost} with --ssh for every host`, ...ifGone];
+}
+
+/** A judge knows only its own member. A start does not help one that the triage gives other data, or cannot reach. */
+export function withTriage(remedies: readonly Remedy[], evidence: ClusterEvidence): readonly Remedy[] {
+  const [first] = remedies;
+  if (first?.kind !== "start" || !hasRepairs(evidence.access)) return remedies;
+  const choice = triageOf(evidence);
+  const areNamed = "members" in choice && first.members.some((name) => choice.members.includes(name));
+  const isOfFound = evidence.access.kind !== "cluster-file";
+  const isUseless =
+    ["recover", "restore", "read"].includes(choice.kind) ||
+    (areNamed && (choice.kind === "rebuild" || (choice.kind === "ask" && isOfFound)));
+  return isUseless && hasServed(evidence) ? advisedRepair(evidence) : remedies;
+}
+
+/** A cluster that has never served has lost nothing. */
+export function hasServed(evidence: ClusterEvidence): boolean {
+  const { lastBackup, members } = evidence;
+  const hasLeftTraces = (member: MemberEvidence): boolean =>
+    eventsOf(member, "ready").length > 0 ||
+    installedOf(member)?.isMarked === true ||
+    member.api?.state === "serving" ||
+    member.compared?.hasOwnCluster === true ||
+    (member.data?.files?.hasKeys ?? member.data?.files?.damage?.part === "database");
+  return lastBackup !== undefined || members.some(hasLeftTraces);
+}

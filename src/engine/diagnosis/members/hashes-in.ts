@@ -1,0 +1,25 @@
+/** Which members have the same data, by the hashes in the evidence. Pure. */
+import { judgeHashes, type HashComparison, type MemberHash } from "../../observe/hashes.js";
+import type { StatusEvidence } from "../evidence/api-evidence.js";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
+
+export function hashesIn({ members, listed }: ClusterEvidence): HashComparison {
+  const voters = members.filter(({ id }) => listed?.some((one) => one.id === id && !one.isLearner) ?? true);
+  const hashOf = ({ api }: MemberEvidence): StatusEvidence["hash"] => (api?.state === "serving" ? api.hash : undefined);
+  const first = voters.find((member) => hashOf(member) !== undefined);
+  const revision = first && hashOf(first)?.revision;
+  const hashes = voters.map((member): MemberHash => {
+    const found = hashOf(member);
+    const isComparable = found !== undefined && found.revision === revision && member.clusterId === first?.clusterId;
+    return {
+      name: member.name,
+      url: member.api?.url ?? "",
+      memberId: member.id,
+      version: member.version,
+      hash: isComparable ? found.hash : undefined,
+      compactRevision: isComparable ? BigInt(found.compactRevision) : undefined,
+      why: undefined,
+    };
+  });
+  return judgeHashes(revision === undefined ? undefined : BigInt(revision), hashes);
+}

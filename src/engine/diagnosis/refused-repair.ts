@@ -1,0 +1,26 @@
+/** doctor advises no command whose plan is refused, and names the obstacle in its place. Pure. */
+import { byHand } from "../../base/errors/advice.js";
+import type { Remedy } from "../../base/errors/remedy.js";
+import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
+
+const ofData: readonly Remedy["kind"][] = ["replace-member", "add-member", "promote-member", "recover", "restore"];
+
+/** By the kind of a repair: the remedies that become its command. The commands of the others are the platform's. */
+const remediesOf: ReadonlyMap<string, readonly Remedy["kind"][]> = new Map([
+  ...["start", "rebuild", "promote", "recover", "restore"].map((kind) => [kind, ofData] as const),
+  ["remove", ["remove-member", "recover"]],
+  ["recover-space", ["recover-space"]],
+  ["shrink", ["compact", "defragment"]],
+]);
+
+export function withoutRefused(remedies: readonly Remedy[], { refusal }: ClusterEvidence): readonly Remedy[] {
+  const isRefused = ({ kind }: Remedy): boolean => remediesOf.get(refusal?.repair ?? "")?.includes(kind) === true;
+  const first = remedies.find(isRefused);
+  if (refusal === undefined || first === undefined) return remedies;
+  const obstacle: Remedy = {
+    ...byHand`remove what keeps quorate from this repair (${refusal.message}): ${refusal.next}`,
+    if: first.if,
+    otherwise: first.otherwise,
+  };
+  return remedies.flatMap((remedy) => (remedy === first ? obstacle : isRefused(remedy) ? [] : remedy));
+}

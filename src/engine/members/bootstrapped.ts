@@ -1,0 +1,71 @@
+/**
+ * etcd bootstraps a new cluster when it starts on an empty directory, and derives the IDs from its settings. So the new
+ * cluster may have the IDs and even the members of the real one, and only another source can show what it is. Pure.
+ */
+import { clusterIdOf } from "../../adapters/etcd/identity.js";
+import type { MemberList } from "../../cluster-file/member-list.js";
+import { skippedTerms, wasBroughtIn } from "../../data/lineage/compare.js";
+
+/** What etcd advertises when its settings have no peer URL. */
+export const defaultPeerUrl = "http://localhost:2380";
+
+/** Whether the data with this list has begun empty, in place of the cluster of which other lists tell. */
+export const hasBootstrapped = (list: MemberList, all: readonly MemberList[]): boolean =>
+  witnessesAgainst(list, all).length > 0;
+
+/** @returns the lists that show an earlier life of these members */
+export function witnessesAgainst(list: MemberList, all: readonly MemberList[]): MemberList[] {
+  if (!looksNew(list)) return [];
+  const together = answeringWith(list, all);
+  return all.filter((other) => !together.includes(other) && showsEarlierLife(other, list, together));
+}
+
+/** The answers with the same leader, this one included. Members that have each bootstrapped alone may share all IDs. */
+export function answeringWith(list: MemberList, all: readonly MemberList[]): MemberList[] {
+  if (list.leaderId === undefined || list.members.length === 1) return [list];
+  const isAlike = ({ clusterId, leaderId, members }: MemberList): boolean =>
+    clusterId === list.clusterId && leaderId === list.leaderId && members.length > 1;
+  return [list, ...all.filter((other) => other !== list && isAlike(other))];
+}
+
+export const shareMember = (one: MemberList, other: MemberList): boolean =>
+  one.members.some(({ name, peerUrls }) =>
+    other.members.some(
+      (entry) => (name !== "" && entry.name === name) || entry.peerUrls.some((url) => peerUrls.includes(url)),
+    ),
+  );
+
+const hasKeysIn = ({ revision, hasKeys }: MemberList): boolean | undefined =>
+  hasKeys ?? (revision === undefined ? undefined : revision > 1);
+
+/** Its members have never changed, and neither a restore nor a recovery has made its data. */
+function looksNew({ source, clusterId, members, revision, index, term = 0 }: MemberList): boolean {
+  const ids = members.flatMap(({ id = "" }) => (/^[\da-f]{1,16}$/.test(id) ? id : []));
+  if ((source !== "answer" && source !== "data") || clusterId !== clusterIdOf(ids)) return false;
+  const isRestored =
+    revision !== undefined &&
+    index !== undefined &&
+    wasBroughtIn({ revision: BigInt(Math.round(revision)), raftIndex: BigInt(Math.round(index)) }, undefined);
+  return !isRestored && term < skippedTerms;
+}
+
+function showsEarlierLife(other: MemberList, list: MemberList, together: readonly MemberList[]): boolean {
+  if (!shareMember(list, other)) return false;
+  const isLarger = other.members.length > list.members.length;
+  // No peer can have reached a member at that URL.
+  if (isLarger && isAtDefault(list) && !isAtDefault(other)) return true;
+  if (together.every((one) => hasKeysIn(one) === false))
+    return hasKeysIn(other) ?? (isLarger && other.source === "record");
+  if (other.revision === undefined || list.revision === undefined)
+    return isLarger && hasKeysIn(other) === true && (other.index ?? 0) > (list.index ?? Infinity);
+  // A follower may lag, but within one history nobody is ahead of the leader.
+  const hasLeader = together.some(({ memberId }) => memberId !== undefined && memberId === list.leaderId);
+  const isApart = other.clusterId !== list.clusterId || (isLarger && list.members.length === 1);
+  // For a moment, a leader that is cut off does not know that the others have elected another.
+  const isLedBySuccessor = other.leaderId !== undefined;
+  const reached = Math.max(...together.map(({ revision = 0 }) => revision));
+  return (isApart || (hasLeader && !isLedBySuccessor)) && reached < other.revision;
+}
+
+const isAtDefault = ({ members }: MemberList): boolean =>
+  members.some(({ peerUrls }) => peerUrls.includes(defaultPeerUrl));

@@ -1,0 +1,127 @@
+/**
+ * The one choice of a repair, for doctor, `recover`, the page and healing. They differ only in how much they have read
+ * of the members. Why a member is in its state, and what a person must do first, is for the judges to say. Pure.
+ */
+import { quorumOf } from "../observe/quorum.js";
+
+export const memberStates = [
+  /** It follows the cluster's leader. */
+  "serving",
+  /** It runs on sound data, and knows no leader or does not answer. */
+  "waiting",
+  /** It does not run, and its data is sound. */
+  "stopped",
+  "damaged",
+  /** It has no data, or has bootstrapped an empty cluster since it lost it. */
+  "empty",
+  /** Its data is that of another cluster, of another member, or of a member that was removed. */
+  "other-history",
+  /** The operator says that its host is switched off or destroyed. */
+  "gone",
+  /** It does not serve, and quorate has no way to its files. */
+  "unreached",
+  /** It does not serve, and its files are yet to be read. */
+  "unread",
+] as const;
+
+export type MemberState = (typeof memberStates)[number];
+
+export interface TriagedMember {
+  readonly name: string;
+  readonly state: MemberState;
+  /** Its entry in the member list. none: it belongs to the cluster, and is not listed. */
+  readonly seat: "voter" | "learner" | "none";
+  /** It was added, and has never started. */
+  readonly isUnstarted?: boolean | undefined;
+  /** Its state is known from its log or its process. Its files may hold a copy, and were not read. */
+  readonly isUnread?: boolean | undefined;
+}
+
+export interface Wreck {
+  readonly members: readonly TriagedMember[];
+  /** Members with the cluster's history have a leader. */
+  readonly hasQuorum: boolean;
+  /** The first in the ranking of `judgeCopies`, and the highest revision that its database and WAL may reach. */
+  readonly bestCopy?: { readonly name: string; readonly mostRevision?: number | undefined } | undefined;
+  /** Two sides may each have writes that the other lacks. */
+  readonly isForked?: boolean | undefined;
+  /** A start of the sound members would lose committed entries, or elect no leader. */
+  readonly isRestartUnsafe?: boolean | undefined;
+  /** The newest one. Its revision is given only if it is of the same history as the copies. */
+  readonly backup?: { readonly revision?: number | undefined } | undefined;
+}
+
+export type Triage =
+  | { readonly kind: "nothing" }
+  /**
+   * wait: they run on sound data and are enough for a quorum, so the fault lies between them. read: their files decide
+   * between a recovery and a restore. The members of a rebuild are in the order in which it takes them.
+   */
+  | { readonly kind: "start" | "rebuild" | "remove" | "wait" | "read"; readonly members: readonly string[] }
+  | { readonly kind: "recover"; readonly survivor: string }
+  /** no-copy: no member has data to continue from. newer-backup: the backup has more than the best of them. */
+  | { readonly kind: "restore"; readonly why: "no-copy" | "newer-backup" }
+  /** hosts: whether those of these members are gone, or how they are reached. history: which side of a fork is kept. */
+  | { readonly kind: "ask"; readonly question: "hosts" | "history"; readonly members: readonly string[] };
+
+export function triage(wreck: Wreck): Triage {
+  if (wreck.isForked === true) return { kind: "ask", question: "history", members: [] };
+  return wreck.hasQuorum ? withQuorum(wreck.members) : withoutQuorum(wreck);
+}
+
+const namesIn = (members: readonly TriagedMember[], ...states: readonly MemberState[]): string[] =>
+  members.filter(({ state }) => states.includes(state)).map(({ name }) => name);
+
+function withQuorum(members: readonly TriagedMember[]): Triage {
+  const surplus = members.filter(isSurplus).map(({ name }) => name);
+  if (surplus.length > 0) return { kind: "remove", members: surplus };
+  const unreached = namesIn(
+    members.filter(({ seat }) => seat !== "none"),
+    "unreached",
+  );
+  const broken = members.filter(needsRebuild);
+  const stopped = namesIn(
+    members.filter((member) => !broken.includes(member)),
+    "stopped",
+    "unread",
+  );
+  const succeeded = unreached.filter((name) => broken.some((one) => isSuccessorOf(one.name, name)));
+  // A successor would be one more voter beside the dead one, and etcd may refuse it.
+  if (succeeded.length > 0) return { kind: "ask", question: "hosts", members: succeeded };
+  // etcd may take no new member while it misses a voter.
+  if (stopped.length > 0) return { kind: "start", members: stopped };
+  // etcd allows one learner at a time, so that one comes first.
+  const inTurn = broken.toSorted((a, b) => Number(b.seat === "learner") - Number(a.seat === "learner"));
+  if (inTurn.length > 0) return { kind: "rebuild", members: inTurn.map(({ name }) => name) };
+  return unreached.length > 0 ? { kind: "ask", question: "hosts", members: unreached } : { kind: "nothing" };
+}
+
+/** A listed member whose name is in use on another host is called NAME@HOST. */
+export const isSuccessorOf = (name: string, predecessor: string): boolean => predecessor.startsWith(`${name}@`);
+
+/** A learner that has never started has no data and no vote, so nobody has to vouch for its host. */
+function isSurplus({ state, seat, isUnstarted }: TriagedMember): boolean {
+  if (state === "gone") return seat !== "none";
+  return state === "unreached" && seat === "learner" && isUnstarted === true;
+}
+
+function needsRebuild({ state, seat }: TriagedMember): boolean {
+  if (state === "gone" || state === "unreached") return false;
+  return seat !== "voter" || state === "damaged" || state === "empty" || state === "other-history";
+}
+
+function withoutQuorum({ members, bestCopy, backup, isRestartUnsafe = false }: Wreck): Triage {
+  const voters = members.filter(({ seat }) => seat === "voter");
+  const running = namesIn(voters, "serving", "waiting");
+  // The job that starts a member reads its files first, and asks for this choice again.
+  const startable = namesIn(voters, "stopped", "unread");
+  if (!isRestartUnsafe && running.length + startable.length >= quorumOf(voters.length))
+    return startable.length > 0 ? { kind: "start", members: startable } : { kind: "wait", members: running };
+  const unreached = namesIn(voters, "unreached");
+  if (unreached.length > 0) return { kind: "ask", question: "hosts", members: unreached };
+  const isBehindBackup = (bestCopy?.mostRevision ?? Infinity) < (backup?.revision ?? 0);
+  if (bestCopy !== undefined && !isBehindBackup) return { kind: "recover", survivor: bestCopy.name };
+  const unread = members.filter(({ state, isUnread }) => state === "unread" || isUnread === true);
+  if (unread.length > 0) return { kind: "read", members: unread.map(({ name }) => name) };
+  return { kind: "restore", why: bestCopy === undefined ? "no-copy" : "newer-backup" };
+}
