@@ -1,4 +1,6 @@
 /** A member that was found on a machine → its place, its addresses and its data. Pure. */
+import { isIP } from "node:net";
+import type { Url } from "../../cluster-file/resolve/endpoint.js";
 import { isAnyAddress } from "../../cluster-file/any-address.js";
 import type { MachineMember } from "../../cluster-file/machines.js";
 import type { MachinePlace } from "../../cluster-file/place.js";
@@ -84,7 +86,7 @@ function clientUrlOf(found: FoundMember): string | undefined {
   const { ownNetwork, published = {} } = member.container ?? {};
   // A container may get another address at each start.
   const reached = clientUrlsOf(found).filter(({ host }) => host !== ownNetwork?.address);
-  const [peer] = dialable(urlsIn(writtenPeerUrl(member)));
+  const peer = dialable(urlsIn(writtenPeerUrl(member)))[0] ?? advertisedAsOwn(found);
   const atPeerAddress = urlsIn(valueOf(member.flags, "listen-client-urls")).flatMap((url) => {
     const port = ownNetwork === undefined ? url.port : published[url.port]?.port;
     return peer === undefined || port === undefined || !isAnyAddress(url.host)
@@ -92,6 +94,13 @@ function clientUrlOf(found: FoundMember): string | undefined {
       : [{ ...url, host: peer.host, port }];
   });
   return [...dialable(reached), ...atPeerAddress, ...reached].map(urlText)[0];
+}
+
+/** Of several advertised URLs one may be a balancer's, and so may an address that the host does not have. */
+function advertisedAsOwn({ member, observed }: FoundMember): Url | undefined {
+  const advertised = dialable(urlsIn(valueOf(member.flags, "advertise-client-urls")));
+  const [only] = advertised.length === 1 ? advertised.filter(({ host }) => isIP(host) === 0) : [];
+  return advertised.find(({ host }) => observed.addresses.includes(host)) ?? only;
 }
 
 /** The user in a container is not the unit's, and shows only by the data. */

@@ -1,5 +1,6 @@
 /** Where a member of this machine is asked, and with which of its own files. Pure. */
 import type { X509Certificate } from "node:crypto";
+import { isIP } from "node:net";
 import { posix } from "node:path";
 import { isAnyAddress, isLoopback } from "../../cluster-file/address.js";
 import type { ConnectionRequest } from "../../cluster-file/connection-to.js";
@@ -49,16 +50,24 @@ export const clientUrlsOf = (found: FoundMember): Url[] =>
   found.member.container?.ownNetwork === undefined ? urlsOfProcess(found.member) : urlsOfContainer(found);
 
 /** An advertised URL is in the certificate, but may also be that of a balancer or another machine. */
-function urlsOfProcess({ flags }: DiscoveredMember): Url[] {
+function urlsOfProcess(member: DiscoveredMember): Url[] {
+  const { flags } = member;
   const bound = urlsIn(valueOf(flags, "listen-client-urls") ?? usualUrls["listen-client-urls"]);
   const isBound = (url: Url): boolean =>
     bound.some(({ scheme, host, port }) => {
-      const isSameHost = host === url.host || (isAnyAddress(host) && scheme === "https");
+      const isSameHost = host === url.host || (scheme === "https" && !isCertifiedAt(host, member));
       return scheme === url.scheme && port === url.port && isSameHost;
     });
   const advertised = urlsIn(valueOf(flags, "advertise-client-urls")).filter(isBound);
   const listeners = bound.map((url) => (isAnyAddress(url.host) ? { ...url, host: "127.0.0.1" } : url));
   return [...advertised, ...listeners].filter(({ scheme }) => scheme === "http" || scheme === "https");
+}
+
+/** etcd listens only on addresses, and its certificate may have only names. One that was not read may have any. */
+function isCertifiedAt(address: string, member: DiscoveredMember): boolean {
+  const leaf = leafOf(member, "client");
+  if (isAnyAddress(address)) return false;
+  return leaf === undefined || isLoopback(address) || isIP(address) === 0 || leaf.checkIP(address) !== undefined;
 }
 
 /** The host's own ports and loopback may be another etcd's, so only what leads into the container counts. */

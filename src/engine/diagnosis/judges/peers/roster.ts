@@ -1,4 +1,6 @@
 /** The entries of the member list, each with what was collected about its member. */
+import { isLoopback } from "../../../../cluster-file/address.js";
+import { defaultPeerUrl } from "../../../members/bootstrapped.js";
 import { hasRepairs } from "../../evidence/access.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
@@ -45,7 +47,13 @@ export function rosterOf(evidence: ClusterEvidence): Peer[] {
 const urlOf = ({ settings }: MemberEvidence): string | undefined =>
   settings?.["initial-advertise-peer-urls"]?.split(",")[0];
 
-const isAt = (member: MemberEvidence, url: string | undefined): boolean => url !== undefined && urlOf(member) === url;
+/** A member whose settings have no peer URL is on the host that it tells its clients. */
+function isAt(member: MemberEvidence, url: string | undefined): boolean {
+  if (url === undefined || urlOf(member) === url) return url !== undefined;
+  const host = placeOf(member.settings?.["advertise-client-urls"]?.split(",")[0])?.host;
+  const isWritten = (urlOf(member) ?? defaultPeerUrl) !== defaultPeerUrl;
+  return !isWritten && host !== undefined && !isLoopback(host) && host === placeOf(url)?.host;
+}
 
 const peerOf = (seen: MemberEvidence): Peer => ({
   name: seen.name,
