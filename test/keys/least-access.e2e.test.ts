@@ -44,7 +44,7 @@ test("a restored directory, which names no version, is verified with the one rel
   const release = { sources: ["given"], from: etcdFolder(version) };
   writeFileSync(
     join(etcd.folder, "given.yaml"),
-    JSON.stringify({ name: "given", hosts: "local", members: { a: "127.0.0.1" }, release }),
+    JSON.stringify({ name: "given", hosts: "local", "allow-single": true, members: { a: "127.0.0.1" }, release }),
   );
   await run("restore --snapshot a.db --to-dir made --initial-cluster a=http://127.0.0.1:2");
   const { code, out, err } = await run("backup verify --snapshot made/a --skip-hash-check -f given.yaml");
