@@ -1,4 +1,4 @@
-/** The only member has a new address, and no other member can change its entry in the member list. */
+/** Members have new addresses, and no other member can change their entries in the member list. */
 import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
@@ -46,4 +46,17 @@ test("one that serves under its old peer URL is not healthy", () => {
 
 test.each([old, "http://a.example.org:2380", "http://localhost:2380"])("%s is no sign of a new address", (url) => {
   expect(advertising(url).findings).toEqual([]);
+});
+
+test("where all of three may have new addresses, the steps have certificates, the newest data and a new list", () => {
+  const settings = {
+    "initial-cluster": `a=${old},b=http://10.0.0.2:2380,c=http://10.0.0.3:2380`,
+    "peer-cert-file": "/a.crt",
+  };
+  const log = logOf({ kind: "address-not-local", fields: { address: "10.0.0.1" } });
+  const { steps = [] } =
+    diagnose({ at: 0, access, sources: [], members: [{ name: "a", settings, log }] }).findings[0] ?? {};
+  const text = steps.flatMap((step) => (step.if?.endsWith("have a quorum") === true ? [] : step.text)).join("; ");
+  expect(text).toMatch(/subjectAltName.*stop every member.*highest revision.*--to-dir.*start every member$/);
+  expect(text).not.toContain("member update");
 });

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { grpcBalancer } from "../support/grpc-balancer.js";
+import { httpStatus } from "../support/http-status.js";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
 import { until } from "../support/until.js";
 
@@ -27,14 +28,14 @@ afterAll(() => etcd.remove());
 const urlOf = (index: number): string => etcd.members[index]?.clientUrl ?? "";
 const atFirst: RealEtcd["etcdctl"] = (...args) => etcd.etcdctl(`--endpoints=${urlOf(0)}`, ...args);
 
-function recover(endpoints: readonly string[], ...args: string[]): Promise<{ code: unknown; text: string }> {
+const recover = (endpoints: readonly string[], ...args: string[]): ReturnType<typeof quorate> =>
+  quorate("recover", "--endpoints", endpoints.join(), ...args);
+
+function quorate(...args: string[]): Promise<{ code: unknown; text: string }> {
   const options = { cwd: etcd.folder, env: { HOME: etcd.folder, QUORATE_FIND: "off" } };
   return new Promise((resolve) => {
-    execFile(
-      process.execPath,
-      [main, "recover", "--endpoints", endpoints.join(), ...args],
-      options,
-      (error, out, err) => resolve({ code: error?.code ?? 0, text: `${err}${out}`.replaceAll(/\s+/g, " ") }),
+    execFile(process.execPath, [main, ...args], options, (error, out, err) =>
+      resolve({ code: error?.code ?? 0, text: `${err}${out}`.replaceAll(/\s+/g, " ") }),
     );
   });
 }
@@ -110,4 +111,24 @@ test("without a quorum the refusal asks for the hosts", async () => {
   const { code, text } = await recover([urlOf(0), urlOf(1)], "--gone", "m2", ...consent);
   expect(code).toBe(1);
   expect(text).toMatch(/E_NO_QUORUM.*--ssh/);
+});
+
+test("doctor leaves a learner that runs and cannot join, and --fix removes it once it has stopped", async () => {
+  const other = await realEtcd({ version: "3.4.23", tls: false });
+  const endpoints = `--endpoints=${other.members[0]?.clientUrl}`;
+  try {
+    const late = await other.newcomer("late");
+    await other.etcdctl(endpoints, "member", "add", "late", "--learner", `--peer-urls=${late.peerUrl}`);
+    late.start(["--initial-cluster-state=new"]);
+    await until(async () => (await httpStatus(`${late.peerUrl}/members`, undefined)) === 200);
+    expect((await quorate("doctor", endpoints, "--fix", "--yes")).text).toContain(
+      `runs at ${late.peerUrl}, but has not joined`,
+    );
+    await late.kill();
+    const { code, text } = await quorate("doctor", endpoints, "--fix", "--yes");
+    expect(code, text).toBe(0);
+    expect((await other.etcdctl(endpoints, "member", "list")).stdout).toMatch(/^\w+, started, m1, .*\n$/);
+  } finally {
+    await other.remove();
+  }
 });

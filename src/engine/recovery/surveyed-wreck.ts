@@ -1,5 +1,6 @@
 /** The members' states as the survey of their files shows them, for the triage. Pure. */
 import { promotedBy } from "../../adapters/etcd/wal/member-changes.js";
+import { addressIn } from "../../cluster-file/any-address.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { isUsable, type Damage } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
@@ -129,11 +130,22 @@ export function whyNoRestart(
   situation: Situation,
   candidates: readonly Salvageable[],
   voters: readonly Voter[],
-): "too-few" | "no-election" | "incomplete" | undefined {
+): "too-few" | "moved" | "no-election" | "incomplete" | undefined {
   const sound = soundVoters(candidates, voters);
   if (sound.length < quorumOf(voters.length)) return "too-few";
+  if (sound.filter((one) => !hasMoved(situation, one, voters)).length < quorumOf(voters.length)) return "moved";
   if (!canElect(situation, sound, voters)) return "no-election";
   return sound.some((one) => one === completeAmong(candidates)) ? undefined : "incomplete";
+}
+
+/** Its owner has given it another peer URL, and its peers dial an IP address that its host no longer has. */
+function hasMoved({ spec, observation }: Situation, { name, id }: Salvageable, voters: readonly Voter[]): boolean {
+  const voter = voters.find((one) => one.id === id);
+  const own = spec.members.find((member) => member.name === name)?.peer.address;
+  const addresses = reachableHost(observation, name)?.addresses ?? [];
+  if (!wasFound(spec) || voters.length === 1 || voter?.answers !== false || addresses.length === 0) return false;
+  const dialled = voter.peerUrls.map((url) => addressIn(url).host);
+  return dialled.every((host) => /^[\d.]+$|:/.test(host) && host !== own && !addresses.includes(host));
 }
 
 /**

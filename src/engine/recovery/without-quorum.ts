@@ -80,6 +80,7 @@ function recovery(
   const lost = objections.length > 0 ? "The quorum may be lost." : "The quorum is lost.";
   const behind = {
     "too-few": "",
+    moved: " The member list has addresses that their hosts no longer have.",
     "no-election": " Their logs do not yet count one of them as a voter.",
     incomplete: ` They lack committed entries that ${first.name} has.`,
   }[whyNoRestart(situation, candidates, voters) ?? "too-few"];

@@ -199,6 +199,7 @@ const member = object({
   compared: compared.optional(),
   isUnexpected: flag.optional(),
   issuers: z.array(certificate).optional(),
+  peerPortAnswers: flag.optional(),
   peerTlsError: text.optional(),
   api: api.optional(),
   lost: text.optional(),

@@ -45,14 +45,22 @@ export async function examineMembers(
   const sources = members.flatMap((member, index) => reportsOn(member, samples[index]));
   if (options.signal?.aborted === true) return { members, sources };
   // These come after the samples, which would otherwise show their load.
-  const [hashes, usage, rewrites, probed] = await Promise.all([
+  const [hashes, usage, rewrites, probed, unjoined] = await Promise.all([
     options.hashes === false ? undefined : readHashes(sampled, world, deadlineMs),
     options.usage === false ? undefined : readUsage(sampled, world, deadlineMs),
     options.usage === false ? undefined : readRewrites(sampled, world, deadlineMs),
     Promise.all(members.map((member) => withPorts(member, peerToDial(connection, evidence, member), world))),
+    Promise.all(members.map((member) => runsWithoutJoining(evidence, member, world))),
   ]);
   const asked = await Promise.all(
-    probed.map((member) => withLoss(member, member.lost ?? usage?.lost?.[member.name], world, deadlineMs)),
+    probed.map((member, index) =>
+      withLoss(
+        { ...member, peerPortAnswers: unjoined[index] },
+        member.lost ?? usage?.lost?.[member.name],
+        world,
+        deadlineMs,
+      ),
+    ),
   );
   return {
     members: asked.map((member) => withStatus(member, { hash: hashes?.byMember.get(member.name), rewrites })),
@@ -66,8 +74,8 @@ export function withDetails(evidence: ClusterEvidence, details: Details): Cluste
   const members = evidence.members.map((member): MemberEvidence => {
     const detailed = details.members.find(({ name }) => name === member.name);
     if (detailed === undefined) return member;
-    const { metrics, served, lost } = detailed;
-    const known = { ...member, metrics, served, lost, settings: member.settings ?? detailed.settings };
+    const { metrics, served, lost, peerPortAnswers } = detailed;
+    const known = { ...member, metrics, served, lost, peerPortAnswers, settings: member.settings ?? detailed.settings };
     if (member.api?.state !== "serving" || detailed.api?.state !== "serving") return known;
     const { read, connectedTo } = member.api;
     return {
@@ -108,6 +116,21 @@ function peerToDial(connection: Connection, { listed }: ClusterEvidence, member:
   const isDirect = listed?.some(({ id, clientUrls }) => id === member.id && clientUrls.includes(urlOf(member) ?? ""));
   if (specBehind(connection) === undefined && isDirect !== true) return undefined;
   return connection.members.find(({ name }) => name === member.name)?.peer?.url;
+}
+
+/** A member that has never joined has no client URL, so only its peer port can show that it runs. */
+async function runsWithoutJoining(
+  { listed = [], members }: ClusterEvidence,
+  { id }: MemberEvidence,
+  { cluster }: ConnectionWorld,
+): Promise<true | undefined> {
+  const [url = ""] = listed.find((entry) => entry.id === id && entry.clientUrls.length === 0)?.peerUrls ?? [];
+  const isDirect = members.some((one) =>
+    listed.some((entry) => entry.id === one.id && entry.clientUrls.includes(urlOf(one) ?? "")),
+  );
+  if (!isDirect || !/^https?:/.test(url)) return undefined;
+  // A listener that refuses this machine's certificate runs too.
+  return (await cluster.peerServes(url, portMs)) || cluster.peerTlsError?.(url) !== undefined || undefined;
 }
 
 async function withPorts(

@@ -141,6 +141,8 @@ export interface MemberEvidence {
   readonly isUnexpected?: boolean | undefined;
   /** Unless it serves: those of quorate's CAs that may have issued its certificate. */
   readonly issuers?: readonly CertificateEvidence[] | undefined;
+  /** It is listed and has never joined, but something answers at its peer URL. */
+  readonly peerPortAnswers?: boolean | undefined;
   /** Why quorate's last TLS handshake with its peer port failed. */
   readonly peerTlsError?: string | undefined;
 }

@@ -49,9 +49,9 @@ function askAboutHosts(names: readonly string[], evidence: ClusterEvidence): Rem
   const { hasQuorum, bestCopy, members } = wreckIn(evidence);
   const hosts = `the ${names.length === 1 ? "host" : "hosts"} of ${namesText(names)}`;
   const canGoOn = hasQuorum || bestCopy !== undefined || members.some(({ isUnread }) => isUnread === true);
-  const without: Remedy[] = canGoOn ? [{ kind: "recover", gone: names }] : [];
+  const without: Remedy[] = [{ kind: canGoOn ? "recover" : "restore", gone: names }];
   const isSucceeded = (name: string): boolean => members.some((member) => isSuccessorOf(member.name, name));
-  if (canGoOn && names.every(isSucceeded)) return without;
+  if (names.every(isSucceeded)) return without;
   const ifGone = without.map((remedy) => onlyIf(`${names.length === 1 ? "it is" : "they are"} gone for good`, remedy));
   const asked = evidence.members.filter(({ name }) => names.includes(name));
   const couldBeNamed = evidence.access.kind !== "cluster-file" && evidence.statefulSet === undefined;

@@ -2,9 +2,10 @@ import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { votersIn } from "../../members/list-in-evidence.js";
 import { installedOf } from "../of-observed.js";
+import { withNewMemberList } from "../setup/new-member-list.js";
 import { idleHostOf, startAgain } from "./cleared.js";
 import type { Ended, Ending, Reason } from "./ending.js";
-import { foundersOf } from "./others.js";
+import { foundersOf, othersOf } from "./others.js";
 import { platformOf } from "../../site-of.js";
 
 const forGood = "its address has changed for good";
@@ -24,11 +25,11 @@ export const addressNotLocal: Ending = {
     const voters = votersIn(evidence) ?? foundersOf(member).length;
     const update: Remedy = { kind: "set-peer-urls", member: name, ...(voters === 1 && { isAlone: true }) };
     const moved: Remedy[] = [
-      ...(voters === 1 ? [] : [update]),
       ...(hasTls ? [{ kind: "add-certificate-address", member: name } as const] : []),
       { kind: "change-settings", members: [name], change: `replace ${address} by the new address in every URL` },
     ];
     const isOwnFile = evidence.access.kind === "cluster-file" && platformOf(evidence).keeps === undefined;
+    const others = voters === 1 || isOwnFile ? "none" : othersOf(evidence, member);
     const change = isOwnFile ? [byHand`write the new address of ${name} in the cluster file`] : moved;
     return {
       clause: `its host does not have the address ${address}`,
@@ -40,15 +41,23 @@ export const addressNotLocal: Ending = {
           ? [onlyIf("its URL has a name, such as localhost", byHand`make that name resolve to an address of the host`)]
           : []),
         onlyIf("the host can have that address again", byHand`give it back: see ${command("ip", "address")} there`),
+        ...(others === "quorum" ? [onlyIf(forGood, update)] : []),
+        ...(others === "unknown" ? [onlyIf(`${forGood} and the others have a quorum`, update)] : []),
         ...change.map((remedy) => onlyIf(forGood, remedy)),
         start,
         ...(voters === 1 && !isOwnFile ? [onlyIf(forGood, update)] : []),
+        ...(others === "unknown" || others === "no-quorum" ? withoutQuorum(ended) : []),
       ],
       prevent: "give the hosts fixed addresses, and in a container listen at 0.0.0.0",
       restoreIsUseless: true,
     };
   },
 };
+
+const withoutQuorum = ({ evidence }: Ended): Remedy[] =>
+  [byHand`make the same changes for each member that has a new address`, ...withNewMemberList(evidence, undefined)].map(
+    (remedy) => onlyIf(`${forGood} and the others have no quorum`, remedy),
+  );
 
 const isBack = ({ member: { name }, start }: Ended, address: string): Reason => ({
   clause: `its host did not have the address ${address}, and has it now`,

@@ -5,6 +5,7 @@ import { eventsOf } from "../log-events.js";
 import { lastingLinks, linkLine } from "../peers/failed-links.js";
 import { rosterOf, type Peer } from "../peers/roster.js";
 import { hasFiles } from "./absent.js";
+import { ifItRuns } from "./not-joined.js";
 
 export const learnerAbsent: Judge = {
   id: "learner-absent",
@@ -44,7 +45,7 @@ function neverStarted(evidence: ClusterEvidence): Found[] {
     .filter(
       (peer) => peer.isLearner && isUnstarted(peer) && !hasFiles(peer.seen) && evidence.access.kind !== "cluster-file",
     )
-    .map(({ name, url }) => ({
+    .map(({ name, url, seen }) => ({
       members: [name],
       symptom: "a learner is missing, so no second one can be added",
       impact: "member",
@@ -56,5 +57,6 @@ function neverStarted(evidence: ClusterEvidence): Found[] {
         onlyIf("it is not wanted", { kind: "remove-member", member: name }),
       ],
       restoreIsUseless: true,
+      ...ifItRuns({ name, url, seen }),
     }));
 }

@@ -6,6 +6,7 @@ import { eventsOf, eventsOfLastRun, isFollowedBy, spanOf } from "../log-events.j
 import { lackOfQuorum } from "../peers/outage.js";
 import { rosterOf, type Peer } from "../peers/roster.js";
 import { absentVoters, hasFiles, isExamined, lastResort } from "./absent.js";
+import { ifItRuns } from "./not-joined.js";
 import { isQuorumLost } from "./votes.js";
 
 /** A leader steps down after one or two election timeouts without a quorum. */
@@ -40,6 +41,7 @@ export const voterNeverStarted: Judge = {
         prevent: "add members as learners, which do not count for the quorum",
         restoreIsUseless: true,
         explains: isDown ? lackOfQuorum : undefined,
+        ...(rebuilding(evidence, peer) === undefined && ifItRuns(peer)),
       }));
   },
 };

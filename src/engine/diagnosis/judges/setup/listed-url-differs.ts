@@ -1,14 +1,13 @@
-import { byHand, command, namesText, onlyIf, withBlank } from "../../../../base/errors/advice.js";
+import { namesText, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
 import { isQualifiedFormOf } from "../../../../cluster-file/flags/listed-peer-url.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
-import { dataDirOf } from "../../site-of.js";
-import { survivorIn } from "../ending/others.js";
 import { lastingLinks, linkLine } from "../peers/failed-links.js";
 import { hasLeader } from "../peers/member-state.js";
 import { lackOfQuorum, outageOf } from "../peers/outage.js";
 import { namesOf, placeOf, rosterOf, type Peer } from "../peers/roster.js";
+import { withNewMemberList } from "./new-member-list.js";
 
 const ownUrls = ({ seen }: Peer): string[] => seen.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
 
@@ -81,7 +80,12 @@ function ofOnlyMember(evidence: ClusterEvidence): Found[] {
 
 function mending(evidence: ClusterEvidence, moved: readonly Peer[]): Pick<Found, "remedies" | "loses"> {
   if (evidence.members.some((member) => hasLeader(member) === true))
-    return { remedies: moved.map((peer) => ({ kind: "set-peer-urls", member: peer.name, peerUrls: ownUrls(peer) })) };
+    return {
+      remedies: [
+        ...certificatesFor(evidence, moved),
+        ...moved.map((peer): Remedy => ({ kind: "set-peer-urls", member: peer.name, peerUrls: ownUrls(peer) })),
+      ],
+    };
   const back = moved.map(({ name, url }): Remedy => ({
     kind: "change-settings",
     members: [name],
@@ -91,26 +95,31 @@ function mending(evidence: ClusterEvidence, moved: readonly Peer[]): Pick<Found,
   return {
     remedies: [
       ...[...back, restart].map((remedy) => onlyIf("the old addresses can be used again", remedy)),
-      ...restoreAtNewUrls(evidence).map((remedy) => onlyIf("they are gone", remedy)),
+      ...certificatesFor(evidence, moved).map((remedy) => onlyIf(`they are gone and ${remedy.if}`, remedy)),
+      ...withNewMemberList(evidence, newCluster(evidence)).map((remedy) => onlyIf("they are gone", remedy)),
     ],
     loses: "if the old addresses are gone, the writes that the restored member lacks; the old data stays",
   };
 }
 
-/** Without a quorum, the member list can only be written anew. */
-function restoreAtNewUrls(evidence: ClusterEvidence): Remedy[] {
-  if (evidence.access.kind === "cluster-file") return [{ kind: "recover" }];
-  const voters = rosterOf(evidence).filter(({ isLearner }) => !isLearner);
-  const survivor = voters.find(({ name }) => name === survivorIn(evidence));
-  const directory = survivor && dataDirOf(survivor.seen);
-  const cluster = voters.flatMap((peer) =>
-    (hasMoved(peer) ? ownUrls(peer) : [peer.url]).map((url) => `${peer.name}=${url}`),
+/** With a cluster file, quorate issues the certificates itself. */
+function certificatesFor({ access }: ClusterEvidence, moved: readonly Peer[]): Remedy[] {
+  const secured = moved.filter(
+    (peer) => ownUrls(peer)[0]?.startsWith("https:") && peer.seen.settings?.["peer-auto-tls"] !== "true",
   );
-  const source = ["--snapshot", directory ?? "DATA_DIR", "--skip-hash-check"];
-  const restore = command("quorate", "restore", ...source, "--to-dir", "restored", "--initial-cluster", cluster.join());
-  return [
-    { kind: "stop", members: [] },
-    byHand`on the host of ${survivor?.name ?? "the member with the newest data"}, run ${directory === undefined ? withBlank(restore) : restore}`,
-    byHand`start each member on its directory in restored`,
-  ];
+  return (access.kind === "cluster-file" ? [] : secured).map((peer) => {
+    const address = placeOf(ownUrls(peer)[0])?.host;
+    return onlyIf(`the certificates of ${peer.name} lack ${address}`, {
+      kind: "add-certificate-address",
+      member: peer.name,
+      address,
+    });
+  });
+}
+
+function newCluster(evidence: ClusterEvidence): string {
+  const voters = rosterOf(evidence).filter(({ isLearner }) => !isLearner);
+  return voters
+    .flatMap((peer) => (hasMoved(peer) ? ownUrls(peer) : [peer.url]).map((url) => `${peer.name}=${url}`))
+    .join();
 }

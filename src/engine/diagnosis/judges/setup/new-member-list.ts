@@ -1,0 +1,32 @@
+/** etcd changes a peer URL only with a quorum. Once too many members have new addresses, the list is written anew. */
+import { byHand, command, withBlank } from "../../../../base/errors/advice.js";
+import type { Remedy } from "../../../../base/errors/remedy.js";
+import { known, line, say } from "../../../../platforms/words.js";
+import { hasRepairs } from "../../evidence/access.js";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import { dataDirOf, platformOf } from "../../site-of.js";
+import { survivorIn } from "../ending/others.js";
+import { rosterOf } from "../peers/roster.js";
+
+const showRevision = withBlank(command("quorate", "backup", "verify", "--snapshot", "DATA_DIR", "--skip-hash-check"));
+
+/**
+ * The members' settings and certificates have the new addresses before these steps.
+ * @param cluster the value of --initial-cluster; undefined where only the operator knows the new URLs
+ */
+export function withNewMemberList(evidence: ClusterEvidence, cluster: string | undefined): Remedy[] {
+  const survivor = rosterOf(evidence).find(({ name }) => name === survivorIn(evidence));
+  if (hasRepairs(evidence.access)) return [{ kind: "recover" }];
+  if (platformOf(evidence).repairsItself === true) return [{ kind: "recover", survivor: survivor?.name }];
+  const source = ["--snapshot", known(survivor && dataDirOf(survivor.seen), "DATA_DIR"), "--skip-hash-check"];
+  const target = ["--to-dir", "restored", "--initial-cluster", known(cluster, "NAME=NEW_URL,...")];
+  return [
+    { kind: "stop", members: [] },
+    ...(survivor === undefined
+      ? [byHand`run ${showRevision} on each host: the newest data has the highest revision`]
+      : []),
+    say`on the host of ${survivor?.name ?? "the member with the newest data"}, run ${line("quorate", "restore", ...source, ...target)}`,
+    byHand`set each member's data aside, put its directory from restored in that place, and give it the old data's owner`,
+    { kind: "start", members: [] },
+  ];
+}
