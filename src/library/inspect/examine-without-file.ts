@@ -11,6 +11,7 @@ import { backupsForRepair } from "../../world/open-backups.js";
 import { openClusterApi } from "../../world/open.js";
 import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
 import type { Context } from "../context.js";
+import { findNamesakeBackup } from "../found/namesake-backup.js";
 
 type Options = Omit<ClusterExamineOptions, "fileFlag">;
 
@@ -44,7 +45,11 @@ async function examine(
   // First, so that no backup is later than what the members report.
   const backup = context.options.vaults?.from === undefined ? await lastBackupOf(connection, world) : undefined;
   const evidence = await examineConnection(connection, world, options);
-  return backup === undefined ? evidence : { ...evidence, lastBackup: described(backup) };
+  if (backup !== undefined) return { ...evidence, lastBackup: described(backup) };
+  const names = connection.machines?.members.map(({ name }) => name);
+  const hasKeys = evidence.members.some(({ api }) => api?.state === "serving" && api.revision > 1);
+  if (names === undefined || hasKeys || context.options.vaults?.from !== undefined) return evidence;
+  return { ...evidence, namesakeBackup: await findNamesakeBackup(names, context.options.env ?? process.env) };
 }
 
 const described = ({ manifest }: Backup): ClusterEvidence["lastBackup"] => ({

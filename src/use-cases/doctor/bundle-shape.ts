@@ -264,6 +264,12 @@ export const evidenceShape: z.ZodType = object({
     refusal: text.optional(),
   }).optional(),
   ...repairShapes,
+  namesakeBackup: object({
+    name: text,
+    vault: text,
+    at: z.number(),
+    members: z.array(object({ name: text, peerUrls: texts })),
+  }).optional(),
   lastBackup: object({ at: time, revision: counter, clusterId: text.optional() }).optional(),
   usage: object({
     total: object(amounts),

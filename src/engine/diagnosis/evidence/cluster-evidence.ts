@@ -57,6 +57,8 @@ export interface ClusterEvidence {
     | undefined;
   /** The names of keys are not the real ones, so no command may contain one. */
   readonly areKeysMasked?: boolean | undefined;
+  /** It is sought only for members on machines that have no backup of their own, and serve no key. */
+  readonly namesakeBackup?: NamesakeBackup | undefined;
 }
 
 export interface RefusalEvidence {
@@ -96,6 +98,16 @@ export interface Access extends ReleasedAccess {
   readonly platform?: string | undefined;
   readonly issuer?: Issuer | undefined;
   readonly sudo?: Sudo | undefined;
+}
+
+/** A backup on the operator's machine of a cluster whose members had the same names. It may be another cluster's. */
+export interface NamesakeBackup {
+  readonly name: string;
+  /** The directory that has it. */
+  readonly vault: string;
+  /** Milliseconds since the epoch. */
+  readonly at: number;
+  readonly members: readonly { readonly name: string; readonly peerUrls: readonly string[] }[];
 }
 
 /** One source that was read, or could not be. */

@@ -1,4 +1,5 @@
 /** Joins what several sources show of the same members. Pure. */
+import { isSuccessorOf } from "../../triage/triage.js";
 import type { ServedEvidence } from "./api-evidence.js";
 import type { ClusterEvidence, MemberEvidence, SourceReport } from "./cluster-evidence.js";
 
@@ -41,6 +42,9 @@ function sameAs(
   members: readonly MemberEvidence[],
   listed: ClusterEvidence["listed"] = [],
 ): MemberEvidence | undefined {
+  // The listed member of this name is on another host.
+  const isSuccessor = added.host !== undefined && members.some(({ name }) => isSuccessorOf(added.name, name));
+  if (isSuccessor) return members.find(({ name }) => name === added.name);
   const ownUrls = added.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
   // A member that was added has no name in the list until it has started.
   const unstarted = listed.find(({ name, peerUrls }) => name === "" && peerUrls.some((url) => ownUrls.includes(url)));

@@ -47,7 +47,6 @@ function fromRemains({ members }: ClusterEvidence): Remedy[] {
 /** Only the operator knows how these hosts are reached, or that they will not return. */
 function askAboutHosts(names: readonly string[], evidence: ClusterEvidence): Remedy[] {
   const { hasQuorum, bestCopy, members } = wreckIn(evidence);
-  const hosts = `the ${names.length === 1 ? "host" : "hosts"} of ${namesText(names)}`;
   const canGoOn = hasQuorum || bestCopy !== undefined || members.some(({ isUnread }) => isUnread === true);
   const without: Remedy[] = [{ kind: canGoOn ? "recover" : "restore", gone: names }];
   const isSucceeded = (name: string): boolean => members.some((member) => isSuccessorOf(member.name, name));
@@ -56,9 +55,16 @@ function askAboutHosts(names: readonly string[], evidence: ClusterEvidence): Rem
   const asked = evidence.members.filter(({ name }) => names.includes(name));
   const couldBeNamed = evidence.access.kind !== "cluster-file" && evidence.statefulSet === undefined;
   if (!couldBeNamed || (asked.length > 0 && asked.every(({ host }) => host !== undefined)))
-    return [byHand`bring ${hosts} back`, ...ifGone];
+    return [byHand`bring ${hostsOf(names)} back`, ...ifGone];
+  return [nameEveryHost(names), ...ifGone];
+}
+
+const hostsOf = (names: readonly string[]): string =>
+  `the ${names.length === 1 ? "host" : "hosts"} of ${namesText(names)}`;
+
+export function nameEveryHost(unreached: readonly string[]): Remedy {
   const everyHost = withBlank(command("quorate", "doctor", "--ssh", "HOST"));
-  return [byHand`so that quorate reaches ${hosts}, run ${everyHost} with --ssh for every host`, ...ifGone];
+  return byHand`so that quorate reaches ${hostsOf(unreached)}, run ${everyHost} with --ssh for every host`;
 }
 
 /** A judge knows only its own member. A start does not help one that the triage gives other data, or cannot reach. */

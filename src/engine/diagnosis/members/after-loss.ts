@@ -6,7 +6,7 @@ import type { Finding } from "../finding.js";
 import { wreckIn } from "./wreck-in-evidence.js";
 
 /** etcd reads its bootstrap settings only when it has no data, so these end with the loss. */
-const ofEmptyStart: readonly string[] = [
+export const ofEmptyStart: readonly string[] = [
   "member-count-unequal",
   "peer-url-mismatch",
   "join-failed",
@@ -20,7 +20,7 @@ const ofEmptyStart: readonly string[] = [
 ];
 
 /** What members log of a peer that has other IDs than they know. */
-const ofPeers: readonly string[] = [
+export const ofPeers: readonly string[] = [
   "cluster-id-mismatch",
   "shared-member-id",
   "member-lists-differ",
@@ -31,7 +31,7 @@ const ofPeers: readonly string[] = [
   "waits-for-quorum",
 ];
 
-const ofLoss: readonly string[] = ["data-missing", "founded-anew", "lost-entries", "all-data-lost"];
+export const ofLoss: readonly string[] = ["data-missing", "founded-anew", "lost-entries", "all-data-lost"];
 
 export function withoutEffectsOfLoss(findings: readonly Finding[], evidence: ClusterEvidence): readonly Finding[] {
   if (!hasRepairs(evidence.access)) return findings;

@@ -12,6 +12,7 @@ import { dataMissing, dataMissingJudge } from "./data-missing.js";
 import { databaseLocked } from "./database-locked.js";
 import { judgeOf, type Ending } from "./ending.js";
 import { dataDeleted, dataDirectoryUnfit, diskFailing, fileMissing, unusableCertificate } from "./host-files.js";
+import { hostsReplaced } from "./hosts-replaced.js";
 import { invalidFlag } from "./invalid-flag.js";
 import {
   bitnamiNotListed,
@@ -83,6 +84,7 @@ const plainEndings: readonly Ending[] = [
 export const everyEnding: readonly Ending[] = [...plainEndings, inconsistentAtStart, killedForMemory];
 
 export const endingJudges: readonly Judge[] = [
+  hostsReplaced,
   allDataLost,
   ...plainEndings.map(
     (ending) =>
