@@ -1,13 +1,15 @@
 /** Gives a site the cluster of a case, and its history, with etcd's own tools. */
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.js";
-import { harm, harms } from "../truth/catalogue/harms.js";
+import { harms } from "../truth/catalogue/harms.js";
 import { placeOf, victimsOf, type RepairCase } from "./case.js";
+import { harmData } from "./harm-data.js";
+import { walDirectoryOf } from "./quirks.js";
 import { firstBootstrapOf, formerMember, foundersOf, initialClusterOf, lastBootstrapOf } from "./settings.js";
 import { peerUrlOf, rootPassword, type Bootstrap } from "./settings.js";
 import type { Site } from "./site.js";
@@ -66,7 +68,7 @@ class Owner {
     await untilServing(site);
     await this.#remove(member, through);
     await this.#add(member, through);
-    await harm(site, "emptied", [member]);
+    await harmData(site, one, "emptied", [member]);
     await untilServing(site);
   }
 
@@ -102,8 +104,10 @@ class Owner {
     });
     const data = site.dataOf(member);
     harms["data removed"](data);
+    rmSync(walDirectoryOf(one, data), { recursive: true, force: true });
     cpSync(join(scratch, member, "member"), join(data, "member"), { recursive: true });
     execFileSync("chown", ["-R", `--reference=${data}`, join(data, "member")]);
+    renameSync(join(data, "member", "wal"), walDirectoryOf(one, data));
   }
 
   async #start(members: readonly string[]): Promise<void> {

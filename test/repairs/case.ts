@@ -1,5 +1,6 @@
 /** A case of `npm run test:repairs` is one value for each trait, as plain JSON. */
 import { minorVersions } from "../support/etcd-binaries.js";
+import { fitsQuirk, quirks } from "./quirks.js";
 
 /** The first value of each trait is the plainest one. */
 export const traitValues = {
@@ -23,6 +24,7 @@ export const traitValues = {
   majorityFrom: ["first", "last"],
   /** An operator who names all hosts may still name one that is gone without a successor. */
   deadHost: ["named", "omitted"],
+  quirk: quirks,
 } as const;
 
 export type TraitName = keyof typeof traitValues;
@@ -64,6 +66,7 @@ export const hostedOf = (traits: Traits): string[] =>
 
 /** Each rule is about etcd or its platform. What quorate cannot do is no reason to leave a case out. */
 const impossibilities: Readonly<Record<string, (traits: Traits) => boolean>> = {
+  "the quirk does not fit the other traits": (traits) => !fitsQuirk(traits, traits.quirk),
   "no host is left": ({ fault, victims }) => fault === "gone" && victims === "all",
   "a single member is all members": ({ members, victims }) => members === 1 && victims !== "all",
   "a majority of two is all members": ({ members, victims }) => members === 2 && victims === "majority",

@@ -9,9 +9,9 @@ export type CertificatesFor = (names: readonly string[]) => string;
 /** doctor would report a certificate that expires soon. */
 const validDays = 365;
 
-export function createCertificates(parent: string): CertificatesFor {
+export function createCertificates(parent: string, authorityName = "test-ca"): CertificatesFor {
   const home = mkdtempSync(join(parent, "certificates-"));
-  const authority = testAuthority(home, "test-ca", 10 * validDays);
+  const authority = testAuthority(home, authorityName, 10 * validDays);
   const issued = new Map<string, string>();
   return (names) => {
     const known = issued.get(names.join());

@@ -20,7 +20,7 @@ export function asConfigFile(settings: Settings): string {
     const value: unknown = /^(\d+|true|false)$/.test(text) ? JSON.parse(text) : text;
     const [, peer, key] = securityFlag.exec(flag) ?? [];
     const section = peer === undefined ? "client-transport-security" : "peer-transport-security";
-    if (key === undefined) plain[flag] = value;
+    if (key === undefined) plain[flag] = flag === "log-outputs" ? [value] : value;
     else sections[section] = { ...sections[section], [key]: value };
   }
   return stringify({ ...plain, ...sections });

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { places, traitValues, whyImpossible } from "./case.js";
 import type { PlaceName, RepairCase, TraitName, Traits } from "./case.js";
+import { fitsQuirk, quirks } from "./quirks.js";
 
 type Choices = { readonly [Name in TraitName]?: readonly Traits[Name][] };
 
@@ -12,12 +13,14 @@ const traitsBy = (valueOf: (name: TraitName) => unknown): Traits =>
 
 export const plainTraits: Traits = traitsBy((name) => traitValues[name][0]);
 
-/** The matrix varies these traits. Another one here would change the case of every ID. */
-export const matrixTraits: readonly TraitName[] = traitNames.slice(0, traitNames.indexOf("deadHost") + 1);
+/** The matrix varies these traits. A new one would change the case of every ID, and a new quirk does not. */
+export const matrixTraits: readonly TraitName[] = traitNames.filter((name) => name !== "quirk");
 
 const viewsOf = { units: ["ssh", "host"], docker: ["container"], pods: ["kube"] } as const;
 const mostAttempts = 200;
 const candidatesPerCell = 40;
+
+const hashOf = (text: string): number => createHash("sha256").update(text).digest().readUInt32BE();
 
 /** Each trait has a hash of its own, so that a new trait leaves the others as they are. */
 function draw(label: string, choices: Choices): Traits | undefined {
@@ -25,7 +28,7 @@ function draw(label: string, choices: Choices): Traits | undefined {
     const traits = traitsBy((name) => {
       const values = choices[name] ?? traitValues[name];
       if (values.length === 1) return values[0];
-      return values[createHash("sha256").update(`${label} ${attempt} ${name}`).digest().readUInt32BE() % values.length];
+      return values[hashOf(`${label} ${attempt} ${name}`) % values.length];
     });
     if (whyImpossible(traits) === undefined) return traits;
   }
@@ -33,7 +36,11 @@ function draw(label: string, choices: Choices): Traits | undefined {
 }
 
 /** Most real clusters have three members. */
-const choicesIn = (place: PlaceName): Choices => ({ seenFrom: viewsOf[place], members: [1, 2, 3, 3, 3, 5] });
+const choicesIn = (place: PlaceName): Choices => ({
+  seenFrom: viewsOf[place],
+  members: [1, 2, 3, 3, 3, 5],
+  quirk: ["none"],
+});
 
 /** Of four seeds in a row, one is in pods and one in Docker. */
 function placeOfSeed(seed: number): PlaceName {
@@ -45,7 +52,9 @@ export function drawnCase(seed: number, place: PlaceName = placeOfSeed(seed)): R
   const id = `${place}-${seed}`;
   const traits = draw(id, choicesIn(place));
   if (traits === undefined) throw new Error(`no possible case was found for ${id}`);
-  return { id, ...traits };
+  const fitting = quirks.filter((quirk) => quirk !== "none" && fitsQuirk(traits, quirk));
+  // Half of the drawn cases have a quirk.
+  return { id, ...traits, quirk: fitting[hashOf(`${id} quirk`) % (2 * fitting.length)] ?? "none" };
 }
 
 export function pairsOf(traits: Traits): string[] {
@@ -58,14 +67,12 @@ export function matrix(): RepairCase[] {
   const cells = traitValues.bootstrap.flatMap((bootstrap) =>
     traitValues.victims.flatMap((victims) => traitValues.fault.map((fault) => ({ bootstrap, victims, fault }))),
   );
-  const unvaried = traitNames.filter((name) => !matrixTraits.includes(name));
-  const plain: Choices = Object.fromEntries(unvaried.map((name) => [name, [plainTraits[name]]]));
   const covered = new Set<string>();
   const cases: RepairCase[] = [];
   for (const { bootstrap, victims, fault } of cells) {
     if (whyImpossible({ ...plainTraits, bootstrap, victims, fault }) !== undefined) continue;
     const id = `${bootstrap}-${victims}-${fault}`;
-    const choices = { ...plain, ...choicesIn("units"), bootstrap: [bootstrap], victims: [victims], fault: [fault] };
+    const choices = { ...choicesIn("units"), bootstrap: [bootstrap], victims: [victims], fault: [fault] };
     const candidates = Array.from({ length: candidatesPerCell }, (_, index) => draw(`${id} ${index}`, choices) ?? []);
     const best = candidates
       .flat()

@@ -12,6 +12,7 @@ import { placeOf } from "./case.js";
 import { copyBuild } from "./copy-build.js";
 import { describeTraits } from "./generate.js";
 import { optionsOf, usage, type Options } from "./options.js";
+import { recordRepaired } from "./recordings.js";
 import { isPass, latestResults, readResults, summaryLines } from "./results.js";
 import { Run } from "./run-cases.js";
 
@@ -60,6 +61,7 @@ async function main(options: Options): Promise<number> {
     .filter((result) => result.release === options.release && options.cases.some(({ id }) => id === result.case.id));
   console.log(`\n${summaryLines(results).join("\n")}`);
   const latest = latestResults(results);
+  if (options.record) console.log(`recorded: ${recordRepaired(latest)}`);
   return latest.length > 0 && latest.every(isPass) ? 0 : 1;
 }
 

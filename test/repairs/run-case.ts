@@ -38,7 +38,7 @@ async function tryRepair(site: Site, one: RepairCase, operator: Operator, transc
   await buildCluster(site, one);
   const backedUp = await writeBeforeBackup(site, one);
   const ofBackup = await operator.backUp();
-  const latest = await writeAfterBackup(site, backedUp);
+  const latest = await writeAfterBackup(site, one, backedUp);
   transcript.note("The fault is staged.");
   await stageFault(site, one);
   const expected = { keys: mustKeepLateWrites(one) ? [latest] : [backedUp, latest], files: await site.ownersFiles() };

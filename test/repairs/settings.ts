@@ -1,5 +1,6 @@
 /** etcd's settings and certificates for a case, in every place. Pure. */
 import { membersOf, type Traits } from "./case.js";
+import { walDirectoryOf, type Quirk } from "./quirks.js";
 
 /** A layout says where a site has its members. In a pod's template, the member is `$(POD_NAME)`. */
 export interface Layout {
@@ -27,16 +28,30 @@ export const rootPassword = "open-sesame-7";
 /** An aged cluster takes a Raft snapshot after so many entries. */
 export const snapshotCount = 10;
 
+export const logFile = "/var/log/etcd/etcd.log";
+
+const advertisedByAll: Partial<Record<Quirk, string>> = {
+  "advertises-loopback": "127.0.0.1",
+  "advertises-any": "0.0.0.0",
+};
+
 export const hasAuthority = ({ security }: Traits): boolean => security === "mutual" || security === "wildcard";
 
 const schemeOf = (traits: Traits): string =>
   hasAuthority(traits) || traits.security === "auto-tls" ? "https" : "http";
 
+const clientPortOf = ({ quirk }: Traits): number => (quirk === "other-ports" ? 12379 : 2379);
+
+const clientUrlAt = (traits: Traits, host: string): string => `${schemeOf(traits)}://${host}:${clientPortOf(traits)}`;
+
+const peerUrlAt = (traits: Traits, host: string): string =>
+  `${traits.quirk === "plain-peers" ? "http" : schemeOf(traits)}://${host}:${clientPortOf(traits) + 1}`;
+
 export const peerUrlOf = (traits: Traits, layout: Layout, member: string): string =>
-  `${schemeOf(traits)}://${layout.hostOf(member)}:2380`;
+  peerUrlAt(traits, layout.hostOf(member));
 
 export const clientUrlOf = (traits: Traits, layout: Layout, member: string): string =>
-  `${schemeOf(traits)}://${layout.hostOf(member)}:2379`;
+  clientUrlAt(traits, layout.hostOf(member));
 
 export const initialClusterOf = (traits: Traits, layout: Layout, listed: readonly string[]): string =>
   listed.map((member) => `${member}=${peerUrlOf(traits, layout, member)}`).join();
@@ -52,6 +67,7 @@ export function foundersOf(traits: Traits): string[] {
 
 /** @returns the bootstrap of the member's first start */
 export function firstBootstrapOf(traits: Traits, member: string): Bootstrap {
+  if (traits.quirk === "standalone") return "stripped";
   const members = membersOf(traits);
   const founders = foundersOf(traits);
   if (!founders.includes(member)) return { listed: members.slice(0, members.indexOf(member) + 1), state: "existing" };
@@ -68,8 +84,7 @@ export function lastBootstrapOf(traits: Traits, member: string): Bootstrap {
 export function settingsOf(traits: Traits, layout: Layout, member: string, bootstrap: Bootstrap): Settings {
   return {
     name: member,
-    "data-dir": layout.dataDirectory,
-    "advertise-client-urls": clientUrlOf(traits, layout, member),
+    ...fileSettings(traits, layout),
     ...listenerSettings(traits, layout, member),
     ...(bootstrap !== "stripped" && {
       "initial-advertise-peer-urls": peerUrlOf(traits, layout, member),
@@ -86,28 +101,47 @@ export function settingsOf(traits: Traits, layout: Layout, member: string, boots
 }
 
 function listenerSettings(traits: Traits, layout: Layout, member: string): Settings {
-  const { listeners } = traits;
-  const origin = `${schemeOf(traits)}://${listeners === "own" ? layout.addressOf(member) : "0.0.0.0"}`;
+  const { listeners, quirk } = traits;
+  const address = listeners === "own" ? layout.addressOf(member) : "0.0.0.0";
+  const second = quirk === "second-client-url" ? ",http://127.0.0.1:2379" : "";
   return {
-    "listen-client-urls": `${origin}:2379`,
-    "listen-peer-urls": `${origin}:2380`,
-    ...(listeners === "http-port" && { "listen-client-http-urls": `${origin}:2382` }),
+    "advertise-client-urls": `${clientUrlAt(traits, advertisedByAll[quirk] ?? layout.hostOf(member))}${second}`,
+    "listen-client-urls": `${clientUrlAt(traits, address)}${second}`,
+    ...(quirk !== "standalone" && { "listen-peer-urls": peerUrlAt(traits, address) }),
+    ...(listeners === "http-port" && { "listen-client-http-urls": `${schemeOf(traits)}://${address}:2382` }),
     ...(listeners === "metrics-port" && { "listen-metrics-urls": "http://0.0.0.0:2381" }),
   };
 }
 
+function fileSettings(traits: Traits, { dataDirectory }: Layout): Settings {
+  const { quirk } = traits;
+  return {
+    ...(quirk !== "default-directory" && { "data-dir": dataDirectory }),
+    ...((quirk === "wal-inside" || quirk === "wal-apart") && { "wal-dir": walDirectoryOf(traits, dataDirectory) }),
+    ...(quirk === "quiet-log" && { logger: "zap", "log-level": "error" }),
+    ...(quirk === "log-file" && { logger: "zap", "log-outputs": logFile }),
+  };
+}
+
 function securitySettings(traits: Traits, { tlsDirectory }: Layout): Settings {
-  if (traits.security === "auto-tls") return { "auto-tls": "true", "peer-auto-tls": "true" };
+  const { security, quirk } = traits;
+  if (security === "auto-tls") return { "auto-tls": "true", "peer-auto-tls": "true" };
   // The default cost takes a tenth of a second for each command.
-  if (traits.security === "password") return { "bcrypt-cost": "4" };
+  if (security === "password") return { "bcrypt-cost": "4" };
   if (!hasAuthority(traits)) return {};
-  const settingsFor = (side: string): Settings => ({
-    [`${side}cert-file`]: `${tlsDirectory}/tls.crt`,
-    [`${side}key-file`]: `${tlsDirectory}/tls.key`,
-    [`${side}trusted-ca-file`]: `${tlsDirectory}/ca.crt`,
-    [`${side}client-cert-auth`]: "true",
-  });
-  return { ...settingsFor(""), ...settingsFor("peer-") };
+  const ofPeers = quirk === "peer-authority" ? `${tlsDirectory}/peer` : tlsDirectory;
+  return {
+    "cert-file": `${tlsDirectory}/tls.crt`,
+    "key-file": `${tlsDirectory}/tls.key`,
+    ...(quirk !== "anonymous-clients" && { "trusted-ca-file": `${tlsDirectory}/ca.crt`, "client-cert-auth": "true" }),
+    ...(quirk !== "plain-peers" &&
+      quirk !== "standalone" && {
+        "peer-cert-file": `${ofPeers}/tls.crt`,
+        "peer-key-file": `${ofPeers}/tls.key`,
+        "peer-trusted-ca-file": `${ofPeers}/ca.crt`,
+        "peer-client-cert-auth": "true",
+      }),
+  };
 }
 
 /** @returns the alternative names of a certificate for these members. A wildcard needs a dot in their hosts' names. */

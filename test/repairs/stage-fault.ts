@@ -1,12 +1,10 @@
 /** Stages the fault of a case, and waits until it shows. */
 import { setTimeout as pause } from "node:timers/promises";
 import { makeLeader, untilServing } from "../truth/catalogue/etcdctl.js";
-import { harm } from "../truth/catalogue/harms.js";
 import { quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.js";
+import { harmData } from "./harm-data.js";
 import { lastBootstrapOf } from "./settings.js";
 import type { Site } from "./site.js";
-
-const harmOf = { database: "database overwritten", wal: "WAL damaged", emptied: "emptied" } as const;
 
 /** etcd commits its database a tenth of a second after a write. */
 const commitMs = 500;
@@ -24,7 +22,7 @@ export async function stageFault(site: Site, one: RepairCase): Promise<void> {
   await untilServing(site);
   await pause(commitMs);
   if (one.fault === "gone" || one.fault === "replaced") await site.loseHosts(victims);
-  else await harm(site, harmOf[one.fault], victims);
+  else await harmData(site, one, one.fault, victims);
   if (one.fault === "replaced") await site.replaceHosts(victims, (member) => lastBootstrapOf(one, member));
   const untilShown = one.fault === "database" || one.fault === "wal" ? untilCrashed : untilSettled;
   if (one.fault !== "gone") await Promise.all(victims.map((member) => untilShown(site, member)));

@@ -25,10 +25,12 @@ export async function writeBeforeBackup(site: Site, one: RepairCase): Promise<Ke
 }
 
 /** One transaction adds, changes and deletes a key, so a copy has all of that or nothing. @returns all keys */
-export async function writeAfterBackup(site: Site, backedUp: Keys): Promise<Keys> {
+export async function writeAfterBackup(site: Site, one: RepairCase, backedUp: Keys): Promise<Keys> {
   const transaction = "\nput /late late\nput /rewritten late\ndel /early/0\n\n\n";
-  const { code, stderr } = await site.etcdctl(through, ["txn"], transaction);
+  const { code, stdout, stderr } = await site.etcdctl(through, ["txn", "--write-out=json"], transaction);
   if (code !== 0) throw new Error(`etcd took no keys\n${stderr}`);
+  const { header } = JSON.parse(stdout) as { header: { revision: number } };
+  if (one.quirk === "compacted") await insist(site, through, ["compact", "--physical", String(header.revision)]);
   const kept = Object.entries(backedUp).filter(([key]) => key !== "/early/0");
   return { ...Object.fromEntries(kept), "/late": "late", "/rewritten": "late" };
 }

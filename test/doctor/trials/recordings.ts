@@ -5,6 +5,7 @@ import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
 import { project } from "../../lab/folders.js";
 import { bundlePath, type Outcome } from "./outcomes.js";
 import type { Truth } from "./trial.js";
+import { withoutMachine } from "./without-machine.js";
 
 export const recordedFolder = join(project, "test", "doctor", "recorded");
 
@@ -34,14 +35,4 @@ export function record({ trial, version, truth, looks }: Outcome): void {
   const recording: Recording = { trial, version, truth, bundles: Object.fromEntries(bundles) };
   mkdirSync(recordedFolder, { recursive: true });
   writeFileSync(join(recordedFolder, `${nameOf(recording)}${ending}`), brotliCompressSync(JSON.stringify(recording)));
-}
-
-/** The checkout's path, this run's control group and the machine's IDs are not evidence. Judges only ask whether two IDs are the same. */
-function withoutMachine(bundle: string): string {
-  const ids: string[] = [];
-  const groups = readFileSync("/proc/self/cgroup", "utf8").match(/(?<=:\/)[\w.-]+(?=\/)/g) ?? [];
-  return groups
-    .reduce((text, group) => text.replaceAll(new RegExp(`/${group}/[\\w.-]+`, "g"), "/tests"), bundle)
-    .replaceAll(/(?<![\w.-])(?:\/[\w.-]+)+?(?=\/(?:\.cache|dist)\/)/g, "/quorate")
-    .replaceAll(/(?<="machineId":")[^"]*/g, (id) => `machine ${ids.includes(id) ? ids.indexOf(id) + 1 : ids.push(id)}`);
 }

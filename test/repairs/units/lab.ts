@@ -20,10 +20,10 @@ export const createUnitsRepairLab: CreateRepairLab = async (build) => {
     disks: () => programs,
   });
   equipHosts(lab);
-  const certificatesFor = createCertificates(lab.folder);
+  const authorities = { usual: createCertificates(lab.folder), ofPeers: createCertificates(lab.folder, "peer-ca") };
   return {
     async open(one) {
-      const site = new UnitsSite(lab, one, build, certificatesFor);
+      const site = new UnitsSite(lab, one, build, authorities);
       await site.install(site.members);
       return site;
     },

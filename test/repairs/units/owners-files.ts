@@ -1,28 +1,46 @@
 /** The unit of a member and the files that it reads, by their paths. Pure. */
 import type { Traits } from "../case.js";
 import { asConfigFile, asFlags, asVariables } from "../definitions.js";
+import type { Quirk } from "../quirks.js";
 import type { Settings } from "../settings.js";
 
-const program = "/usr/local/bin/etcd";
+const configFile = "/etc/etcd/etcd.yml";
+const variablesFile = "/etc/etcd/etcd.env";
+const inDataDirectory = { WorkingDirectory: "/var/lib/etcd" };
 
-interface Start {
-  /** These lines of the unit start etcd. */
-  readonly lines: readonly string[];
-  readonly files?: Readonly<Record<string, string>>;
+const directivesByQuirk: Partial<Record<Quirk, Settings>> = {
+  "simple-unit": { Type: "simple", Restart: "always" },
+  "no-restart": { Restart: "no" },
+  "start-limit": { RestartSec: "100ms" },
+  "shell-start": inDataDirectory,
+  "default-directory": inDataDirectory,
+};
+
+export const userOf = ({ quirk }: Traits): string => (quirk === "simple-unit" ? "root" : "etcd");
+
+const linesOf = (values: Settings): string =>
+  Object.entries(values)
+    .map(([name, value]) => `${name}=${value}\n`)
+    .join("");
+
+function unitOf(traits: Traits, settings: Settings): string {
+  const { definition, quirk } = traits;
+  const args = { variables: [], flags: asFlags(settings), file: [`--config-file ${configFile}`] }[definition];
+  const command = ["/usr/local/bin/etcd", ...args].join(" \\\n  ");
+  const service = linesOf({
+    Type: "notify",
+    User: userOf(traits),
+    ...(definition === "variables" && { EnvironmentFile: variablesFile }),
+    ExecStart: quirk === "shell-start" ? `/bin/bash -c "GOMAXPROCS=$(nproc) ${command}"` : command,
+    Restart: "on-failure",
+    RestartSec: "5",
+    ...directivesByQuirk[quirk],
+  });
+  return `[Unit]\nDescription=etcd\n[Service]\n${service}[Install]\nWantedBy=multi-user.target\n`;
 }
 
-function startOf({ definition }: Traits, settings: Settings): Start {
-  if (definition === "flags") return { lines: [`ExecStart=${[program, ...asFlags(settings)].join(" \\\n  ")}`] };
-  const path = definition === "file" ? "/etc/etcd/etcd.yml" : "/etc/etcd/etcd.env";
-  if (definition === "file")
-    return { lines: [`ExecStart=${program} --config-file ${path}`], files: { [path]: asConfigFile(settings) } };
-  const variables = Object.entries(asVariables(settings)).map(([name, value]) => `${name}="${value}"\n`);
-  return { lines: [`EnvironmentFile=${path}`, `ExecStart=${program}`], files: { [path]: variables.join("") } };
-}
-
-export function ownersFilesOf(traits: Traits, settings: Settings): Record<string, string> {
-  const { lines, files } = startOf(traits, settings);
-  const service = ["Type=notify", "User=etcd", ...lines, "Restart=on-failure", "RestartSec=5"];
-  const unit = ["[Unit]", "Description=etcd", "[Service]", ...service, "[Install]", "WantedBy=multi-user.target"];
-  return { ...files, "/etc/systemd/system/etcd.service": `${unit.join("\n")}\n` };
-}
+export const ownersFilesOf = (traits: Traits, settings: Settings): Record<string, string> => ({
+  "/etc/systemd/system/etcd.service": unitOf(traits, settings),
+  ...(traits.definition === "variables" && { [variablesFile]: linesOf(asVariables(settings)) }),
+  ...(traits.definition === "file" && { [configFile]: asConfigFile(settings) }),
+});

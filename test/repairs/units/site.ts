@@ -1,6 +1,6 @@
 /** The members of a case as their owner's systemd units, each on a host of its own. */
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { must, type Ended } from "../../lab/execute.js";
 import type { Lab } from "../../lab/lab.js";
 import { namespaceOf } from "../../lab/network.js";
@@ -12,12 +12,13 @@ import {
   clientUrlOf,
   etcdctlFlags,
   hasAuthority,
+  logFile,
   settingsOf,
   type Bootstrap,
 } from "../settings.js";
 import type { Shell, Site } from "../site.js";
 import { Hosts } from "./hosts.js";
-import { ownersFilesOf } from "./owners-files.js";
+import { ownersFilesOf, userOf } from "./owners-files.js";
 import { describeShells, homeOnHost, seatOf, shellOnHost, shellOverSsh } from "./shells.js";
 
 const wipe = readFileSync(new URL("wipe.sh", import.meta.url), "utf8");
@@ -35,7 +36,7 @@ export class UnitsSite implements Site {
     private readonly lab: Lab,
     private readonly one: RepairCase,
     build: string,
-    private readonly certificatesFor: CertificatesFor,
+    private readonly authorities: Readonly<Record<"usual" | "ofPeers", CertificatesFor>>,
   ) {
     this.members = membersOf(one);
     this.layout = new Hosts(lab, one);
@@ -49,15 +50,19 @@ export class UnitsSite implements Site {
       writeFileSync(join(directory, "hosts"), layout.hostsFile());
     await Promise.all(members.map((member) => layout.of(member).boot()));
     for (const member of hasAuthority(one) ? members : []) {
-      const issued = this.certificatesFor(certificateNamesOf(one, layout, [member]));
-      cpSync(issued, join(layout.of(member).root, layout.tlsDirectory), { recursive: true });
+      const names = certificateNamesOf(one, layout, [member]);
+      const directory = join(layout.of(member).root, layout.tlsDirectory);
+      cpSync(this.authorities.usual(names), directory, { recursive: true });
+      if (one.quirk === "peer-authority")
+        cpSync(this.authorities.ofPeers(names), join(directory, "peer"), { recursive: true });
     }
+    const owned = `/etc/etcd ${layout.dataDirectory} ${layout.dataDirectory}-log ${dirname(logFile)}`;
     const script = `set -e
       id etcd || useradd --system etcd
       ln -s /opt/etcd-${one.version}/etcd* /usr/local/bin/
       ln -s /etc/systemd/system/etcd.service /etc/systemd/system/multi-user.target.wants/
-      mkdir -p -m 700 /etc/etcd ${layout.dataDirectory} ${homeOnHost}
-      chown -R etcd: /etc/etcd ${layout.dataDirectory}`;
+      mkdir -p -m 700 ${owned} ${homeOnHost}
+      chown -R ${userOf(one)}: ${owned}`;
     await this.#onHosts(members, script);
   }
 
@@ -71,12 +76,13 @@ export class UnitsSite implements Site {
 
   etcdctl(member: string, args: readonly string[], input = ""): Promise<Ended> {
     const { one, layout } = this;
-    const flags = [`--endpoints=${clientUrlOf(one, layout, member)}`, ...etcdctlFlags(one, this.certificatesFor([]))];
+    const flags = [`--endpoints=${clientUrlOf(one, layout, member)}`, ...etcdctlFlags(one, this.authorities.usual([]))];
     return this.lab.run([join(etcdFolder(one.version), "etcdctl"), ...flags, ...args], { input });
   }
 
   dataOf(member: string): string {
-    return join(this.layout.of(member).root, this.layout.dataDirectory);
+    const below = this.one.quirk === "default-directory" ? `${member}.etcd` : "";
+    return join(this.layout.of(member).root, this.layout.dataDirectory, below);
   }
 
   async whileDown(members: readonly string[], work: () => void): Promise<void> {
@@ -124,7 +130,8 @@ export class UnitsSite implements Site {
   }
 
   logOf(member: string): Promise<string> {
-    return this.layout.of(member).must("journalctl --lines 400 --output cat --unit etcd | cut -c 1-700");
+    const logs = `journalctl --lines 400 --output cat --unit etcd; tail -n 400 ${logFile}`;
+    return this.layout.of(member).must(`{ ${logs}; } | cut -c 1-700`);
   }
 
   describeAccess(): string {

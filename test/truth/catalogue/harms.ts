@@ -10,8 +10,9 @@ const garbage = (bytes: number): Buffer => Buffer.alloc(bytes, "Z");
 
 export const databaseIn = (data: string): string => join(data, "member", "snap", "db");
 
-function walFilesIn(data: string): string[] {
-  const directory = join(data, "member", "wal");
+const walIn = (data: string): string => join(data, "member", "wal");
+
+function walFilesIn(directory: string): string[] {
   const names = readdirSync(directory).filter((name) => name.endsWith(".wal"));
   return names.sort().map((name) => join(directory, name));
 }
@@ -26,6 +27,17 @@ function overwriteDatabase(data: string): void {
   overwrite(databaseIn(data), 0, garbage(statSync(databaseIn(data)).size));
 }
 
+/** One bit of the middle record. etcd would take a damaged length for a torn write, and cut the file there. */
+export function damageWal(directory: string): void {
+  const path = walFilesIn(directory).at(-1);
+  if (path === undefined) throw new Error(`${directory} has no WAL`);
+  const wal = readFileSync(path);
+  const ends = recordEnds(wal);
+  const at = ends[Math.floor(ends.length / 2)];
+  if (at === undefined) throw new Error(`${path} has no record`);
+  overwrite(path, at, Buffer.of(wal.readUInt8(at) ^ 1));
+}
+
 export const harms = {
   /** The directory stays, since it may be a mount point. */
   emptied(data) {
@@ -33,21 +45,12 @@ export const harms = {
   },
   "data removed": (data) => rmSync(join(data, "member"), { recursive: true }),
   "directory removed": (data) => rmSync(data, { recursive: true }),
-  /** One bit of the middle record. etcd would take a damaged length for a torn write, and cut the file there. */
-  "WAL damaged"(data) {
-    const path = walFilesIn(data).at(-1);
-    if (path === undefined) throw new Error(`${data} has no WAL`);
-    const wal = readFileSync(path);
-    const ends = recordEnds(wal);
-    const at = ends[Math.floor(ends.length / 2)];
-    if (at === undefined) throw new Error(`${path} has no record`);
-    overwrite(path, at, Buffer.of(wal.readUInt8(at) ^ 1));
-  },
+  "WAL damaged": (data) => damageWal(walIn(data)),
   "meta pages overwritten": (data) => overwrite(databaseIn(data), 0, garbage(2 * pageBytes)),
   "database overwritten": overwriteDatabase,
   /** For a lost quorum: two empty members may join the third again, and catch up by themselves. */
   destroyed(data) {
-    for (const path of walFilesIn(data)) overwrite(path, 0, garbage(1 << 20));
+    for (const path of walFilesIn(walIn(data))) overwrite(path, 0, garbage(1 << 20));
     overwriteDatabase(data);
   },
 } satisfies Record<string, (dataDirectory: string) => void>;
