@@ -97,11 +97,13 @@ const largeCase: RepairCase = {
 
 /** @throws Error when no case has one of the IDs */
 export function casesNamed(ids: readonly string[]): RepairCase[] {
-  const known = [largeCase, ...matrix()];
+  let known: readonly RepairCase[] | undefined;
   return ids.map((id) => {
     const [, prefix, seed] = /^([a-z]+)-(\d+)$/.exec(id) ?? [];
     const place = places.find((name) => name === prefix);
-    const found = place === undefined ? known.find((one) => one.id === id) : drawnCase(Number(seed), place);
+    if (place !== undefined) return drawnCase(Number(seed), place);
+    known ??= [largeCase, ...matrix()];
+    const found = known.find((one) => one.id === id);
     if (found === undefined) throw new Error(`no case has the ID "${id}"; --list prints IDs`);
     return found;
   });

@@ -30,7 +30,11 @@ function siteWith({ copies = [newer, newer, newer], learner, forgetsAtRestart }:
       const copy = copies[members.indexOf(member)];
       if (verb === "put") written = { [key]: value };
       const pairs = Object.entries({ ...copy, ...written }).flat();
-      return { code: copy === undefined ? 1 : 0, stdout: verb === "member" ? list : `${pairs.join("\n")}\n`, stderr: "" };
+      return {
+        code: copy === undefined ? 1 : 0,
+        stdout: verb === "member" ? list : `${pairs.join("\n")}\n`,
+        stderr: "",
+      };
     },
   };
 }

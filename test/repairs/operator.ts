@@ -31,6 +31,7 @@ export class Operator {
   /** A command that was killed at its time limit may have left processes in the lab. */
   hasKilledCommand = false;
   #hasAnswered = false;
+  #hasUnreadBundle = false;
 
   constructor(
     private readonly shell: Shell,
@@ -44,17 +45,19 @@ export class Operator {
 
   /** @param isWhole tells whether a command that reports success has left nothing to ask about */
   async repair(isWhole: () => Promise<boolean>, target: readonly string[] = this.shell.target()): Promise<Complaint> {
-    const { answer, text, complaint } = await this.examine(target);
+    const { answer, ended: examined } = await this.examine(target);
     const steps = answer === undefined ? [] : stepsToFirstCommand(answer, this.one);
     const offer = (answer?.repair.kind ?? "none") === "none" ? [] : ["quorate", "doctor", "--fix", ...target];
     const command = steps.at(-1)?.commands[0] ?? offer;
     const [program, ...printed] = command[0] === "sudo" ? command.slice(1) : command;
     const isRunnable = program === "quorate";
-    const asked = isRunnable ? steps.map((step) => step.text).join("\n") : text;
+    const asked = isRunnable
+      ? steps.map((step) => step.text).join("\n")
+      : ((await this.readText()) ?? outputOf(examined));
     if (this.#asksForHosts(asked)) return await this.repair(isWhole, this.#answerHosts());
     if (!isRunnable && !this.#asksWhoIsGone(asked)) {
       if (program !== undefined) return `the first command is a step by hand: ${command.join(" ")}`;
-      return complaint ?? `doctor advises no command: ${answer?.diagnosis.summary}`;
+      return complaintAbout("doctor", examined) ?? `doctor advises no command: ${answer?.diagnosis.summary}`;
     }
     const args = isRunnable ? printed : this.#answerGone(["recover", ...target]);
     const ended = await this.#consenting(args);
@@ -68,17 +71,23 @@ export class Operator {
     return complaintAbout("recover", await this.#consenting(recovery));
   }
 
-  /** The JSON has the steps with their conditions. The text for people comes from the same evidence. */
-  async examine(target: readonly string[]): Promise<{ answer?: DoctorAnswer; text: string; complaint?: Complaint }> {
-    const ended = await this.#run(["doctor", ...target, "--sample", "0.5", "--json", "--bundle", bundleName]);
+  /** The JSON has the steps with their conditions. */
+  async examine(target: readonly string[]): Promise<{ answer?: DoctorAnswer; ended: Ended }> {
     const [made, kept] = [join(this.shell.directory, bundleName), join(this.transcript.directory, bundleName)];
-    if (!existsSync(made)) return { text: outputOf(ended), complaint: complaintAbout("doctor", ended) };
+    rmSync(made, { force: true });
     if (existsSync(kept)) renameSync(kept, join(this.transcript.directory, `first-${bundleName}`));
-    copyFileSync(made, kept);
-    const { stdout: text } = await this.#runExactly(["doctor", bundleName, "--verbose"], {});
-    rmSync(made);
+    const ended = await this.#run(["doctor", ...target, "--sample", "0.5", "--json", "--bundle", bundleName]);
+    this.#hasUnreadBundle = existsSync(made);
+    if (this.#hasUnreadBundle) copyFileSync(made, kept);
     const answer = JSON.parse(ended.stdout || "{}") as DoctorAnswer | { readonly diagnosis?: undefined };
-    return answer.diagnosis === undefined ? { text, complaint: complaintAbout("doctor", ended) } : { answer, text };
+    return answer.diagnosis === undefined ? { ended } : { answer, ended };
+  }
+
+  /** Prints the last examination for people, once. That starts quorate again, so a case that goes well does without. */
+  async readText(): Promise<string | undefined> {
+    if (!this.#hasUnreadBundle) return undefined;
+    this.#hasUnreadBundle = false;
+    return (await this.#runExactly(["doctor", bundleName, "--verbose"], {})).stdout;
   }
 
   #asksForHosts(text: string): boolean {

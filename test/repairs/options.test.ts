@@ -9,7 +9,13 @@ import { summaryLines, type Result } from "./results.js";
 const directory = mkdtempSync(join(tmpdir(), "quorate-results-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const resultOf = (seed: number, outcome: Result["outcome"]): Result => ({ case: drawnCase(seed), outcome, acts: [], seconds: 1, directory });
+const resultOf = (seed: number, outcome: Result["outcome"]): Result => ({
+  case: drawnCase(seed),
+  outcome,
+  acts: [],
+  seconds: 1,
+  directory,
+});
 
 const results = [resultOf(1, "failed"), resultOf(2, "failed"), resultOf(3, "healed"), resultOf(1, "passed")];
 const path = join(directory, "results.jsonl");

@@ -28,6 +28,7 @@ export async function runCase(site: Site, one: RepairCase, transcript: Transcrip
     transcript.note((error as Error).stack ?? String(error));
     return { outcome: "error", complaint: String(error).split("\n")[0] };
   });
+  if (verdict.outcome === "failed") await operator.readText();
   transcript.note(`${verdict.outcome} ${verdict.complaint ?? ""}`);
   for (const member of site.members)
     writeFileSync(join(transcript.directory, `${member}.log`), await site.logOf(member).catch(String));
