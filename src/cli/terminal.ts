@@ -14,7 +14,7 @@ export interface Terminal {
   /** Standard output gets colours, unless --no-color is set. */
   readonly colour: boolean;
   readonly width: number;
-  /** A verb for which nothing names a cluster may look for one on this machine. */
+  /** A verb for which nothing names a cluster may look for one on this machine. Tests set QUORATE_FIND=off. */
   readonly findsHere?: boolean;
   /** The program was started as `kubectl quorate`. */
   readonly isKubectlPlugin?: boolean;

@@ -1,4 +1,7 @@
-/** All verbs of the command line, by task. The module of a verb is loaded when the verb is called. */
+/**
+ * All verbs of the command line, by task. The module of a verb is loaded when the verb is called. Loading takes longer
+ * than most verbs do, so the libraries for X.509, YAML and tar are loaded late too.
+ */
 import type { Verb, VerbGroup } from "./verb.js";
 
 export interface VerbEntry {

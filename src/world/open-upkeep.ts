@@ -1,4 +1,7 @@
-/** Adds the journal and the lock in the folder for records to the world of a connection. */
+/**
+ * Adds the journal and the lock in the folder for records to the world of a connection. Without hosts, the lock is a
+ * socket for this machine, and a lease for the others.
+ */
 import { openLedger } from "../adapters/records/folder-ledger.js";
 import { lockFolder } from "../adapters/records/folder-lock.js";
 import { invariant } from "../base/errors/errors.js";

@@ -1,7 +1,9 @@
 /**
  * A Linux machine that a member runs on. It can be observed in one round trip, changed by actions, and locked. Real
  * hosts are ssh-host (the operator's OpenSSH, one shared shell) and local-host; tests use a fake. All pass the same
- * contract tests.
+ * contract tests. A host runs calls in the order in which they were sent, since the steps of a stage do not wait for
+ * each other. A shell keeps that order by itself, and a container's host adds it for the starts and stops of its
+ * runtime.
  */
 import type { QuorateError } from "../../base/errors/errors.js";
 import type { MachinePlace } from "../../cluster-file/place.js";

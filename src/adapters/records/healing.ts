@@ -1,4 +1,7 @@
-/** What healing keeps in the records of a cluster, where every verb finds it: its replacements, and its pause. */
+/**
+ * What healing keeps in the records of a cluster, where every verb finds it: its replacements, and its pause. Whoever
+ * reads the cluster file applies the replacements to the spec, and the jobs that apply the file refuse until it agrees.
+ */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";

@@ -1,4 +1,8 @@
-/** The claims of `quorate serve` to a cluster without hosts: one file for each process, in the cluster's records. */
+/**
+ * The claims of `quorate serve` to a cluster without hosts: one file for each process, in the cluster's records. With
+ * hosts, the lease is a file on each, so neither needs etcd's quorum. It only chooses who notifies and keeps the
+ * schedules.
+ */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";

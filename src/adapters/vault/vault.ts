@@ -1,4 +1,8 @@
-/** A place that keeps named objects. Its content is not trusted: what is read is checked against signed digests. */
+/**
+ * A place that keeps named objects. Its content is not trusted: what is read is checked against signed digests. Objects
+ * are created, and never replaced. A signed document has its own name and the digests of its parts, and is written
+ * last.
+ */
 
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 

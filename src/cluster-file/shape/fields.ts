@@ -1,4 +1,7 @@
-/** Builds the single values of the schema from their forms. */
+/**
+ * Builds the single values of the schema from their forms. Other spellings of a value end here, so the rules see only
+ * one.
+ */
 import * as z from "zod/mini";
 import { withoutTagPrefix } from "../../base/versions/versions.js";
 import {

@@ -1,4 +1,8 @@
-/** Whose backups are whose, since clusters may share a vault. Pure. */
+/**
+ * Whose backups are whose, since clusters may share a vault. Without a cluster file, a backup belongs to a name and an
+ * ID, so retention never touches another cluster's. Those of another ID are chosen only for a recorded predecessor.
+ * Pure.
+ */
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Catalogue } from "./backup.js";
 import type { Manifest } from "./manifest.js";

@@ -1,4 +1,8 @@
-/** Performs one stage: members in parallel, each member's steps in order, then a check that all steps took effect. */
+/**
+ * Performs one stage: members in parallel, each member's steps in order, then a check that all steps took effect. Each
+ * step first prefetches what it will send, so a stage reaches a host in one burst, with the journal and the next
+ * observation.
+ */
 import { withAdviceFor } from "../../platforms/of-cluster.js";
 import type { Stage } from "../plan/plan.js";
 import { servingUrl } from "../observe/observation.js";

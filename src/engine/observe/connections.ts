@@ -1,6 +1,8 @@
 /**
  * Checks which members are connected with each other. Each member dials its peers for the messages that it receives. A
  * member that cannot dial still sends over the connections that its peers made, so both directions must be checked.
+ * Such a member serves until its peers restart too, so only a connected one counts as a voter to spare. Members that
+ * form a quorum together do not wait for that; the next step that relies on them does.
  */
 import { ifEtcdFails, type Cluster, type ListedMember, type PeerLink } from "../../adapters/etcd/cluster.js";
 import type { TriState } from "./facts.js";

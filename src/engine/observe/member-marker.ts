@@ -1,4 +1,10 @@
-/** The member marker: a file on the host that records that the member has had data, and how the member was adopted. */
+/**
+ * The member marker: a file on the host that records that the member has had data, and how the member was adopted. It
+ * lies outside of the data directory: a member that started empty under its old identity would have lost writes that it
+ * acknowledged. It also names the disks of the data and the WAL, which `up` and a healing `serve` keep current. An
+ * adopted member counts as started by quorate for as long as its marker fits its process, its old unit and the cluster
+ * file.
+ */
 import { parseRecord, recordText } from "../../base/files/record-format.js";
 import type { ServiceFact } from "../../adapters/host/host.js";
 import { historyShape, type StoredHistory } from "../../data/lineage/identity.js";

@@ -1,6 +1,8 @@
 /**
  * The digest by which a process shows its settings. Every release must recognize the digests of the earlier ones:
- * otherwise a newer quorate alone would restart all members.
+ * otherwise a newer quorate alone would restart all members. It covers what etcd reads only at its start: version,
+ * settings, addresses and trusted CAs. Bootstrap settings lie in `bootstrap.env`, so a change of members changes no
+ * unit. That file is removed once the member serves, and systemd starts no member that has neither it nor data.
  */
 import { digestOf } from "../../base/files/digest.js";
 

@@ -1,4 +1,7 @@
-/** What was seen → the verdict on an upgrade, with each remedy in the words of the platform. Pure. */
+/**
+ * What was seen → the verdict on an upgrade, with each remedy in the words of the platform. It uses the tables with
+ * which an upgrade is planned: the hazards of versions, and their flags. Pure.
+ */
 import { instructionsFor } from "../../platforms/instructions.js";
 import type { Site } from "../../platforms/site.js";
 import type { CheckedMember, Draft, SeenMember, SeenUpgrade, UpgradeCheck, UpgradeFinding } from "./check.js";

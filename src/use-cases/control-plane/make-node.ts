@@ -1,4 +1,8 @@
-/** Makes a host a node of the saved control plane. */
+/**
+ * Makes a host a node of the saved control plane. kubeadm runs in a mount namespace with another directory for
+ * manifests, so kubelet never starts an etcd without data. The saved files come through the world, so no plan or
+ * journal has them.
+ */
 import type { Host, HostAction } from "../../adapters/host/host.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberSpec } from "../../cluster-file/spec.js";

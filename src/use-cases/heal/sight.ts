@@ -1,4 +1,7 @@
-/** What healing knows of the cluster over time. Pure. */
+/**
+ * What healing knows of the cluster over time. The grace period is counted on a monotonic clock, and only over
+ * observations. Pure.
+ */
 import type { PeerLink } from "../../adapters/etcd/cluster.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { isHostDown } from "../../engine/plan/hazards/reach.js";

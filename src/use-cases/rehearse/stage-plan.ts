@@ -1,4 +1,7 @@
-/** Runs the steps with which a repair stages and tries its new data, and removes what they have made. */
+/**
+ * Runs the steps with which a repair stages and tries its new data, and removes what they have made. They run under the
+ * lock, and without a journal.
+ */
 import type { HostAction } from "../../adapters/host/host.js";
 import { memberNamed } from "../../cluster-file/spec.js";
 import { logBytes } from "../../engine/observe/database.js";

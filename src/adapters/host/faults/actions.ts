@@ -1,4 +1,8 @@
-/** The actions of drills. `data` is the member's data directory: its process is the etcd that has the database open. */
+/**
+ * The actions of drills. `data` is the member's data directory: its process is the etcd that has the database open. A
+ * host has the undo of a fault before the fault, in a process that outlasts the connection. For a container, that is a
+ * privileged helper.
+ */
 import type { HostAction } from "../action.js";
 
 export interface PeerAddress {
