@@ -82,6 +82,7 @@ const repair = z
         "renew",
         "recover",
         "restore",
+        "remove",
         "recover-space",
         "shrink",
       ]),
@@ -100,6 +101,10 @@ const repair = z
       kind: z.literal("none"),
       reason: z.enum(["no-fault", "unknown-cause", "not-certain", "person", "owner", "no-hosts"]),
       finding: finding.optional(),
+      obstacle: z
+        .strictObject({ repair: text, code: text, message: text, next: text })
+        .describe("Why the plan of the repair is refused.")
+        .optional(),
     }),
   ])
   .describe("What `doctor --fix` does next, or why it does nothing.");

@@ -84,6 +84,11 @@ describe("no cluster has bootstrapped", () => {
     ["that was restored from an older snapshot", { ...answer(complete, 200), index: 8 }, backup(grown)],
     ["that was recovered from a stale member", { ...answer(bootstrap(a), 200), term: 100_000_004 }, backup(grown)],
     ["that was never written to", answer(complete, 1), { source: "record", members: [a, b, c] } as const],
+    [
+      "whose members have another cluster's names",
+      answer(bootstrap(entry("a", "http://x:2380"), entry("b", "http://y:2380")), 9),
+      answer(complete, 400),
+    ],
     ["beside other members' cluster", answer(bootstrap(entry("x")), 1), answer(complete, 400)],
   ])("%s", (_, list, other) => {
     expect(hasBootstrapped(list, [list, other])).toBe(false);

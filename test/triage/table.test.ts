@@ -98,6 +98,13 @@ describe("beside three voters", () => {
     expect(choice).toEqual({ kind: "rebuild", members: ["e", "d"] });
   });
 
+  test("a stopped member is started before a rebuild, unless wrong data is served", () => {
+    const stopped = { name: "d", state: "stopped", seat: "voter" } as const;
+    const damaged = { name: "e", state: "damaged", seat: "voter" } as const;
+    expect(textOf(beside(stopped, damaged))).toBe("start d");
+    expect(textOf(beside(stopped, { ...damaged, isOutvoted: true }))).toBe("rebuild e");
+  });
+
   test("a successor joins only after its predecessor is said to be gone, and is removed", () => {
     const successor = { name: "d", state: "empty", seat: "none" } as const;
     const old = { name: "d@10.0.0.4", seat: "voter" } as const;

@@ -18,7 +18,7 @@ export function withoutRefused(remedies: readonly Remedy[], { refusal }: Cluster
   const first = remedies.find(isRefused);
   if (refusal === undefined || first === undefined) return remedies;
   const obstacle: Remedy = {
-    ...byHand`remove what keeps quorate from this repair (${refusal.message}): ${refusal.next}`,
+    ...byHand`first remove the obstacle to the repair (${refusal.message}): ${refusal.next}`,
     if: first.if,
     otherwise: first.otherwise,
   };

@@ -29,11 +29,13 @@ export function answeringWith(list: MemberList, all: readonly MemberList[]): Mem
 }
 
 export const shareMember = (one: MemberList, other: MemberList): boolean =>
-  one.members.some(({ name, peerUrls }) =>
-    other.members.some(
-      (entry) => (name !== "" && entry.name === name) || entry.peerUrls.some((url) => peerUrls.includes(url)),
-    ),
-  );
+  shareUrl(one, other) ||
+  one.members.some(({ name }) => name !== "" && other.members.some((entry) => entry.name === name));
+
+function shareUrl(one: MemberList, other: MemberList): boolean {
+  const urls = other.members.flatMap(({ peerUrls }) => peerUrls);
+  return one.members.some(({ peerUrls }) => peerUrls.some((url) => urls.includes(url)));
+}
 
 const hasKeysIn = ({ revision, hasKeys }: MemberList): boolean | undefined =>
   hasKeys ?? (revision === undefined ? undefined : revision > 1);
@@ -56,6 +58,8 @@ function showsEarlierLife(other: MemberList, list: MemberList, together: readonl
   if (isLarger && isAtDefault(list) && !isAtDefault(other)) return true;
   if (together.every((one) => hasKeysIn(one) === false))
     return hasKeysIn(other) ?? (isLarger && other.source === "record");
+  // Clusters that are in use side by side may give their members the same names.
+  if (list.members.length > 1 && !shareUrl(list, other)) return false;
   if (other.revision === undefined || list.revision === undefined)
     return isLarger && hasKeysIn(other) === true && (other.index ?? 0) > (list.index ?? Infinity);
   // A follower may lag, but within one history nobody is ahead of the leader.

@@ -69,8 +69,13 @@ export function mayBeFoundedAnew(spec: Spec, observation: Hosts, member: MemberS
   return host !== undefined && hasFirstId(host, member) && hasYoungData(spec, observation, member, host);
 }
 
-/** Whether the data has the IDs that etcd derives from the member's settings, and these are not the cluster's. */
-export function hasIdsOfSettings(observation: Hosts, member: MemberSpec, clusterId: string): boolean {
+/** Whether a member that was found has the IDs that etcd derives from its settings, and these are not the cluster's. */
+export function hasIdsOfSettings(spec: Spec, observation: Hosts, member: MemberSpec, clusterId: string): boolean {
+  // The host of another cluster may have been named by mistake.
+  const isListed = spec.memberList?.members.some(
+    ({ name, peerUrls }) => name === member.name || peerUrls.includes(member.peer.url),
+  );
+  if (spec.workload === undefined && isListed !== true) return false;
   const host = reachableHost(observation, member.name);
   if (host?.data.kind !== "member" || !isInPlace(host) || host.data.clusterId === clusterId) return false;
   const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";

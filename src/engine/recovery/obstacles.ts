@@ -1,7 +1,6 @@
 /** What has to be resolved before any case can be diagnosed. */
 import { everyone, memberNamed } from "../../cluster-file/spec.js";
 import { adviceWord, byHand, quorate, withBlank } from "../../base/errors/advice.js";
-import { wasFound } from "../../cluster-file/target.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import {
   hasIdsOfSettings,
@@ -59,7 +58,7 @@ function onHost({ spec, facts, observation, options }: Situation, member: string
   const serves = observation.etcd[member]?.state === "serving";
   if (!serves && mayBeFoundedAnew(spec, observation, memberNamed(spec, member))) return [];
   // The survey reads such data, and shows what is in it.
-  if (wasFound(spec) && hasIdsOfSettings(observation, memberNamed(spec, member), facts.formed)) return [];
+  if (hasIdsOfSettings(spec, observation, memberNamed(spec, member), facts.formed)) return [];
   if (isFounder(observation.etcd[member])) return [];
   const givingUp = `add --replace-data ${adviceWord(member)}`;
   const isOther =

@@ -75,7 +75,7 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   if (isFounder(endpoint)) return damaged("founded-anew", keptAside);
   // What a member serves was judged when it was observed.
   const isSuspect = serving === undefined && mayBeFoundedAnew(situation.spec, observation, member);
-  const hasOwnIds = wasFound(situation.spec) && hasIdsOfSettings(observation, member, facts.formed);
+  const hasOwnIds = hasIdsOfSettings(situation.spec, observation, member, facts.formed);
   const api = world.cluster.member(servingUrl(observation, member));
   const served = serving?.listing === undefined ? undefined : storeByApi(api, serving);
   // With a quorum, the files of a running member change while they are read.

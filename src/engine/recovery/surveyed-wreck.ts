@@ -31,7 +31,8 @@ export function wreckWithQuorum(situation: Situation, survivors: readonly Surviv
     const isUnstarted = listed === "unstarted" && wasFound(situation.spec);
     const survivor = survivors.find((one) => one.name === name && isRepairable(situation, name));
     const seat = listed === "absent" ? "none" : learner ? "learner" : "voter";
-    if (survivor !== undefined) return { name, seat, state: besideQuorum(situation, survivor, survivors) };
+    const isOutvoted = facts.serving === "yes" && survivor?.damage?.kind === "differing-data";
+    if (survivor !== undefined) return { name, seat, isOutvoted, state: besideQuorum(situation, survivor, survivors) };
     // No repair can change such a member, whatever its entry is.
     if (facts.serving === "yes") return { name, seat: "voter", state: "serving" };
     const isGivenUp = membership === "former" || (membership === "unexpected" && learner);

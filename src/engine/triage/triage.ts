@@ -33,6 +33,8 @@ export interface TriagedMember {
   readonly seat: "voter" | "learner" | "none";
   /** It was added, and has never started. */
   readonly isUnstarted?: boolean | undefined;
+  /** It serves other values than the majority has. */
+  readonly isOutvoted?: boolean | undefined;
   /** Its state is known from its log or its process. Its files may hold a copy, and were not read. */
   readonly isUnread?: boolean | undefined;
 }
@@ -88,12 +90,17 @@ function withQuorum(members: readonly TriagedMember[]): Triage {
   const succeeded = unreached.filter((name) => broken.some((one) => isSuccessorOf(one.name, name)));
   // A successor would be one more voter beside the dead one, and etcd may refuse it.
   if (succeeded.length > 0) return { kind: "ask", question: "hosts", members: succeeded };
-  // etcd may take no new member while it misses a voter.
-  if (stopped.length > 0) return { kind: "start", members: stopped };
-  // etcd allows one learner at a time, so that one comes first.
-  const inTurn = broken.toSorted((a, b) => Number(b.seat === "learner") - Number(a.seat === "learner"));
+  // etcd may take no new member while it misses a voter. But its check at a start fails beside wrong data.
+  if (stopped.length > 0 && !broken.some(({ isOutvoted }) => isOutvoted)) return { kind: "start", members: stopped };
+  const inTurn = broken.toSorted((a, b) => turnOf(a) - turnOf(b));
   if (inTurn.length > 0) return { kind: "rebuild", members: inTurn.map(({ name }) => name) };
   return unreached.length > 0 ? { kind: "ask", question: "hosts", members: unreached } : { kind: "nothing" };
+}
+
+/** etcd allows one learner at a time, and a new member must not copy wrong data. */
+function turnOf({ seat, isOutvoted }: TriagedMember): number {
+  if (seat === "learner") return 0;
+  return isOutvoted === true ? 1 : 2;
 }
 
 /** A listed member whose name is in use on another host is called NAME@HOST. */

@@ -13,7 +13,7 @@ import { safeRevision } from "./safe-revision.js";
 import type { Survey } from "./survey.js";
 import type { World } from "../../world/world.js";
 
-export interface DatabaseSurveyOptions {
+export interface DatabaseSurveyOptions extends Pick<Upkeep, "witnesses"> {
   readonly force?: boolean;
   /** Replaces the usual threshold for defragmenting. */
   readonly threshold?: DefragThreshold;
@@ -41,13 +41,16 @@ export async function surveyDatabase<C extends Connection = Spec>(
   world: Api,
   options: DatabaseSurveyOptions,
 ): Promise<Survey<C>> {
-  const { force = false, rebuild = "" } = options;
+  const { force = false, rebuild = "", witnesses } = options;
   const [history, suspicion] = await Promise.all([
     historyOf(surveyed, world, options),
     rebuild === "" ? undefined : suspicionOf(surveyed, world, rebuild, force),
   ]);
   const files = options.threshold && filesOver(surveyed, options.threshold);
-  return { ...surveyed, upkeep: { ...noUpkeep, force, rebuild, ...files, ...history, ...suspicion } };
+  return {
+    ...surveyed,
+    upkeep: { ...noUpkeep, force, rebuild, ...(witnesses && { witnesses }), ...files, ...history, ...suspicion },
+  };
 }
 
 function filesOver({ spec, observation }: Survey<Connection>, threshold: DefragThreshold): Pick<Upkeep, "threshold"> {

@@ -83,7 +83,14 @@ async function planOnce(found: Survey, world: World, options: PlanningOptions): 
     const { listed, learner, caughtUp } = facts.members[rebuild] ?? {};
     // A learner that has caught up is only promoted, and one that has never run is started.
     const force = listed === "started" && !(learner === true && caughtUp === "yes");
-    return by(await surveyDatabase(found, world, { rebuild, force }), { goal: "rebuilt", replaceData: members });
+    // The triage starts stopped members first, unless they are witnesses against this one.
+    const witnesses = diagnosis.wreck?.members
+      .filter(({ state, seat }) => state === "stopped" && seat === "voter")
+      .map(({ name }) => name);
+    return by(await surveyDatabase(found, world, { rebuild, force, witnesses }), {
+      goal: "rebuilt",
+      replaceData: members,
+    });
   }
   // A recovery never changes the version, whatever the cluster file says.
   const version = versionOf(situation, record?.survivor ?? members[0] ?? "") ?? found.from ?? found.version;

@@ -30,6 +30,8 @@ export function jobFor(name: string, evidence: ClusterEvidence): "rebuild" | "re
   const seen = evidence.members.find((member) => member.name === name) ?? { name };
   const { clusterId, api } = seen;
   if (installedOf(seen)?.lacksLog === true && lastingEnd(seen) === undefined) return "recover";
+  if (wreckIn(evidence).members.some((other) => other.state === "stopped" || other.state === "unread"))
+    return "recover";
   const isOfThisCluster = clusterId === memberListIn(evidence)?.clusterId && api?.state !== "serving";
   return seat === "voter" && (state === "damaged" || (state === "other-history" && !isOfThisCluster))
     ? "rebuild"

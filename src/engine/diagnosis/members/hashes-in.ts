@@ -2,6 +2,7 @@
 import { judgeHashes, type HashComparison, type MemberHash } from "../../observe/hashes.js";
 import type { StatusEvidence } from "../evidence/api-evidence.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
+import { lastingEnd } from "../judges/ending/runs.js";
 
 export function hashesIn({ members, listed }: ClusterEvidence): HashComparison {
   const voters = members.filter(({ id }) => listed?.some((one) => one.id === id && !one.isLearner) ?? true);
@@ -23,3 +24,7 @@ export function hashesIn({ members, listed }: ClusterEvidence): HashComparison {
   });
   return judgeHashes(revision === undefined ? undefined : BigInt(revision), hashes);
 }
+
+/** It has exited at etcd's check of its data, and those that run differ among themselves. So it may be right. */
+export const isWitness = (evidence: ClusterEvidence, member: MemberEvidence): boolean =>
+  lastingEnd(member)?.kind === "data-inconsistent" && hashesIn(evidence).verdict === "differ";

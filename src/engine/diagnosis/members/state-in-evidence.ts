@@ -10,7 +10,7 @@ import { mayBeMended } from "../judges/ending/present.js";
 import { isAbsent, isServing, lastingEnd } from "../judges/ending/runs.js";
 import { installedOf, lacksData } from "../judges/of-observed.js";
 import { runs } from "../judges/peers/member-state.js";
-import { hashesIn } from "./hashes-in.js";
+import { hashesIn, isWitness } from "./hashes-in.js";
 import { listsIn, memberListIn } from "./list-in-evidence.js";
 
 export function stateIn(evidence: ClusterEvidence, member: MemberEvidence): MemberState {
@@ -23,7 +23,7 @@ function ownStateOf(evidence: ClusterEvidence, member: MemberEvidence): MemberSt
   if (hasBegunEmpty(evidence, member)) return "empty";
   if (isOfOtherHistory(evidence, member)) return "other-history";
   if (isServing(member)) return ofAnswering(evidence, member);
-  const ofData = inFiles(member) ?? inLastLine(member);
+  const ofData = inFiles(member) ?? (isWitness(evidence, member) ? undefined : inLastLine(member));
   if (ofData !== undefined) return ofData;
   if (isVouchedFor(evidence, member)) return "serving";
   if (!hasPlaceIn(evidence, member)) return "unreached";
@@ -105,6 +105,10 @@ const statesAtEnd: Readonly<Record<string, readonly [MemberState, "data" | "dama
   "bitnami-not-listed": ["damaged", "data"],
   "data-missing": ["empty", "data"],
   "data-deleted": ["empty", "data"],
+  // etcd reads its bootstrap settings only when it has no WAL.
+  "join-failed": ["empty", "data"],
+  "member-count-unequal": ["empty", "data"],
+  "discovery-failed": ["empty", "data"],
   "member-removed": ["other-history", "data"],
 };
 

@@ -8,10 +8,10 @@ import { copyOf } from "../copies-in.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
 import { wasForced } from "../judges/copies.js";
 import { hasNothingLeft } from "../judges/ending/salvage.js";
-import { isLed } from "../judges/of-observed.js";
+import { isLed, lacksData } from "../judges/of-observed.js";
 import { rosterOf, type Peer } from "../judges/peers/roster.js";
 import { areAllKnown, oncePerEvidence } from "./list-in-evidence.js";
-import { stateIn } from "./state-in-evidence.js";
+import { hasBegunEmpty, stateIn } from "./state-in-evidence.js";
 
 export const wreckIn: (evidence: ClusterEvidence) => Wreck = oncePerEvidence((evidence) => {
   const examined = examinedWreck(evidence);
@@ -96,8 +96,18 @@ function described(evidence: ClusterEvidence, seen: MemberEvidence): Omit<Seated
   const state = stateIn(evidence, seen);
   const isRead = seen.data?.files !== undefined || seen.api?.state === "serving";
   const mayHaveCopy =
-    state === "waiting" || state === "other-history" || (state === "damaged" && !hasNothingLeft(seen));
-  return { name: seen.name, seen, state, isUnread: mayHaveCopy && !isRead };
+    state === "waiting" ||
+    state === "other-history" ||
+    (state === "damaged" && !hasNothingLeft(seen)) ||
+    // etcd takes a directory without a WAL for empty, although a database may be in it.
+    (state === "empty" && !lacksData(seen) && !hasBegunEmpty(evidence, seen));
+  return {
+    name: seen.name,
+    seen,
+    state,
+    isUnread: mayHaveCopy && !isRead,
+    isOutvoted: state === "damaged" && isLed(seen),
+  };
 }
 
 function bestCopyAmong(seated: readonly Seated[], evidence: ClusterEvidence): Copy | undefined {
@@ -111,7 +121,7 @@ function withSurvey(examined: Wreck, surveyed: Wreck): Wreck {
     const read = surveyed.members.find(({ name }) => name === member.name);
     if (read === undefined || read.state === "gone") return member;
     const isCondemned = ["damaged", "empty", "other-history"].includes(member.state);
-    return { ...member, isUnread: false, state: isCondemned ? member.state : read.state };
+    return { ...member, isUnread: false, isOutvoted: read.isOutvoted, state: isCondemned ? member.state : read.state };
   });
   const hasQuorum = members.some(servesAsVoter);
   const { bestCopy, isRestartUnsafe } = surveyed.hasQuorum ? examined : surveyed;

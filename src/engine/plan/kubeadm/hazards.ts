@@ -1,13 +1,14 @@
 /** What keeps quorate from stopping and starting the static pods of a node. */
 import { basename } from "node:path";
-import type { NodeFact, Reachable } from "../../../adapters/host/host.js";
+import type { Reachable } from "../../../adapters/host/host.js";
+import type { NodeFact } from "../../../adapters/host/node.js";
 import { adviceWord, byHand, command, joined, quorate, withFile } from "../../../base/errors/advice.js";
 import { generally } from "../../../base/errors/instructions.js";
 import { tidy, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
 import { ways } from "../../../platforms/kubeadm/ways.js";
 import { adviceFor } from "../../../platforms/of-cluster.js";
 import { factsAbout } from "../../observe/facts.js";
-import { isFounder, mayBeFoundedAnew, replacedData } from "../../observe/founded-anew.js";
+import { hasIdsOfSettings, isFounder, mayBeFoundedAnew, replacedData } from "../../observe/founded-anew.js";
 import { reachableHost } from "../../observe/observation.js";
 import { dataInContainerStep, manifestCopies } from "../../observe/static-pod.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
@@ -172,11 +173,15 @@ export const nodeDataHazards: HazardCheck = (context) => {
 /** What a member has founded after the loss of its data is replaced like the cluster's own data, and kept. */
 export const replacedDataHazards: HazardCheck = (context) => {
   const { spec, observation, moveAside } = context;
-  const founders = spec.members.filter((member) =>
-    observation.etcd[member.name]?.state === "serving"
-      ? replacedData(spec, observation, member.name) !== undefined
-      : mayBeFoundedAnew(spec, observation, member),
-  );
+  const founders = spec.members.filter((member) => {
+    const endpoint = observation.etcd[member.name];
+    const hasFirstIds = hasIdsOfSettings(spec, observation, member, "");
+    if (endpoint?.state === "serving")
+      return (
+        replacedData(spec, observation, member.name) !== undefined || (hasFirstIds && endpoint.status.revision <= 1n)
+      );
+    return isFounder(endpoint) || hasFirstIds || mayBeFoundedAnew(spec, observation, member);
+  });
   const allowed = [...moveAside, ...founders.map(({ name }) => name)];
   return otherDataHazards(context).flatMap((problem): Problem[] => {
     const name = problem.member ?? "";

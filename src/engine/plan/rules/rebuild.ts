@@ -16,6 +16,12 @@ export const removeCorruptMember: Rule = (request, now) => {
   const facts = factsAbout(now, member);
   const isStuck = facts.learner && facts.corrupt === true && isGivenUp(request, name);
   if (!isBad(facts) && !isStuck) return undefined;
+  const witness = witnessToRemove(request, now);
+  if (witness !== undefined) {
+    const { listedPeerUrl: peerUrl } = factsAbout(now, { name: witness });
+    const title = `remove the stopped ${witness}, so that the quorum does not need ${name}`;
+    return { title, steps: [{ kind: "remove-member", member: witness, peerUrl }] };
+  }
   const isSound = (other: MemberSpec): boolean => factsAbout(now, other).corrupt !== true;
   const step = { kind: "remove-member" as const, member: name, peerUrl: factsAbout(now, member).listedPeerUrl };
   const removal = { title: `remove ${name}, whose data is lost or wrong`, steps: [step] };
@@ -23,6 +29,10 @@ export const removeCorruptMember: Rule = (request, now) => {
   if (facts.data === "foreign") return removal;
   return transferFirst(request.spec.members, now, name, "before it is removed", isSound) ?? removal;
 };
+
+/** A witness may not start while the wrong data is served. It keeps its files, and joins again as the next case. */
+const witnessToRemove = ({ upkeep }: PlanRequest, now: Facts): string | undefined =>
+  upkeep?.witnesses?.find((name) => now.members[name]?.listed === "started" && now.members[name].serving !== "yes");
 
 /** The removed member is stopped, and its data is renamed. */
 export const setAside: Rule = (request, now) => {

@@ -31,7 +31,8 @@ export async function readHostData(
     holders: observed.dataUsers?.map((user) => user.pid),
   };
   // Without a WAL, only the database shows whether keys are left.
-  const hasOnlyDatabase = found.kind === "foreign" && observed.databaseBytes !== undefined;
+  const hasOnlyDatabase =
+    found.kind === "foreign" && (observed.databaseBytes !== undefined || found.found.includes("member"));
   if (found.kind !== "member" && !hasOnlyDatabase) return { data, sources: [] };
   const identity = found.kind === "member" ? { id: found.memberId, clusterId: found.clusterId } : undefined;
   const known = { ...identity, data };
@@ -43,11 +44,16 @@ export async function readHostData(
   ];
   try {
     const sizes = await new MemberFiles(host, place).list();
+    const sized = { ...data, databaseBytes: sizes.get("db") ?? data.databaseBytes };
     if ([...sizes.values()].some((bytes) => bytes > mostBytes))
-      return { ...known, sources: report("skipped", "it is large; run quorate doctor --data-dir on its host") };
+      return {
+        ...known,
+        data: sized,
+        sources: report("skipped", "it is large; run quorate doctor --data-dir on its host"),
+      };
     const files = await readSteadyFiles(hostWithDeadline(host, mostMs, noGrace), place, identity?.id, version);
     if (files === undefined) return { ...known, sources: report("skipped", "its files changed while they were read") };
-    return { ...known, data: { ...data, files }, sources: report("read") };
+    return { ...known, data: { ...sized, files }, sources: report("read") };
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     return { ...known, sources: report("failed", whyOf(error, host.name)) };

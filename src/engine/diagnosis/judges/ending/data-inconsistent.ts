@@ -1,10 +1,14 @@
-import { byHand, quorate } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import { byHand, namesText, quorate } from "../../../../base/errors/advice.js";
+import { hasRepairs } from "../../evidence/access.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { HashComparison } from "../../../observe/hashes.js";
 import type { Found, Judge } from "../../finding.js";
-import { hashesIn } from "../../members/hashes-in.js";
+import { advisedRepair } from "../../members/advised-repair.js";
+import { hashesIn, isWitness } from "../../members/hashes-in.js";
+import { wreckIn } from "../../members/wreck-in-evidence.js";
 import { isFollowedBy, lastEvent, ongoingEvents } from "../log-events.js";
-import { findingsOf, type Ending } from "./ending.js";
+import { namesIn } from "../of-observed.js";
+import { findingsOf, outageOf, type Ending } from "./ending.js";
 import { replaceData } from "./replace-data.js";
 
 export const inconsistentAtStart: Ending = {
@@ -30,11 +34,35 @@ export const dataInconsistent: Judge = {
   texts,
   cause,
   remedy,
-  judge: (evidence) => [
-    ...evidence.members.flatMap((member) => findingsOf(inconsistentAtStart, evidence, member)),
-    ...amongRunning(evidence),
-  ],
+  judge(evidence) {
+    const witnesses = evidence.members.filter((member) => isWitness(evidence, member));
+    const others = evidence.members.filter((member) => !witnesses.includes(member));
+    return [
+      ...others.flatMap((member) => findingsOf(inconsistentAtStart, evidence, member)),
+      ...amongRunning(evidence).map((found) =>
+        witnesses.length === 0 ? found : withWitnesses(found, witnesses, evidence),
+      ),
+    ];
+  },
 };
+
+/** The survey for a repair hashes the files of members that are down, and so may find the majority. */
+function withWitnesses(found: Found, witnesses: readonly MemberEvidence[], evidence: ClusterEvidence): Found {
+  const names = namesIn(witnesses);
+  const outvoted = namesIn(wreckIn(evidence).members.filter(({ isOutvoted }) => isOutvoted));
+  const what =
+    outvoted.length > 0
+      ? `the data of ${namesText(outvoted)} differs from that of the majority, so ${namesText(names)} cannot start`
+      : `the running members' data differs, and the files of ${namesText(names)} can show which is right`;
+  return {
+    ...found,
+    members: [...outvoted, ...names],
+    what,
+    evidence: [...found.evidence, ...names.map((name) => `log of ${name}: it exits at the check of its data`)],
+    remedies: hasRepairs(evidence.access) ? advisedRepair(evidence) : found.remedies,
+    explains: witnesses.flatMap((witness) => outageOf(evidence, witness).explains ?? []),
+  };
+}
 
 function amongRunning(evidence: ClusterEvidence): Found[] {
   const alarm = alarmSign(evidence);
