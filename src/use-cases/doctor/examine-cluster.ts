@@ -30,9 +30,10 @@ export async function examineConnection(
   const { volumes } = options;
   if (workload === undefined || containers === undefined) return examineEndpoints(given, world, options);
   const { examineContainers } = await import("./examine-containers.js");
+  const asking = examineEndpoints(given, world, options);
   const [evidence, collected] = await Promise.all([
-    examineEndpoints(given, world, options),
-    examineContainers(workload, { containers, sinceMs: options.sinceMs ?? 3_600_000, now: clock.now(), volumes }),
+    asking,
+    examineContainers(workload, { containers, sinceMs: options.sinceMs ?? 3_600_000, now: clock.now(), volumes, asking }),
   ]);
   const { unfinished, statefulSet } = collected;
   return withCollected({ ...evidence, unfinished, statefulSet, at: clock.now() }, collected);

@@ -33,6 +33,8 @@ interface Examining {
   readonly now: number;
   /** false: no helper is started. */
   readonly volumes?: boolean | undefined;
+  /** The members' answers show which of those that run do not serve. */
+  readonly asking?: Promise<Pick<ClusterEvidence, "members">>;
 }
 
 /** Never rejects because of a member. A helper is started only for one that is down. */
@@ -74,8 +76,9 @@ async function examineMember(
   const isUp = state.state === "running" && state.restarts === 0;
   const reading = readLog(name, container, isUp ? examining.now : undefined, examining.sinceMs);
   async function readVolumeIfDown(): Promise<OnVolume> {
-    const isSkipped = examining.volumes === false || (isUp && !(await reading).isInStartScript);
-    return isSkipped ? { sources: [] } : readVolume(member, examining.containers);
+    if (examining.volumes === false) return { sources: [] };
+    const isDown = !isUp || (await reading).isInStartScript || (await givesNoAnswer(name, examining));
+    return isDown ? readVolume(member, examining.containers) : { sources: [] };
   }
   const [log, events, { sources, disk, ...data }] = await Promise.all([
     reading,
@@ -91,6 +94,12 @@ async function examineMember(
     ...data,
     sources: [{ kind: "host", of: name, state: "read" }, log.report, ...sources],
   };
+}
+
+/** A failure of TLS shows that something listens, which may well be a member that serves. */
+async function givesNoAnswer(name: string, { asking }: Examining): Promise<boolean> {
+  const api = (await asking)?.members.find((member) => member.name === name)?.api;
+  return api?.state === "silent" && api.kind !== "tls";
 }
 
 /** @returns why, in a clause */
