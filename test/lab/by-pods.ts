@@ -39,6 +39,8 @@ export interface PodsLab {
   readonly host: LabHost;
   /** KUBECONFIG and PATH, with which kubectl works in `lab.run`. */
   readonly env: Readonly<Record<string, string>>;
+  /** Gives the node an image, once. */
+  load(image: Image): Promise<void>;
   /** The StatefulSet `etcd` in a new namespace. Resolves when all members serve. */
   statefulSet(namespace: string, options?: PodOptions): Promise<PodPlace>;
   destroy(): Promise<void>;
@@ -46,14 +48,14 @@ export interface PodsLab {
 
 type Node = Pick<PodsLab, "lab" | "host" | "env">;
 
-interface ContainerStatus {
+export interface ContainerStatus {
   readonly restartCount: number;
   readonly state: { readonly terminated?: { readonly reason: string } };
   readonly lastState: ContainerStatus["state"];
 }
 
 const adminConfig = "/etc/kubernetes/admin.conf";
-const onNode = ["kubectl", `--kubeconfig=${adminConfig}`];
+export const onNode = ["kubectl", `--kubeconfig=${adminConfig}`];
 const timeout = 330_000;
 const user = 1001;
 
@@ -82,7 +84,7 @@ export async function createPodsLab(): Promise<PodsLab> {
       await place.create();
       return place;
     };
-    return { lab, host, env, statefulSet, destroy: () => lab.destroy() };
+    return { lab, host, env, load, statefulSet, destroy: () => lab.destroy() };
   } catch (problem) {
     await lab.destroy();
     throw problem;
@@ -169,10 +171,7 @@ export class PodPlace extends Place<PodOptions> {
   }
 
   protected async exitsOf(member: string): Promise<number> {
-    const status = await this.#statusOf(member);
-    if (status === undefined) return 0;
-    const hasExited = !("running" in status.state) && (status.state.terminated ?? status.lastState.terminated);
-    return status.restartCount + (hasExited ? 1 : 0);
+    return exitsIn(await this.#statusOf(member));
   }
 
   protected async wasOomKilled(member: string): Promise<boolean> {
@@ -290,6 +289,12 @@ export class PodPlace extends Place<PodOptions> {
       securityContext: nonRoot === true ? unprivileged : undefined,
     };
   }
+}
+
+export function exitsIn(status: ContainerStatus | undefined): number {
+  if (status === undefined) return 0;
+  const hasExited = !("running" in status.state) && (status.state.terminated ?? status.lastState.terminated);
+  return status.restartCount + (hasExited ? 1 : 0);
 }
 
 const labels = { app: "etcd" };

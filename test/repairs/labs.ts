@@ -1,12 +1,16 @@
 /** The lab of each place. */
 import type { PlaceName } from "./case.js";
+import { createDockerRepairLab } from "./containers/docker.js";
+import { createPodsRepairLab } from "./containers/pods.js";
 import type { CreateRepairLab, RepairLab } from "./site.js";
 import { createUnitsRepairLab } from "./units/lab.js";
 
-const labs: Readonly<Partial<Record<PlaceName, CreateRepairLab>>> = {
+const labs: Readonly<Record<PlaceName, CreateRepairLab>> = {
   units: createUnitsRepairLab,
+  docker: createDockerRepairLab,
+  pods: createPodsRepairLab,
 };
 
 export function createRepairLab(place: PlaceName, build: string): Promise<RepairLab> {
-  return labs[place]?.(build) ?? Promise.reject(new Error(`there is no lab for ${place}`));
+  return labs[place](build);
 }

@@ -33,7 +33,13 @@ export async function examineConnection(
   const asking = examineEndpoints(given, world, options);
   const [evidence, collected] = await Promise.all([
     asking,
-    examineContainers(workload, { containers, sinceMs: options.sinceMs ?? 3_600_000, now: clock.now(), volumes, asking }),
+    examineContainers(workload, {
+      containers,
+      sinceMs: options.sinceMs ?? 3_600_000,
+      now: clock.now(),
+      volumes,
+      asking,
+    }),
   ]);
   const { unfinished, statefulSet } = collected;
   return withCollected({ ...evidence, unfinished, statefulSet, at: clock.now() }, collected);

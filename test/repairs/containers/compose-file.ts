@@ -1,0 +1,48 @@
+/** This is the Compose file that the owner of a case writes. Pure. */
+import { stringify } from "yaml";
+import { etcdImage } from "../../lab/images.js";
+import type { Traits } from "../case.js";
+import { asFlags, asVariables } from "../definitions.js";
+import { hasAuthority, type Layout, type Settings } from "../settings.js";
+
+const subnet = "172.30.0";
+const configPath = "/etc/etcd/etcd.yaml";
+
+/** Docker resolves CONTAINER.NETWORK in both directions, and etcd needs the reverse lookup for a wildcard. */
+const networkOf = ({ names }: Traits): string => (names === "long" ? "kv.shop.test" : "kv");
+
+export function composeLayout(traits: Traits): Layout {
+  const addressOf = (member: string): string => `${subnet}.1${member.at(-1)}`;
+  function hostOf(member: string): string {
+    if (traits.names === "addresses") return addressOf(member);
+    return traits.names === "short" && traits.security !== "wildcard" ? member : `${member}.${networkOf(traits)}`;
+  }
+  return { hostOf, addressOf, dataDirectory: "/etcd-data", tlsDirectory: "/etc/etcd/tls" };
+}
+
+export function composeFile(traits: Traits, members: ReadonlyMap<string, Settings>): string {
+  return stringify({
+    services: Object.fromEntries([...members].map(([name, settings]) => [name, serviceOf(traits, name, settings)])),
+    volumes: Object.fromEntries([...members.keys()].map((name) => [name, {}])),
+    networks: { default: { name: networkOf(traits), ipam: { config: [{ subnet: `${subnet}.0/24` }] } } },
+  });
+}
+
+function serviceOf(traits: Traits, member: string, settings: Settings): object {
+  const { definition } = traits;
+  const layout = composeLayout(traits);
+  const args = { variables: [], flags: asFlags(settings), file: [`--config-file=${configPath}`] };
+  return {
+    container_name: member,
+    image: etcdImage(traits.version).name,
+    restart: "always",
+    command: ["/usr/local/bin/etcd", ...args[definition]],
+    environment: definition === "variables" ? asVariables(settings) : undefined,
+    networks: { default: { ipv4_address: layout.addressOf(member) } },
+    volumes: [
+      `${member}:${layout.dataDirectory}`,
+      ...(definition === "file" ? [`./${member}.yaml:${configPath}:ro`] : []),
+      ...(hasAuthority(traits) ? [`./tls:${layout.tlsDirectory}:ro`] : []),
+    ],
+  };
+}
