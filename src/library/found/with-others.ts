@@ -43,6 +43,16 @@ export async function withOthers(connection: Connection): Promise<Connection> {
   };
 }
 
+/** Earlier lists count too, since a repair that was interrupted may have taken members off the present one. */
+export async function areListedTogether(connection: Connection & { readonly workload: Workload }): Promise<boolean> {
+  const { workload, records } = connection;
+  const hasAll = (list: MemberList | undefined): boolean =>
+    workload.members.every(({ name }) => list?.members.some((entry) => entry.name === name));
+  const recorded = records === undefined ? [] : await earlierLists(records, []);
+  if ([...recorded, ...(await savedLists(connection, workload))].some(hasAll)) return true;
+  return hasAll((await withOthers(connection)).memberList);
+}
+
 async function savedLists(connection: Connection, { env }: Workload): Promise<MemberList[]> {
   const backups = openBackups({ env: env() }, connection);
   return listInLastBackup(connection, backups).finally(() => backups.close());

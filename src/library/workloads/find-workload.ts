@@ -5,11 +5,16 @@ import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
 import type { EngineAccess, WorkloadRequest } from "../../cluster-file/workload.js";
 import { targetOf } from "../../use-cases/adopt/target.js";
-import { clustersOf, containerName, type ContainerCluster } from "../../use-cases/workload/clusters.js";
+import {
+  clustersOf,
+  containerName,
+  undecidedProjects,
+  type ContainerCluster,
+} from "../../use-cases/workload/clusters.js";
 import { connectionOf, selectionOf, titleOf } from "../../use-cases/workload/connection.js";
 import { readStart, type ContainerStart } from "../../use-cases/workload/read-start.js";
 import { searchEngines, searchPods } from "../../world/open-workload.js";
-import { withOthers } from "../found/with-others.js";
+import { areListedTogether, withOthers } from "../found/with-others.js";
 
 export interface SearchOptions {
   /** For kubectl, docker and ssh. */
@@ -40,8 +45,23 @@ export interface ContainersHere {
 /** Every cluster in the containers of this machine, also those that are stopped. */
 export async function containersHere({ env }: SearchOptions): Promise<ContainersHere> {
   const { containers, failures } = await searchEngines(undefined, env);
-  const clusters = clustersOf(await startsOf(containers));
+  const clusters = await clustersInEngines(await startsOf(containers), env);
   return { connections: await Promise.all(clusters.map((cluster) => connectionOf(cluster, {}, env))), failures };
+}
+
+/** @param names only the projects with one of these names are asked; by default all are */
+async function clustersInEngines(
+  starts: readonly ContainerStart[],
+  env: NodeJS.ProcessEnv,
+  names?: readonly string[],
+): Promise<ContainerCluster[]> {
+  let clusters = clustersOf(starts);
+  for (const project of undecidedProjects(clusters)) {
+    const isWanted = names?.some((name) => isCalled(project, name)) ?? true;
+    if (!isWanted || !(await areListedTogether(await connectionOf(project, {}, env)))) continue;
+    clusters = [...clusters.filter((part) => !project.starts.includes(part.starts[0])), project];
+  }
+  return clusters;
 }
 
 const startsOf = (containers: readonly FoundContainer[]): Promise<ContainerStart[]> =>
@@ -106,7 +126,11 @@ async function findContainers(
   const searching = targets.map(async ({ host, ssh }) => ({ host, ...(await searchEngines(ssh, env)) }));
   try {
     const searches = await Promise.all(searching);
-    const all = clustersOf(await startsOf(searches.flatMap(({ containers }) => containers)));
+    const all = await clustersInEngines(
+      await startsOf(searches.flatMap(({ containers }) => containers)),
+      env,
+      choices.map(({ name }) => name),
+    );
     const named = choices.map(({ host, name }) => {
       const { containers = [], failures = [] } = searches.find((search) => search.host === host) ?? {};
       const there = all.filter(({ starts }) => starts.some(({ found }) => containers.includes(found)));

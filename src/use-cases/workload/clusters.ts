@@ -26,6 +26,23 @@ export function clustersOf(starts: readonly ContainerStart[]): ContainerCluster[
   });
 }
 
+/** Without `initial-cluster`, settings do not show whether the containers of a Compose project are one cluster. */
+export function undecidedProjects(clusters: readonly ContainerCluster[]): ContainerCluster[] {
+  const firsts = clusters.map(({ starts }) => starts[0]);
+  return firsts.flatMap((start): ContainerCluster[] => {
+    const parts = clusters.filter(({ starts }) => haveSameGroup(starts[0], start));
+    const { group: name } = start.found;
+    if (name === undefined || parts.length < 2 || parts[0]?.starts[0] !== start) return [];
+    const all = parts.flatMap(({ starts }) => starts).toSorted(byName);
+    const haveOwnNames = new Set(all.map(({ settings }) => settings["name"])).size === all.length;
+    const [first = start, ...rest] = all;
+    return haveOwnNames && all.some(awaitsUnnamedPeers) ? [{ name, starts: [first, ...rest] }] : [];
+  });
+}
+
+const awaitsUnnamedPeers = ({ settings }: ContainerStart): boolean =>
+  "listen-peer-urls" in settings && !("initial-cluster" in settings);
+
 const byName = (a: ContainerStart, b: ContainerStart): number =>
   containerName(a).localeCompare(containerName(b), "en", { numeric: true });
 
