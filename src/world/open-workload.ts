@@ -14,6 +14,7 @@ import { openFoundLogin } from "./found-trust.js";
 import { withoutStrangers } from "./strangers.js";
 import type { ClientTrust, Containers } from "./world.js";
 import { metricsListenersOf, underHostOf } from "../cluster-file/metrics-urls.js";
+import { podRouteTo } from "../adapters/host/places/container/listeners.js";
 
 export { searchEngines } from "../adapters/host/places/container/engine/find.js";
 export { searchPods } from "../adapters/host/places/container/pod/find.js";
@@ -27,6 +28,8 @@ export interface OpenedWorkload {
 
 /** Milliseconds to wait for the ways to the client ports. Requests have shorter deadlines, which these would use up. */
 const openingMs = 15_000;
+/** A relay is a pod, whose image may have to be pulled. */
+const relayOpeningMs = 120_000;
 
 /** @throws QuorateError E_CONTAINER_DENIED when the ports may not be reached */
 export async function openWorkload(workload: Workload, login: Login | undefined): Promise<OpenedWorkload> {
@@ -35,7 +38,10 @@ export async function openWorkload(workload: Workload, login: Login | undefined)
   const close = async (): Promise<void> => void (await Promise.all([...opened.values()].map((one) => one.close())));
   const containers = containersOf(workload, opened);
   const opening = workload.members.map(({ name, client }) => containers.of(name).routeTo(client.port, true));
-  const outcomes = await within(openingMs, Promise.allSettled(opening), []);
+  const needsRelay = workload.members.some(
+    (one) => one.place.kind === "pod" && podRouteTo(one, one.client.port) === "relay",
+  );
+  const outcomes = await within(needsRelay ? relayOpeningMs : openingMs, Promise.allSettled(opening), []);
   const reasons = outcomes.flatMap((outcome): unknown[] => (outcome.status === "rejected" ? [outcome.reason] : []));
   const denial = reasons.find((reason) => (reason as { code?: string }).code === "E_CONTAINER_DENIED");
   if (denial !== undefined) {

@@ -73,6 +73,8 @@ async function examineMember(
   const container = examining.containers.of(name);
   const state = await container.state().catch(failureOf);
   if (typeof state === "string") return { ...unreachedHost(name, state), settings, hasAllSettings };
+  if (state.whyUnscheduled !== undefined)
+    return { ...unreachedHost(name, `no node takes its pod: ${state.whyUnscheduled}`), settings, hasAllSettings };
   const isUp = state.state === "running" && state.restarts === 0;
   const reading = readLog(name, container, isUp ? examining.now : undefined, examining.sinceMs);
   async function readVolumeIfDown(): Promise<OnVolume> {

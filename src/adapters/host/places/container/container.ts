@@ -38,6 +38,8 @@ export interface ContainerState extends Pick<ServiceFact, "state" | "invocation"
   readonly memoryLimitBytes: number | undefined;
   /** It has no pod, since its StatefulSet waits for the pods before it. */
   readonly isHeldBack?: true;
+  /** The scheduler's reason why no node takes its pod, as when the node with its volume is gone. */
+  readonly whyUnscheduled?: string | undefined;
   readonly stopEffects?: readonly StopEffect[];
 }
 

@@ -42,17 +42,21 @@ export const linesIn = (text: string): string[] => text.split("\n").filter((line
 /** One reading that several callers share, since each starts a program. */
 export class SharedReading<T> {
   readonly #read: () => Promise<T>;
-  #last: { readonly at: number; readonly value: Promise<T> } | undefined;
+  #last: { readonly at: number; readonly value: Promise<T>; hasEnded: boolean } | undefined;
 
   constructor(read: () => Promise<T>) {
     this.#read = read;
   }
 
-  /** @param maxAgeMs counted from when the reading began */
+  /** @param maxAgeMs counted from when the reading began. One that is under way is shared, so that none pile up */
   get(maxAgeMs: number): Promise<T> {
     const now = performance.now();
-    if (this.#last === undefined || now - this.#last.at > maxAgeMs) this.#last = { at: now, value: this.#read() };
-    return this.#last.value;
+    if (this.#last !== undefined && (!this.#last.hasEnded || now - this.#last.at <= maxAgeMs)) return this.#last.value;
+    const reading = { at: now, value: this.#read(), hasEnded: false };
+    const end = (): void => void (reading.hasEnded = true);
+    void reading.value.then(end, end);
+    this.#last = reading;
+    return reading.value;
   }
 
   /** For after a change. */

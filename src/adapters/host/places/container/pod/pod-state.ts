@@ -53,6 +53,9 @@ export function imageOf(pod: Pod, { image }: PodContainer): string {
 export const statusOf = ({ status }: Pod, { name }: PodContainer): ContainerStatus | undefined =>
   status?.containerStatuses?.find((one) => one.name === name);
 
+export const whyUnscheduled = ({ status }: Pod): string | undefined =>
+  status?.conditions?.find((one) => one.type === "PodScheduled" && one.status === "False")?.message;
+
 export function stateOf(pod: Pod, container: PodContainer, now: number): ContainerState {
   const status = statusOf(pod, container);
   const { running } = status?.state ?? {};
@@ -65,6 +68,7 @@ export function stateOf(pod: Pod, container: PodContainer, now: number): Contain
     invocation: `${pod.metadata.uid} ${status?.restartCount}`,
     restarts: hasLasted || state === "stopped" ? 0 : failures,
     notes: state === "stopped" ? [{ at: undefined, text: "a repair by quorate has stopped it" }] : notesOf(pod, status),
+    whyUnscheduled: whyUnscheduled(pod),
     memoryLimitBytes: bytesIn(container.resources?.limits?.memory ?? ""),
     stopEffects: [...effectsOfHook(container), ...effectsOfProbe(container.livenessProbe)],
   };

@@ -8,7 +8,7 @@ import type { HelperContainer, HelperRequest } from "../runtime.js";
 import { kubectlFailure, type Kubectl } from "./kubectl.js";
 import type { Pod, PodContainer, PodSpec, SecurityContext, VolumeMount } from "./objects.js";
 import { failureOf, hasSucceeded, isRunning, labels, ownMetadata } from "./own-pod.js";
-import { statusOf } from "./pod-state.js";
+import { statusOf, whyUnscheduled } from "./pod-state.js";
 
 export interface MemberPod {
   readonly pod: Pod;
@@ -41,6 +41,9 @@ export const isNodeFull = ({ status }: Pod): boolean =>
 
 const asRoot = { privileged: true, runAsUser: 0, runAsGroup: 0 };
 
+/** Each look starts kubectl, so a slow start is looked at less often. */
+const pauseSince = (begun: number): Promise<void> => pause(Math.min(2_000, 300 + (performance.now() - begun) / 3));
+
 /** The scheduler may first have to bind a claim. */
 const unscheduledMs = 20_000;
 
@@ -64,7 +67,7 @@ export function helperPod(
     async start(user) {
       const member = await read();
       let choices = sizes;
-      for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pause(300)) {
+      for (const begun = performance.now(); performance.now() - begun < programTimeoutMs; await pauseSince(begun)) {
         const [helper] = await kubectl.get<Pod>(`pod/${name}`);
         const manifests = choices.map((resources) => manifestOf(name, member, request, user, resources));
         if (helper === undefined) await createFitting(kubectl, name, manifests);
@@ -122,9 +125,6 @@ async function getsCpuLimit(kubectl: Kubectl, manifest: object): Promise<boolean
   const admitted = jsonIn((await kubectl.create(manifest, ["--dry-run=server", "--output=json"])) ?? "");
   return (admitted as Partial<Pod> | undefined)?.spec?.containers[0]?.resources?.limits?.cpu !== undefined;
 }
-
-const whyUnscheduled = ({ status }: Pod): string | undefined =>
-  status?.conditions?.find((one) => one.type === "PodScheduled" && one.status === "False")?.message;
 
 async function refuseUnscheduled(helper: Pod, remove: () => Promise<void>): Promise<never> {
   await remove();

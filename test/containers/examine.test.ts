@@ -1,0 +1,48 @@
+/** doctor reads the volume of each member that does not serve, and knows a pod that has no node. */
+import { expect, test } from "vitest";
+import type { Container, ContainerState } from "../../src/adapters/host/places/container/container.js";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
+import { examineContainers } from "../../src/use-cases/doctor/examine-containers.js";
+import { connectionOf } from "../../src/use-cases/workload/connection.js";
+import { readStart } from "../../src/use-cases/workload/read-start.js";
+import { pod } from "./found.js";
+
+function unused(): never {
+  throw new Error("an examination does not call this");
+}
+
+async function examine(
+  state: Partial<ContainerState>,
+  api?: MemberEvidence["api"],
+): ReturnType<typeof examineContainers> {
+  const starts = [await readStart(pod("etcd-0", { volumes: [] }))] as const;
+  const { workload } = await connectionOf({ name: "etcd", starts }, {}, { HOME: "/home/me" });
+  const container: Container = {
+    state: async () => ({ state: "running", restarts: 0, notes: [], memoryLimitBytes: undefined, ...state }),
+    readLog: async () => [],
+    readEvents: async () => [],
+    stop: unused,
+    start: unused,
+    routeTo: unused,
+  };
+  const asking = Promise.resolve({ members: [{ name: "etcd-0", api }] });
+  return examineContainers(workload, {
+    containers: { of: () => container, openHost: unused },
+    sinceMs: 1,
+    now: 0,
+    asking,
+  });
+}
+
+test.each([
+  ["deadline", true],
+  ["tls", false],
+])("after a failure of the kind %s, the data of a running member is asked for: %s", async (kind, isAsked) => {
+  const { sources } = await examine({}, { state: "silent", url: "https://etcd-0:2379", why: "no status", kind });
+  expect(sources.some((source) => source.kind === "data")).toBe(isAsked);
+});
+
+test("a pod that no node takes has no host that could be reached", async () => {
+  const { members } = await examine({ state: "starting", whyUnscheduled: "0/2 nodes are available" });
+  expect(members[0]?.host).toEqual({ state: "unreachable", why: "no node takes its pod: 0/2 nodes are available" });
+});
