@@ -8,21 +8,19 @@ import { said, Scene } from "./anywhere.js";
 import { createDockerLab, type DockerLab } from "./by-docker.js";
 import { slowlyUntil } from "./place.js";
 import { SetUpCluster } from "./set-ups/cluster.js";
-import { kubespray, tutorial } from "./set-ups/on-hosts.js";
+import { tutorial } from "./set-ups/on-hosts.js";
 import { Shell } from "./set-ups/shell.js";
 
 needClients();
 
 const firstAdvice = (stdout: string) => JSON.parse(stdout).diagnosis.findings[0]?.commands[0]?.slice(0, 2);
 
-describe.each([
-  { state: "existing", setUp: kubespray },
-  { state: "new", setUp: tutorial },
-])("in units with the initial cluster state $state, over ssh", ({ state, setUp }) => {
+// `repairs-quorum` has the state existing.
+describe("in units with the initial cluster state new, over ssh", () => {
   let cluster: SetUpCluster;
   let keys = {};
   beforeAll(async () => {
-    cluster = await SetUpCluster.of(setUp);
+    cluster = await SetUpCluster.of(tutorial);
   }, 300_000);
   afterAll(() => cluster.destroy());
 
@@ -32,7 +30,7 @@ describe.each([
     const first = cluster.memberAt(0);
     keys = { ...keys, ...(await putKeys(cluster, first, `kept-${how.length}`, 5)) };
     expect((await shell.quorate("backup")).code).toBe(0);
-    if (how === "data removed" && state === "new") {
+    if (how === "data removed") {
       await cluster.stop(cluster.members);
       for (const member of cluster.members) harms[how](cluster.dataOf(member));
       await cluster.start(cluster.members);

@@ -1,4 +1,5 @@
 import { faultsOn } from "../truth/catalogue/proof.js";
 import { kubespray } from "./set-ups/on-hosts.js";
 
-faultsOn(kubespray);
+// The files `repairs-*` have the faults of the data on units of this shape.
+faultsOn(kubespray, ["a stopped member", "NOSPACE"]);

@@ -5,7 +5,8 @@ import { slowlyUntil } from "./place.js";
 import { withoutBootstrapFlags } from "./set-ups/on-hosts.js";
 import { pidFile, Shell } from "./set-ups/shell.js";
 
-const scene = faultsOn(withoutBootstrapFlags, ["a damaged WAL", "a lost quorum"]);
+// The files `repairs-*` have a damaged WAL and a lost quorum without bootstrap flags.
+const scene = faultsOn(withoutBootstrapFlags, []);
 
 test("a member that has bootstrapped an empty cluster is no healthy one on its host, and joins again", async () => {
   const { cluster } = scene();

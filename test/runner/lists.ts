@@ -87,6 +87,7 @@ export const aloneFiles: readonly string[] = [
   lab("kubeadm-sight"),
   lab("last-release-pods"),
   lab("places-kubeadm"),
+  lab("repairs-pods"),
   lab("shapes-pods"),
   e2e("kubernetes/kubernetes"),
   e2e("kubernetes/large-namespace"),

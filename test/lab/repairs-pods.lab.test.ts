@@ -1,0 +1,10 @@
+/** Two of three pods lose their data. */
+import { needClients } from "../recovery/real-clients.js";
+import { fixedCases } from "../repairs/fixed-cases.js";
+
+needClients();
+
+fixedCases("pods", {
+  "a lost quorum with HTTP on its own port":
+    "seenFrom=kube,names=short,victims=majority,listeners=http-port,version=3.5.30",
+});

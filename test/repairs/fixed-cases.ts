@@ -1,0 +1,34 @@
+/** Declares cases of the generator as tests of the lab. */
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { project } from "../lab/folders.js";
+import type { PlaceName } from "./case.js";
+import { copyBuild } from "./copy-build.js";
+import { plainTraits, withTraits } from "./generate.js";
+import { createRepairLab } from "./labs.js";
+import { runCase } from "./run-case.js";
+import type { RepairLab } from "./site.js";
+import { Transcript } from "./transcript.js";
+
+/** @param cases the traits of each case as `--traits` takes them, by what has happened in it */
+export function fixedCases(place: PlaceName, cases: Readonly<Record<string, string>>): void {
+  let build: string;
+  let lab: RepairLab;
+  beforeAll(async () => {
+    build = await copyBuild(project);
+    lab = await createRepairLab(place, build);
+  });
+  afterAll(async () => {
+    await lab?.destroy();
+    rmSync(build, { recursive: true, force: true });
+  });
+
+  test.each(Object.entries(cases))("doctor's first command repairs %s", async (_title, traits) => {
+    const one = withTraits({ id: "plain", ...plainTraits }, traits);
+    const transcript = new Transcript(join(project, ".cache", "repairs", "fixed", one.id));
+    const site = await lab.open(one);
+    const { outcome } = await runCase(site, one, transcript).finally(() => site.remove());
+    expect(outcome, readFileSync(transcript.path, "utf8")).toBe("passed");
+  });
+}
