@@ -23,6 +23,7 @@ const hasQuorum = (traits: Traits): boolean => survivorsOf(traits).length >= quo
 /** The first pattern that matches decides. Every other condition is false, such as "a disk is not mounted". */
 const conditions: readonly (readonly [RegExp, (traits: Traits) => boolean])[] = [
   [/\bnot (gone|lost)\b/, (traits) => !hasLostHosts(traits)],
+  [/\ball gone\b/, (traits) => hasLostHosts(traits) && traits.victims === "all"],
   [/\bgone\b|for good|destroyed|switched off|will not (return|come back)|hosts? .*\blost\b/, hasLostHosts],
   [/\b(is|are) lost$|^that is impossible$|^no backup is newer$|^it does not run$/, () => true],
   [/have a quorum$/, hasQuorum],

@@ -57,7 +57,7 @@ export class Operator {
     if (this.#asksForHosts(asked)) return await this.repair(isWhole, this.#answerHosts());
     if (!isRunnable && !this.#asksWhoIsGone(asked)) {
       if (program !== undefined) return `the first command is a step by hand: ${command.join(" ")}`;
-      return complaintAbout("doctor", examined) ?? `doctor advises no command: ${answer?.diagnosis.summary}`;
+      return `doctor advises no command: ${answer?.diagnosis.summary ?? complaintAbout("doctor", examined)}`;
     }
     const args = isRunnable ? printed : this.#answerGone(["recover", ...target]);
     const ended = await this.#consenting(args);
