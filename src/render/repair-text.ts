@@ -45,7 +45,7 @@ export function offerLines(repair: Repair | NoRepair, evidence: ClusterEvidence,
 
 function offerText(repair: Repair | NoRepair, evidence: ClusterEvidence): string | undefined {
   if (repair.kind === "none" && repair.obstacle !== undefined)
-    return `not yet, since its plan is refused with ${repair.obstacle.code}: ${repair.obstacle.message}`.replaceAll(
+    return `not yet, since the plan to ${repair.obstacle.repair} is refused with ${repair.obstacle.code}: ${repair.obstacle.message}`.replaceAll(
       /\s+/g,
       " ",
     );

@@ -118,6 +118,19 @@ test("recovers a lost quorum only with the cluster's name, also after a kill", a
   await expectRepaired(await cluster.quorate(...fixing, ...named));
 });
 
+test("advises no restore while there is no backup, and names that obstacle", async () => {
+  const names = ["etcd-0", "etcd-1", "etcd-2"];
+  await cluster.kill(...names);
+  for (const name of names) renameSync(join(cluster.dataOf(name), "member"), join(cluster.folder, name));
+  const examined = await cluster.quorate("doctor", ...quickly, "--json");
+  for (const name of names) renameSync(join(cluster.folder, name), join(cluster.dataOf(name), "member"));
+  await expectRepaired(await cluster.quorate(...fixing, "--yes"));
+  expect(JSON.parse(examined.stdout), said(examined)).toMatchObject({
+    diagnosis: { findings: [{ id: "data-missing", commands: [], next: expect.stringContaining("--snapshot FILE") }] },
+    repair: { kind: "none", obstacle: { repair: "restore", code: "E_BACKUP_ABSENT" } },
+  });
+});
+
 test("restores the backup when no member has data, and only with the cluster's name", async () => {
   await cluster.must("backup");
   await harm(cluster, "data removed", ["etcd-0", "etcd-1", "etcd-2"]);

@@ -23,6 +23,8 @@ test("doctor blames the member that differs, and its first command repairs both"
   // etcd maps the file into memory, so it serves what a failing disk has changed.
   const database = databaseIn(cluster.dataOf("etcd-0"));
   await until(async () => {
+    // etcd reads its last writes from a buffer.
+    await cluster.etcdctlAt("etcd-0", "put", "/later", "write");
     for (const { index } of readFileSync(database, "latin1").matchAll(new RegExp(right, "g")))
       overwrite(database, index, Buffer.from("the-wrong-value"));
     return (await valueAt("etcd-0")) !== right;

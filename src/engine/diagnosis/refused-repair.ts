@@ -1,7 +1,8 @@
 /** doctor advises no command whose plan is refused, and names the obstacle in its place. Pure. */
-import { byHand } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
+import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
+import { catalogue } from "../../base/errors/catalogue.js";
+import type { ByHand, Remedy } from "../../base/errors/remedy.js";
+import type { ClusterEvidence, RefusalEvidence } from "./evidence/cluster-evidence.js";
 
 const ofData: readonly Remedy["kind"][] = ["replace-member", "add-member", "promote-member", "recover", "restore"];
 
@@ -18,9 +19,17 @@ export function withoutRefused(remedies: readonly Remedy[], { refusal }: Cluster
   const first = remedies.find(isRefused);
   if (refusal === undefined || first === undefined) return remedies;
   const obstacle: Remedy = {
-    ...byHand`first remove the obstacle to the repair (${refusal.message}): ${refusal.next}`,
+    ...wayPast(refusal),
     if: first.if,
     otherwise: first.otherwise,
   };
   return remedies.flatMap((remedy) => (remedy === first ? obstacle : isRefused(remedy) ? [] : remedy));
+}
+
+/** doctor looks only at the usual backup locations, and the operator may have others. */
+function wayPast({ code, message, next }: RefusalEvidence): ByHand {
+  if (code !== "E_BACKUP_ABSENT" || next !== catalogue[code].next)
+    return byHand`first remove the obstacle to the repair (${message}): ${next}`;
+  const restore = withBlank(quorate("restore", "--snapshot", "FILE"));
+  return byHand`name a backup, since quorate has found none: run ${restore}, or give --vault with its location`;
 }

@@ -7,7 +7,7 @@ import { judgeCopies } from "../copies/judge-copies.js";
 import { completeAmong, mostRevisionOf } from "../copies/rank.js";
 import { factsAbout } from "../observe/facts.js";
 import { readListing } from "../observe/member-list.js";
-import { reachableHost } from "../observe/observation.js";
+import { reachableHost, servingIn } from "../observe/observation.js";
 import { quorumOf } from "../observe/quorum.js";
 import type { MemberState, TriagedMember, Wreck } from "../triage/triage.js";
 import { isRunning, type Situation } from "./situation.js";
@@ -38,7 +38,15 @@ export function wreckWithQuorum(situation: Situation, survivors: readonly Surviv
     const isGivenUp = membership === "former" || (membership === "unexpected" && learner);
     return { name, seat, isUnstarted, state: isGivenUp ? "gone" : "unreached" };
   });
-  return { members, hasQuorum: true };
+  if (!hasBegunAgain(situation)) return { members, hasQuorum: true };
+  return { members: members.map((member) => ({ ...member, state: "empty" })), hasQuorum: false };
+}
+
+/** Every member serves, and none has a key, although their last backup has. */
+function hasBegunAgain({ spec, observation }: Situation): boolean {
+  const { source, revision = 0 } = spec.memberList ?? {};
+  const blank = servingIn(observation.etcd).filter(({ status }) => status.revision <= 1n);
+  return source === "backup" && revision > 1 && blank.length === spec.members.length;
 }
 
 /** Only kubeadm can give a node a manifest. */

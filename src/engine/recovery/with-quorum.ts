@@ -37,6 +37,13 @@ export function withQuorum(situation: Situation, survivors: readonly Survivor[],
 function caseOf(choice: Triage, situation: Situation, survivors: readonly Survivor[]): Diagnosis {
   const { spec, facts } = situation;
   if (choice.kind === "remove") return removing(situation, choice.members);
+  if (choice.kind === "restore")
+    return unclear("The members have bootstrapped an empty cluster.", {
+      code: "E_NO_SURVIVOR",
+      member: undefined,
+      message: "no member has a key, and the last backup has",
+      ...adviceFor(spec, { kind: "restore" }),
+    });
   const isAlone = Object.values(facts.members).filter(isVoter).length === 1;
   const misled = isAlone && platformKeeps(spec, "nodes") ? spec.members.find(isListedElsewhere(situation)) : undefined;
   if (misled !== undefined) {

@@ -56,8 +56,8 @@ export interface Wreck {
 export type Triage =
   | { readonly kind: "nothing" }
   /**
-   * wait: they run on sound data and are enough for a quorum, so the fault lies between them. read: their files decide
-   * between a recovery and a restore. The members of a rebuild are in the order in which it takes them.
+   * wait: they run on sound data and are enough for a quorum, so the fault lies between them. read: the choice depends
+   * on their files. The members of a rebuild are in the order in which it takes them.
    */
   | { readonly kind: "start" | "rebuild" | "remove" | "wait" | "read"; readonly members: readonly string[] }
   | { readonly kind: "recover"; readonly survivor: string }
@@ -122,8 +122,17 @@ function withoutQuorum({ members, bestCopy, backup, isRestartUnsafe = false }: W
   const running = namesIn(voters, "serving", "waiting");
   // The job that starts a member reads its files first, and asks for this choice again.
   const startable = namesIn(voters, "stopped", "unread");
-  if (!isRestartUnsafe && running.length + startable.length >= quorumOf(voters.length))
-    return startable.length > 0 ? { kind: "start", members: startable } : { kind: "wait", members: running };
+  if (!isRestartUnsafe && running.length + startable.length >= quorumOf(voters.length)) {
+    if (startable.length > 0) return { kind: "start", members: startable };
+    // A process that has started on an empty directory waits for its peers too.
+    const unsure = namesIn(
+      voters.filter(({ isUnread }) => isUnread),
+      "waiting",
+    );
+    return running.length - unsure.length >= quorumOf(voters.length)
+      ? { kind: "wait", members: running }
+      : { kind: "read", members: unsure };
+  }
   const unreached = namesIn(voters, "unreached");
   if (unreached.length > 0) return { kind: "ask", question: "hosts", members: unreached };
   const isBehindBackup = (bestCopy?.mostRevision ?? Infinity) < (backup?.revision ?? 0);

@@ -7,6 +7,7 @@ import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import { accessToFiles } from "../../engine/diagnosis/evidence/access.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
+import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.js";
 import { repairFor } from "../../engine/diagnosis/repair.js";
 import { idleHealing } from "../../use-cases/inspect/idle-healing.js";
 import type { Access, ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
@@ -59,7 +60,9 @@ type Asked = Pick<Examination, "evidence" | "healing">;
 export async function doctor(context: Context, options: DoctorOptions = {}): Promise<Examination> {
   await demandOutputs(context.cwd, options);
   const { evidence, healing } = await collect(context, options);
-  const isPlanned = repairFor(diagnose(evidence), evidence).kind !== "none" && options.signal?.aborted !== true;
+  const isOpen = evidence.access.canRepair === true && triageOf(evidence).kind === "read";
+  const hasRepair = isOpen || repairFor(diagnose(evidence), evidence).kind !== "none";
+  const isPlanned = hasRepair && options.signal?.aborted !== true;
   const { signal } = options;
   const planned = isPlanned
     ? await (await import("./plan-advice.js")).withPlan(context, evidence, { signal })

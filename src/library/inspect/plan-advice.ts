@@ -37,15 +37,19 @@ export async function withPlan(
   options: Options,
 ): Promise<ClusterEvidence> {
   const repair = advisedIn(evidence);
-  if (repair === undefined) return evidence;
-  if (needsHosts(repair) && evidence.members.some(({ data }) => (data?.databaseBytes ?? 0) > mostBytes)) {
+  if (
+    (repair === undefined || needsHosts(repair)) &&
+    evidence.members.some(({ data }) => (data?.databaseBytes ?? 0) > mostBytes)
+  ) {
     const why = "the data is large, so the plan of the repair was not made; its command shows it before it asks";
     return { ...evidence, sources: [...evidence.sources, { kind: "data", state: "skipped", why }] };
   }
-  const { surveyed, refusal } = await planOf(context, repair, options);
+  const { surveyed, refusal } = await (repair === undefined
+    ? withFilesRead(context, evidence, options)
+    : planOf(context, repair, options));
   const read = surveyed === undefined ? evidence : { ...evidence, surveyed };
   const next = advisedIn(read);
-  if (next === undefined || next.kind === repair.kind) return { ...read, refusal: next && refusal };
+  if (next === undefined || next.kind === repair?.kind) return { ...read, refusal: next && refusal };
   return { ...read, refusal: (await planOf(context, next, options)).refusal };
 }
 

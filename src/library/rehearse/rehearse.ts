@@ -65,6 +65,8 @@ function withHelpersInTurn(context: Context): Context {
   const inWorld: Context["inWorld"] = (needs, work) =>
     context.inWorld(needs, async (spec, world) => {
       await startHelpersInTurn({ spec, world });
+      // A restore needs the peer URLs also when no disk and no setting has them any more.
+      if (spec.memberList?.leaderId !== undefined) await world.ledger.recordKnownMembers(spec.members);
       return work(spec, world);
     });
   return { ...context, inWorld };

@@ -97,10 +97,11 @@ function clientUrlOf(found: FoundMember): string | undefined {
 }
 
 /** Of several advertised URLs one may be a balancer's, and so may an address that the host does not have. */
-function advertisedAsOwn({ member, observed }: FoundMember): Url | undefined {
+function advertisedAsOwn({ member, observed }: FoundMember): Pick<Url, "host"> | undefined {
   const advertised = dialable(urlsIn(valueOf(member.flags, "advertise-client-urls")));
   const [only] = advertised.length === 1 ? advertised.filter(({ host }) => isIP(host) === 0) : [];
-  return advertised.find(({ host }) => observed.addresses.includes(host)) ?? only;
+  const named = observed.addresses.includes(member.target.host) ? member.target : undefined;
+  return advertised.find(({ host }) => observed.addresses.includes(host)) ?? only ?? named;
 }
 
 /** The user in a container is not the unit's, and shows only by the data. */

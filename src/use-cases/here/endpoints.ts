@@ -1,6 +1,5 @@
 /** Where a member of this machine is asked, and with which of its own files. Pure. */
 import type { X509Certificate } from "node:crypto";
-import { isIP } from "node:net";
 import { posix } from "node:path";
 import { isAnyAddress, isLoopback } from "../../cluster-file/address.js";
 import type { ConnectionRequest } from "../../cluster-file/connection-to.js";
@@ -8,9 +7,10 @@ import type { Url } from "../../cluster-file/resolve/endpoint.js";
 import { valueOf, type DiscoveredMember } from "../adopt/discovered-member.js";
 import { anchorPathOf, anchorsOf, keyPathOf, leafOf, leafPathOf, roles } from "../adopt/member-certificates.js";
 import { kubeadmCertificates } from "../adopt/pods.js";
-import { urlsIn, urlText, usualUrls } from "../adopt/urls.js";
+import { dialable, urlsIn, urlText, usualUrls } from "../adopt/urls.js";
 import type { FoundMember } from "../doctor/hosts/find-member.js";
 import { peersAmong } from "../doctor/hosts/peers.js";
+import { isValidFor } from "../../cluster-file/certificate-names.js";
 import { metricsListenersOf } from "../../cluster-file/metrics-urls.js";
 import { settingsOf } from "../doctor/hosts/settings.js";
 
@@ -41,7 +41,10 @@ export function endpointsOf(
     listeners.length === 0 ? undefined : listeners.map((url) => url.replace("//localhost:", "//127.0.0.1:"));
   if (own.scheme !== "https") return { endpoints, metricsUrls };
   // A connection that stays on this machine needs no proof of who answers.
-  const isUnverified = login.ca === undefined && endpoints.length === 1 && isLoopback(own.host);
+  const staysHere = login.ca === undefined && endpoints.length === 1 && isLoopback(own.host);
+  // No CA has signed a certificate that etcd has made for itself.
+  const isSelfMade = valueOf(member.flags, "auto-tls") === "true" && leafPathOf(member, "client") === undefined;
+  const isUnverified = staysHere || isSelfMade;
   return { endpoints, metricsUrls, ...login, ...(isUnverified && { insecureSkipTlsVerify: true }) };
 }
 
@@ -55,19 +58,31 @@ function urlsOfProcess(member: DiscoveredMember): Url[] {
   const bound = urlsIn(valueOf(flags, "listen-client-urls") ?? usualUrls["listen-client-urls"]);
   const isBound = (url: Url): boolean =>
     bound.some(({ scheme, host, port }) => {
-      const isSameHost = host === url.host || (scheme === "https" && !isCertifiedAt(host, member));
+      const isSameHost = host === url.host || (isAnyAddress(host) && scheme === "https");
       return scheme === url.scheme && port === url.port && isSameHost;
     });
   const advertised = urlsIn(valueOf(flags, "advertise-client-urls")).filter(isBound);
   const listeners = bound.map((url) => (isAnyAddress(url.host) ? { ...url, host: "127.0.0.1" } : url));
-  return [...advertised, ...listeners].filter(({ scheme }) => scheme === "http" || scheme === "https");
+  const usual = [...advertised, ...listeners].filter(({ scheme }) => scheme === "http" || scheme === "https");
+  const certified = usual.filter((url) => isCertified(url, member));
+  return [...certified, ...byCertifiedNames(member, bound), ...usual.filter((url) => !certified.includes(url))];
 }
 
-/** etcd listens only on addresses, and its certificate may have only names. One that was not read may have any. */
-function isCertifiedAt(address: string, member: DiscoveredMember): boolean {
-  const leaf = leafOf(member, "client");
-  if (isAnyAddress(address)) return false;
-  return leaf === undefined || isLoopback(address) || isIP(address) === 0 || leaf.checkIP(address) !== undefined;
+/** A certificate that was not read may have any name. */
+function isCertified({ scheme, host }: Url, member: DiscoveredMember): boolean {
+  const leaf = scheme === "https" ? leafOf(member, "client") : undefined;
+  return leaf === undefined || isValidFor(leaf, host);
+}
+
+/** etcd listens only on addresses, and its certificate may have only the names that it tells its peers and clients. */
+function byCertifiedNames(member: DiscoveredMember, bound: readonly Url[]): Url[] {
+  const told = ["initial-advertise-peer-urls", "advertise-client-urls"].flatMap((flag) =>
+    urlsIn(valueOf(member.flags, flag)),
+  );
+  return bound
+    .filter((url) => !isLoopback(url.host) && !isCertified(url, member))
+    .flatMap((url) => dialable(told).map(({ host }) => ({ ...url, host })))
+    .filter((url) => isCertified(url, member));
 }
 
 /** The host's own ports and loopback may be another etcd's, so only what leads into the container counts. */
