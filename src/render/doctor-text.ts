@@ -111,10 +111,14 @@ function headline({ state, summary }: Diagnosis, { cluster, members }: ClusterEv
   return `${isName ? clause : clause.replace(/^[a-z]/, (letter) => letter.toUpperCase())}.`;
 }
 
-/** Causes that look alike share their evidence and their test. */
+/** Steps of up to so many characters are read faster than a reference to them. */
+const longStep = 120;
+
+/** Causes that look alike share their evidence, their test and their steps. */
 const withoutRepeats = (finding: Finding, earlier: readonly Finding[]): Finding => ({
   ...finding,
   evidence: finding.evidence.filter((sign) => !earlier.some(({ evidence }) => evidence.includes(sign))),
+  ...(finding.next.length > longStep && earlier.at(-1)?.next === finding.next && { next: "as above", steps: [] }),
   test: earlier.some(({ test }) => test === finding.test) ? undefined : finding.test,
   restoreIsUseless: earlier.some(({ restoreIsUseless }) => restoreIsUseless) ? undefined : finding.restoreIsUseless,
 });

@@ -3,7 +3,7 @@ import { failureCodes, ifEtcdFails, type Member } from "../../../adapters/etcd/c
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { everyone, type Spec } from "../../../cluster-file/spec.js";
 import type { ConnectionWorld, World } from "../../../world/world.js";
-import { withLineage } from "../../observe/founded-anew.js";
+import { isFounder, withLineage } from "../../observe/founded-anew.js";
 import { isTimeout, type Observation } from "../../observe/observation.js";
 import { observeEndpoints, perMember, withLinks } from "../../observe/observe.js";
 import { questionFor } from "../../observe/question.js";
@@ -36,6 +36,7 @@ export async function gatherLogin(
   const listeners = await perMember(spec.members, async ({ name, client }) => {
     const endpoint = observation.etcd[name];
     if (endpoint?.state !== "silent" || !deservesProbe(endpoint, observation.etcd)) return undefined;
+    if (isFounder(endpoint)) return undefined;
     return cluster.listenerAt?.(endpoint.url ?? client.url, probeMs);
   });
   return { ...observed, listeners };

@@ -146,7 +146,8 @@ function unreachedAmongFound(evidence: ClusterEvidence): Sighting[] | undefined 
       choice.members.includes(name) && api.kind !== "tls" && compared?.hasOwnCluster !== true,
   );
   const members = namesIn(silent);
-  const what = `no answer comes from ${namesText(members)}, and quorate does not reach ${members.length === 1 ? "its host" : "their hosts"}`;
+  const [verb, hosts] = members.length === 1 ? ["does", "its host"] : ["do", "their hosts"];
+  const what = `${namesText(members)} ${verb} not serve, and quorate does not reach ${hosts}`;
   return members.length === 0
     ? undefined
     : [{ members, what, evidence: firstWhy(silent), remedies: advisedRepair(evidence) }];

@@ -6,7 +6,8 @@ import type { Installed } from "../evidence/installation-evidence.js";
 import type { Found, Judge } from "../finding.js";
 
 /** A finding without its effect on the cluster, which the verdict tells. */
-export type Sighting = Pick<Found, "members" | "what" | "evidence" | "remedies" | "onlyQuorate">;
+export type Sighting = Pick<Found, "members" | "what" | "evidence" | "remedies" | "onlyQuorate"> &
+  Partial<Pick<Found, "symptom">>;
 
 export interface Sighter extends Omit<Judge, "judge" | "texts"> {
   readonly texts?: readonly string[];
@@ -28,8 +29,8 @@ type Traits = Pick<Judge, "isCertain" | "leadsTo" | "restoreIsUseless">;
 export function asFound(judge: Traits, sighting: Sighting, evidence: ClusterEvidence): Found {
   const { isCertain, leadsTo = [], restoreIsUseless } = judge;
   return {
-    ...sighting,
     ...effectIn(evidence),
+    ...sighting,
     certainty: isCertain === true ? "certain" : "likely",
     explains: leadsTo.length === 0 ? undefined : leadsTo.map((id) => ({ id, members: sighting.members })),
     restoreIsUseless,

@@ -1,4 +1,5 @@
 /** The triage's choice as advice, for an operator who has quorate's repairs. Judges call it, and choose none. Pure. */
+import { failureCodes } from "../../../adapters/etcd/cluster.js";
 import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import { isSuccessorOf } from "../../triage/triage.js";
@@ -46,6 +47,10 @@ function fromRemains({ members }: ClusterEvidence): Remedy[] {
   return [onlyIf("there is no backup", byHand`${quorate("recover")} tries to save keys from the damaged databases`)];
 }
 
+/** Its etcd has answered, so its host is not gone. */
+const isAlive = ({ api, compared }: MemberEvidence): boolean =>
+  api?.state === "serving" || compared?.hasOwnCluster === true || api?.code === failureCodes.loginStalled;
+
 /** Only the operator knows how these hosts are reached, or that they will not return. */
 function askAboutHosts(names: readonly string[], evidence: ClusterEvidence): Remedy[] {
   const { hasQuorum, bestCopy, members } = wreckIn(evidence);
@@ -53,8 +58,10 @@ function askAboutHosts(names: readonly string[], evidence: ClusterEvidence): Rem
   const without: Remedy[] = [{ kind: canGoOn ? "recover" : "restore", gone: names }];
   const isSucceeded = (name: string): boolean => members.some((member) => isSuccessorOf(member.name, name));
   if (names.every(isSucceeded)) return without;
-  const ifGone = without.map((remedy) => onlyIf(`${names.length === 1 ? "it is" : "they are"} gone for good`, remedy));
   const asked = evidence.members.filter(({ name }) => names.includes(name));
+  const ifGone = (asked.some(isAlive) ? [] : without).map((remedy) =>
+    onlyIf(`${names.length === 1 ? "it is" : "they are"} gone for good`, remedy),
+  );
   const couldBeNamed = evidence.access.kind !== "cluster-file" && evidence.statefulSet === undefined;
   if (!couldBeNamed || (asked.length > 0 && asked.every(({ host }) => host !== undefined)))
     return [byHand`bring ${hostsOf(names)} back`, ...ifGone];
@@ -66,7 +73,7 @@ const hostsOf = (names: readonly string[]): string =>
 
 export function nameEveryHost(unreached: readonly string[]): Remedy {
   const everyHost = withBlank(command("quorate", "doctor", "--ssh", "HOST"));
-  return byHand`so that quorate reaches ${hostsOf(unreached)}, run ${everyHost} with --ssh for every host`;
+  return byHand`run ${everyHost} with --ssh for every host, so that quorate also reaches ${hostsOf(unreached)}`;
 }
 
 /** A judge knows only its own member. A start does not help one that the triage gives other data, or cannot reach. */

@@ -28,6 +28,7 @@ export const ofPeers: readonly string[] = [
   "peer-hangs-up",
   "peer-backlog",
   "quorum-lost",
+  "login-needs-quorum",
   "waits-for-quorum",
 ];
 

@@ -37,8 +37,7 @@ export const dataMissing: Ending = {
   inFiles: (member, evidence) => {
     const { data } = member;
     if (hasServedFromNothing(member)) return `nothing is in ${data?.path}, although it has served`;
-    if (isEmptiedMember(member, evidence))
-      return "it has started on an empty directory, although the cluster has had it";
+    if (isEmptiedMember(member, evidence)) return "it has started on an empty directory, although it is no new member";
     const isEmpty = data?.files?.damage?.part === "no-log" && data.files.database?.appliedIndex === 0;
     // Any start that fails leaves such files.
     return isEmpty && lastingEnd(member) === undefined ? "there is no log, and the database is empty" : undefined;

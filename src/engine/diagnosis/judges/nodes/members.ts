@@ -1,11 +1,20 @@
 /** Members that do not fit their nodes. */
-import { byHand, command, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.js";
+import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Judge } from "../../finding.js";
 import { advisedRepair } from "../../members/advised-repair.js";
 import { hasBegunEmpty } from "../../members/state-in-evidence.js";
 import { listedNameOf, triageOf } from "../../members/wreck-in-evidence.js";
-import { absence, areNodesKept, givenMembers, isLed, isSilent, judgeBySight, type Sighting } from "../of-observed.js";
+import {
+  absence,
+  areNodesKept,
+  givenMembers,
+  isLed,
+  isSilent,
+  judgeBySight,
+  namesIn,
+  type Sighting,
+} from "../of-observed.js";
 import { isReset, nodesIn, ofNode, removalOf } from "./nodes.js";
 
 const emptiness = [...absence, "data-missing", "process-failed", "member-removed", "damaged-log", "lost-entries"];
@@ -26,6 +35,7 @@ const foundedAnew = judgeBySight({
     const named = founders.map((member) => ({ ...member, name: listedNameOf(evidence, member) }));
     return named.map(({ name, api }) => ({
       members: [name],
+      symptom: `clients of ${namesText(namesIn(named))} get an empty cluster in place of the real one`,
       what: `${name} has lost its data, and has bootstrapped an empty cluster`,
       evidence: [`${name}: ${api?.state === "serving" ? `it serves revision ${api.revision}` : api?.why}`],
       remedies: advisedRepair(evidence),
