@@ -19,16 +19,18 @@ test("doctor blames the member that differs, and its first command repairs both"
   // A member compares itself only with the members of its last Raft snapshot.
   await cluster.start({ "snapshot-count": "3" });
   for (let round = 0; round < 8; round += 1) await cluster.etcdctl("put", "/key", right);
-  await cluster.stopMember("etcd-1");
-  // etcd maps the file into memory, so it serves what a failing disk has changed.
+  // etcd reads its last writes from a buffer, so another one follows when these are in the file.
   const database = databaseIn(cluster.dataOf("etcd-0"));
-  await until(async () => {
-    // etcd reads its last writes from a buffer.
-    await cluster.etcdctlAt("etcd-0", "put", "/later", "write");
-    for (const { index } of readFileSync(database, "latin1").matchAll(new RegExp(right, "g")))
-      overwrite(database, index, Buffer.from("the-wrong-value"));
-    return (await valueAt("etcd-0")) !== right;
-  });
+  for (const value of ["first-later-write", "second-later-write"]) {
+    await cluster.etcdctl("put", "/later", value);
+    await until(() => readFileSync(database).includes(value));
+  }
+  await cluster.stopMember("etcd-1");
+  await valueAt("etcd-0");
+  // A defragmentation leaves no write pending. etcd maps the file, so it serves what a failing disk changes.
+  await cluster.etcdctlAt("etcd-0", "defrag");
+  for (const { index } of readFileSync(database, "latin1").matchAll(new RegExp(right, "g")))
+    overwrite(database, index, Buffer.from("the-wrong-value"));
   expect([await valueAt("etcd-0"), await valueAt("etcd-2")]).toEqual(["the-wrong-value", right]);
   await cluster.boot("etcd-1").catch(() => undefined);
   await until(() => logOf("etcd-1").includes("found data inconsistency"));
