@@ -152,3 +152,11 @@ test("a helper mounts the member's claim and none of its Secrets, as the member'
     },
   });
 });
+
+test("a pod on no node counts as a host that is down, so that a repair can go on without it", () => {
+  const placed = podWith({});
+  const member = { pod: { ...placed, spec: { ...placed.spec, nodeName: undefined } }, container: etcdOf(placed) };
+  expect(() => manifestOf("h", member, { image: "b", volumes: ["/data"] })).toThrow(
+    expect.objectContaining({ code: "E_HOST_UNREACHABLE" }),
+  );
+});

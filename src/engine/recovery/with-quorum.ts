@@ -102,7 +102,7 @@ function undamaged(situation: Situation): Diagnosis {
   const away = spec.members.filter((member) => !reachable.includes(member) && isMissed(member)).map(({ name }) => name);
   const areAllRead = reachable.every(({ name }) => isRepairable(situation, name));
   const rest = `No damage was found${areAllRead ? "" : " on the nodes that have a manifest"}.`;
-  const sentences = [found, away.length > 0 ? toDoAbout(spec, away) : rest, ...unlessAlone(spec)];
+  const sentences = [found, away.length > 0 ? toDoAbout(situation, away) : rest, ...unlessAlone(spec)];
   return { case: "healthy", summary: sentences.join(" "), members: [] };
 }
 
@@ -122,12 +122,13 @@ const isListedElsewhere =
   };
 
 /** @param away the members whose hosts are not reached */
-function toDoAbout(spec: Spec, away: readonly string[]): string {
+function toDoAbout({ spec, facts }: Situation, away: readonly string[]): string {
   const run = (...words: readonly string[]): string => quorateText(connectionFlags(spec), ...words);
   const host = `the host of ${away.join(", ")}`;
   if (!hasClusterFile(spec)) {
     const naming = clusterTargetOf(spec).kind === "machines" ? ", and name every host with --ssh" : "";
-    const gone = away.flatMap((name) => ["--gone", name]);
+    const gone = away.flatMap((name) => (facts.members[name]?.listed === "absent" ? [] : ["--gone", name]));
+    if (gone.length === 0) return `To add ${away.join(", ")} again, provide a host, and run ${run("recover")}.`;
     return `Bring back ${host}${naming}. If it is gone for good, run ${run("recover", ...gone)}.`;
   }
   const without = platformKeeps(spec, "nodes")

@@ -160,7 +160,7 @@ async function demandProgress(helper: Pod, { image }: HelperRequest, remove: () 
   });
 }
 
-/** @throws QuorateError E_CONTAINER for a member that is on no node */
+/** @throws QuorateError E_HOST_UNREACHABLE for a member that is on no node */
 export function manifestOf(
   name: string,
   member: MemberPod,
@@ -170,9 +170,13 @@ export function manifestOf(
 ): object {
   const { metadata, spec } = member.pod;
   if (spec.nodeName === undefined && member.isWaiting !== true)
-    throw new QuorateError("E_CONTAINER", `the pod ${metadata.name} is on no node, so its volume cannot be reached`, {
-      next: "`kubectl describe` on that pod shows why",
-    });
+    throw new QuorateError(
+      "E_HOST_UNREACHABLE",
+      `the pod ${metadata.name} is on no node, so its volume cannot be reached`,
+      {
+        next: "`kubectl describe` on that pod shows why",
+      },
+    );
   const mounts = mountsOf(member, request);
   const isPrivileged = request.privileged !== undefined;
   const rights = isPrivileged ? asRoot : { ...member.container.securityContext, ...userOf(member, user) };
