@@ -4,7 +4,6 @@
  */
 import type { ListedMember, MemberListing, MemberMetrics } from "../../adapters/etcd/cluster.js";
 import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
-import { addressesOf } from "../../cluster-file/workload-spec.js";
 import { freshest } from "./member-list.js";
 import { isConnectedPeer } from "./member-metrics.js";
 import type { EndpointObservation, Observation, Unseen } from "./observation.js";
@@ -82,7 +81,8 @@ export function identifyMembers(connection: Connection, answers: MemberAnswers):
 /** The name under which a repair knows the member at the entry's peer URL. Mere endpoints have none. */
 export function foundNameOf({ peerUrls }: ListedMember, connection: Connection): string | undefined {
   const { machines, workload, others = [] } = connection;
-  const placed = machines?.members ?? workload?.members.map(addressesOf) ?? [];
+  const placed =
+    machines?.members ?? workload?.members.map(({ name, peer }) => ({ name, peerUrl: peer.urls[0] })) ?? [];
   return [...placed, ...others].find(({ peerUrl }) => peerUrls.includes(peerUrl))?.name;
 }
 

@@ -1,5 +1,4 @@
 /** The entries of the member list, each with what was collected about its member. */
-import { isLoopback } from "../../../../cluster-file/address.js";
 import { defaultPeerUrl } from "../../../members/bootstrapped.js";
 import { hasRepairs } from "../../evidence/access.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -52,7 +51,7 @@ function isAt(member: MemberEvidence, url: string | undefined): boolean {
   if (url === undefined || urlOf(member) === url) return url !== undefined;
   const host = placeOf(member.settings?.["advertise-client-urls"]?.split(",")[0])?.host;
   const isWritten = (urlOf(member) ?? defaultPeerUrl) !== defaultPeerUrl;
-  return !isWritten && host !== undefined && !isLoopback(host) && host === placeOf(url)?.host;
+  return !isWritten && host !== undefined && !/^(127\.|localhost$|::1$)/.test(host) && host === placeOf(url)?.host;
 }
 
 const peerOf = (seen: MemberEvidence): Peer => ({
