@@ -22,7 +22,7 @@ interface Node extends Partial<Pick<NodeFact, "dataSince" | "markedAt" | "isRest
 function isAlarmed(nodes: { readonly a: Node; readonly b?: Node }, listed = 1, cluster = spec, more = {}): boolean {
   const hosts = Object.entries(nodes).map(([name, { id, texts = {}, ...node }]) => {
     const data = { kind: "member", memberId: id, clusterId: clusterIdOf([nodes.a.id]) };
-    return [name, { reach: "reachable", data, node, texts }];
+    return [name, { reach: "reachable", data, node, texts, addresses: ["10.9.9.9"] }];
   });
   const listing = { members: Array.from({ length: listed }, (_, index) => ({ id: String(index) })) };
   const etcd = { a: { state: "serving", status: { revision: 9n, raftIndex: 20n }, listing, ...more } };
@@ -50,6 +50,11 @@ describe("a member that lists only itself has founded a cluster", () => {
 
   it("when another member has data, and the file system keeps no time of birth", () => {
     expect(isAlarmed({ a: { id: firstId }, b: { id: "b1" } })).toBe(true);
+  });
+
+  it("at the address of its host, which etcd advertises when the settings name none", () => {
+    const id = memberIdOf(["http://10.9.9.9:2380"], "etcd-cluster");
+    expect(isAlarmed({ a: { ...young, id }, b: joined })).toBe(true);
   });
 
   it("with the token of its manifest", () => {

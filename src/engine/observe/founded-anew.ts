@@ -9,6 +9,7 @@ import type { Reachable } from "../../adapters/host/host.js";
 import { byHand, joined, quorate } from "../../base/errors/advice.js";
 import type { Instructions } from "../../base/errors/remedy.js";
 import { hasClusterFile, specBehind, type Connection } from "../../cluster-file/connection.js";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { evidenceOf, kubeSystemOf } from "../../data/lineage/collect.js";
 import { compareLineage, reasonText, wasBroughtIn } from "../../data/lineage/compare.js";
@@ -32,14 +33,21 @@ import { settingOf } from "./member-start.js";
 
 type Hosts = Pick<Observation, "hosts">;
 
+/**
+ * Without initial-advertise-peer-urls, etcd advertises its default. If it listens on every address, it puts its host's
+ * address and its own port into that URL (UpdateDefaultClusterFromName in server/embed).
+ */
+function firstIdsOf(member: MemberSpec, host: Reachable): string[] {
+  const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
+  const detected = host.addresses.map((address) => `http://${address}:${member.peer.port}`);
+  return [member.peer.url, defaultPeerUrl, ...detected].map((url) => memberIdOf([url], token));
+}
+
 /** Whether the data has the IDs that etcd derives from a list of this member alone. One that has joined has others. */
 function hasFirstId(host: Reachable, member: MemberSpec): boolean {
   const { data } = host;
   if (data.kind !== "member" || !isInPlace(host) || dataAgeOn(host)?.isRestored === true) return false;
-  const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
-  // The second is etcd's default, for settings from which initial-advertise-peer-urls was removed.
-  const firstIds = [member.peer.url, defaultPeerUrl].map((url) => memberIdOf([url], token));
-  return firstIds.includes(data.memberId) && data.clusterId === clusterIdOf([data.memberId]);
+  return firstIdsOf(member, host).includes(data.memberId) && data.clusterId === clusterIdOf([data.memberId]);
 }
 
 /**
@@ -71,16 +79,17 @@ export function mayBeFoundedAnew(spec: Spec, observation: Hosts, member: MemberS
 
 /** Whether a member that was found has the IDs that etcd derives from its settings, and these are not the cluster's. */
 export function hasIdsOfSettings(spec: Spec, observation: Hosts, member: MemberSpec, clusterId: string): boolean {
-  // The host of another cluster may have been named by mistake.
+  const host = reachableHost(observation, member.name);
+  const written = initialMembers(host && settingOf(member, host, "initial-cluster")).flatMap(
+    ({ peerUrls }) => peerUrls,
+  );
+  // The host of another cluster may have been named by mistake. A successor is not listed, but names listed peers.
   const isListed = spec.memberList?.members.some(
-    ({ name, peerUrls }) => name === member.name || peerUrls.includes(member.peer.url),
+    ({ name, peerUrls }) => name === member.name || [member.peer.url, ...written].some((url) => peerUrls.includes(url)),
   );
   if (spec.workload === undefined && isListed !== true) return false;
-  const host = reachableHost(observation, member.name);
   if (host?.data.kind !== "member" || !isInPlace(host) || host.data.clusterId === clusterId) return false;
-  const token = settingOf(member, host, "initial-cluster-token") ?? "etcd-cluster";
-  const firstIds = [member.peer.url, defaultPeerUrl].map((url) => memberIdOf([url], token));
-  return firstIds.includes(host.data.memberId) && dataAgeOn(host)?.isRestored !== true;
+  return firstIdsOf(member, host).includes(host.data.memberId) && dataAgeOn(host)?.isRestored !== true;
 }
 
 /** Data that was restored by hand, or copied to a new disk, looks the same from outside. */

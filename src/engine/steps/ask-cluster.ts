@@ -63,8 +63,12 @@ async function leaderAmong({ world }: RequestContext, urls: readonly string[]): 
   return undefined;
 }
 
-const goneUrls = ({ spec, isGone }: RequestContext): string[] =>
-  everyone(spec).flatMap(({ name, client }) => (isGone?.(name) === true ? [client.url] : []));
+/** A member without a place is called NAME@HOST when a successor has taken its name. */
+const isLost = ({ spec, isGone }: RequestContext, name: string): boolean =>
+  isGone?.(name) === true || (name.includes("@") && spec.others?.some((other) => other.name === name) === true);
+
+const goneUrls = (context: RequestContext): string[] =>
+  everyone(context.spec).flatMap(({ name, client }) => (isLost(context, name) ? [client.url] : []));
 
 /** Client URLs from the cluster file, records, units and member lists, since an unexpected member may lead. */
 async function knownUrls(context: RequestContext): Promise<string[]> {
@@ -73,7 +77,7 @@ async function knownUrls(context: RequestContext): Promise<string[]> {
   const { spec, world, hostOf }: StepContext = context;
   const gone = goneUrls(context);
   const own = everyone(spec)
-    .filter(({ name }) => context.isGone?.(name) !== true)
+    .filter(({ name }) => !isLost(context, name))
     .flatMap((member) => [member.client.url, ...otherClientUrls(member, hostOf(member.name))]);
   const lists = await listsAt(world, own);
   const published = lists.flatMap((list) => list?.members.flatMap(({ clientUrls }) => clientUrls.slice(0, 1)) ?? []);
