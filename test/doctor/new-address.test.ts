@@ -1,4 +1,6 @@
 /** Members have new addresses, and no other member can change their entries in the member list. */
+import { readFileSync } from "node:fs";
+import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
@@ -59,4 +61,11 @@ test("where all of three may have new addresses, the steps have certificates, th
   const text = steps.flatMap((step) => (step.if?.endsWith("have a quorum") === true ? [] : step.text)).join("; ");
   expect(text).toMatch(/subjectAltName.*stop every member.*highest revision.*--to-dir.*start every member$/);
   expect(text).not.toContain("member update");
+});
+
+test("hosts that reach each other at their new addresses are told to recover, since etcd dials the old ones", () => {
+  const bundle = brotliDecompressSync(readFileSync(new URL("all-addresses-changed.json.br", import.meta.url)));
+  const [finding] = diagnose(JSON.parse(bundle.toString()) as ClusterEvidence).findings;
+  expect(finding?.id).toBe("listed-url-differs");
+  expect(finding?.commands.at(-1)?.slice(0, 3)).toEqual(["quorate", "recover", "--ssh"]);
 });

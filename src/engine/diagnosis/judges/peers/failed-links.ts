@@ -6,7 +6,7 @@ import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
 import { eventsOfLastRun, isOngoing, lastRun, secondsIn } from "../log-events.js";
 import { increase, intervalMs } from "../metrics.js";
 import { runs } from "./member-state.js";
-import { rosterOf, type Peer } from "./roster.js";
+import { placeOf, rosterOf, type Peer } from "./roster.js";
 
 export interface FailedLink {
   readonly from: Peer;
@@ -44,6 +44,14 @@ function dialOf({ seen: { host } }: Peer, to: Peer): DialEvidence | undefined {
   return host?.state === "reached" ? host.dials?.find((dial) => dial.to === to.name) : undefined;
 }
 
+/** A host dials the address in its peer's settings, while etcd dials the one in the member list. */
+function reachesListedAddress(from: Peer, to: Peer): boolean {
+  const dial = dialOf(from, to);
+  if (dial?.result !== "connected") return false;
+  const listed = placeOf(to.url)?.host ?? dial.address;
+  return listed === dial.address || ![listed, dial.address].every((host) => /^[\d.]+$|:/.test(host));
+}
+
 function ofHost(from: Peer, to: Peer, reason: Reason): FailedLink | undefined {
   const dial = dialOf(from, to);
   if (dial === undefined || reasonsOfDials[dial.result] !== reason) return undefined;
@@ -58,7 +66,7 @@ function ofLog(evidence: ClusterEvidence, from: Peer, to: Peer, reason: Reason):
   const isOver =
     !isOngoing(evidence, from.seen, event) ||
     isLinked(from, to) ||
-    (isAboutTcp && dialOf(from, to)?.result === "connected") ||
+    (isAboutTcp && reachesListedAddress(from, to)) ||
     runs(from.seen) === false ||
     events.some((other) => isLater(other, event));
   return { from, to, reason, error: event.fields["error"] ?? "", event, isOver };
