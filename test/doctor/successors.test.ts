@@ -7,7 +7,11 @@ import { healthy } from "./sample-evidence.js";
 
 function serving(revision: number, backedUp: readonly string[]): ClusterEvidence {
   const status = { isLearner: false, raftTerm: 2, raftIndex: 9, revision, databaseBytes: 20_480 };
-  const member: MemberEvidence = { name: "a", id: "1a", api: { state: "serving", url: "http://new:2379", leaderId: "1a", ...status } };
+  const member: MemberEvidence = {
+    name: "a",
+    id: "1a",
+    api: { state: "serving", url: "http://new:2379", leaderId: "1a", ...status },
+  };
   const members = backedUp.map((name) => ({ name, peerUrls: [`http://${name}:2380`] }));
   return {
     ...healthy,
@@ -26,7 +30,7 @@ test("a backup of members with the same names is advised by its name, and --fix 
 });
 
 test("the backup's other members may have newer data, so their hosts are asked for first", () => {
-  expect(diagnose(serving(1, ["a", "b"])).findings[0]?.steps[0]?.text).toMatch(/the host of b.*--ssh/);
+  expect(diagnose(serving(1, ["a", "b"])).findings[0]?.steps[0]?.text).toMatch(/--ssh.*the host of b/);
 });
 
 test("a cluster with keys is not taken for a successor", () => {

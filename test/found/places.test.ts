@@ -26,7 +26,7 @@ function foundOn(machine: ForeignHost, seen: object = {}): Promise<FoundMember> 
   const fake = foreignWorld([machine]).world.host(address);
   const host: Host = {
     ...fake,
-    observe: async (question) => ({ ...(await fake.observe(question)), ...seen }),
+    observe: async (question) => ({ ...(await fake.observe(question)), addresses: [address], ...seen }),
     async act([action]) {
       if (action?.do === "find-etcd") action.answer({ units: Object.keys(machine.units ?? {}), containers: [] });
     },

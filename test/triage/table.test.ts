@@ -1,6 +1,7 @@
 /** The choice for every state of three voters, with and without a backup. */
 import { describe, expect, test } from "vitest";
-import { memberStates, triage, type MemberState, type Triage, type Wreck } from "../../src/engine/triage/triage.js";
+import { triage, type Triage } from "../../src/engine/triage/triage.js";
+import { memberStates, type MemberState, type Wreck } from "../../src/engine/triage/wreck.js";
 
 const names = ["a", "b", "c"];
 const count = (states: readonly MemberState[], ...wanted: MemberState[]) =>

@@ -8,7 +8,7 @@ import type { SalvageOrder } from "../../data/salvage/order.js";
 import type { Coordination } from "../../data/coordination/coordination.js";
 import type { Continuation } from "../copies/continuation.js";
 import type { SetAside } from "../copies/set-aside.js";
-import type { Wreck } from "../triage/triage.js";
+import type { Wreck } from "../triage/wreck.js";
 import { configOf, versionOf, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";
 

@@ -9,7 +9,7 @@ import { factsAbout } from "../observe/facts.js";
 import { readListing } from "../observe/member-list.js";
 import { reachableHost, servingIn } from "../observe/observation.js";
 import { quorumOf } from "../observe/quorum.js";
-import type { MemberState, TriagedMember, Wreck } from "../triage/triage.js";
+import type { MemberState, TriagedMember, Wreck } from "../triage/wreck.js";
 import { isRunning, type Situation } from "./situation.js";
 import { isSalvageable, type Salvageable, type Survivor } from "./survivor.js";
 import { isSaidGone, type Voter } from "./voters.js";

@@ -7,7 +7,7 @@ import { hasRepairs } from "../../engine/diagnosis/evidence/access.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.js";
 import { needsHosts, repairFor, type Repair } from "../../engine/diagnosis/repair.js";
-import type { Wreck } from "../../engine/triage/triage.js";
+import type { Wreck } from "../../engine/triage/wreck.js";
 import type { ChangeOptions } from "../change/options.js";
 import type { Context } from "../context.js";
 import type { JobEvent } from "../events.js";

@@ -1,6 +1,6 @@
 /** The parts of a bundle on which the choice of a repair rests. */
 import { z } from "zod";
-import { memberStates } from "../../engine/triage/triage.js";
+import { memberStates } from "../../engine/triage/wreck.js";
 
 const mostMembers = 1_000;
 const urls = z.array(z.string());

@@ -8,7 +8,7 @@ import type { Sudo } from "../../../base/errors/remedy.js";
 import type { ReleasedAccess } from "../../../platforms/kubeadm/released.js";
 import type { Issuer, Origin } from "../../../platforms/site.js";
 import type { ClusterVerdict } from "../../observe/verdict.js";
-import type { Wreck } from "../../triage/triage.js";
+import type { Wreck } from "../../triage/wreck.js";
 import type {
   ApiEvidence,
   CertificateEvidence,

@@ -1,7 +1,7 @@
 /** A member's state for the triage, from its answers, its files, its process and the end of its log. Pure. */
 import type { MemberList } from "../../../cluster-file/member-list.js";
 import { hasBootstrapped } from "../../members/bootstrapped.js";
-import type { MemberState } from "../../triage/triage.js";
+import type { MemberState } from "../../triage/wreck.js";
 import { hasRepairs } from "../evidence/access.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
 import { isEmpty, wasForced } from "../judges/copies.js";
@@ -35,7 +35,9 @@ function ownStateOf(evidence: ClusterEvidence, member: MemberEvidence): MemberSt
 export function hasPlaceIn({ access, members }: ClusterEvidence, member: MemberEvidence): boolean {
   if (member.isUnexpected === true || member.installation?.state === "unseen") return false;
   if (member.host !== undefined) return member.host.state === "reached";
-  const isAtHand = member.log !== undefined || members.every(({ host }) => host === undefined);
+  const isAtHand =
+    member.log !== undefined ||
+    ((member.api ?? member.data) !== undefined && members.every(({ host }) => host === undefined));
   return hasRepairs(access) && members.includes(member) && isAtHand;
 }
 

@@ -1,4 +1,5 @@
 /** What speaks against removing the members that the operator has called gone. */
+import { adviceWord } from "../../../base/errors/advice.js";
 import type { ListedMember } from "../../../adapters/etcd/cluster.js";
 import type { Connection } from "../../../cluster-file/connection.js";
 import type { Facts } from "../../observe/facts.js";
@@ -54,7 +55,7 @@ export function matchProblems(match: GoneMatch, list: readonly ListedMember[]): 
     }
     case "found": {
       const message = `${flag}: the member of this name was found at its listed address, so it stays`;
-      return [{ ...warning, message, next: `if that member is meant, give --gone ${match.entry.id}` }];
+      return [{ ...warning, message, next: `if that member is meant, give --gone ${adviceWord(match.entry.id)}` }];
     }
     case "unlisted": {
       const message = `${flag}: the cluster has no such member`;

@@ -14,7 +14,7 @@ import type { Decide } from "../../../library/change/prepared.js";
 import type { Question } from "../../../library/consent.js";
 import type { Context } from "../../../library/context.js";
 import type { JobEvent } from "../../../library/events.js";
-import { doctor, examineForRepair } from "../../../library/inspect/doctor.js";
+import { examineForRepair } from "../../../library/inspect/doctor.js";
 import { runRepair } from "../../../library/upkeep/run-repair.js";
 import { coordinationSentences } from "../../../render/coordination-text.js";
 import type { Survey } from "../../../use-cases/change/survey.js";

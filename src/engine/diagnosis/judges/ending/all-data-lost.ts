@@ -1,5 +1,5 @@
 /** The loss of every copy is the headline, whatever each member does about its own. */
-import type { MemberState } from "../../../triage/triage.js";
+import type { MemberState } from "../../../triage/wreck.js";
 import { hasRepairs } from "../../evidence/access.js";
 import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Judge } from "../../finding.js";

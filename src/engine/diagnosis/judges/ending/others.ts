@@ -1,5 +1,5 @@
 /** What a member can expect of the others. */
-import type { TriagedMember } from "../../../triage/triage.js";
+import type { TriagedMember } from "../../../triage/wreck.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import { judgeCopies } from "../../../copies/judge-copies.js";
 import { quorumOf } from "../../../observe/quorum.js";
