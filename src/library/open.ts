@@ -126,12 +126,9 @@ function connectionWithWords(options: ConnectOptions): Connection {
 
 async function connectionToWorkload(options: WorkloadOptions): Promise<Connection> {
   const { findWorkload } = await import("./workloads/find-workload.js");
-  const found = await findWorkload(options, { env: options.env ?? process.env, warn: options.warn });
-  return {
-    ...found,
-    login: { ...loginOf(options), user: options.user ?? found.login?.user },
-    timeouts: options.timeouts,
-  };
+  const login = { ...loginOf(options), user: options.user };
+  const found = await findWorkload(options, { env: options.env ?? process.env, warn: options.warn, login });
+  return { ...found, timeouts: options.timeouts };
 }
 
 function contextsOf(file: string, options: ClusterOptions & Access): (call: string) => Context {

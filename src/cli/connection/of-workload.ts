@@ -18,11 +18,10 @@ export async function connectionOfWorkload(session: Session): Promise<Chosen> {
   const { env } = session.terminal;
   const { origin, request, given, others } = partsOf(session);
   const warn = (line: string): void => session.warn(`! ${line}`);
-  const found = await findWorkload(request, { env, warn });
-  const user =
-    others.user === undefined ? found.login?.user : await userLoginOf(session, others, passwordVariables(env));
+  const user = others.user === undefined ? undefined : await userLoginOf(session, others, passwordVariables(env));
+  const found = await findWorkload(request, { env, warn, login: { ...given, user } });
   const words = [...(found.words ?? []), ...wordsOf(others)];
-  return { connection: { ...found, login: { ...given, user }, timeouts: timeoutsOf(others), words }, origin };
+  return { connection: { ...found, timeouts: timeoutsOf(others), words }, origin };
 }
 
 /**

@@ -19,12 +19,16 @@ export interface Voter extends ListedMember {
 export const nameOfEntry = (
   { spec }: Situation,
   survivors: readonly Survivor[],
-  { id, peerUrls }: ListedMember,
+  { id, name, peerUrls }: ListedMember,
 ): string =>
   (
     survivors.find((one) => one.id === id && one.damage?.kind !== "misplaced") ??
     everyone(spec).find(({ peer }) => peerUrls.includes(peer.url))
-  )?.name ?? id;
+  )?.name ?? (isOfRemovedContainer(spec, name) ? name : id);
+
+/** A container that was removed is in no spec, and doctor calls its member by the name in the member list. */
+const isOfRemovedContainer = ({ workload, members }: Situation["spec"], name: string): boolean =>
+  workload !== undefined && /^\w[\w.-]*$/.test(name) && members.every((member) => member.name !== name);
 
 /** Voters that may be part of a working cluster, or that could not be stopped. */
 export function doubtsAbout(

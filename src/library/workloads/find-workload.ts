@@ -20,7 +20,12 @@ export interface SearchOptions {
   /** For kubectl, docker and ssh. */
   readonly env: NodeJS.ProcessEnv;
   readonly warn?: ((line: string) => void) | undefined;
+  /** The operator's credentials win over those in the containers. etcd may need them to list its members. */
+  readonly login?: Connection["login"];
 }
+
+const withLogin = <C extends Connection>(found: C, { login }: SearchOptions): C =>
+  login === undefined ? found : { ...found, login: { ...login, user: login.user ?? found.login?.user } };
 
 /** @throws QuorateError E_USAGE, E_NO_CONTAINER, E_CONTAINER, E_CONTAINER_DENIED, E_SSH_* */
 export async function findWorkload(request: WorkloadRequest, options: SearchOptions): Promise<Connection> {
@@ -29,10 +34,11 @@ export async function findWorkload(request: WorkloadRequest, options: SearchOpti
     throw new QuorateError("E_USAGE", "--kube and --container exclude each other: each names a cluster", {
       next: "leave one of them out",
     });
-  if (kube !== undefined) return withOthers(await findPods(kube, request, options));
+  if (kube !== undefined) return withOthers(withLogin(await findPods(kube, request, options), options));
   if ((context ?? kubeconfig) !== undefined || container.length === 0)
     throw new QuorateError("E_USAGE", "--context and --kubeconfig are for --kube", { next: "add --kube" });
-  return withOthers(await findContainers(container.flatMap((text) => text.split(",")).map(choiceOf), request, options));
+  const choices = container.flatMap((text) => text.split(",")).map(choiceOf);
+  return withOthers(withLogin(await findContainers(choices, request, options), options));
 }
 
 export interface ContainersHere {
@@ -45,20 +51,21 @@ export interface ContainersHere {
 /** Every cluster in the containers of this machine, also those that are stopped. */
 export async function containersHere({ env }: SearchOptions): Promise<ContainersHere> {
   const { containers, failures } = await searchEngines(undefined, env);
-  const clusters = await clustersInEngines(await startsOf(containers), env);
+  const clusters = await clustersInEngines(await startsOf(containers), { env });
   return { connections: await Promise.all(clusters.map((cluster) => connectionOf(cluster, {}, env))), failures };
 }
 
 /** @param names only the projects with one of these names are asked; by default all are */
 async function clustersInEngines(
   starts: readonly ContainerStart[],
-  env: NodeJS.ProcessEnv,
+  options: SearchOptions,
   names?: readonly string[],
 ): Promise<ContainerCluster[]> {
   let clusters = clustersOf(starts);
   for (const project of undecidedProjects(clusters)) {
     const isWanted = names?.some((name) => isCalled(project, name)) ?? true;
-    if (!isWanted || !(await areListedTogether(await connectionOf(project, {}, env)))) continue;
+    if (!isWanted) continue;
+    if (!(await areListedTogether(withLogin(await connectionOf(project, {}, options.env), options)))) continue;
     clusters = [...clusters.filter((part) => !project.starts.includes(part.starts[0])), project];
   }
   return clusters;
@@ -120,7 +127,7 @@ const sshTo = (host: string | undefined): EngineAccess["ssh"] =>
 async function findContainers(
   choices: readonly Choice[],
   request: WorkloadRequest,
-  { env }: SearchOptions,
+  { env, login }: SearchOptions,
 ): Promise<Connection> {
   const targets = [...new Set(choices.map(({ host }) => host))].map((host) => ({ host, ssh: sshTo(host) }));
   const searching = targets.map(async ({ host, ssh }) => ({ host, ...(await searchEngines(ssh, env)) }));
@@ -128,7 +135,7 @@ async function findContainers(
     const searches = await Promise.all(searching);
     const all = await clustersInEngines(
       await startsOf(searches.flatMap(({ containers }) => containers)),
-      env,
+      { env, login },
       choices.map(({ name }) => name),
     );
     const named = choices.map(({ host, name }) => {

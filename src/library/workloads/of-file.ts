@@ -10,7 +10,7 @@ export async function withMembersFound(ofFile: Connection, options: SearchOption
   const { sought, login, ...written } = ofFile;
   if (sought === undefined) return ofFile;
   const { findWorkload } = await import("./find-workload.js");
-  const found = await findWorkload(sought, options);
+  const found = await findWorkload(sought, { ...options, login: login ?? {} });
   return {
     ...found,
     ...written,
@@ -18,6 +18,5 @@ export async function withMembersFound(ofFile: Connection, options: SearchOption
     members: found.members,
     // Those of the workload lead to its members, but not to the records and the vaults of the file.
     words: written.words ?? (written.file === undefined ? found.words : ["-f", written.file]),
-    login: { ...login, user: login?.user ?? found.login?.user },
   };
 }
