@@ -24,8 +24,8 @@ export interface Upkeep {
   readonly condemned: readonly string[];
   /** Members, by name, that were observed to have the data of the majority, whatever an alarm says. */
   readonly cleared: readonly string[];
-  /** Stopped voters whose files have the data of the majority, and outvote the member that is rebuilt. */
-  readonly witnesses?: readonly string[] | undefined;
+  /** Voters that are down, and in the way of the rebuild. They keep their files, and join again as the next cases. */
+  readonly removedFirst?: readonly string[] | undefined;
   /** Why the others cannot be relied on to have the right data; "" when they can. */
   readonly doubt: string;
   /** The members that are gone, for their removal. */

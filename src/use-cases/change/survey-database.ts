@@ -13,7 +13,7 @@ import { safeRevision } from "./safe-revision.js";
 import type { Survey } from "./survey.js";
 import type { World } from "../../world/world.js";
 
-export interface DatabaseSurveyOptions extends Pick<Upkeep, "witnesses"> {
+export interface DatabaseSurveyOptions extends Pick<Upkeep, "removedFirst"> {
   readonly force?: boolean;
   /** Replaces the usual threshold for defragmenting. */
   readonly threshold?: DefragThreshold;
@@ -41,7 +41,7 @@ export async function surveyDatabase<C extends Connection = Spec>(
   world: Api,
   options: DatabaseSurveyOptions,
 ): Promise<Survey<C>> {
-  const { force = false, rebuild = "", witnesses } = options;
+  const { force = false, rebuild = "", removedFirst } = options;
   const [history, suspicion] = await Promise.all([
     historyOf(surveyed, world, options),
     rebuild === "" ? undefined : suspicionOf(surveyed, world, rebuild, force),
@@ -49,7 +49,7 @@ export async function surveyDatabase<C extends Connection = Spec>(
   const files = options.threshold && filesOver(surveyed, options.threshold);
   return {
     ...surveyed,
-    upkeep: { ...noUpkeep, force, rebuild, ...(witnesses && { witnesses }), ...files, ...history, ...suspicion },
+    upkeep: { ...noUpkeep, force, rebuild, ...(removedFirst && { removedFirst }), ...files, ...history, ...suspicion },
   };
 }
 

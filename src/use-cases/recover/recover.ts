@@ -4,6 +4,7 @@ import { memberNamed, type Spec } from "../../cluster-file/spec.js";
 import { reachableHost } from "../../engine/observe/observation.js";
 import { isFenced } from "../../engine/observe/recovery-record.js";
 import { restoreFolders } from "../../engine/observe/restore-folders.js";
+import { votersNeededToAdd } from "../../engine/plan/hazards/reconfig.js";
 import { isTransient, refused, type Plan } from "../../engine/plan/plan.js";
 import { diagnose } from "../../engine/recovery/diagnose.js";
 import type { Diagnosed, Diagnosis } from "../../engine/recovery/diagnosis.js";
@@ -83,11 +84,9 @@ async function planOnce(found: Survey, world: World, options: PlanningOptions): 
     const { listed, learner, caughtUp } = facts.members[rebuild] ?? {};
     // A learner that has caught up is only promoted, and one that has never run is started.
     const force = listed === "started" && !(learner === true && caughtUp === "yes");
-    // The triage starts stopped members first, unless they are witnesses against this one.
-    const witnesses = diagnosis.wreck?.members
-      .filter(({ state, seat }) => state === "stopped" && seat === "voter")
-      .map(({ name }) => name);
-    return by(await surveyDatabase(found, world, { rebuild, force, witnesses }), {
+    const leadersVersion = Object.values(facts.members).find(({ leader }) => leader)?.version;
+    const removedFirst = learner === true ? [] : inTheWayOf(rebuild, diagnosis, leadersVersion ?? found.version);
+    return by(await surveyDatabase(found, world, { rebuild, force, removedFirst }), {
       goal: "rebuilt",
       replaceData: members,
     });
@@ -108,6 +107,19 @@ async function planOnce(found: Survey, world: World, options: PlanningOptions): 
     fenced.map(async ({ name }) => facts.members[name]?.reachable === "yes" && world.checkFence?.(name)),
   );
   return planned;
+}
+
+/**
+ * The other voters that are down, if etcd would not add the member while they are listed. A sound one is among them
+ * only when it may not start beside this member's wrong data, since the triage starts it first otherwise.
+ */
+function inTheWayOf(rebuilt: string, { wreck }: Diagnosis, version: string): string[] {
+  const others = wreck?.members.filter(({ name, seat }) => name !== rebuilt && seat === "voter") ?? [];
+  const down = others.filter(
+    ({ state, isOutvoted }) => ["stopped", "damaged", "empty", "other-history"].includes(state) && isOutvoted !== true,
+  );
+  const canJoin = others.length - down.length >= votersNeededToAdd(others.length, version);
+  return canJoin ? [] : down.map(({ name }) => name);
 }
 
 /** The survivor's data is exchanged in the way of a restore. */

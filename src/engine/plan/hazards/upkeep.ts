@@ -236,7 +236,7 @@ const isReturning = ({ listed, learner }: MemberFacts): boolean =>
   learner || listed === "absent" || listed === "unstarted";
 
 function othersAgree({ spec, facts: before, request }: HazardContext, rebuild: string): Problem[] {
-  const facts = (request.upkeep?.witnesses ?? []).reduce(without, before);
+  const facts = (request.upkeep?.removedFirst ?? []).reduce(without, before);
   const others = without(facts, rebuild);
   const canSpare = canRemove(facts, rebuild);
   if (canSpare && fitMembers(spec, facts).some((name) => name !== rebuild)) return [];

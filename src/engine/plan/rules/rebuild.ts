@@ -12,16 +12,12 @@ import { isGivenUp } from "./remove-members.js";
 export const removeCorruptMember: Rule = (request, now) => {
   const member = rebuilt(request, now);
   if (member === undefined) return undefined;
+  const ofOther = removeOther(request, now);
+  if (ofOther !== undefined) return ofOther;
   const { name } = member;
   const facts = factsAbout(now, member);
   const isStuck = facts.learner && facts.corrupt === true && isGivenUp(request, name);
   if (!isBad(facts) && !isStuck) return undefined;
-  const witness = witnessToRemove(request, now);
-  if (witness !== undefined) {
-    const { listedPeerUrl: peerUrl } = factsAbout(now, { name: witness });
-    const title = `remove the stopped ${witness}, so that the quorum does not need ${name}`;
-    return { title, steps: [{ kind: "remove-member", member: witness, peerUrl }] };
-  }
   const isSound = (other: MemberSpec): boolean => factsAbout(now, other).corrupt !== true;
   const step = { kind: "remove-member" as const, member: name, peerUrl: factsAbout(now, member).listedPeerUrl };
   const removal = { title: `remove ${name}, whose data is lost or wrong`, steps: [step] };
@@ -30,9 +26,14 @@ export const removeCorruptMember: Rule = (request, now) => {
   return transferFirst(request.spec.members, now, name, "before it is removed", isSound) ?? removal;
 };
 
-/** A witness may not start while the wrong data is served. It keeps its files, and joins again as the next case. */
-const witnessToRemove = ({ upkeep }: PlanRequest, now: Facts): string | undefined =>
-  upkeep?.witnesses?.find((name) => now.members[name]?.listed === "started" && now.members[name].serving !== "yes");
+function removeOther({ upkeep }: PlanRequest, now: Facts): ReturnType<Rule> {
+  const isInTheWay = (name: string): boolean =>
+    now.members[name]?.listed === "started" && now.members[name].serving !== "yes";
+  const name = upkeep?.removedFirst?.find(isInTheWay);
+  if (name === undefined) return undefined;
+  const step = { kind: "remove-member" as const, member: name, peerUrl: factsAbout(now, { name }).listedPeerUrl };
+  return { title: `remove ${name}, which is down, until ${upkeep?.rebuild} is rebuilt`, steps: [step] };
+}
 
 /** The removed member is stopped, and its data is renamed. */
 export const setAside: Rule = (request, now) => {
