@@ -16,6 +16,8 @@ export interface MemberList {
   readonly revision?: number | undefined;
   /** Whether a key was ever written. A WAL shows this without the revision. */
   readonly hasKeys?: boolean | undefined;
+  /** Its WAL shows that it has not begun empty. */
+  readonly isRestored?: boolean | undefined;
   /** Only an answer has these two. The second is absent while the member knows no leader. */
   readonly memberId?: string | undefined;
   readonly leaderId?: string | undefined;

@@ -79,6 +79,8 @@ describe("a cluster has bootstrapped", () => {
 describe("no cluster has bootstrapped", () => {
   test.each([
     ["where a follower lags", answer(complete, 1, 1), answer(complete, 400)],
+    ["where an election began between two answers", answer(complete, 399), answer(complete, 400, 1, "none")],
+    ["on a restored disk", { ...data(bootstrap(a), 8), isRestored: true }, data(grown)],
     ["where a member is cut off", answer(complete, 200, 1, "none"), answer(complete, 400)],
     ["where a leader is yet to learn of its successor", answer(complete, 399), answer(complete, 400, 1, 1)],
     ["that was restored from an older snapshot", { ...answer(complete, 200), index: 8 }, backup(grown)],

@@ -41,14 +41,14 @@ const hasKeysIn = ({ revision, hasKeys }: MemberList): boolean | undefined =>
   hasKeys ?? (revision === undefined ? undefined : revision > 1);
 
 /** Its members have never changed, and neither a restore nor a recovery has made its data. */
-function looksNew({ source, clusterId, members, revision, index, term = 0 }: MemberList): boolean {
+function looksNew({ source, clusterId, members, revision, index, term = 0, isRestored }: MemberList): boolean {
   const ids = members.flatMap(({ id = "" }) => (/^[\da-f]{1,16}$/.test(id) ? id : []));
   if ((source !== "answer" && source !== "data") || clusterId !== clusterIdOf(ids)) return false;
-  const isRestored =
+  const isBroughtIn =
     revision !== undefined &&
     index !== undefined &&
     wasBroughtIn({ revision: BigInt(Math.round(revision)), raftIndex: BigInt(Math.round(index)) }, undefined);
-  return !isRestored && term < skippedTerms;
+  return isRestored !== true && !isBroughtIn && term < skippedTerms;
 }
 
 function showsEarlierLife(other: MemberList, list: MemberList, together: readonly MemberList[]): boolean {
@@ -68,7 +68,9 @@ function showsEarlierLife(other: MemberList, list: MemberList, together: readonl
   // For a moment, a leader that is cut off does not know that the others have elected another.
   const isLedBySuccessor = other.leaderId !== undefined;
   const reached = Math.max(...together.map(({ revision = 0 }) => revision));
-  return (isApart || (hasLeader && !isLedBySuccessor)) && reached < other.revision;
+  // Members are read at different instants, so a small lead of one with the same cluster ID shows nothing.
+  const margin = other.source === "backup" || other.clusterId !== list.clusterId ? 1 : 2;
+  return (isApart || (hasLeader && !isLedBySuccessor)) && margin * reached < other.revision;
 }
 
 const isAtDefault = ({ members }: MemberList): boolean =>

@@ -4,12 +4,12 @@ import type { MemberList } from "../../cluster-file/member-list.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { inWorkFolder } from "../../base/files/work-folder.js";
 import type { MemberFiles } from "../../data/salvage/member-files.js";
-import { mayHaveWrites } from "../../engine/copies/copy.js";
+import { beginsWithRestore, mayHaveWrites } from "../../engine/copies/copy.js";
 import { raftMembers } from "../../engine/recovery/raft-members.js";
 import { newestSnapshot } from "../../engine/recovery/read-files.js";
 import { storeIn } from "../../engine/recovery/read-store.js";
 
-export interface ListOnDisk extends Pick<MemberList, "hasKeys" | "term"> {
+export interface ListOnDisk extends Pick<MemberList, "hasKeys" | "term" | "isRestored"> {
   readonly members: readonly ListedMember[];
   /** Index of the Raft entry at which the list holds. */
   readonly index: bigint;
@@ -24,9 +24,10 @@ export async function readListOnDisk(files: MemberFiles): Promise<ListOnDisk | u
   const [log, sizes] = await Promise.all([files.readLog(), files.list()]);
   const snapshot = await newestSnapshot(files, sizes, log);
   const members = raftMembers(snapshot, log, [], log.commit);
-  const term = Number(log.lastTerm);
+  const ofLog = { term: Number(log.lastTerm), isRestored: beginsWithRestore(log) };
   const hasAllChanges = log.firstIndex <= (snapshot?.index ?? 0n) + 1n && log.damage?.torn !== false;
-  if (hasAllChanges && isComplete(members)) return { members, index: log.commit, term, hasKeys: mayHaveWrites(log) };
+  if (hasAllChanges && isComplete(members))
+    return { members, index: log.commit, ...ofLog, hasKeys: mayHaveWrites(log) };
   if ((sizes.get("db") ?? 0) === 0) return undefined;
   return inWorkFolder(async (folder) => {
     await files.copy("db", join(folder, "db"));
@@ -34,7 +35,7 @@ export async function readListOnDisk(files: MemberFiles): Promise<ListOnDisk | u
     if (store === undefined) return undefined;
     const stored = raftMembers(snapshot, log, store.members, store.consistentIndex);
     return isComplete(stored)
-      ? { members: stored, index: store.consistentIndex, term, hasKeys: store.revision > 1n }
+      ? { members: stored, index: store.consistentIndex, ...ofLog, hasKeys: store.revision > 1n }
       : undefined;
   });
 }

@@ -9,6 +9,7 @@ import { lastingEnd } from "../judges/ending/runs.js";
 import { hasNothingLeft } from "../judges/ending/salvage.js";
 import { eventsOf } from "../judges/log-events.js";
 import { installedOf } from "../judges/of-observed.js";
+import { placeOf, rosterOf } from "../judges/peers/roster.js";
 import { memberListIn } from "./list-in-evidence.js";
 import { isQuorumSupposed, triageOf, wreckIn } from "./wreck-in-evidence.js";
 
@@ -47,6 +48,12 @@ function fromRemains({ members }: ClusterEvidence): Remedy[] {
   return [onlyIf("there is no backup", byHand`${quorate("recover")} tries to save keys from the damaged databases`)];
 }
 
+/** A peer URL without a dot names a container of the same engine, so no other host has these members. */
+function areInEngine(names: readonly string[], evidence: ClusterEvidence): boolean {
+  const hosts = rosterOf(evidence).flatMap(({ name, url }) => (names.includes(name) ? (placeOf(url)?.host ?? []) : []));
+  return evidence.members.some(({ origin }) => origin?.isFromRuntime) && hosts.every((host) => !/[.:]/.test(host));
+}
+
 /** Its etcd has answered, so its host is not gone. */
 const isAlive = ({ api, compared }: MemberEvidence): boolean =>
   api?.state === "serving" || compared?.hasOwnCluster === true || api?.code === failureCodes.loginStalled;
@@ -62,7 +69,8 @@ function askAboutHosts(names: readonly string[], evidence: ClusterEvidence): Rem
   const ifGone = (asked.some(isAlive) ? [] : without).map((remedy) =>
     onlyIf(`${names.length === 1 ? "it is" : "they are"} gone for good`, remedy),
   );
-  const couldBeNamed = evidence.access.kind !== "cluster-file" && evidence.statefulSet === undefined;
+  const couldBeNamed =
+    evidence.access.kind !== "cluster-file" && evidence.statefulSet === undefined && !areInEngine(names, evidence);
   if (!couldBeNamed || (asked.length > 0 && asked.every(({ host }) => host !== undefined)))
     return [byHand`bring ${hostsOf(names)} back`, ...ifGone];
   return [nameEveryHost(names), ...ifGone];
@@ -86,7 +94,9 @@ export function withTriage(remedies: readonly Remedy[], evidence: ClusterEvidenc
   const isUseless =
     ["recover", "restore", "read"].includes(choice.kind) ||
     (areNamed && (choice.kind === "rebuild" || (choice.kind === "ask" && isOfFound)));
-  return isUseless && hasServed(evidence) ? advisedRepair(evidence) : remedies;
+  if (!isUseless || !hasServed(evidence)) return remedies;
+  // Where it is unknown whether the member runs, the judge's steps for one that does are still needed.
+  return [...advisedRepair(evidence), ...(first.if === undefined ? [] : remedies.slice(1))];
 }
 
 /** A cluster that has never served has lost nothing. */

@@ -68,7 +68,10 @@ function inFiles({ name, clusterId, data }: MemberEvidence): MemberList[] {
   if (database === undefined && wal?.end === "damaged") return [];
   const index = Math.max(commitIndex, database?.appliedIndex ?? 0);
   const revision = database?.appliedIndex === index ? database.revision : undefined;
-  return [{ source: "data", of: name, members: voters, clusterId, index, term: wal?.lastTerm, revision, hasKeys }];
+  const isRestored = hasKeys !== false && wal?.beginsWithCluster === false;
+  return [
+    { source: "data", of: name, members: voters, clusterId, index, term: wal?.lastTerm, revision, hasKeys, isRestored },
+  ];
 }
 
 function inClusterFile({ access, members }: ClusterEvidence, inLogs: readonly MemberList[]): MemberList[] {

@@ -1,4 +1,5 @@
 /** The loss of every copy is the headline, whatever each member does about its own. */
+import { byHand, onlyIf, quorate } from "../../../../base/errors/advice.js";
 import type { MemberState } from "../../../triage/wreck.js";
 import { hasRepairs } from "../../evidence/access.js";
 import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
@@ -6,6 +7,7 @@ import type { Judge } from "../../finding.js";
 import { memberNamed } from "../../loss.js";
 import { advisedRepair, hasServed } from "../../members/advised-repair.js";
 import { triageOf, wreckIn } from "../../members/wreck-in-evidence.js";
+import { isEmpty } from "../copies.js";
 import { isLed, namesIn } from "../of-observed.js";
 import { unlessUnmounted } from "./replace-data.js";
 
@@ -21,15 +23,18 @@ export const allDataLost: Judge = {
     // Other findings say the same of one member, of a cluster that serves, and of members with markers.
     if (members.length < 2 || evidence.members.every(isLed) || evidence.access.kind === "cluster-file") return [];
     const isEmptied = members.some(({ state }) => state === "empty");
+    const isInUse = evidence.members.some((member) => isLed(member) && !isEmpty(member));
+    const repair = isEmptied ? unlessUnmounted(advisedRepair(evidence)) : advisedRepair(evidence);
+    const accept = onlyIf("the new cluster was meant", byHand`run ${quorate("backup", "--accept-break")} instead`);
     return [
       {
         members: namesIn(members),
         symptom: "the cluster has lost its data on every member",
         impact: "down",
-        certainty: "certain",
+        certainty: isInUse ? "likely" : "certain",
         what: "no member has data from which the cluster can go on",
         evidence: members.map(({ name, state }) => `${name} ${signOf(state, memberNamed(evidence, name))}`),
-        remedies: isEmptied ? unlessUnmounted(advisedRepair(evidence)) : advisedRepair(evidence),
+        remedies: isInUse ? [...repair, accept] : repair,
         explains: ["data-missing", "founded-anew", "started-empty"].map((id) => ({ id })),
       },
     ];
