@@ -15,8 +15,8 @@ import { whyOf } from "./why.js";
 type HostData = Pick<ExaminedHost, "id" | "clusterId" | "data" | "sources">;
 
 /** The database of another machine is copied to this one, and that must fit into the time for hosts. */
-const mostBytes = 2 ** 30;
-const mostMs = 25_000;
+const mostBytes = 256 * 2 ** 20;
+const mostMs = 10_000;
 
 export async function readHostData(
   host: Host,
