@@ -1,7 +1,6 @@
 /** Whether the members that were to be removed have left the member list, and the others still have a quorum. */
 import type { Connection } from "../../cluster-file/connection.js";
-import { servingIn } from "../observe/observation.js";
-import type { ListedObservation } from "../observe/observe-listed.js";
+import { servingIn, type ListedObservation } from "../observe/observation.js";
 import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
 import type { Evidence, Expectation } from "./expectation.js";
 

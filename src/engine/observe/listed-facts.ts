@@ -4,8 +4,7 @@ import type { Connection } from "../../cluster-file/connection.js";
 import { alarmsOf, downgradeOf, endpointFacts, isSuspect } from "./facts-of.js";
 import type { Facts, MemberFacts, TriState } from "./facts.js";
 import { unknownHost } from "./host-facts.js";
-import { servingIn } from "./observation.js";
-import type { ListedObservation } from "./observe-listed.js";
+import { servingIn, type ListedObservation } from "./observation.js";
 
 export function listedFacts(connection: Connection, observation: ListedObservation): Facts {
   const { listing, entries = {}, reading = [] } = observation.listed ?? {};

@@ -3,6 +3,7 @@ import type { Alarm, MemberListing, MemberStatus, PeerLink } from "../../adapter
 import type { MemberEndpoint } from "../../cluster-file/connection.js";
 import type { HostObservation, Reachable } from "../../adapters/host/host.js";
 import type { ApiServerFact } from "../../adapters/host/node.js";
+import type { ListedMember } from "../../cluster-file/spec.js";
 import type { DataIdentity } from "../../data/lineage/identity.js";
 import type { AuthObservation } from "./auth.js";
 import type { Endpoints } from "./health.js";
@@ -123,3 +124,20 @@ export type EndpointObservation =
   | { readonly state: "denied"; readonly why: string }
   /** Nothing was requested, because there is no client certificate; the member's state is unknown. */
   | { readonly state: "not-asked" };
+
+/** `etcd` and `unseen` have the members of the list, and nothing else. */
+export interface ListedObservation extends Observation {
+  /** Absent with a cluster file. */
+  readonly listed?: {
+    /** undefined when no endpoint returns it. */
+    readonly listing: MemberListing | undefined;
+    /** Only a gRPC proxy answers. It then stands for the one member in `entries`. */
+    readonly isHidden?: boolean;
+    /** By the member's name. */
+    readonly entries: Readonly<Record<string, ListedMember>>;
+    /** Members that have answered a linearizable read: they are not paused, and reach a leader with a quorum. */
+    readonly reading: readonly string[];
+    /** By URL: endpoints that lead to none of the members. */
+    readonly unmatched: Readonly<Record<string, EndpointObservation>>;
+  };
+}

@@ -1,29 +1,18 @@
 /** The observation from which maintenance is planned without hosts: etcd's member list takes the place of the file. */
-import { type Cluster, type ListedMember, type MemberListing } from "../../adapters/etcd/cluster.js";
+import type { Cluster, ListedMember } from "../../adapters/etcd/cluster.js";
 import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { healthDeadline } from "./health.js";
-import { servingIn, type EndpointObservation, type Observation, type ServingEndpoint } from "./observation.js";
+import {
+  servingIn,
+  type EndpointObservation,
+  type ListedObservation,
+  type Observation,
+  type ServingEndpoint,
+} from "./observation.js";
 import { observeMembers } from "./observe-members.js";
 import { perMember } from "./observe.js";
 import { answersRead } from "./following.js";
-
-/** `etcd` and `unseen` have the members of the list, and nothing else. */
-export interface ListedObservation extends Observation {
-  /** Absent with a cluster file. */
-  readonly listed?: {
-    /** undefined when no endpoint returns it. */
-    readonly listing: MemberListing | undefined;
-    /** Only a gRPC proxy answers. It then stands for the one member in `entries`. */
-    readonly isHidden?: boolean;
-    /** By the member's name. */
-    readonly entries: Readonly<Record<string, ListedMember>>;
-    /** Members that have answered a linearizable read: they are not paused, and reach a leader with a quorum. */
-    readonly reading: readonly string[];
-    /** By URL: endpoints that lead to none of the members. */
-    readonly unmatched: Readonly<Record<string, EndpointObservation>>;
-  };
-}
 
 type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
 

@@ -5,7 +5,7 @@ import type { Expectation } from "../../engine/conformance/expectation.js";
 import { deviationsFrom } from "../../engine/conformance/judge.js";
 import { problemsOf } from "../../engine/conformance/problems.js";
 import { listedFacts } from "../../engine/observe/listed-facts.js";
-import type { ListedObservation } from "../../engine/observe/observe-listed.js";
+import type { ListedObservation } from "../../engine/observe/observation.js";
 import { simulate } from "../../engine/plan/converge.js";
 import { upkeepGoals, type UpkeepGoal } from "../../engine/plan/goals/upkeep-goals.js";
 import { unknownsOf } from "../../engine/plan/hazards/endpoints.js";

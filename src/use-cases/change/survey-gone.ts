@@ -3,7 +3,7 @@ import { ifEtcdFails, type Cluster, type MemberListing } from "../../adapters/et
 import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
 import type { Spec } from "../../cluster-file/spec.js";
 import { placeOf } from "../../cluster-file/target.js";
-import type { ListedObservation } from "../../engine/observe/observe-listed.js";
+import type { ListedObservation } from "../../engine/observe/observation.js";
 import { matchGone, type FoundAddress, type GoneMember } from "../../engine/plan/gone-members.js";
 import { noUpkeep } from "../../engine/plan/upkeep.js";
 import type { Survey } from "./survey.js";

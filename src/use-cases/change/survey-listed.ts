@@ -3,8 +3,8 @@ import { byHand, quorate } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { compareVersions, oldestFirst } from "../../base/versions/versions.js";
 import type { Connection } from "../../cluster-file/connection.js";
-import { servingIn } from "../../engine/observe/observation.js";
-import { observeListed, servingVoters, type ListedObservation } from "../../engine/observe/observe-listed.js";
+import { servingIn, type ListedObservation } from "../../engine/observe/observation.js";
+import { observeListed, servingVoters } from "../../engine/observe/observe-listed.js";
 import type { UpkeepWorld } from "../../world/upkeep-world.js";
 import type { Survey } from "./survey.js";
 

@@ -1,6 +1,6 @@
 /** What endpoints alone do not show. Each is said, and none is taken for absent. */
 import type { Connection } from "../../../cluster-file/connection.js";
-import type { ListedObservation } from "../../observe/observe-listed.js";
+import type { ListedObservation } from "../../observe/observation.js";
 import type { HazardCheck } from "../hazards.js";
 import type { Plan, Problem } from "../plan.js";
 import { isFull } from "../rules/reliable-members.js";

@@ -3,7 +3,6 @@ import { again, byHand, quorate, withFile, withoutFile } from "../../../base/err
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { adviceFor, usualAdvice } from "../../../platforms/of-cluster.js";
 import type { Facts, MemberFacts } from "../../observe/facts.js";
-import type { ListedObservation } from "../../observe/observe-listed.js";
 import {
   canAgree,
   canRemove,
@@ -15,7 +14,7 @@ import {
   without,
 } from "../../observe/quorum.js";
 import { hazardsOf } from "../../../base/versions/hazards.js";
-import { reachableHost, servingIn } from "../../observe/observation.js";
+import { reachableHost, servingIn, type ListedObservation } from "../../observe/observation.js";
 import { memberNamed } from "../../../cluster-file/spec.js";
 import type { HazardCheck, HazardContext } from "../hazards.js";
 import { type Problem, refuse } from "../plan.js";
