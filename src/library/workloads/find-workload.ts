@@ -1,5 +1,5 @@
 /** Finds the members of a cluster in pods, or in containers of Docker or Podman. Changes nothing. */
-import type { FoundContainer } from "../../adapters/host/places/container/container.js";
+import type { FoundContainer } from "../../adapters/host/host.js";
 import { adviceWord } from "../../base/errors/advice.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { Connection } from "../../cluster-file/connection.js";
