@@ -45,8 +45,8 @@ export interface Ending extends Omit<Judge, "judge"> {
 
 export const startOf = ({ name }: MemberEvidence): Remedy => ({ kind: "start", members: [name] });
 
-/** Without a quorum, the requests of the members that run look slow. */
-const waitsForOthers: readonly string[] = ["slow-network", "waiting-for-others"];
+/** Without a quorum, the requests of the members that run look slow, and their elections fail. */
+const waitsForOthers: readonly string[] = ["slow-network", "waiting-for-others", "timeouts-too-short"];
 
 /** These say only that a member does not run. */
 const onlyAbsence: readonly string[] = [
