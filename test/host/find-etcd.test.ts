@@ -80,6 +80,14 @@ test("units of any name are found by what they start, and only their scripts lea
   ]);
 });
 
+test.each(["kvm", "aKv3", "KV"])("a script with the word %s does not start the container kv", (word) => {
+  const runners = runnersOn({
+    ...unit("web.service", "ROOT/opt/web"),
+    "opt/web": `#!/bin/sh\ndocker run -e PASSWORD=hush ${word}\n`,
+  });
+  expect(runners).toEqual({ units: [], containers: [expect.objectContaining({ name: "kv" })] });
+});
+
 test("a stopped unit that starts etcd is found whatever its name, also as an instance, and a proxy is not", () => {
   const systemctl = `#!/bin/sh
 for name in store kv@main gate web etcd3; do

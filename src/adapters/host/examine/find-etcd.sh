@@ -11,15 +11,16 @@
 
 patience_seconds=3
 
-# A unit that starts a container by its name need not say what runs in it.
-signs=etcd
+# A unit that starts a container by its name need not say what runs in it. A name counts only as a whole word.
+signs='[eE][tT][cC][dD]'
 
 # print_containers RUNTIME
 print_containers() {
   listed=$(timeout "$patience_seconds" "$1" ps --all --no-trunc --format '{{.ID}} {{.Names}} {{.Image}} {{.Command}}' |
     grep etcd | head -n 16)
   [ -n "$listed" ] || return 0
-  signs="$signs|$(printf '%s\n' "$listed" | cut -d ' ' -f 2 | tr '\n' '|')etcd"
+  names=$(printf '%s\n' "$listed" | cut -d ' ' -f 2 | tr '\n' '|')
+  signs="$signs|(^|[^[:alnum:]])(${names%|})([^[:alnum:]]|\$)"
   section containers "$1"
   # shellcheck disable=SC2046 # split into IDs on purpose
   timeout "$patience_seconds" "$1" inspect $(printf '%s\n' "$listed" | cut -d ' ' -f 1) | head -c 1048576
@@ -68,7 +69,7 @@ print_engine_units() {
     # A larger file is a program.
     [ -f "$script" ] && [ "$(stat -L -c %s -- "$script")" -le 65536 ] || script=/dev/null
     grep -qE 'docker|podman' -- "$unit_file" "$script" || continue
-    { echo "$unit_file" && cat -- "$unit_file" "$script"; } | grep -qiE "$signs" || continue
+    { echo "$unit_file" && cat -- "$unit_file" "$script"; } | grep -qE "$signs" || continue
     unit_file=${unit_file%.service*}
     section engine-unit "${unit_file##*/}"
     grep -qE 'docker|podman' -- "$script" || continue
