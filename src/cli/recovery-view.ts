@@ -1,5 +1,6 @@
 /** Prints what a recovery reports besides its plan and its run. */
 import { quorateText } from "../base/errors/instructions.js";
+import { isPredecessor } from "../cluster-file/predecessor.js";
 import type { JobEvent } from "../library/events.js";
 import type { RecoverResult } from "../library/upkeep/recover.js";
 import { diagnosisJson, setAsideJson } from "../render/diagnosis-json.js";
@@ -28,8 +29,7 @@ export function printSurvivor(session: Session, { plan, survivor }: Pick<Recover
     `${plan.cluster} serves again. The earlier data of ${survivor.name} is kept on its host:`,
     ...survivor.kept.map((path) => `  ${path}`),
   );
-  // A member that is called NAME@HOST has a successor.
-  const missing = survivor.missing.filter((name) => !name.includes("@"));
+  const missing = survivor.missing.filter((name) => !isPredecessor(name));
   if (missing.length === 0) return;
   session.print(
     `Not members yet: ${missing.join(", ")}.`,

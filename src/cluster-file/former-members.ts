@@ -1,4 +1,5 @@
 /** Members and places (a machine and its paths) in the operator's records that the cluster file no longer has. */
+import { isPredecessor, predecessorName } from "./predecessor.js";
 import type { LinkPaths, MemberSpec, Spec } from "./spec.js";
 
 /**
@@ -80,4 +81,4 @@ const placeOf = (member: MemberSpec): string => {
 };
 
 const renamed = (member: MemberSpec): MemberSpec =>
-  member.name.includes("@") ? member : { ...member, name: `${member.name}@${member.peer.address}` };
+  isPredecessor(member.name) ? member : { ...member, name: predecessorName(member.name, member.peer.address) };

@@ -4,7 +4,7 @@ import type { DeletionChoice } from "../../library/keys/restore-source.js";
 import type { SourceChoice } from "../../library/restore/source.js";
 import type { NameOptions } from "../typed-name.js";
 import type { AccessFlags, JobFlags, RestoreFlags } from "./flags.js";
-import { whichJob } from "./which-job.js";
+import { ofCluster, whichJob } from "./which-job.js";
 
 export type RestoreJob = ClusterJob | UndoJob | DirectoriesJob | KeysJob | NamespaceJob;
 
@@ -18,10 +18,7 @@ export interface ClusterJob extends ChangingJob {
   readonly kind: "cluster";
   readonly rehearse?: boolean;
   readonly source: SourceChoice;
-  readonly options: Pick<
-    JobFlags,
-    "dropV2" | "exact" | "bumpRevision" | "fence" | "skipHostChecks" | "moveAside" | "gone" | "anew"
-  >;
+  readonly options: Pick<JobFlags, (typeof ofCluster)[number]>;
 }
 
 export interface UndoJob extends ChangingJob {
@@ -65,20 +62,8 @@ export function jobOf(backup: string | undefined, flags: RestoreFlags): RestoreJ
   const changing = { access, consent: consentIn(flags) };
   const orDeletion = { ...source, beforeDeletion: flags.beforeDeletion, deletions: flags.deletion };
   switch (kind) {
-    case "cluster": {
-      const options = pick(
-        flags,
-        "dropV2",
-        "exact",
-        "bumpRevision",
-        "fence",
-        "skipHostChecks",
-        "moveAside",
-        "gone",
-        "anew",
-      );
-      return { kind, ...changing, source, options, ...pick(flags, "rehearse") };
-    }
+    case "cluster":
+      return { kind, ...changing, source, options: pick(flags, ...ofCluster), ...pick(flags, "rehearse") };
     case "undo":
       if (backup !== undefined) throw new QuorateError("E_USAGE", "--undo takes no backup");
       return { kind, ...changing };

@@ -17,7 +17,9 @@ interface Rule {
 const ofChange: readonly Flag[] = ["yes", "name", "dryRun", "stealLock"];
 const ofSource: readonly Flag[] = ["vault", "from", "snapshot", "skipHashCheck", "revision", "time"];
 const ofDeletion: readonly Flag[] = ["beforeDeletion", "deletion"];
-const ofCluster: readonly Flag[] = [
+
+/** These flags are passed on to the restore of a whole cluster. */
+export const ofCluster = [
   "dropV2",
   "exact",
   "bumpRevision",
@@ -26,8 +28,7 @@ const ofCluster: readonly Flag[] = [
   "moveAside",
   "gone",
   "anew",
-  "rehearse",
-];
+] as const;
 
 const rules: Readonly<Record<JobKind, Rule>> = {
   namespace: {
@@ -50,7 +51,7 @@ const rules: Readonly<Record<JobKind, Rule>> = {
     takes: [...ofChange, ...ofSource, "exact"],
     ignores: ["dropV2", "skipHostChecks"],
   },
-  cluster: { chosenBy: [], takes: [...ofChange, ...ofSource, ...ofCluster], ignores: [] },
+  cluster: { chosenBy: [], takes: [...ofChange, ...ofSource, ...ofCluster, "rehearse"], ignores: [] },
 };
 
 /** Where the flags ask for several, the first is meant. */

@@ -3,6 +3,7 @@
  * the names in the certificate that is shown (client/pkg/transport checkCertSAN), and the routes decide that address.
  */
 import { X509Certificate } from "node:crypto";
+import { isIpHost } from "../../cluster-file/any-address.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import type { Route } from "../../adapters/host/host.js";
 import type { World } from "../../world/world.js";
@@ -76,7 +77,7 @@ async function isNamedFor(
 ): Promise<boolean | undefined> {
   if (address === undefined) return undefined;
   if (names.includes(address)) return true;
-  const hostNames = names.filter((name) => !/^[\d.]+$|:/.test(name));
+  const hostNames = names.filter((name) => !isIpHost(name));
   if (hostNames.length === 0) return false;
   const plain = hostNames.filter((name) => !name.startsWith("*."));
   let resolved: readonly string[] | undefined;

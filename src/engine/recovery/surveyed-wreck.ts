@@ -1,6 +1,6 @@
 /** The members' states as the survey of their files shows them, for the triage. Pure. */
 import { promotedBy } from "../../adapters/etcd/wal/member-changes.js";
-import { addressIn } from "../../cluster-file/any-address.js";
+import { addressIn, isIpHost } from "../../cluster-file/any-address.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { isUsable, type Damage } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
@@ -154,7 +154,7 @@ function hasMoved({ spec, observation }: Situation, { name, id }: Salvageable, v
   const addresses = reachableHost(observation, name)?.addresses ?? [];
   if (!wasFound(spec) || voters.length === 1 || voter?.answers !== false || addresses.length === 0) return false;
   const dialled = voter.peerUrls.map((url) => addressIn(url).host);
-  return dialled.every((host) => /^[\d.]+$|:/.test(host) && host !== own && !addresses.includes(host));
+  return dialled.every((host) => isIpHost(host) && host !== own && !addresses.includes(host));
 }
 
 /**

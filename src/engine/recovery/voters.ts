@@ -1,11 +1,11 @@
 /** Whether the quorum is really lost: what is known of each voter, and the reasons for doubt. */
+import { isSuccessorOf } from "../../cluster-file/predecessor.js";
 import { everyone } from "../../cluster-file/spec.js";
 import { adviceWord, byHand, onlyIf } from "../../base/errors/advice.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { isUsable } from "../copies/copy.js";
 import { servingIn } from "../observe/observation.js";
-import { isSuccessorOf } from "../triage/triage.js";
 import type { Objection } from "./diagnosis.js";
 import { isRunning, stopAll, type Situation } from "./situation.js";
 import type { Survivor } from "./survivor.js";

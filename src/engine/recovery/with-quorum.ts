@@ -2,6 +2,7 @@
 import { invariant } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
+import { isSuccessorOf } from "../../cluster-file/predecessor.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { clusterTargetOf, hasPlace, wasFound } from "../../cluster-file/target.js";
 import { adviceFor, platformKeeps } from "../../platforms/of-cluster.js";
@@ -9,7 +10,7 @@ import { describeDamage } from "../copies/copy.js";
 import { judgeCopies } from "../copies/judge-copies.js";
 import { factsAbout } from "../observe/facts.js";
 import { isVoter, quorumOf } from "../observe/quorum.js";
-import { isSuccessorOf, triage, type Triage } from "../triage/triage.js";
+import { triage, type Triage } from "../triage/triage.js";
 import { stoppedMembers, unclear, type Diagnosis } from "./diagnosis.js";
 import type { Situation } from "./situation.js";
 import { isRepairable, troubleOf, wreckWithQuorum } from "./surveyed-wreck.js";

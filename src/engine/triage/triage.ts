@@ -2,6 +2,7 @@
  * The one choice of a repair, for doctor, `recover`, the page and healing. They differ only in how much they have read
  * of the members. Why a member is in its state, and what a person must do first, is for the judges to say. Pure.
  */
+import { isSuccessorOf } from "../../cluster-file/predecessor.js";
 import { quorumOf } from "../observe/quorum.js";
 import type { MemberState, TriagedMember, Wreck } from "./wreck.js";
 
@@ -54,9 +55,6 @@ function turnOf({ seat, isOutvoted }: TriagedMember): number {
   if (seat === "learner") return 0;
   return isOutvoted === true ? 1 : 2;
 }
-
-/** A listed member whose name is in use on another host is called NAME@HOST. */
-export const isSuccessorOf = (name: string, predecessor: string): boolean => predecessor.startsWith(`${name}@`);
 
 /** A learner that has never started has no data and no vote, so nobody has to vouch for its host. */
 function isSurplus({ state, seat, isUnstarted }: TriagedMember): boolean {

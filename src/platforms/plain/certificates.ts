@@ -1,5 +1,6 @@
 /** New certificates where their issuer is not known. OpenSSL signs the old ones again, so keys and names stay. */
 import type { Remedy, RemedyOf } from "../../base/errors/remedy.js";
+import { isIpHost } from "../../cluster-file/any-address.js";
 import { isInContainer, isInPod } from "../signs.js";
 import { memberAt, membersAt, type Site, type SiteMember } from "../site.js";
 import { known, line, membersText, say, type Word } from "../words.js";
@@ -25,7 +26,7 @@ export function renewCertificates({ members: names }: RemedyOf<"renew-certificat
 export function addAddress({ member, address }: RemedyOf<"add-certificate-address">, site: Site): Remedy[] {
   const files = filesOf([memberAt(site, member)], "peer-");
   const show = line("openssl", "x509", "-in", files.certificate, "-noout", "-ext", "subjectAltName");
-  const entry = address === undefined ? "IP:ADDRESS" : `${/^[\d.]+$|:/.test(address) ? "IP" : "DNS"}:${address}`;
+  const entry = address === undefined ? "IP:ADDRESS" : `${isIpHost(address) ? "IP" : "DNS"}:${address}`;
   return [
     say`give ${member} a certificate that also names ${address ?? "that address"}, from its issuer or with OpenSSL 3 as follows`,
     say`write subjectAltName=${entry} into names.ext, and append each name that ${show} shows, as ",IP:…" or ",DNS:…"`,

@@ -1,6 +1,6 @@
 /** The peer URL under which a member that was found is repaired. etcd's default is no setting of its owner. Pure. */
 import { isLoopback } from "../../cluster-file/address.js";
-import { isAnyAddress } from "../../cluster-file/any-address.js";
+import { isAnyAddress, isIpHost } from "../../cluster-file/any-address.js";
 import type { MemberEntry, MemberList } from "../../cluster-file/member-list.js";
 import type { Url } from "../../cluster-file/resolve/endpoint.js";
 import { defaultPeerUrl } from "../../engine/members/bootstrapped.js";
@@ -46,14 +46,12 @@ const urlsOf = ({ settings }: OwnAddresses, ...flags: readonly string[]): Url[] 
 
 const hostIn = (url: string | undefined): string => urlsIn(url)[0]?.host ?? "";
 
-const isIp = (host: string): boolean => /^[\d.]+$|:/.test(host);
-
 function leadsHere(url: string, own: OwnAddresses): boolean {
   const hosts = urlsOf(own, "advertise-client-urls", "listen-peer-urls").map(({ host }) => host);
   return [...own.addresses, ...hosts].includes(hostIn(url));
 }
 
-const isIpElsewhere = (url: string, own: OwnAddresses): boolean => isIp(hostIn(url)) && !leadsHere(url, own);
+const isIpElsewhere = (url: string, own: OwnAddresses): boolean => isIpHost(hostIn(url)) && !leadsHere(url, own);
 
 function isOnOtherHost({ peerUrls, clientUrls = [] }: MemberEntry, own: OwnAddresses): boolean {
   if (peerUrls.some((url) => hostIn(url) === hostIn(own.written) || leadsHere(url, own))) return false;
@@ -62,7 +60,7 @@ function isOnOtherHost({ peerUrls, clientUrls = [] }: MemberEntry, own: OwnAddre
   const advertised = urlsOf(own, "advertise-client-urls");
   if (advertised.length === 0) return false;
   if (clientUrls.length > 0) return !advertised.every(({ host }) => clientUrls.some((url) => hostIn(url) === host));
-  return peerUrls.every((url) => isIp(hostIn(url)));
+  return peerUrls.every((url) => isIpHost(hostIn(url)));
 }
 
 /** Its peers can reach it at the port on which it listens for them, and at the host that it tells its clients. */

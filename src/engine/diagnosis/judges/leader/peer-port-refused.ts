@@ -1,4 +1,5 @@
 import { byHand, namesText } from "../../../../base/errors/advice.js";
+import { isIpHost } from "../../../../cluster-file/any-address.js";
 import type { Judge } from "../../finding.js";
 import { lastingLinks, linkLine } from "../peers/failed-links.js";
 import { runs } from "../peers/member-state.js";
@@ -51,7 +52,7 @@ function listensElsewhere({ url, seen }: Peer): boolean {
   const dialled = placeOf(url);
   const listeners = seen.settings?.["listen-peer-urls"]?.split(",").map(placeOf);
   if (dialled === undefined || listeners === undefined) return false;
-  const isAddress = /^[\d.]+$|:/.test(dialled.host);
+  const isAddress = isIpHost(dialled.host);
   const covers = (host: string): boolean =>
     !isAddress || ["0.0.0.0", "::", dialled.host].includes(host === "localhost" ? "127.0.0.1" : host);
   return !listeners.some((place) => place === undefined || (place.port === dialled.port && covers(place.host)));

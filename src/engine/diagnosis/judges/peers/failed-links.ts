@@ -1,4 +1,5 @@
 /** The connections between members that fail, from their logs and from the dials of their hosts. */
+import { isIpHost } from "../../../../cluster-file/any-address.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { DialEvidence } from "../../evidence/host-evidence.js";
 import type { LogEvent } from "../../evidence/log-evidence.js";
@@ -49,7 +50,7 @@ function reachesListedAddress(from: Peer, to: Peer): boolean {
   const dial = dialOf(from, to);
   if (dial?.result !== "connected") return false;
   const listed = placeOf(to.url)?.host ?? dial.address;
-  return listed === dial.address || ![listed, dial.address].every((host) => /^[\d.]+$|:/.test(host));
+  return listed === dial.address || ![listed, dial.address].every(isIpHost);
 }
 
 function ofHost(from: Peer, to: Peer, reason: Reason): FailedLink | undefined {

@@ -1,5 +1,6 @@
 import { namesText, onlyIf } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
+import { isIpHost } from "../../../../cluster-file/any-address.js";
 import { isQualifiedFormOf } from "../../../../cluster-file/flags/listed-peer-url.js";
 import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
 import type { Found, Judge } from "../../finding.js";
@@ -48,14 +49,12 @@ export const listedUrlDiffers: Judge = {
   },
 };
 
-const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
-
 /** A name may lead to the other's address, and "localhost" is etcd's default for a flag that was removed. */
 function isElsewhere(own: string, listed: string | undefined): boolean {
   const to = placeOf(own);
   const from = placeOf(listed);
   if (to === undefined || from === undefined || to.host === "localhost") return false;
-  return to.port !== from.port || (to.host !== from.host && isAddress(to.host) && isAddress(from.host));
+  return to.port !== from.port || (to.host !== from.host && isIpHost(to.host) && isIpHost(from.host));
 }
 
 /** No peer dials it, so nothing fails until one joins. With a cluster file, `up` corrects the list. */
