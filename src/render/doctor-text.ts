@@ -31,6 +31,7 @@ const rooms: readonly Room[] = [
 ];
 
 const labelWidth = 10;
+const labels = { certain: "cause", likely: "likely", possible: "possibly" } as const;
 
 export function doctorLines(diagnosis: Diagnosis, evidence: ClusterEvidence, layout: TextLayout): string[] {
   const all = linesIn(whole, diagnosis, evidence, layout);
@@ -42,6 +43,21 @@ export function doctorLines(diagnosis: Diagnosis, evidence: ClusterEvidence, lay
   }
   if (lines.join("\n") === all.join("\n")) return all;
   return [...lines, layout.style.dim("  --verbose shows all of it.")];
+}
+
+/** These lines stand in for the answer until the repair is planned. They have no steps, since the plan may change those. */
+export function planningLines(diagnosis: Diagnosis, evidence: ClusterEvidence, layout: TextLayout): string[] {
+  const causes = diagnosis.findings
+    .slice(0, 3)
+    .flatMap(({ certainty, what }) => labelled(labels[certainty], what, layout));
+  const lines = [
+    ...hanging("", layout.style.bold(headline(diagnosis, evidence)), layout.width),
+    "",
+    ...causes,
+    ...labelled("fix", "quorate plans the repair, and changes no data", layout),
+  ];
+  // A line that the terminal wraps could not be replaced.
+  return lines.map((line) => cut(line, layout.width));
 }
 
 /** A long command stays in one line, which the terminal wraps. */
@@ -126,7 +142,7 @@ const withoutRepeats = (finding: Finding, earlier: readonly Finding[]): Finding 
 function findingLines(finding: Finding, room: Room, layout: TextLayout, label?: string): string[] {
   const { what, certainty, evidence, test, loses, prevent, restoreIsUseless } = finding;
   return [
-    ...labelled(label ?? { certain: "cause", likely: "likely", possible: "possibly" }[certainty], what, layout),
+    ...labelled(label ?? labels[certainty], what, layout),
     ...listed("evidence", evidence.slice(0, room.evidence), { most: Infinity, lines: room.lines }, layout),
     ...labelled("test", test, layout),
     ...stepLines(finding, layout),

@@ -5,6 +5,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { quorate } from "../cli/memory-terminal.js";
 import { said, type Ended } from "../cli/quorate.js";
 import { BrokenCluster } from "../recovery/broken-cluster.js";
 import { until } from "../support/until.js";
@@ -39,6 +40,10 @@ test("offers the repair of a damaged member, changes nothing without consent, an
   await harm(cluster, "database overwritten", ["etcd-1"]);
   const list = await cluster.etcdctl("member", "list");
   expect(said(await cluster.quorate("doctor", ...quickly))).toContain("`quorate doctor --fix` can rebuild etcd-1");
+  const watched = await quorate(["doctor", ...quickly], { cwd: cluster.folder, env: cluster.env, typed: [] });
+  const [meanwhile, answer] = watched.out.split("\u001b[0J");
+  expect(meanwhile).toMatch(/cause +.*etcd-1[^`]*plans the repair/);
+  expect(answer).toContain("can rebuild etcd-1");
   const planned = await cluster.quorate(...fixing, "--dry-run", "--json");
   expect([planned.code, planned.stdout]).toEqual([3, expect.stringContaining('"type":"repair-plan"')]);
   expect(said(await cluster.quorate(...fixing))).toContain("E_NOT_CONFIRMED");

@@ -7,7 +7,7 @@ import { parseDuration } from "../../cluster-file/quantities.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import { repairFor } from "../../engine/diagnosis/repair.js";
 import { doctor, doctorWithoutCluster, type DoctorOptions, type Examination } from "../../library/inspect/doctor.js";
-import { doctorLines } from "../../render/doctor-text.js";
+import { doctorLines, planningLines } from "../../render/doctor-text.js";
 import { idleHealingLines, offerLines, repairJson } from "../../render/repair-text.js";
 import { timelineLines } from "../../render/timeline-text.js";
 import { demandWritable } from "../../use-cases/doctor/output-file.js";
@@ -144,7 +144,9 @@ export const verb: Verb = {
     }
     const html = flags.html === undefined ? undefined : resolve(session.terminal.cwd, flags.html);
     if (html !== undefined) await demandWritable(html, "html");
-    const { diagnosis, evidence, timeline, healing } = await examine(session, bundle, flags);
+    const { diagnosis, evidence, timeline, healing } = await examine(session, bundle, flags).finally(() =>
+      session.live([]),
+    );
     const repair = repairFor(diagnosis, evidence);
     session.answer({
       cluster: evidence.cluster,
@@ -198,7 +200,10 @@ async function examine(session: Session, from: string | undefined, flags: Doctor
   const { ssh, unit, become, since, bundle, maskKeys, sample, dataDir: dataDirs } = flags;
   const logs = logInputs(session, readsInput || flags.logs);
   const options: DoctorOptions = { logs, dataDirs, ssh, unit, become, since, bundle, maskKeys };
-  const asking = { ...options, sampleMs: sample && sample * 1000 };
+  const onPlanning = ({ diagnosis, evidence }: Examination): void =>
+    session.live(planningLines(diagnosis, evidence, session.layout));
+  const isWatched = session.terminal.interactive && !session.json;
+  const asking = { ...options, sampleMs: sample && sample * 1000, ...(isWatched && { onPlanning }) };
   if (ssh !== undefined && !namesCluster(session)) {
     const examined = await (await import("../doctor/over-ssh.js")).examineOverSsh(session, flags, asking);
     if (examined !== undefined) return examined;

@@ -158,6 +158,8 @@ function triagedAction({ members }: Finding, advised: Remedy, evidence: ClusterE
   if (choice.kind === "start" && advised.kind === "recover") return { kind: "recover" };
   if (choice.kind === "restore") return { kind: "restore" };
   if (choice.kind === "nothing" || choice.kind === "wait" || choice.kind === "ask") return undefined;
+  // A cluster file decides who the members are, and `up` applies it.
+  if (choice.kind === "remove" && evidence.access.kind === "cluster-file") return undefined;
   const own = choice.members.filter((name) => members.includes(name));
   if (choice.kind !== "rebuild") return own.length === 0 ? undefined : { kind: choice.kind, members: own };
   const [member = ""] = choice.members;

@@ -33,12 +33,14 @@ export interface DoctorOptions extends FileSources, Pick<SshOptions, "unit" | "b
   readonly bundle?: string | undefined;
   /** Replace the names of keys, in the result and in the files. */
   readonly maskKeys?: boolean | undefined;
+  /** It gets what is known before the repair is planned, which can take a minute. The plan may change the steps. */
+  readonly onPlanning?: ((known: Examination) => void) | undefined;
   /** Aborting ends the sampling early. */
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface DoctorWithoutClusterOptions
-  extends Omit<DoctorOptions, "sampleMs" | "signal">, Pick<ClusterOptions, "cwd" | "sudoPassword"> {
+  extends Omit<DoctorOptions, "sampleMs" | "signal" | "onPlanning">, Pick<ClusterOptions, "cwd" | "sudoPassword"> {
   /** A bundle that was saved earlier. */
   readonly from?: string | undefined;
   /** Advised commands begin with sudo. A bundle keeps its own advice. */
@@ -63,7 +65,8 @@ export async function doctor(context: Context, options: DoctorOptions = {}): Pro
   const isOpen = evidence.access.canRepair === true && triageOf(evidence).kind === "read";
   const hasRepair = isOpen || repairFor(diagnose(evidence), evidence).kind !== "none";
   const isPlanned = hasRepair && options.signal?.aborted !== true;
-  const { signal } = options;
+  const { signal, maskKeys } = options;
+  if (isPlanned) options.onPlanning?.(await conclude(evidence, context.cwd, { maskKeys }));
   const planned = isPlanned
     ? await (await import("./plan-advice.js")).withPlan(context, evidence, { signal })
     : evidence;

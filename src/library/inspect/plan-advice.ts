@@ -1,10 +1,13 @@
 /** Makes the plan of the repair that doctor is about to advise, with the job itself. It changes nothing, and takes no lock. */
 import { catalogue } from "../../base/errors/catalogue.js";
 import { QuorateError } from "../../base/errors/errors.js";
+import type { Catalogue } from "../../data/backup/backup.js";
+import { readCatalogue } from "../../data/backup/catalogue.js";
 import { asFailure } from "../../data/backup/failure.js";
 import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import { hasRepairs } from "../../engine/diagnosis/evidence/access.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { hasRemains } from "../../engine/diagnosis/members/advised-repair.js";
 import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.js";
 import { needsHosts, repairFor, type Repair } from "../../engine/diagnosis/repair.js";
 import type { Wreck } from "../../engine/triage/wreck.js";
@@ -25,7 +28,8 @@ export async function withFilesRead(
   evidence: ClusterEvidence,
   options: Options,
 ): Promise<ClusterEvidence> {
-  if (!hasRepairs(evidence.access) || triageOf(evidence).kind !== "read") return evidence;
+  if (!hasRepairs(evidence.access)) return evidence;
+  if (triageOf(evidence).kind !== "read" && !(await isLeftWithRemains(context, evidence))) return evidence;
   const result = await recover(observing(context), { ...options, dryRun: true }).catch(asFailure);
   return result instanceof QuorateError ? evidence : { ...evidence, surveyed: result.diagnosis.wreck };
 }
@@ -36,11 +40,8 @@ export async function withPlan(
   evidence: ClusterEvidence,
   options: Options,
 ): Promise<ClusterEvidence> {
-  const repair = advisedIn(evidence);
-  if (
-    (repair === undefined || needsHosts(repair)) &&
-    evidence.members.some(({ data }) => (data?.databaseBytes ?? 0) > mostBytes)
-  ) {
+  const repair = (await isLeftWithRemains(context, evidence)) ? undefined : advisedIn(evidence);
+  if ((await bytesToRead(context, repair, evidence)) > mostBytes) {
     const why = "the data is large, so the plan of the repair was not made; its command shows it before it asks";
     return { ...evidence, sources: [...evidence.sources, { kind: "data", state: "skipped", why }] };
   }
@@ -51,6 +52,30 @@ export async function withPlan(
   const next = advisedIn(read);
   if (next === undefined || next.kind === repair?.kind) return { ...read, refusal: next && refusal };
   return { ...read, refusal: (await planOf(context, next, options)).refusal };
+}
+
+/** Only the survey can tell what a damaged database still holds. That matters when there is no backup at all. */
+async function isLeftWithRemains(context: Context, evidence: ClusterEvidence): Promise<boolean> {
+  if (triageOf(evidence).kind !== "restore" || !hasRemains(evidence)) return false;
+  const found = await backupsOf(context);
+  return found?.unreachable.length === 0 && found.highest === undefined;
+}
+
+/** @returns the size of the largest database that the plan would read */
+async function bytesToRead(context: Context, repair: Repair | undefined, evidence: ClusterEvidence): Promise<number> {
+  if (repair !== undefined && !needsHosts(repair)) return 0;
+  const found = repair?.kind === "restore" ? await backupsOf(context) : undefined;
+  const newest = found?.backups[0] ?? found?.others?.backups[0];
+  const ofMembers = evidence.members.map(({ data }) => data?.databaseBytes ?? 0);
+  return Math.max(newest?.manifest.parts.snapshot.plainSize ?? 0, ...ofMembers);
+}
+
+/** @returns undefined when the backups cannot be read. The plan of a restore then says why. */
+async function backupsOf(context: Context): Promise<Catalogue | undefined> {
+  const found = await context
+    .inApi(async (_, world) => readCatalogue(await world.backups(), { recent: true }))
+    .catch(asFailure);
+  return found instanceof QuorateError ? undefined : found;
 }
 
 /** A renewal may ask for the CA's passphrase, and a job may get credentials that an examination does not issue. */

@@ -40,11 +40,12 @@ export function jobFor(name: string, evidence: ClusterEvidence): "rebuild" | "re
     : "recover";
 }
 
-function fromRemains({ members }: ClusterEvidence): Remedy[] {
-  const mayBeMended = members.some(
-    (member) => member.data?.files?.damage?.part === "database" && !hasNothingLeft(member),
-  );
-  if (!mayBeMended) return [];
+/** Keys may be left on the sound pages of a damaged database. */
+export const hasRemains = ({ members }: ClusterEvidence): boolean =>
+  members.some((member) => member.data?.files?.damage?.part === "database" && !hasNothingLeft(member));
+
+function fromRemains(evidence: ClusterEvidence): Remedy[] {
+  if (!hasRemains(evidence)) return [];
   return [onlyIf("there is no backup", byHand`${quorate("recover")} tries to save keys from the damaged databases`)];
 }
 
