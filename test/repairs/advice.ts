@@ -9,11 +9,12 @@ export interface AdvisedStep {
 }
 
 export interface DoctorAnswer {
+  readonly cluster?: string;
   readonly diagnosis: {
     readonly summary: string;
     readonly findings: readonly { readonly steps: readonly AdvisedStep[] }[];
   };
-  readonly repair: { readonly kind: string };
+  readonly repair: { readonly kind: string; readonly mayLoseData?: boolean };
 }
 
 export const hasLostHosts = ({ fault }: Traits): boolean => fault === "gone" || fault === "replaced";

@@ -60,7 +60,7 @@ export class Operator {
       return `doctor advises no command: ${answer?.diagnosis.summary ?? complaintAbout("doctor", examined)}`;
     }
     const args = isRunnable ? printed : this.#answerGone(["recover", ...target]);
-    const ended = await this.#consenting(args);
+    const ended = await this.#consenting(args, answer?.repair.mayLoseData === true ? answer.cluster : undefined);
     const output = outputOf(ended);
     const [wantsHosts, wantsGone] = [this.#asksForHosts(output), this.#asksWhoIsGone(output)];
     if (!(wantsHosts || wantsGone) || (await isWhole())) return complaintAbout(args[0], ended);
@@ -111,9 +111,11 @@ export class Operator {
     return [...others, ...victimsOf(this.one).flatMap((member) => ["--gone", member])];
   }
 
-  async #consenting(args: readonly string[]): Promise<Ended> {
+  /** @param cluster its name, if doctor has said that writes may be lost */
+  async #consenting(args: readonly string[], cluster?: string): Promise<Ended> {
     this.hasRunRepair = true;
     this.acts.push(args.join(" ").replaceAll(/ --(ssh|kube|container|user|here) \S+/g, ""));
+    if (cluster !== undefined) return await this.#run([...args, "--yes", "--name", cluster]);
     const ended = await this.#run([...args, "--yes"]);
     const name = ended.code === 0 ? undefined : /--yes --name ([\w./-]*\w)/.exec(outputOf(ended))?.[1];
     return name === undefined ? ended : await this.#run([...args, "--yes", "--name", name]);
