@@ -1,6 +1,6 @@
 /** Prints what a recovery reports besides its plan and its run. */
 import { quorateText } from "../base/errors/instructions.js";
-import { isPredecessor } from "../cluster-file/predecessor.js";
+import { hasSuccessor } from "../cluster-file/replaced-member.js";
 import type { JobEvent } from "../library/events.js";
 import type { RecoverResult } from "../library/upkeep/recover.js";
 import { diagnosisJson, setAsideJson } from "../render/diagnosis-json.js";
@@ -29,7 +29,7 @@ export function printSurvivor(session: Session, { plan, survivor }: Pick<Recover
     `${plan.cluster} serves again. The earlier data of ${survivor.name} is kept on its host:`,
     ...survivor.kept.map((path) => `  ${path}`),
   );
-  const missing = survivor.missing.filter((name) => !isPredecessor(name));
+  const missing = survivor.missing.filter((name) => !hasSuccessor(name));
   if (missing.length === 0) return;
   session.print(
     `Not members yet: ${missing.join(", ")}.`,

@@ -1,5 +1,5 @@
 /** Members and places (a machine and its paths) in the operator's records that the cluster file no longer has. */
-import { isPredecessor, predecessorName } from "./predecessor.js";
+import { hasSuccessor, replacedName } from "./replaced-member.js";
 import type { LinkPaths, MemberSpec, Spec } from "./spec.js";
 
 /**
@@ -81,4 +81,4 @@ const placeOf = (member: MemberSpec): string => {
 };
 
 const renamed = (member: MemberSpec): MemberSpec =>
-  isPredecessor(member.name) ? member : { ...member, name: predecessorName(member.name, member.peer.address) };
+  hasSuccessor(member.name) ? member : { ...member, name: replacedName(member.name, member.peer.address) };

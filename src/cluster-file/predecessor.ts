@@ -1,7 +1,7 @@
-/** A member whose name is in use on another host is called NAME@HOST. Operators type that name, and records have it. */
+/** An earlier ID of a cluster without a cluster file. Types only. */
 
-export const predecessorName = (name: string, host: string): string => `${name}@${host}`;
-
-export const isPredecessor = (name: string): boolean => name.includes("@");
-
-export const isSuccessorOf = (name: string, predecessor: string): boolean => predecessor.startsWith(`${name}@`);
+export interface Predecessor {
+  readonly clusterId: string;
+  /** The time of a restore from it, in ISO 8601. The source of a copy lives on, and its later backups are its own. */
+  readonly until?: string | undefined;
+}

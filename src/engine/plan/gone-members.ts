@@ -1,7 +1,7 @@
 /** Matches the words of `--gone` with etcd's member list. */
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { MemberAddresses } from "../../cluster-file/machines.js";
-import { predecessorName } from "../../cluster-file/predecessor.js";
+import { replacedName } from "../../cluster-file/replaced-member.js";
 
 /** A member that was found on its host, in its pod or in its container. */
 export type FoundAddress = Pick<MemberAddresses, "name" | "peerUrl">;
@@ -41,5 +41,5 @@ function namesOf({ id, name, peerUrls }: ListedMember): string[] {
   const base = name === "" ? id : name;
   const urls = peerUrls.filter((url) => URL.canParse(url)).map((url) => new URL(url));
   const hosts = urls.flatMap(({ host, hostname }) => [host, hostname, hostname.replace(/^\[|\]$/g, "")]);
-  return [base, ...hosts.map((host) => predecessorName(base, host))];
+  return [base, ...hosts.map((host) => replacedName(base, host))];
 }

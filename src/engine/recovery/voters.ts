@@ -1,5 +1,5 @@
 /** Whether the quorum is really lost: what is known of each voter, and the reasons for doubt. */
-import { isSuccessorOf } from "../../cluster-file/predecessor.js";
+import { isSuccessorOf } from "../../cluster-file/replaced-member.js";
 import { everyone } from "../../cluster-file/spec.js";
 import { adviceWord, byHand, onlyIf } from "../../base/errors/advice.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";

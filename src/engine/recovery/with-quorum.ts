@@ -2,7 +2,7 @@
 import { invariant } from "../../base/errors/errors.js";
 import { quorateText } from "../../base/errors/instructions.js";
 import { connectionFlags, hasClusterFile } from "../../cluster-file/connection.js";
-import { isSuccessorOf } from "../../cluster-file/predecessor.js";
+import { isSuccessorOf } from "../../cluster-file/replaced-member.js";
 import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
 import { clusterTargetOf, hasPlace, wasFound } from "../../cluster-file/target.js";
 import { adviceFor, platformKeeps } from "../../platforms/of-cluster.js";

@@ -1,5 +1,5 @@
 /** Requests that change a running cluster. They go to the leader: followers only forward them, and may stop soon. */
-import { isPredecessor } from "../../cluster-file/predecessor.js";
+import { hasSuccessor } from "../../cluster-file/replaced-member.js";
 import { hasHosts } from "../../world/upkeep-world.js";
 import type { World } from "../../world/world.js";
 import {
@@ -65,7 +65,7 @@ async function leaderAmong({ world }: RequestContext, urls: readonly string[]): 
 }
 
 const isLost = ({ spec, isGone }: RequestContext, name: string): boolean =>
-  isGone?.(name) === true || (isPredecessor(name) && spec.others?.some((other) => other.name === name) === true);
+  isGone?.(name) === true || (hasSuccessor(name) && spec.others?.some((other) => other.name === name) === true);
 
 const goneUrls = (context: RequestContext): string[] =>
   everyone(context.spec).flatMap(({ name, client }) => (isLost(context, name) ? [client.url] : []));

@@ -2,7 +2,7 @@
 import { ifEtcdFails, type Cluster } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberAddresses } from "../../cluster-file/machines.js";
-import { isPredecessor } from "../../cluster-file/predecessor.js";
+import { hasSuccessor } from "../../cluster-file/replaced-member.js";
 import { wasFound } from "../../cluster-file/target.js";
 import { healthDeadline } from "../../engine/observe/health.js";
 import { withoutMembersAt } from "../change/without-members.js";
@@ -18,7 +18,7 @@ export async function withoutGone(context: Context, gone: readonly string[]): Pr
     throw new QuorateError("E_USAGE", "the cluster file says which members the restored cluster has", {
       next: "remove or replace the member in the file, and leave out --gone",
     });
-  const leaving = (spec.others ?? []).filter(({ name }) => isPredecessor(name) || gone.includes(name));
+  const leaving = (spec.others ?? []).filter(({ name }) => hasSuccessor(name) || gone.includes(name));
   if (leaving.length === 0) return context;
   await context.inApi((_, { cluster }) => Promise.all(leaving.map((member) => demandNoAnswer(member, cluster))));
   for (const { name } of leaving)

@@ -2,7 +2,7 @@
 import { addressIn } from "../../cluster-file/any-address.js";
 import type { MemberAddresses } from "../../cluster-file/machines.js";
 import type { MemberEntry } from "../../cluster-file/member-list.js";
-import { predecessorName } from "../../cluster-file/predecessor.js";
+import { replacedName } from "../../cluster-file/replaced-member.js";
 import { dialable, urlsIn, urlText } from "../adopt/urls.js";
 
 /** A member that was found. */
@@ -30,7 +30,7 @@ export function othersIn(entries: readonly MemberEntry[], placed: readonly [Plac
     const client = listed.find(({ host }) => host === peer.host) ?? listed[0] ?? guessed;
     const isTaken = placed.some((one) => one.name === safeName);
     others.push({
-      name: isTaken ? predecessorName(safeName, peer.host) : safeName,
+      name: isTaken ? replacedName(safeName, peer.host) : safeName,
       clientUrl: urlText(client),
       peerUrl: urlText(peer),
     });

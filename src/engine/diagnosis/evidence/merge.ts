@@ -1,5 +1,5 @@
 /** Joins what several sources show of the same members. Pure. */
-import { isSuccessorOf } from "../../../cluster-file/predecessor.js";
+import { isSuccessorOf } from "../../../cluster-file/replaced-member.js";
 import type { ServedEvidence } from "./api-evidence.js";
 import type { ClusterEvidence, MemberEvidence, SourceReport } from "./cluster-evidence.js";
 

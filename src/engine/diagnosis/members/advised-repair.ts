@@ -2,7 +2,7 @@
 import { failureCodes } from "../../../adapters/etcd/cluster.js";
 import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
-import { isSuccessorOf } from "../../../cluster-file/predecessor.js";
+import { isSuccessorOf } from "../../../cluster-file/replaced-member.js";
 import { hasRepairs } from "../evidence/access.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
 import { lastingEnd } from "../judges/ending/runs.js";

@@ -1,5 +1,5 @@
 /** Findings that only follow from lost data. They would send the operator to settings that the repair does not need. Pure. */
-import { isSuccessorOf } from "../../../cluster-file/predecessor.js";
+import { isSuccessorOf } from "../../../cluster-file/replaced-member.js";
 import { hasRepairs } from "../evidence/access.js";
 import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
 import type { Finding } from "../finding.js";

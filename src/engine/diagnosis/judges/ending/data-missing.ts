@@ -1,6 +1,6 @@
 import { namesText } from "../../../../base/errors/advice.js";
 import type { Remedy } from "../../../../base/errors/remedy.js";
-import { isSuccessorOf } from "../../../../cluster-file/predecessor.js";
+import { isSuccessorOf } from "../../../../cluster-file/replaced-member.js";
 import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
 import type { Judge } from "../../finding.js";
 import { advisedRepair, hasServed } from "../../members/advised-repair.js";
