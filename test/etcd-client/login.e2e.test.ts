@@ -18,4 +18,7 @@ it("gives up a login without a quorum, however long the call itself may take", a
   await expect(cluster.member(survivor!.clientUrl).hashKv(1n, dayMs)).rejects.toMatchObject({
     cause: { code: failureCodes.loginStalled },
   });
+  await expect(cluster.member(survivor!.clientUrl).status(15_000)).rejects.toMatchObject({
+    cause: { isLeaderless: true },
+  });
 });

@@ -232,7 +232,7 @@ export class EtcdError extends Error {
 export const failureCodes = {
   /** The server answers, but has no API of etcd. */
   notEtcd: "ERR_NOT_ETCD",
-  /** The member answers, but did not complete a login by password in time. */
+  /** The member answers, but did not complete a login by password in time. The cause has `isLeaderless` too. */
   loginStalled: "ERR_LOGIN_STALLED",
 } as const;
 

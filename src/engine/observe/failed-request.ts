@@ -11,9 +11,20 @@ export function endpointAfter({ status, message, kind, cause }: EtcdError): Endp
   // Some refusals share their status with many other failures, such as that of a certificate whose name is no user.
   const isDenied = refusals.some((refusal) => refusal === status) || refusalIn(message) !== undefined;
   if (isDenied && code !== failureCodes.notEtcd) return { state: "denied", why: message };
-  return { state: "silent", why: message, kind, ...(typeof code === "string" && { code }) };
+  const isLeaderless = cause instanceof Error && "isLeaderless" in cause && cause.isLeaderless === true;
+  return {
+    state: "silent",
+    why: message,
+    kind,
+    ...(typeof code === "string" && { code }),
+    ...(isLeaderless && { isLeaderless }),
+  };
 }
 
 /** Returns why quorate and a listener have refused each other's TLS. The member behind it may well serve its clients. */
 export const tlsRefusalOf = (endpoint: EndpointObservation | undefined): string | undefined =>
   endpoint?.state === "silent" && endpoint.kind === "tls" ? endpoint.why : undefined;
+
+/** A login by password needs a leader, so this may be all that a member without one can say. */
+export const saysNoLeader = (endpoint: EndpointObservation | undefined): boolean =>
+  endpoint?.state === "silent" && endpoint.isLeaderless === true;

@@ -118,6 +118,8 @@ export type EndpointObservation =
       readonly kind: string;
       /** Code of the underlying error, such as CERT_HAS_EXPIRED or E_SSH_DENIED. */
       readonly code?: string;
+      /** It has refused the login because it knows no leader. */
+      readonly isLeaderless?: true;
       readonly url?: string;
     }
   /** The member serves, but refuses its status to this user, because authentication is enabled. */

@@ -5,6 +5,7 @@ import { adviceWord, byHand, onlyIf } from "../../base/errors/advice.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { isUsable } from "../copies/copy.js";
+import { saysNoLeader } from "../observe/failed-request.js";
 import { servingIn } from "../observe/observation.js";
 import type { Objection } from "./diagnosis.js";
 import { isRunning, stopAll, type Situation } from "./situation.js";
@@ -43,10 +44,11 @@ export function doubtsAbout(
     .map(({ name }) => ({ id: "", name, answers: false }));
   return [...voters, ...later].flatMap(({ id, name, answers }): Objection[] => {
     const { reachable, serving } = facts.members[name] ?? {};
+    const hasAnswered = answers || serving === "yes" || saysNoLeader(observation.etcd[name]);
     const doubt = { code: "E_MAY_SERVE", member: name } as const;
     if (reachable === "yes") {
       const isSound = survivors.some((one) => one.name === name && isUsable(one));
-      if (!isSound || !isRunning(situation, name) || serving === "yes" || answers) return [];
+      if (!isSound || !isRunning(situation, name) || hasAnswered) return [];
       const message = `etcd runs on ${name} and does not answer this machine, so it may have a quorum`;
       const advice = adviceFor(spec, byHand`make its ports reachable from here`, onlyIf("it hangs", stopAll(spec)));
       return [{ ...doubt, message, ...advice, passing: true }];
@@ -54,7 +56,7 @@ export function doubtsAbout(
     const witness = servingIn(observation.etcd).find(({ links }) =>
       links?.some(({ to, active }) => to === id && active),
     );
-    if (answers || serving === "yes" || witness !== undefined) {
+    if (hasAnswered || witness !== undefined) {
       const sign = witness === undefined ? "it answers" : `${witness.name} is connected to it`;
       const message = `the host of ${name} cannot be reached, but its etcd still runs: ${sign}`;
       return [{ ...doubt, message, next: "make its host reachable, or switch it off", passing: true }];

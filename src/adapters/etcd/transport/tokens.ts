@@ -63,7 +63,7 @@ export class Tokens {
    */
   async obtain(deadline: number, signal?: AbortSignal): Promise<Ticket> {
     const end = now() + deadline;
-    let reason = `no answer within ${Math.round(deadline)} ms`;
+    let last: EtcdError | undefined;
     while (now() < end) {
       if (signal?.aborted === true)
         throw new EtcdError("status", "the call was cancelled", grpcStatus.CANCELLED, signal.reason, false);
@@ -71,11 +71,13 @@ export class Tokens {
       if (answer === undefined) continue;
       if (!(answer instanceof EtcdError)) return answer;
       if (!isPassing(answer)) throw new EtcdError(answer.kind, answer.message, answer.status, answer.cause, false);
-      reason = answer.message;
+      last = answer;
       await pause(pauseMs);
     }
+    const reason = last?.message ?? `no answer within ${Math.round(deadline)} ms`;
+    const isLeaderless = last !== undefined && etcdErrorName(last) === "NoLeader";
     const message = `${this.#connection.address.url}: the login was not completed: ${reason}`;
-    throw notSent("deadline", message, coded(failureCodes.loginStalled));
+    throw notSent("deadline", message, Object.assign(coded(failureCodes.loginStalled), { isLeaderless }));
   }
 
   #share(): Promise<Ticket | EtcdError> {

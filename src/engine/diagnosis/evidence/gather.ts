@@ -3,6 +3,7 @@ import { failureCodes, ifEtcdFails, type Member } from "../../../adapters/etcd/c
 import { specBehind, type Connection } from "../../../cluster-file/connection.js";
 import { everyone, type Spec } from "../../../cluster-file/spec.js";
 import type { ConnectionWorld, World } from "../../../world/world.js";
+import { saysNoLeader } from "../../observe/failed-request.js";
 import { isFounder, withLineage } from "../../observe/founded-anew.js";
 import { isTimeout, type Observation } from "../../observe/observation.js";
 import { observeEndpoints, perMember, withLinks } from "../../observe/observe.js";
@@ -29,7 +30,7 @@ export async function gatherLogin(
   const led = await perMember(spec.members, async ({ name, client }) => {
     const endpoint = observation.etcd[name];
     if (endpoint?.state !== "silent" || endpoint.code !== failureCodes.loginStalled) return undefined;
-    return hasLeader(cluster.member(endpoint.url ?? client.url));
+    return saysNoLeader(endpoint) ? false : hasLeader(cluster.member(endpoint.url ?? client.url));
   });
   const observed: Observed = { spec, observation, led, client: identity && { ca: identity.ca, cert: identity.cert } };
   if (specBehind(spec) !== undefined) return observed;
