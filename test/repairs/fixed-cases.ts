@@ -11,8 +11,8 @@ import { runCase } from "./run-case.js";
 import type { RepairLab } from "./site.js";
 import { Transcript } from "./transcript.js";
 
-/** @param cases the traits of each case as `--traits` takes them, by what has happened in it */
-export function fixedCases(place: PlaceName, cases: Readonly<Record<string, string>>): void {
+/** Declares the lab of a test file. @returns a function that gives it to a test */
+export function labOfFile(place: PlaceName): () => RepairLab {
   let build: string;
   let lab: RepairLab;
   beforeAll(async () => {
@@ -23,11 +23,16 @@ export function fixedCases(place: PlaceName, cases: Readonly<Record<string, stri
     await lab?.destroy();
     rmSync(build, { recursive: true, force: true });
   });
+  return () => lab;
+}
 
+/** @param cases the traits of each case as `--traits` takes them, by what has happened in it */
+export function fixedCases(place: PlaceName, cases: Readonly<Record<string, string>>): void {
+  const lab = labOfFile(place);
   test.each(Object.entries(cases))("doctor's first command repairs %s", async (_title, traits) => {
     const one = withTraits({ id: "plain", ...plainTraits }, traits);
     const transcript = new Transcript(join(project, ".cache", "repairs", "fixed", one.id));
-    const site = await lab.open(one);
+    const site = await lab().open(one);
     const { outcome } = await runCase(site, one, transcript).finally(() => site.remove());
     expect(outcome, readFileSync(transcript.path, "utf8")).toBe("passed");
   });

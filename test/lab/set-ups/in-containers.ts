@@ -139,6 +139,46 @@ export const dockerRun: SetUp = {
   },
 };
 
+const attachingUnit = `[Unit]
+Description=etcd
+After=docker.service
+
+[Service]
+ExecStart=/usr/bin/docker start -a etcd
+ExecStop=/usr/bin/docker stop etcd
+Restart=always
+RestartSec=5s
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+/** A unit starts a container that exists already. Its owner has made it again without the bootstrap flags. */
+export const strippedContainer: SetUp = {
+  ...dockerRun,
+  files: ["/root/create-etcd.sh"],
+  supervisor: {
+    ...unitWithContainer("etcd", "docker"),
+    startEdited: "docker rm etcd && sh /root/create-etcd.sh && systemctl start etcd",
+  },
+  edit: addFlag("/root/create-etcd.sh"),
+  async build(lab) {
+    await onEachHost(lab, this, async (host, index, image) => {
+      const create = "docker create --name etcd --network host --volume etcd-data:/etcd-data";
+      const command = continued([create, `${image} /usr/local/bin/etcd`, ...flagsOf(lab, index, "http")]);
+      await putFiles(host, {
+        "/root/create-etcd.sh": `${command.replaceAll(/--initial-\S+ \S+/g, "")}\n`,
+        "/etc/systemd/system/etcd.service": attachingUnit,
+      });
+      await host.must(`set -e
+        ${command}
+        systemctl daemon-reload; systemctl enable --now etcd
+        until docker exec etcd etcdctl --endpoints ${host.address}:2379 get /; do sleep 0.5; done`);
+    });
+    for (const host of lab.hosts) await host.must(`${this.supervisor.stop} && ${this.supervisor.startEdited}`);
+  },
+};
+
 const podmanUnitFile = "/etc/systemd/system/container-etcd.service";
 
 /** Podman writes the unit itself. It runs the container with `--rm`, so none exists while etcd is down. */

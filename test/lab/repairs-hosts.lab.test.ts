@@ -1,0 +1,76 @@
+/** Units lose their hosts in ways that no single trait of the generator describes. The generator's judge decides. */
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import type { DoctorAnswer } from "../repairs/advice.js";
+import { buildCluster } from "../repairs/build-cluster.js";
+import { labOfFile } from "../repairs/fixed-cases.js";
+import { plainTraits, withTraits } from "../repairs/generate.js";
+import { harmData } from "../repairs/harm-data.js";
+import { judgeRepair } from "../repairs/judge.js";
+import { lastBootstrapOf } from "../repairs/settings.js";
+import { writeBeforeBackup } from "../repairs/writes.js";
+import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.js";
+import { said } from "./anywhere.js";
+
+const lab = labOfFile("units");
+const limitMs = 300_000;
+
+async function sceneOf(traits: string) {
+  const one = withTraits({ id: "plain", ...plainTraits }, `version=3.5.30,${traits}`);
+  const site = await lab().open(one);
+  onTestFinished(() => site.remove());
+  await buildCluster(site, one);
+  const keys = await writeBeforeBackup(site, one);
+  await untilServing(site);
+  const quorate = (...args: string[]) => site.shell.quorate([...args, ...site.shell.target()], {}, limitMs);
+
+  async function advisedCommands() {
+    const { diagnosis } = JSON.parse((await quorate("doctor", "--sample", "0.5", "--json")).stdout) as DoctorAnswer;
+    const commands = diagnosis.findings[0]?.steps.flatMap((step) => step.commands) ?? [];
+    return commands.map((argv) => argv.join(" ").replaceAll(/ --ssh \S+/g, ""));
+  }
+
+  async function expectRepairedBy(...args: string[]) {
+    const files = await site.ownersFiles();
+    const ended = await quorate(...args, "--yes", "--name", "etcd");
+    expect(ended.code, said(ended)).toBe(0);
+    expect(await judgeRepair(site, one, { keys: [keys], files }), said(ended)).toBeUndefined();
+  }
+
+  const replaceHosts = (members: readonly string[]) => site.replaceHosts(members, (name) => lastBootstrapOf(one, name));
+  return { one, site, quorate, advisedCommands, expectRepairedBy, replaceHosts };
+}
+
+test("after all addresses have changed under TLS, recover writes the member list anew", async () => {
+  const scene = await sceneOf("security=mutual,bootstrap=existing");
+  const { site } = scene;
+  const disks = site.members.map((member) => ({ member, old: join(site.dataOf(member), "member") }));
+  await site.loseHosts(site.members);
+  await scene.replaceHosts(site.members);
+  await site.whileDown(site.members, () => {
+    for (const { member, old } of disks) execFileSync("cp", ["-a", old, site.dataOf(member)]);
+  });
+  // Peers that fail to connect for some seconds are no fault yet.
+  await expect.poll(scene.advisedCommands, { timeout: 60_000 }).toContain("quorate recover");
+  await scene.expectRepairedBy("recover");
+});
+
+test("when one host is gone and the others are emptied, the restore leaves the gone member out", async () => {
+  const scene = await sceneOf("bootstrap=existing,fault=gone,victims=last");
+  expect((await scene.quorate("backup")).code).toBe(0);
+  await scene.site.loseHosts(["etcd-2"]);
+  await harmData(scene.site, scene.one, "emptied", ["etcd-0", "etcd-1"]);
+  expect(await scene.advisedCommands()).toContain("quorate restore --gone etcd-2");
+  await scene.expectRepairedBy("restore", "--gone", "etcd-2");
+});
+
+test("recover --gone joins the successor when an earlier run has got only as far as the removal", async () => {
+  const scene = await sceneOf("fault=replaced,victims=last");
+  const { site } = scene;
+  await site.loseHosts(["etcd-2"]);
+  await scene.replaceHosts(["etcd-2"]);
+  const gone = (await memberList(site, "etcd-0")).find(({ name }) => name === "etcd-2");
+  await insist(site, "etcd-0", ["member", "remove", gone!.id]);
+  await scene.expectRepairedBy("recover", "--gone", "etcd-2");
+});
