@@ -124,8 +124,10 @@ function mending(evidence: ClusterEvidence, odd: readonly MemberEvidence[]): Pic
     evidence.access.kind === "cluster-file"
       ? [byHand`stop it if it runs, and run ${quorate("up", "--move-aside", name)}`]
       : replaceData(evidence, listed);
-  const loses = lossOfMember(member, evidence, name).text;
-  if (isEmpty(member)) return { remedies: replace, loses };
+  const { text: loses, richer } = lossOfMember(member, evidence, name);
+  // The files of a running member were not read, and may have no key. The repair reads them, asks, and sets them aside.
+  const isLeftToRepair = evidence.access.canRepair === true && richer === undefined;
+  if (isEmpty(member) || isLeftToRepair) return { remedies: replace, loses };
   const waiting = hasRepairs(evidence.access) ? replace : replace.map((one) => onlyIf(notNeeded(name), one));
   return { remedies: [saveKeys({ ...member, name }), ...waiting], loses };
 }
