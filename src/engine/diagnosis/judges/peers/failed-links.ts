@@ -69,13 +69,27 @@ function ofLog(evidence: ClusterEvidence, from: Peer, to: Peer, reason: Reason):
     isLinked(from, to) ||
     (isAboutTcp && reachesListedAddress(from, to)) ||
     runs(from.seen) === false ||
-    events.some((other) => isLater(other, event));
+    hasEndedWithStart(from, to, event) ||
+    events.some((other) => isLater(other, event) || isLaterAnswer(other, event));
   return { from, to, reason, error: event.fields["error"] ?? "", event, isOver };
 }
 
 /** Dials fail in another way now. One fault can show in two ways by turns, so the event must be clearly older. */
 const isLater = (other: LogEvent, { last = Infinity }: LogEvent): boolean =>
   other.kind === "dial-failed" && (other.first ?? 0) > last && (other.last ?? 0) > last + 10_000;
+
+/** etcd's prober logs a failure that lasts at this interval. */
+const probeMs = 5_000;
+
+/** A peer of another cluster never counts as connected. The dials have stopped failing since it is heard. */
+const isLaterAnswer = (other: LogEvent, { last = Infinity }: LogEvent): boolean =>
+  other.kind === "cluster-id-mismatch" && ((other.first ?? 0) > last || (other.last ?? 0) > last + 2 * probeMs);
+
+/** The dials failed only while the peer was down, and a container that is down has not even a name. */
+function hasEndedWithStart(from: Peer, to: Peer, { last = Infinity }: LogEvent): boolean {
+  const startedAt = eventsOfLastRun(to.seen, "start")[0]?.first ?? -Infinity;
+  return runs(to.seen) === true && last < startedAt + probeMs && (from.seen.log?.to ?? 0) > last + 2 * probeMs;
+}
 
 /** The prober repeats its last error for some seconds, so the state of the connection decides. */
 export function isLinked({ seen }: Peer, to: Peer): boolean {
