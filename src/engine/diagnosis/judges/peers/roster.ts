@@ -40,7 +40,12 @@ export function rosterOf(evidence: ClusterEvidence): Peer[] {
   // Without a cluster file, an endpoint that gives no answer may lead to any member, or to none.
   const isMember = ({ id, log, host }: MemberEvidence): boolean =>
     evidence.access.kind === "cluster-file" || (id ?? log ?? host) !== undefined;
-  return [...listed, ...others.filter(isMember).map(peerOf)];
+  // A bootstrap lists everyone in the settings, also members that the real cluster has removed.
+  const isOnlyInSettings = ({ id, log, host }: MemberEvidence): boolean =>
+    source === "backup" &&
+    (log ?? host) === undefined &&
+    evidence.listed?.find((entry) => entry.id === id)?.clientUrls.length === 0;
+  return [...listed, ...others.filter((member) => isMember(member) && !isOnlyInSettings(member)).map(peerOf)];
 }
 
 const urlOf = ({ settings }: MemberEvidence): string | undefined =>
