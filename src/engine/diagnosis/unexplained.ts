@@ -6,6 +6,7 @@ import type { ClusterVerdict } from "../observe/verdict.js";
 import type { Finding } from "./finding.js";
 import { hasRecovered } from "./judges/ending/runs.js";
 import { eventsOfLastRun } from "./judges/log-events.js";
+import { isOnlyInSettings } from "./judges/peers/roster.js";
 import { hasOnlyStrays } from "./judges/stray-endpoints.js";
 import { signsOfUnrest, unusedLines } from "./unused-lines.js";
 import { isOutage } from "./rank.js";
@@ -30,7 +31,9 @@ function signsOfMembers(evidence: ClusterEvidence, faults: readonly Finding[]): 
   const { members } = evidence;
   const verdict = hasOnlyStrays(evidence) ? undefined : evidence.verdict;
   const outages = faults.filter(isOutage);
+  const removed = members.filter((member) => isOnlyInSettings(evidence, member)).map(({ name }) => name);
   const isBlamed = (name: string): boolean =>
+    (outages.length > 0 && removed.includes(name)) ||
     outages.some((finding) => finding.members.length === 0 || finding.members.includes(name));
   const ofMembers = new Map<string, string>();
   for (const member of members.filter(({ name, api }) => !isBlamed(name) && api?.state !== "serving")) {

@@ -40,12 +40,14 @@ export function rosterOf(evidence: ClusterEvidence): Peer[] {
   // Without a cluster file, an endpoint that gives no answer may lead to any member, or to none.
   const isMember = ({ id, log, host }: MemberEvidence): boolean =>
     evidence.access.kind === "cluster-file" || (id ?? log ?? host) !== undefined;
-  // A bootstrap lists everyone in the settings, also members that the real cluster has removed.
-  const isOnlyInSettings = ({ id, log, host }: MemberEvidence): boolean =>
-    source === "backup" &&
-    (log ?? host) === undefined &&
-    evidence.listed?.find((entry) => entry.id === id)?.clientUrls.length === 0;
-  return [...listed, ...others.filter((member) => isMember(member) && !isOnlyInSettings(member)).map(peerOf)];
+  return [...listed, ...others.filter((member) => isMember(member) && !isOnlyInSettings(evidence, member)).map(peerOf)];
+}
+
+/** An empty bootstrap lists everyone in the settings, also members that the real cluster had removed before its backup. */
+export function isOnlyInSettings(evidence: ClusterEvidence, { name, id, log, host }: MemberEvidence): boolean {
+  const list = memberListIn(evidence);
+  if (list?.source !== "backup" || list.members.some((entry) => entry.name === name)) return false;
+  return (log ?? host) === undefined && evidence.listed?.find((entry) => entry.id === id)?.clientUrls.length === 0;
 }
 
 const urlOf = ({ settings }: MemberEvidence): string | undefined =>
