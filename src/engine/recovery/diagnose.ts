@@ -1,5 +1,7 @@
 /** Finds out which case a cluster is in. Changes nothing. */
+import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import { adviceWord, again, byHand, quorate } from "../../base/errors/advice.js";
+import { wasFound } from "../../cluster-file/target.js";
 import { adviceFor } from "../../platforms/of-cluster.js";
 import { judgeCopies } from "../copies/judge-copies.js";
 import { completeAmong, membersOf } from "../copies/rank.js";
@@ -16,7 +18,7 @@ import { savedRevision } from "./saved-revision.js";
 import { stopAll, type Situation } from "./situation.js";
 import { surveySurvivors, type Surveyed } from "./survey-survivors.js";
 import { isSalvageable, type Survivor } from "./survivor.js";
-import { nameOfEntry } from "./voters.js";
+import { nameOfEntry, type Voter } from "./voters.js";
 import { withQuorum } from "./with-quorum.js";
 import { withoutQuorum } from "./without-quorum.js";
 
@@ -42,12 +44,18 @@ export async function diagnose(situation: Situation, world: World): Promise<Diag
   const first = completeAmong(candidates) ?? candidates[0];
   const voters = (first === undefined ? [] : membersOf(first))
     .filter(({ isLearner }) => !isLearner)
-    .map(async (entry) => ({
-      ...entry,
-      name: nameOfEntry(situation, survivors, entry),
-      answers: await world.cluster.peerServes(entry.peerUrls[0] ?? "", healthDeadline),
-    }));
+    .map((entry) => dialVoter(situation, world, { ...entry, name: nameOfEntry(situation, survivors, entry) }));
   return { survivors, diagnosis: withoutQuorum({ ...situation, saved }, survivors, await Promise.all(voters), split) };
+}
+
+async function dialVoter({ spec }: Situation, { cluster }: World, entry: ListedMember): Promise<Voter> {
+  const own = spec.members.find(({ name }) => name === entry.name)?.peer.url;
+  const hasOtherUrl = wasFound(spec) && own !== undefined && !entry.peerUrls.includes(own);
+  const [answers, answersElsewhere] = await Promise.all([
+    cluster.peerServes(entry.peerUrls[0] ?? "", healthDeadline),
+    hasOtherUrl && cluster.peerServes(own, healthDeadline),
+  ]);
+  return { ...entry, answers, ...(answersElsewhere && { answersElsewhere }) };
 }
 
 /** A database that has lost pages may lack old keys, which even a stale one has. So it is the last resort. */

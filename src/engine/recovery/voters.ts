@@ -14,6 +14,8 @@ import type { Survivor } from "./survivor.js";
 export interface Voter extends ListedMember {
   /** Its peer port answers this machine. */
   readonly answers: boolean;
+  /** It answers at the peer URL of its settings, which the member list does not have. */
+  readonly answersElsewhere?: boolean;
 }
 
 /** quorate's name for an entry of the member list; its ID when its host is unknown. */
@@ -41,10 +43,10 @@ export function doubtsAbout(
   // A stale survivor does not know the members that have joined since.
   const later = spec.members
     .filter(({ name }) => facts.members[name]?.reachable !== "yes" && !voters.some((one) => one.name === name))
-    .map(({ name }) => ({ id: "", name, answers: false }));
-  return [...voters, ...later].flatMap(({ id, name, answers }): Objection[] => {
+    .map(({ name }) => ({ id: "", name, answers: false, answersElsewhere: false }));
+  return [...voters, ...later].flatMap(({ id, name, answers, answersElsewhere = false }): Objection[] => {
     const { reachable, serving } = facts.members[name] ?? {};
-    const hasAnswered = answers || serving === "yes" || saysNoLeader(observation.etcd[name]);
+    const hasAnswered = answers || answersElsewhere || serving === "yes" || saysNoLeader(observation.etcd[name]);
     const doubt = { code: "E_MAY_SERVE", member: name } as const;
     if (reachable === "yes") {
       const isSound = survivors.some((one) => one.name === name && isUsable(one));
