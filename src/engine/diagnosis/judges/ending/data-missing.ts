@@ -63,7 +63,7 @@ export const hasLostData = (member: MemberEvidence): boolean =>
   installedOf(member)?.isMarked === true && lacksData(member);
 
 /** However it has ended, it cannot be started as it is. */
-const afterAStop = { leadsTo: ["stopped-by-signal"] };
+const afterAStop = { leadsTo: ["stopped-by-signal", "out-of-memory"] };
 
 export const dataMissingJudge: Judge = {
   id: dataMissing.id,
