@@ -75,7 +75,8 @@ export interface NoRepair {
  */
 export function repairFor(diagnosis: Diagnosis, evidence: ClusterEvidence): Repair | NoRepair {
   const { refusal: obstacle } = evidence;
-  if (obstacle !== undefined) return { kind: "none", reason: "person", finding: diagnosis.findings[0], obstacle };
+  if (obstacle !== undefined && obstacle.isIfGone !== true)
+    return { kind: "none", reason: "person", finding: diagnosis.findings[0], obstacle };
   const unfinished = continuation(diagnosis, evidence);
   if (unfinished !== undefined) return unfinished;
   const choices = diagnosis.findings.flatMap((finding) => choiceFor(finding, evidence) ?? []);

@@ -7,6 +7,7 @@ import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
 import { accessToFiles } from "../../engine/diagnosis/evidence/access.js";
 import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
+import { adviceIfGone } from "../../engine/diagnosis/members/advised-repair.js";
 import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.js";
 import { repairFor } from "../../engine/diagnosis/repair.js";
 import { idleHealing } from "../../use-cases/inspect/idle-healing.js";
@@ -63,7 +64,8 @@ export async function doctor(context: Context, options: DoctorOptions = {}): Pro
   await demandOutputs(context.cwd, options);
   const { evidence, healing } = await collect(context, options);
   const isOpen = evidence.access.canRepair === true && triageOf(evidence).kind === "read";
-  const hasRepair = isOpen || repairFor(diagnose(evidence), evidence).kind !== "none";
+  const hasRepair =
+    isOpen || adviceIfGone(evidence) !== undefined || repairFor(diagnose(evidence), evidence).kind !== "none";
   const isPlanned = hasRepair && options.signal?.aborted !== true;
   const { signal, maskKeys } = options;
   if (isPlanned) options.onPlanning?.(await conclude(evidence, context.cwd, { maskKeys }));

@@ -56,4 +56,5 @@ const described = ({ manifest }: Backup): ClusterEvidence["lastBackup"] => ({
   at: Date.parse(manifest.takenAt),
   revision: Number(manifest.revision),
   clusterId: manifest.clusterId,
+  bytes: manifest.parts.snapshot.plainSize,
 });

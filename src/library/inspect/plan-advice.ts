@@ -1,26 +1,31 @@
 /** Makes the plan of the repair that doctor is about to advise, with the job itself. It changes nothing, and takes no lock. */
 import { catalogue } from "../../base/errors/catalogue.js";
 import { QuorateError } from "../../base/errors/errors.js";
-import type { Catalogue } from "../../data/backup/backup.js";
 import { readCatalogue } from "../../data/backup/catalogue.js";
 import { asFailure } from "../../data/backup/failure.js";
 import { diagnose } from "../../engine/diagnosis/diagnose.js";
 import { hasRepairs } from "../../engine/diagnosis/evidence/access.js";
 import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { hasRemains } from "../../engine/diagnosis/members/advised-repair.js";
+import { adviceIfGone, hasRemains } from "../../engine/diagnosis/members/advised-repair.js";
 import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.js";
 import { needsHosts, repairFor, type Repair } from "../../engine/diagnosis/repair.js";
 import type { Wreck } from "../../engine/triage/wreck.js";
 import type { ChangeOptions } from "../change/options.js";
+import type { ChangeResult } from "../change/result.js";
 import type { Context } from "../context.js";
 import type { JobEvent } from "../events.js";
+import { restore } from "../restore/restore.js";
 import { recover } from "../upkeep/recover.js";
 import { runRepair } from "../upkeep/run-repair.js";
 
 type Options = Pick<ChangeOptions, "signal">;
+type Planned = Pick<ClusterEvidence, "surveyed" | "refusal">;
 
 /** A plan reads every stopped member's database, or a whole backup. Beyond this size, the answer does not wait for that. */
 const mostBytes = 2 ** 30;
+
+/** The size of the snapshot that a restore would take. unknown: the backups were not read, or cannot be. */
+type NewestBackup = number | "none" | "unknown";
 
 /** Adds the survey of the members' files, where the choice of the repair depends on what the examination has not read. */
 export async function withFilesRead(
@@ -28,10 +33,8 @@ export async function withFilesRead(
   evidence: ClusterEvidence,
   options: Options,
 ): Promise<ClusterEvidence> {
-  if (!hasRepairs(evidence.access)) return evidence;
-  if (triageOf(evidence).kind !== "read" && !(await isLeftWithRemains(context, evidence))) return evidence;
-  const result = await recover(observing(context), { ...options, dryRun: true }).catch(asFailure);
-  return result instanceof QuorateError ? evidence : { ...evidence, surveyed: result.diagnosis.wreck };
+  const backup = hasRemains(evidence) ? await backupToRestore(context, evidence) : "unknown";
+  return needsSurvey(evidence, backup) ? { ...evidence, ...(await surveyOf(context, options)) } : evidence;
 }
 
 /** Adds what the plan of the repair shows: the members' states by all their files, and the reason of a refusal. */
@@ -40,42 +43,49 @@ export async function withPlan(
   evidence: ClusterEvidence,
   options: Options,
 ): Promise<ClusterEvidence> {
-  const repair = (await isLeftWithRemains(context, evidence)) ? undefined : advisedIn(evidence);
-  if ((await bytesToRead(context, repair, evidence)) > mostBytes) {
+  const backup = await backupToRestore(context, evidence);
+  const repair = isLeftWithRemains(evidence, backup) ? undefined : advisedIn(evidence);
+  if (bytesToRead(repair, evidence, backup) > mostBytes) {
     const why = "the data is large, so the plan of the repair was not made; its command shows it before it asks";
     return { ...evidence, sources: [...evidence.sources, { kind: "data", state: "skipped", why }] };
   }
-  const { surveyed, refusal } = await (repair === undefined
-    ? withFilesRead(context, evidence, options)
-    : planOf(context, repair, options));
-  const read = surveyed === undefined ? evidence : { ...evidence, surveyed };
+  let planned: Planned = {};
+  if (repair !== undefined) planned = await planOf(context, repair, options);
+  else if (needsSurvey(evidence, backup)) planned = await surveyOf(context, options);
+  const read = planned.surveyed === undefined ? evidence : { ...evidence, surveyed: planned.surveyed };
   const next = advisedIn(read);
-  if (next === undefined || next.kind === repair?.kind) return { ...read, refusal: next && refusal };
-  return { ...read, refusal: (await planOf(context, next, options)).refusal };
+  if (next === undefined) return { ...read, refusal: await refusalIfGone(context, read, options) };
+  return { ...read, refusal: (next.kind === repair?.kind ? planned : await planOf(context, next, options)).refusal };
 }
 
 /** Only the survey can tell what a damaged database still holds. That matters when there is no backup at all. */
-async function isLeftWithRemains(context: Context, evidence: ClusterEvidence): Promise<boolean> {
-  if (triageOf(evidence).kind !== "restore" || !hasRemains(evidence)) return false;
-  const found = await backupsOf(context);
-  return found?.unreachable.length === 0 && found.highest === undefined;
+const isLeftWithRemains = (evidence: ClusterEvidence, backup: NewestBackup): boolean =>
+  backup === "none" && hasRemains(evidence);
+
+const needsSurvey = (evidence: ClusterEvidence, backup: NewestBackup): boolean =>
+  hasRepairs(evidence.access) && (triageOf(evidence).kind === "read" || isLeftWithRemains(evidence, backup));
+
+async function surveyOf(context: Context, options: Options): Promise<Planned> {
+  const result = await recover(observing(context), { ...options, dryRun: true }).catch(asFailure);
+  return result instanceof QuorateError ? {} : { surveyed: result.diagnosis.wreck };
 }
 
 /** @returns the size of the largest database that the plan would read */
-async function bytesToRead(context: Context, repair: Repair | undefined, evidence: ClusterEvidence): Promise<number> {
+function bytesToRead(repair: Repair | undefined, { members }: ClusterEvidence, backup: NewestBackup): number {
   if (repair !== undefined && !needsHosts(repair)) return 0;
-  const found = repair?.kind === "restore" ? await backupsOf(context) : undefined;
-  const newest = found?.backups[0] ?? found?.others?.backups[0];
-  const ofMembers = evidence.members.map(({ data }) => data?.databaseBytes ?? 0);
-  return Math.max(newest?.manifest.parts.snapshot.plainSize ?? 0, ...ofMembers);
+  return Math.max(typeof backup === "number" ? backup : 0, ...members.map(({ data }) => data?.databaseBytes ?? 0));
 }
 
-/** @returns undefined when the backups cannot be read. The plan of a restore then says why. */
-async function backupsOf(context: Context): Promise<Catalogue | undefined> {
+/** The locations may be remote, so they are read only when a restore is due and the examination has found no backup. */
+async function backupToRestore(context: Context, evidence: ClusterEvidence): Promise<NewestBackup> {
+  if (!hasRepairs(evidence.access) || triageOf(evidence).kind !== "restore") return "unknown";
+  if (evidence.lastBackup?.bytes !== undefined) return evidence.lastBackup.bytes;
   const found = await context
     .inApi(async (_, world) => readCatalogue(await world.backups(), { recent: true }))
     .catch(asFailure);
-  return found instanceof QuorateError ? undefined : found;
+  if (found instanceof QuorateError) return "unknown";
+  if (found.unreachable.length === 0 && found.highest === undefined) return "none";
+  return (found.backups[0] ?? found.others?.backups[0])?.manifest.parts.snapshot.plainSize ?? "unknown";
 }
 
 /** A renewal may ask for the CA's passphrase, and a job may get credentials that an examination does not issue. */
@@ -87,24 +97,37 @@ function advisedIn(evidence: ClusterEvidence): Repair | undefined {
   return repair.kind !== "none" && repair.kind !== "renew" && isOpen ? repair : undefined;
 }
 
-async function planOf(
-  context: Context,
-  repair: Repair,
-  options: Options,
-): Promise<Pick<ClusterEvidence, "surveyed" | "refusal">> {
+async function planOf(context: Context, repair: Repair, options: Options): Promise<Planned> {
   let surveyed: Wreck | undefined;
   function onEvent(event: JobEvent): void {
     if (event.type === "diagnosed") surveyed = event.recovery.diagnosis.wreck;
   }
   const planning = { ...options, onEvent, dryRun: true, acceptDowntime: true };
   const result = await runRepair(observing(context), repair, planning).catch(asFailure);
+  return { surveyed, refusal: refusalIn(result, repair.kind, options) };
+}
+
+/** Plans the command that is advised in case that hosts are gone. Its survey rests on that, and so is no evidence. */
+async function refusalIfGone(
+  context: Context,
+  evidence: ClusterEvidence,
+  options: Options,
+): Promise<Planned["refusal"]> {
+  const advised = adviceIfGone(evidence);
+  if (advised === undefined) return undefined;
+  const job = advised.kind === "recover" ? recover : restore;
+  const result = await job(observing(context), { ...options, gone: advised.gone, dryRun: true }).catch(asFailure);
+  const refusal = refusalIn(result, advised.kind, options);
+  return refusal && { ...refusal, isIfGone: true };
+}
+
+/** A dry run has waited as long as the command will for a refusal that may pass, so such a one counts too. */
+function refusalIn(result: ChangeResult | QuorateError, repair: string, { signal }: Options): Planned["refusal"] {
   const obstacle =
-    result instanceof QuorateError
-      ? result
-      : result.problems.find(({ severity, passing }) => severity === "refuse" && passing !== true);
-  if (obstacle === undefined || options.signal?.aborted === true) return { surveyed };
+    result instanceof QuorateError ? result : result.problems.find(({ severity }) => severity === "refuse");
+  if (obstacle === undefined || signal?.aborted === true) return undefined;
   const { code, message, next = catalogue[code].next } = obstacle;
-  return { surveyed, refusal: { repair: repair.kind, code, message, next } };
+  return { repair, code, message, next };
 }
 
 /** No certificate is issued in the worlds of this context. */

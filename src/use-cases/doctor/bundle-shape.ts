@@ -270,7 +270,7 @@ export const evidenceShape: z.ZodType = object({
     at: z.number(),
     members: z.array(object({ name: text, peerUrls: texts })),
   }).optional(),
-  lastBackup: object({ at: time, revision: counter, clusterId: text.optional() }).optional(),
+  lastBackup: object({ at: time, revision: counter, clusterId: text.optional(), bytes: counter.optional() }).optional(),
   usage: object({
     total: object(amounts),
     isWhole: flag,

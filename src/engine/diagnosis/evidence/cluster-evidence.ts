@@ -52,13 +52,19 @@ export interface ClusterEvidence {
   readonly usage?: UsageEvidence | undefined;
   readonly statefulSet?: StatefulSetEvidence | undefined;
   /** The newest one that the operator's records have of members that were found. */
-  readonly lastBackup?:
-    | { readonly at: number; readonly revision: number; readonly clusterId?: string | undefined }
-    | undefined;
+  readonly lastBackup?: BackupEvidence | undefined;
   /** The names of keys are not the real ones, so no command may contain one. */
   readonly areKeysMasked?: boolean | undefined;
   /** It is sought only for members on machines that have no backup of their own, and serve no key. */
   readonly namesakeBackup?: NamesakeBackup | undefined;
+}
+
+export interface BackupEvidence {
+  readonly at: number;
+  readonly revision: number;
+  readonly clusterId?: string | undefined;
+  /** The size of its snapshot. */
+  readonly bytes?: number | undefined;
 }
 
 export interface RefusalEvidence {
@@ -68,6 +74,8 @@ export interface RefusalEvidence {
   readonly message: string;
   /** What removes the obstacle, as a clause. */
   readonly next: string;
+  /** The plan has supposed that the hosts which were not reached are gone. Other repairs may still work. */
+  readonly isIfGone?: true | undefined;
 }
 
 /** What creates the members' pods. */

@@ -1,7 +1,7 @@
 /** The triage's choice as advice, for an operator who has quorate's repairs. Judges call it, and choose none. Pure. */
 import { failureCodes } from "../../../adapters/etcd/cluster.js";
 import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
+import type { Remedy, RemedyOf } from "../../../base/errors/remedy.js";
 import { isSuccessorOf } from "../../../cluster-file/replaced-member.js";
 import { hasRepairs } from "../evidence/access.js";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
@@ -24,6 +24,15 @@ export function advisedRepair(evidence: ClusterEvidence): Remedy[] {
   if (choice.kind === "restore") return [{ kind: "restore" }, ...fromRemains(evidence)];
   if (choice.kind === "ask" && choice.question === "hosts") return askAboutHosts(choice.members, evidence);
   return [{ kind: "recover", ...(choice.kind === "remove" && { gone: choice.members }) }];
+}
+
+/** The repair of members that were found, which is advised once the operator says that hosts are gone. */
+export function adviceIfGone(evidence: ClusterEvidence): RemedyOf<"recover" | "restore"> | undefined {
+  const isAsked =
+    evidence.access.canRepair === true && evidence.unfinished === undefined && triageOf(evidence).kind === "ask";
+  return (isAsked ? advisedRepair(evidence) : [])
+    .filter((remedy) => remedy.kind === "recover" || remedy.kind === "restore")
+    .find(({ gone }) => gone !== undefined);
 }
 
 /** `rebuild` replaces data that is wrong. `recover` also takes a member that is emptied, removed or a learner. */
@@ -87,7 +96,11 @@ export function nameEveryHost(unreached: readonly string[]): Remedy {
 
 /** A judge knows only its own member. A start does not help one that the triage gives other data, or cannot reach. */
 export function withTriage(remedies: readonly Remedy[], evidence: ClusterEvidence): readonly Remedy[] {
-  const [first] = remedies;
+  const [first, ...later] = remedies;
+  if (first?.kind === "raise-memory") {
+    const then = withTriage(later, evidence);
+    return then === later ? remedies : [first, ...then];
+  }
   if (first?.kind !== "start" || !hasRepairs(evidence.access)) return remedies;
   const choice = triageOf(evidence);
   const areNamed = "members" in choice && first.members.some((name) => choice.members.includes(name));
@@ -97,7 +110,7 @@ export function withTriage(remedies: readonly Remedy[], evidence: ClusterEvidenc
     (areNamed && (choice.kind === "rebuild" || (choice.kind === "ask" && isOfFound)));
   if (!isUseless || !hasServed(evidence)) return remedies;
   // Where it is unknown whether the member runs, the judge's steps for one that does are still needed.
-  return [...advisedRepair(evidence), ...(first.if === undefined ? [] : remedies.slice(1))];
+  return [...advisedRepair(evidence), ...(first.if === undefined ? [] : later)];
 }
 
 /** A cluster that has never served has lost nothing. */
