@@ -8,6 +8,7 @@ import { wreckIn } from "../../members/wreck-in-evidence.js";
 import { eventsOf } from "../log-events.js";
 import { asFound, installedOf, lacksData, namesIn, silentMembers, type Sighting } from "../of-observed.js";
 import { findingsOf, type Ending } from "./ending.js";
+import { wasKilledForMemory } from "./out-of-memory.js";
 import { replaceData, unlessUnmounted } from "./replace-data.js";
 import { lastingEnd } from "./runs.js";
 import { hasRepairs } from "../../evidence/access.js";
@@ -62,8 +63,10 @@ export const dataMissing: Ending = {
 export const hasLostData = (member: MemberEvidence): boolean =>
   installedOf(member)?.isMarked === true && lacksData(member);
 
-/** However it has ended, it cannot be started as it is. */
-const afterAStop = { leadsTo: ["stopped-by-signal", "out-of-memory"] };
+/** It cannot be started as it is, so a guess at why it has ended is left out. An OOM kill would also hit its successor. */
+const afterAStop = (emptied: readonly MemberEvidence[]): Pick<Judge, "leadsTo"> => ({
+  leadsTo: ["stopped-by-signal", ...(emptied.some(wasKilledForMemory) ? [] : ["out-of-memory"])],
+});
 
 export const dataMissingJudge: Judge = {
   id: dataMissing.id,
@@ -74,7 +77,7 @@ export const dataMissingJudge: Judge = {
     const emptied = silentMembers(evidence).filter(hasLostData);
     const others = evidence.members.filter(({ name }) => !namesIn(emptied).includes(name));
     return [
-      ...(emptied.length === 0 ? [] : [asFound(afterAStop, ofMarkers(evidence, emptied), evidence)]),
+      ...(emptied.length === 0 ? [] : [asFound(afterAStop(emptied), ofMarkers(evidence, emptied), evidence)]),
       ...others.flatMap((member) => findingsOf(dataMissing, evidence, member)),
     ];
   },

@@ -62,6 +62,8 @@ function reasonOf({ name, host }: MemberEvidence, start: Remedy): Reason {
   };
 }
 
+export const wasKilledForMemory = (member: MemberEvidence): boolean => killOnHost(member) !== undefined;
+
 function onHost(evidence: ClusterEvidence, member: MemberEvidence): Found[] {
   const kill = killOnHost(member);
   if (kill === undefined) return [];
