@@ -3,13 +3,14 @@ import { catalogue } from "../base/errors/catalogue.js";
 import { QuorateError, type ErrorCode } from "../base/errors/errors.js";
 import type { Instructions, Remedy, Topic } from "../base/errors/remedy.js";
 import { hasClusterFile, specBehind, type Connection } from "../cluster-file/connection.js";
+import type { MachineMember } from "../cluster-file/machines.js";
 import type { ContainerPlace, WorkloadMember } from "../cluster-file/workload.js";
 import { platformAt } from "./every-platform.js";
 import { instructionsFor } from "./instructions.js";
 import { keeps, type Platform } from "./platform.js";
 import type { Origin, Site, SiteMember } from "./site.js";
 
-/** Only members in containers are known. For all others, remedies keep the names that they are given. */
+/** Only members that were found are known. For all others, remedies keep the names that they are given. */
 export const siteOfCluster = (cluster: Connection): Site => ({
   platform: cluster.platform,
   access: hasClusterFile(cluster) ? "cluster-file" : "connection",
@@ -18,7 +19,7 @@ export const siteOfCluster = (cluster: Connection): Site => ({
   quorateWords: cluster.words ?? [],
   kubectlWords: kubectlWordsOfFile(cluster),
   sudo: cluster.sudo,
-  members: cluster.workload?.members.map(inContainer) ?? [],
+  members: cluster.workload?.members.map(inContainer) ?? cluster.machines?.members.map(onMachine) ?? [],
   issuer: issuerOf(cluster),
 });
 
@@ -37,6 +38,8 @@ const inContainer = ({ name, place, settings, peer, storage }: WorkloadMember): 
   settings,
   origin: originAt(place),
 });
+
+const onMachine = ({ name, unit }: MachineMember): SiteMember => ({ name, etcdName: name, origin: { unit } });
 
 /** Advice names containers and pods by it. */
 export function originAt(place: ContainerPlace): Origin {
