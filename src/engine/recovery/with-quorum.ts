@@ -53,8 +53,8 @@ function caseOf(choice: Triage, situation: Situation, survivors: readonly Surviv
   }
   if (choice.kind === "rebuild") return rebuilding(situation, survivors, choice.members);
   if (choice.kind === "start") return stoppedMembers(situation, choice.members);
-  const hasSuccessor = (name: string): boolean => spec.members.some((one) => isSuccessorOf(one.name, name));
-  const succeeded = choice.kind === "ask" && wasFound(spec) ? choice.members.filter(hasSuccessor) : [];
+  const isSuccessorFound = (name: string): boolean => spec.members.some((one) => isSuccessorOf(one.name, name));
+  const succeeded = choice.kind === "ask" && wasFound(spec) ? choice.members.filter(isSuccessorFound) : [];
   if (succeeded.length === 0) return undamaged(situation);
   return unclear(found, {
     code: "E_MAY_SERVE",

@@ -1,9 +1,10 @@
 /** A restore without a cluster file makes a cluster of the members that were found, once the others are gone. */
-import { ifEtcdFails, type Cluster } from "../../adapters/etcd/cluster.js";
+import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { MemberAddresses } from "../../cluster-file/machines.js";
 import { hasSuccessor } from "../../cluster-file/replaced-member.js";
 import { wasFound } from "../../cluster-file/target.js";
+import { endpointAfter, saysNoLeader } from "../../engine/observe/failed-request.js";
 import { healthDeadline } from "../../engine/observe/health.js";
 import { withoutMembersAt } from "../change/without-members.js";
 import type { Context } from "../context.js";
@@ -36,11 +37,18 @@ async function demandNoAnswer({ name, clientUrl, peerUrl }: MemberAddresses, clu
     cluster
       .member(clientUrl)
       .status(healthDeadline)
-      .then(() => true, ifEtcdFails(false)),
+      .then(() => true, isAnswer),
     cluster.peerServes(peerUrl, healthDeadline),
   ]);
   if (answers.includes(true))
     throw new QuorateError("E_OLD_MEMBER", `${name} is not gone: it answers, and quorate cannot stop it`, {
       next: "stop its etcd for good, and run the same command again",
     });
+}
+
+/** A member that refuses quorate's credentials, or cannot check them without a leader, still runs. */
+function isAnswer(error: unknown): boolean {
+  if (!(error instanceof EtcdError)) throw error;
+  const endpoint = endpointAfter(error);
+  return endpoint.state === "denied" || saysNoLeader(endpoint);
 }

@@ -34,6 +34,8 @@ const authenticate = methodOf(AuthDefinition, AuthDefinition.methods.authenticat
 /** For one attempt, which all waiting calls share. Each of them has its own deadline. */
 const attemptMs = 10_000;
 const pauseMs = 100;
+/** A member without a leader says so at once. If a later attempt has hung for this long, that answer is outdated. */
+const freshMs = 2_000;
 
 export class Tokens {
   readonly #connection: Connection;
@@ -64,6 +66,7 @@ export class Tokens {
   async obtain(deadline: number, signal?: AbortSignal): Promise<Ticket> {
     const end = now() + deadline;
     let last: EtcdError | undefined;
+    let lastAt = 0;
     while (now() < end) {
       if (signal?.aborted === true)
         throw new EtcdError("status", "the call was cancelled", grpcStatus.CANCELLED, signal.reason, false);
@@ -72,10 +75,11 @@ export class Tokens {
       if (!(answer instanceof EtcdError)) return answer;
       if (!isPassing(answer)) throw new EtcdError(answer.kind, answer.message, answer.status, answer.cause, false);
       last = answer;
+      lastAt = now();
       await pause(pauseMs);
     }
     const reason = last?.message ?? `no answer within ${Math.round(deadline)} ms`;
-    const isLeaderless = last !== undefined && etcdErrorName(last) === "NoLeader";
+    const isLeaderless = last !== undefined && etcdErrorName(last) === "NoLeader" && now() - lastAt < freshMs;
     const message = `${this.#connection.address.url}: the login was not completed: ${reason}`;
     throw notSent("deadline", message, Object.assign(coded(failureCodes.loginStalled), { isLeaderless }));
   }
