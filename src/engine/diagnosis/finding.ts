@@ -48,6 +48,8 @@ export interface Judge {
   readonly remedy: string;
   /** It says only that members fail. So doctor leaves it out where another finding says why they do. */
   readonly isGeneral?: true;
+  /** A general finding that stays beside causes which are only possible, since its steps may be the ones that help. */
+  readonly outranksGuesses?: true;
   /** It does not say why at all, so for doctor the cause is not known. */
   readonly isOnlySign?: true;
   /** It only guesses, so it gives way to every other fault that lasts. */

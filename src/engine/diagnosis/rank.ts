@@ -37,9 +37,10 @@ export function withoutGeneral(findings: readonly Finding[], judges: readonly Ju
     ({ id, isPast, impact }) => isPast !== true && impact !== "note" && judgeOf(id, judges)?.isLastResort !== true,
   );
   return findings.filter((finding) => {
-    const { isGeneral, isOnlySign, isLastResort } = judgeOf(finding.id, judges) ?? {};
+    const { isGeneral, isOnlySign, isLastResort, outranksGuesses } = judgeOf(finding.id, judges) ?? {};
     if (isLastResort === true) return !hasBetter && !findings.some(({ isPast }) => isPast === true);
-    return isOnlySign !== true && !(isGeneral === true && isCovered(finding, findings, saysWhy));
+    const causes = outranksGuesses === true ? findings.filter(({ certainty }) => certainty !== "possible") : findings;
+    return isOnlySign !== true && !(isGeneral === true && isCovered(finding, causes, saysWhy));
   });
 }
 

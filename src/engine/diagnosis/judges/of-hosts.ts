@@ -122,6 +122,7 @@ const hostUnreachable = judgeBySight({
   cause: "neither the member nor its host answers",
   remedy: "bring the host back, or replace it",
   isGeneral: true,
+  outranksGuesses: true,
   sight: (evidence) =>
     unreachedAmongFound(evidence) ??
     silentMembers(evidence).flatMap((member) => {
@@ -141,16 +142,27 @@ function unreachedAmongFound(evidence: ClusterEvidence): Sighting[] | undefined 
   const isExamined = evidence.access.canRepair === true && evidence.members.some(({ host }) => host !== undefined);
   const choice = isExamined ? triageOf(evidence) : undefined;
   if (choice?.kind !== "ask") return undefined;
-  const silent = silentMembers(evidence).filter(
+  const missed = [...silentMembers(evidence), ...missedByPeers(evidence)].filter(
     ({ name, api, compared }) =>
       choice.members.includes(name) && api.kind !== "tls" && compared?.hasOwnCluster !== true,
   );
-  const members = namesIn(silent);
+  const members = namesIn(missed);
   const [verb, hosts] = members.length === 1 ? ["does", "its host"] : ["do", "their hosts"];
-  const what = `${namesText(members)} ${verb} not serve, and quorate does not reach ${hosts}`;
+  const fault = missed.every(isSilent) ? "serve" : "answer";
+  const what = `${namesText(members)} ${verb} not ${fault}, and quorate does not reach ${hosts}`;
   return members.length === 0
     ? undefined
-    : [{ members, what, evidence: firstWhy(silent), remedies: advisedRepair(evidence) }];
+    : [{ members, what, evidence: firstWhy(missed), remedies: advisedRepair(evidence) }];
+}
+
+/** No endpoint leads to these members, and the members that answer have no connection to them either. */
+function missedByPeers({ members }: ClusterEvidence): ReturnType<typeof silentMembers> {
+  const reports = members.flatMap(({ api }) => (api?.state === "serving" && api.connectedTo ? [api.connectedTo] : []));
+  return members.flatMap(({ api, ...member }) => {
+    const { id } = member;
+    const isMissed = id !== undefined && reports.length > 0 && reports.every((peers) => !peers.includes(id));
+    return api?.state === "unseen" && isMissed ? [{ ...member, api }] : [];
+  });
 }
 
 const isOutOfReach = ({ api, installation }: MemberEvidence): boolean =>
