@@ -9,6 +9,7 @@ import { examineCluster } from "../../src/use-cases/doctor/examine-cluster.js";
 import { attempt } from "../fake/attempt.js";
 import { FakeWorld } from "../fake/fake-world.js";
 import { sampleSpec } from "../fake/sample-spec.js";
+import { everyLook } from "./recorded-evidence.js";
 import { healthy } from "./sample-evidence.js";
 
 /** @param answersOf replace those of the member of that name. The keys are read from b, the first follower. */
@@ -92,4 +93,22 @@ it("doctor --fix does not say healthy after a repair whose keys could not be rea
     state: "not-known",
     unexplained: ["b: its keys could not be read after the repair"],
   });
+});
+
+it("still names an OOM kill when the member's data is missing too, and advises no start", () => {
+  const { evidence } = everyLook().find(({ name }) => /kernel.has.killed/.test(name))!;
+  const lists = { addresses: [], proxies: [], certificates: [] };
+  const installation = {
+    state: "failed",
+    isStopped: true,
+    listensForPeers: false,
+    isMarked: true,
+    lacksLog: false,
+    ...lists,
+  } as const;
+  const emptied = { installation, data: { path: "/var/lib/etcd", content: "empty" } } as const;
+  const members = evidence.members.map((member) => (member.name === "etcd-1" ? { ...member, ...emptied } : member));
+  const { findings } = diagnose({ ...evidence, login: { isOfFile: true }, members });
+  expect(findings.map(({ id }) => id)).toEqual(["out-of-memory", "data-missing"]);
+  expect(findings[0]?.commands).toEqual([["quorate", "recover"]]);
 });
