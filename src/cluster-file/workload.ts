@@ -43,6 +43,8 @@ export interface WorkloadMember {
   readonly hasAllSettings: boolean;
   /** Those of `settings` that a variable or a configuration file gives. */
   readonly settingSources?: Readonly<Record<string, SettingSource>> | undefined;
+  /** Reads a file by its path in the container. In a pod, only those of Secrets and ConfigMaps can be read. */
+  readonly readFile?: ((path: string) => Promise<string | undefined>) | undefined;
   readonly client: ContainerListener;
   readonly peer: ContainerListener;
   /** undefined unless all its data is on volumes that a helper can share. */

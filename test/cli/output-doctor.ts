@@ -19,6 +19,7 @@ const findings = z.array(
     ...instructions,
     loses: text.optional().describe("What the remedies give up, or that this is not known."),
     prevent: text.optional(),
+    breaksRestart: z.boolean().optional(),
     restoreIsUseless: z.literal(true).optional(),
     isPast: z.boolean().optional(),
     since: time.optional(),

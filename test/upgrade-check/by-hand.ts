@@ -1,6 +1,6 @@
 /** A cluster of plain processes, whose owner edits its settings and upgrades it without quorate. */
 import { spawn } from "node:child_process";
-import { closeSync, cpSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, cpSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
@@ -17,6 +17,8 @@ export interface Start {
   readonly size?: number;
   readonly flags?: Settings;
   readonly variables?: Settings;
+  /** Changes the members before their first start. */
+  prepare?(cluster: HandCluster): void;
 }
 
 export class HandMember {
@@ -33,6 +35,10 @@ export class HandMember {
 
   get url() {
     return this.flags["listen-client-urls"] ?? "";
+  }
+
+  get httpUrl() {
+    return this.flags["listen-client-http-urls"] ?? this.url;
   }
 
   get data() {
@@ -56,10 +62,16 @@ export class HandMember {
     await this.#ended;
   }
 
-  /** @returns false when it has exited. /health would be a request of the v2 API. */
+  /** @returns false when it has exited, or TLS keeps it from its peers. /health would be a request of the v2 API. */
   async serves() {
-    await until(async () => this.pid === undefined || (await httpStatus(`${this.url}/version`, undefined)) === 200);
-    return this.pid !== undefined;
+    const hasFailed = () => this.pid === undefined || this.isShutOut();
+    await until(async () => hasFailed() || (await httpStatus(`${this.httpUrl}/version`, undefined)) === 200);
+    return !hasFailed();
+  }
+
+  private isShutOut() {
+    const log = readFileSync(join(this.folder, `${this.name}.log`), "utf8");
+    return log.includes("failed to publish local member") && log.split("rejected connection").length > 20;
   }
 
   log() {
@@ -80,6 +92,7 @@ export class HandCluster {
       rmSync(cluster.folder, { recursive: true, force: true });
     });
     for (let count = 0; count < (start.size ?? 1); count += 1) await cluster.newMember();
+    start.prepare?.(cluster);
     for (const member of cluster.members) member.flags["initial-cluster"] = cluster.initialCluster();
     await cluster.startAll();
     return cluster;
@@ -90,7 +103,7 @@ export class HandCluster {
   }
 
   initialCluster() {
-    return this.members.map(({ name, flags }) => `${name}=${flags["listen-peer-urls"]}`).join(",");
+    return this.members.map(({ name, flags }) => `${name}=${flags["initial-advertise-peer-urls"]}`).join(",");
   }
 
   async newMember() {
@@ -157,7 +170,7 @@ export class HandCluster {
 
   async v2(method: string, path: string, body?: string) {
     const type = path.startsWith("auth") ? "application/json" : "application/x-www-form-urlencoded";
-    const answer = await fetch(`${this.first.url}/v2/${path}`, { method, body, headers: { "content-type": type } });
+    const answer = await fetch(`${this.first.httpUrl}/v2/${path}`, { method, body, headers: { "content-type": type } });
     if (!answer.ok) throw new Error(await answer.text());
   }
 
@@ -204,4 +217,12 @@ export class HandCluster {
     await this.startAll();
     return failure;
   }
+}
+
+/** Changes the value "as-written" in the database of a member that runs. */
+export async function alterValue(path: string) {
+  await until(() => readFileSync(path).includes("as-written"));
+  const descriptor = openSync(path, "r+");
+  for (const { index } of readFileSync(path, "latin1").matchAll(/as-written/g)) writeSync(descriptor, "is", index);
+  closeSync(descriptor);
 }

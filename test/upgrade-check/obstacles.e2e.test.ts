@@ -2,6 +2,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { freePorts } from "../support/free-ports.js";
 import { needProgram } from "../support/programs.js";
 import { HandCluster, type Start } from "./by-hand.js";
 import { check, follow, restartWith } from "./operator.js";
@@ -186,4 +187,13 @@ test("the trial finds what no rule knows: both spellings of a setting, of which 
   expect([code, found.map(({ id }) => id)], stdout).toEqual([3, ["trial-failed"]]);
   expect(found[0]?.what).toContain("cannot set --experimental-corrupt-check-time and --corrupt-check-time");
   expect(await cluster.upgrade("3.6.16")).toContain("cannot set");
+});
+
+test("the steps for a v2 key use the port for HTTP, where that is not the client port", async () => {
+  const [port] = await freePorts(1);
+  const flags = { "enable-v2": "true", "listen-client-http-urls": `http://127.0.0.1:${port}` };
+  const cluster = await HandCluster.start({ ...from35, flags });
+  await cluster.v2("PUT", "keys/old", "value=1");
+  await follow(cluster, await check(cluster, from35.to));
+  expect(await cluster.upgrade(from35.to)).toBeUndefined();
 });

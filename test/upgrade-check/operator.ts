@@ -8,9 +8,14 @@ import { project } from "../lab/folders.js";
 import { etcdFolder } from "../support/etcd-binaries.js";
 import type { HandCluster } from "./by-hand.js";
 
-/** @param version of the only etcd on PATH */
-export function quorate({ folder }: Pick<HandCluster, "folder">, version: string, ...args: string[]) {
-  const env = { PATH: `${etcdFolder(version)}:/usr/bin:/bin`, HOME: folder, TMPDIR: folder, QUORATE_FIND: "on" };
+/** @param version the new one. It and the members' own are on PATH. */
+export function quorate({ folder, first }: HandCluster, version: string, ...args: string[]) {
+  const env = {
+    PATH: `${etcdFolder(version)}:${etcdFolder(first.version)}:/usr/bin:/bin`,
+    HOME: folder,
+    TMPDIR: folder,
+    QUORATE_FIND: "on",
+  };
   const argv = [process.execPath, join(project, "dist/cli/main.js"), "upgrade", "--check", ...args];
   return execute(argv, { cwd: folder, env });
 }

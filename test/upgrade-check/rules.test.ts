@@ -109,3 +109,43 @@ test("the default is the next minor version, and a downgrade or a word is refuse
   expect(() => targetAfter("3.7.3", undefined)).toThrow("no newer minor version");
   expect(() => askedVersion("latest")).toThrow("--to names no version");
 });
+
+const fault = { member: "etcd-0", flag: "peer-cert-file", path: "/p.crt", reason: "is odd", mend: "replace" } as const;
+const connected = { kind: "connected", versions: ["3.5.35", "3.6.16"] } as const;
+const leftOut = { kind: "left-out", reason: "no namespace" } as const;
+
+test.each([
+  ["real peers overrule a rule", { faults: [fault], peerTrial: connected }, "ready", []],
+  [
+    "real peers say nothing about clients",
+    { faults: [{ ...fault, flag: "cert-file" }], peerTrial: connected },
+    "blocked",
+    [],
+  ],
+  ["without a namespace, a rule blocks", { faults: [fault], peerTrial: leftOut }, "blocked", []],
+  ["without a namespace, the check says so", { peerTrial: leftOut }, "ready", ["certificates-untried"]],
+  [
+    "so it does without the old version",
+    { peerTrial: { ...connected, versions: ["3.6.16"] } },
+    "ready",
+    ["certificates-untried"],
+  ],
+  [
+    "a certificate that was not read is not ready",
+    { unread: [{ member: "etcd-0", paths: ["/p.crt"] }] },
+    "not-fully-checked",
+    [],
+  ],
+])("%s", (_, seen, verdict, warnings) => {
+  const check = judge({}, { certificates: { faults: [], unread: [], ...seen } });
+  expect([check.verdict, check.warnings.map(({ id }) => id)]).toEqual([verdict, warnings]);
+});
+
+test.each([
+  ["true", "blocked"],
+  ["false", "ready"],
+])("an ignored variable for TLS with the value %s: %s", (value, verdict) => {
+  const ignored = settings({ "experimental-peer-skip-client-san-verification": value }, "environment");
+  const to = { asked: "3.7", to: "3.7.3", program: { version: "3.7.3" } };
+  expect(judge({ version: "3.6.16", settings: ignored }, to).verdict).toBe(verdict);
+});

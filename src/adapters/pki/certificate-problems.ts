@@ -31,14 +31,17 @@ const weakSignatures = {
   "06092a864886f70d010104": "md5WithRSA",
 };
 
-/** Weak keys and signatures. The signature of a root certificate is not checked, since nothing relies on it. */
+/** The signature of a root certificate is not checked, since nothing relies on it. */
+export function weakSignaturesOf({ subject, issuer, raw }: X509Certificate): string[] {
+  if (subject === issuer) return [];
+  return Object.entries(weakSignatures).flatMap(([id, name]) => (raw.includes(Buffer.from(id, "hex")) ? [name] : []));
+}
+
 function weaknesses(certificate: X509Certificate): Fault[] {
   const key = certificate.publicKey;
-  const isRoot = certificate.subject === certificate.issuer;
-  const signatures = Object.entries(weakSignatures).filter(([id]) => certificate.raw.includes(Buffer.from(id, "hex")));
   return [
     ...(isWeak(key) ? [`its key is ${describeKey(key)}, less than 2048 bits`] : []),
-    ...(isRoot ? [] : signatures.map(([, name]) => `it is signed with ${name}`)),
+    ...weakSignaturesOf(certificate).map((name) => `it is signed with ${name}`),
   ].map((reason) => ({ code: "E_CERT_WEAK", reason: `is too weak: ${reason}` }));
 }
 

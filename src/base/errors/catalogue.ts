@@ -88,6 +88,7 @@ export const catalogue = define({
   E_V2_CONTENT: { title: "etcd 3.6 would not start on a member's data", next: "remove the keys of the v2 API, or set `v2-deprecation: write-only-skip-check`, and run the same command again" },
   E_WAY_BACK: { title: "how long a downgrade stays possible", next: "check the cluster before the last member is upgraded" },
   E_VERSION_REPLACED: { title: "members run an etcd that quorate did not install", next: "write the desired version into the cluster file" },
+  E_RESTART_UNSAFE: { title: "the cluster would not survive the restarts of an upgrade", next: "mend what is named, and run the same command again" },
   E_HOPS: { title: "no safe upgrade path between the two etcd versions", ...step(byHand`see ${quorate("advise")}, and choose a version that can be reached`) },
   E_TOO_FEW_HOSTS: { title: "too few hosts can be reached to form a quorum", next: "bring the named hosts back and run the same command again" },
   E_TRUST_REPLACED: { title: "a running member trusts another CA", ...step(byHand`import the state file of the operator who created the cluster with ${withBlank(quorate("state", "import"))}, or restore the directory .quorate beside the cluster file; if both are lost, run ${quorate("state", "rebuild")}`) },

@@ -16,6 +16,8 @@ export interface Finding extends Omit<Cause, keyof Instructions>, Instructions {
   readonly certainty: "certain" | "likely" | "possible";
   /** How to tell this cause from the others that fit. Every finding that is only possible has one. */
   readonly test?: string | undefined;
+  /** A risk that becomes an outage when members are restarted. */
+  readonly breaksRestart?: boolean | undefined;
   /** The evidence shows that it is over. */
   readonly isPast?: boolean | undefined;
   /** Its first and last sign, in milliseconds since the epoch. */

@@ -2,6 +2,8 @@
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { Instructions, Remedy } from "../../base/errors/remedy.js";
 import type { StoredDatabase, StoredLog, TrialOutcome } from "../../data/upgrade/member-data.js";
+import type { SeenCertificates } from "../../data/upgrade/member-tls.js";
+import type { Diagnosis } from "../diagnosis/diagnosis.js";
 import type { Flag, Source } from "../observe/flags.js";
 
 export interface Setting extends Pick<Flag, "isMistyped"> {
@@ -68,7 +70,14 @@ export interface SeenUpgrade {
   readonly listed: readonly ListedMember[] | undefined;
   /** Why not, where one was asked. */
   readonly silence?: string | undefined;
+  /** The value of `--here`, where the cluster is that of a member of this machine. */
+  readonly here?: string | undefined;
   readonly members: readonly SeenMember[];
+  readonly certificates?: SeenCertificates | undefined;
+  /** doctor's answer, with the settings of the members' next start. */
+  readonly diagnosis?: Diagnosis | undefined;
+  /** The versions in the sources of a cluster file. They are read only where a patch must come first. */
+  readonly offered?: readonly string[] | undefined;
   /** Hazards that the cluster file accepts. */
   readonly accepted: readonly string[];
   /** How curl reaches the v2 API of a member from this machine. */

@@ -1,6 +1,7 @@
 /** What the new version makes of a member's settings, by the table with which quorate translates its own. */
 import { namesText } from "../../base/errors/advice.js";
 import { compareVersions, lineOf } from "../../base/versions/versions.js";
+import { settingValue } from "../../cluster-file/flags/kinds.js";
 import { everyFlag, flagsOf } from "../../cluster-file/flags/lines.js";
 import { settingsFor } from "../../cluster-file/flags/translate.js";
 import { trialFlags } from "../../cluster-file/flags/trial-flags.js";
@@ -9,8 +10,13 @@ import { changeSettings, settingText, type Change } from "./change-settings.js";
 import type { Draft, MemberSettings, SeenMember, SeenUpgrade, Setting } from "./check.js";
 import { namesOf, versionOf } from "./target.js";
 
-/** ignored: etcd starts without it, and so behaves differently. idle: it has no effect in the new version either. */
-type Fate = "kept" | "translated" | "refused" | "ignored" | "idle" | "unknown";
+/**
+ * ignored: etcd starts without it, and so behaves differently. unsafely-ignored: that decides who may connect.
+ * idle: it has no effect in the new version either.
+ */
+type Fate = "kept" | "translated" | "refused" | "ignored" | "unsafely-ignored" | "idle" | "unknown";
+
+const ofSecurity = /(^|-)(tls|cert|san|ca|crl|cipher|auth|bcrypt|cors|whitelist)(-|$)/;
 
 /** Flags of etcd 2 that every version accepts and ignores (server/etcdmain/config.go). */
 const leftovers = /^(cluster-[a-z-]+|config|force|max-(result-buffer|retry-attempts)|retry-interval|snapshot|vv?)$/;
@@ -26,7 +32,8 @@ function fateOf(name: string, { value, source, isMistyped }: Setting, to: string
   }
   // etcd only warns of a variable that it does not know, and skips such a line of its configuration file.
   if (source === "command line") return "refused";
-  return flags.length + problems.length > 0 ? "ignored" : "idle";
+  if (flags.length + problems.length === 0) return "idle";
+  return ofSecurity.test(name) && settingValue(name, value) !== "false" ? "unsafely-ignored" : "ignored";
 }
 
 const withFate = (settings: MemberSettings | undefined, to: string, fate: Fate): [string, Setting][] =>
@@ -47,6 +54,7 @@ export function flagsToTry(settings: MemberSettings | undefined, to: string): st
 
 export const settingFindings = (seen: SeenUpgrade): Draft[] => [
   ...findingsOf(seen, "refused"),
+  ...findingsOf(seen, "unsafely-ignored"),
   ...findingsOf(seen, "ignored"),
 ];
 
@@ -59,17 +67,29 @@ function affected(member: SeenMember, to: string, fate: Fate): [string, Setting]
   });
 }
 
-function findingsOf({ members, to }: SeenUpgrade, fate: "refused" | "ignored"): Draft[] {
+const reports = {
+  refused: { kind: "obstacle", id: "setting-refused", verb: "does not start with", effect: "" },
+  "unsafely-ignored": {
+    kind: "obstacle",
+    id: "setting-ignored",
+    verb: "ignores",
+    effect: ", which decides who may connect",
+  },
+  ignored: { kind: "warning", id: "setting-ignored", verb: "ignores", effect: "" },
+} as const;
+
+function findingsOf({ members, to }: SeenUpgrade, fate: keyof typeof reports): Draft[] {
+  const { kind, id, verb, effect } = reports[fate];
   const byText = new Map<string, SeenMember[]>();
   for (const member of members) {
     const texts = affected(member, to, fate).map(([name, setting]) => writtenText(name, setting));
     if (texts.length > 0) byText.set(namesText(texts), [...(byText.get(namesText(texts)) ?? []), member]);
   }
   return [...byText].map(([text, having]) => ({
-    kind: fate === "refused" ? "obstacle" : "warning",
-    id: `setting-${fate}`,
+    kind,
+    id,
     members: namesOf(having),
-    what: `etcd ${lineOf(to)} ${fate === "refused" ? "does not start with" : "ignores"} ${text}`,
+    what: `etcd ${lineOf(to)} ${verb} ${text}${effect}`,
     remedies: changeSettings(having, (member) => changeFor(member, affected(member, to, fate), to)),
   }));
 }

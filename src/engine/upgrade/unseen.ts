@@ -2,6 +2,7 @@
 import { byHand, namesText, quorate } from "../../base/errors/advice.js";
 import { newestKnownLine } from "../../base/versions/known-versions.js";
 import { isExactVersion, minorsApart } from "../../base/versions/versions.js";
+import { userFlags } from "../diagnosis/evidence/access.js";
 import type { Draft, Lack, SeenMember, SeenUpgrade } from "./check.js";
 
 const atItsPlace = [
@@ -20,10 +21,12 @@ export function unseenFindings(seen: SeenUpgrade): Draft[] {
   return [...ofCluster(seen).map((unseen): Draft => ({ ...unseen, kind: "unseen", members: [] })), ...byText.values()];
 }
 
-function ofCluster({ listed, silence, program, asked, to }: SeenUpgrade): Unseen[] {
+function ofCluster({ listed, silence, here, program, asked, to }: SeenUpgrade): Unseen[] {
   const all: Unseen[] = [];
   if (listed === undefined && silence !== undefined) {
-    const remedies = [byHand`if it needs a login, give one with --user; otherwise see ${quorate("doctor")}`];
+    const remedies = [
+      byHand`if it needs a login, give one with ${userFlags(here)}; otherwise see ${quorate("doctor")}`,
+    ];
     all.push({ id: "cluster", what: `the running cluster: ${silence}`, remedies });
   } else if (listed === undefined)
     all.push({

@@ -3,7 +3,7 @@ import { byHand, etcdctl, quorate, unlessKept, withFile, withoutFile } from "../
 import type { Remedy } from "../../base/errors/remedy.js";
 import { hazardNamed, hazardsOf, isNeverWritten, type Hazard } from "../../base/versions/hazards.js";
 import { lineAfter } from "../../base/versions/hops.js";
-import { lineOf, minorsApart, oldestFirst } from "../../base/versions/versions.js";
+import { compareVersions, lineOf, minorsApart, oldestFirst } from "../../base/versions/versions.js";
 import { withFreshLog } from "./change-settings.js";
 import type { Draft, SeenMember, SeenUpgrade } from "./check.js";
 import { namesOf, shownTarget, versionOf } from "./target.js";
@@ -24,6 +24,13 @@ export function versionFindings(seen: SeenUpgrade): Draft[] {
     for (const hazard of hazardsFor(member, seen.to)) byHazard.set(hazard, [...(byHazard.get(hazard) ?? []), member]);
   return [...byHazard].flatMap(([hazard, members]) => findingOf(hazard, members, seen) ?? []);
 }
+
+/** @returns the patch that the members must run before the upgrade, if this hazard is such a gate */
+const gateOf = ({ severity, running }: Hazard): string | undefined =>
+  severity === "refuse" ? running?.[0]?.below : undefined;
+
+export const needsPatchFirst = ({ members, to }: SeenUpgrade): boolean =>
+  members.some((member) => hazardsFor(member, to).some((hazard) => gateOf(hazard) !== undefined));
 
 function hazardsFor(member: SeenMember, to: string): Hazard[] {
   const known = versionOf(member);
@@ -46,8 +53,10 @@ function findingOf(hazard: Hazard, members: readonly SeenMember[], seen: SeenUpg
     remedies: [byHand`${next}`],
   };
   if (id === "old-log-entries-3.7") return withOldEntries(finding, members);
+  const hasNoAuth = members.every(({ database }) => database?.isAuthEnabled === false);
+  if (hazard.needsAuth === true && hasNoAuth) return undefined;
   if (id === "auth-across-3.5") {
-    if (members.every(({ database }) => database?.isAuthEnabled === false)) return undefined;
+    if (hasNoAuth) return undefined;
     const isEnabled = members.some(({ database }) => database?.isAuthEnabled === true);
     return { ...finding, kind: isEnabled && isBlocking ? "obstacle" : "warning", remedies: [withoutAuth] };
   }
@@ -57,17 +66,27 @@ function findingOf(hazard: Hazard, members: readonly SeenMember[], seen: SeenUpg
     const what = `etcd ${shownTarget(seen)}: ${text}`;
     return { ...finding, what, remedies: [byHand`upgrade to the newest patch of ${lineOf(seen.to)} instead`] };
   }
-  const needed = hazard.running?.[0]?.below;
-  return needed === undefined ? finding : { ...finding, members: namesOf(members), remedies: [patchFirst(needed)] };
+  const needed = gateOf(hazard);
+  return needed === undefined
+    ? finding
+    : { ...finding, members: namesOf(members), remedies: [patchFirst(needed, seen)] };
 }
 
 const withoutAuth = byHand`run ${etcdctl("auth", "disable")}, and enable it again when the last member runs 3.5`;
 
-const patchFirst = (patch: string): Remedy =>
-  unlessKept("newer version", [
-    withFile(byHand`run ${quorate("upgrade", "--to", lineOf(patch))}, which must reach ${patch} or later`),
-    withoutFile(byHand`move the members to etcd ${patch} or a later ${lineOf(patch)} first, one at a time`),
+function patchFirst(patch: string, { offered }: SeenUpgrade): Remedy {
+  const line = lineOf(patch);
+  const isOffered = offered?.some((one) => lineOf(one) === line && compareVersions(one, patch) >= 0) ?? true;
+  const upgrade = quorate("upgrade", "--to", line);
+  return unlessKept("newer version", [
+    withFile(
+      isOffered
+        ? byHand`run ${upgrade}, which must reach ${patch} or later`
+        : byHand`no source has etcd ${patch} or a later ${line}, so first name its archive as release.from in the cluster file, and check again`,
+    ),
+    withoutFile(byHand`move the members to etcd ${patch} or a later ${line} first, one at a time`),
   ]);
+}
 
 /** The table can only warn. A member's WAL shows whether it applies. */
 function withOldEntries(finding: Draft, members: readonly SeenMember[]): Draft | undefined {

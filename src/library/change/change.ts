@@ -36,6 +36,8 @@ export interface Change {
   readonly rewrite?: string;
   /** Adds to the survey what only this plan needs. */
   readonly closer?: (surveyed: Survey) => Promise<Survey>;
+  /** Finds what else refuses a plan that has steps. */
+  readonly obstaclesTo?: (surveyed: Survey, plan: Plan) => Promise<readonly Problem[]>;
   /** Applies the plan in place of `applyPlan`. */
   readonly apply?: typeof applyPlan;
   readonly afterFailure?: Applicable["afterFailure"];
@@ -81,7 +83,8 @@ export async function prepare(
   const trials = needsTrials(secured, options)
     ? await tryPlan({ surveyed: survey, plan: secured }, world, { command: context.command, stealsLock })
     : undefined;
-  const plan = withObstacles(secured, trials?.obstacles ?? []);
+  const ofJob = refused(secured) || isEmpty(secured) ? undefined : await change.obstaclesTo?.(survey, secured);
+  const plan = withObstacles(secured, [...(trials?.obstacles ?? []), ...(ofJob ?? [])]);
   let file = rewrite;
   return preparedOf({
     plan,

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { demandCurrentFile } from "../../cluster-file/replacements.js";
 import { demandNotKept } from "../../platforms/of-cluster.js";
 import { upgradeTarget, withVersion } from "../../use-cases/change/upgrade.js";
+import { obstaclesToUpgrade } from "../../use-cases/upgrade-check/own-upgrade.js";
 import type { Context } from "../context.js";
 import { changeAndCheck, type Change } from "./change.js";
 import { planningOf, type Allowances, type ChangeOptions } from "./options.js";
@@ -22,6 +23,7 @@ export async function upgrade(context: Context, options: UpgradeOptions): Promis
       spec: { ...spec, etcd: { ...spec.etcd, version } },
       world,
       planning: { ...planningOf(spec, options), versionGiven: true },
+      obstaclesTo: (survey, plan) => obstaclesToUpgrade(survey, plan, world),
       rewrite: withVersion(await readFile(spec.file, "utf8"), version),
       question: `Change cluster "${spec.name}" to etcd ${version}?`,
     };

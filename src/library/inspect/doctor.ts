@@ -88,6 +88,14 @@ export async function examineForRepair(
   return { ...(await conclude(read, context.cwd, options)), ...(healing && { healing }) };
 }
 
+/** Only the evidence, for a job that asks the judges itself. */
+export async function collectEvidence(
+  context: Context,
+  options: Pick<DoctorOptions, "sampleMs" | "signal">,
+): Promise<ClusterEvidence> {
+  return withoutSecrets((await collect(context, options)).evidence);
+}
+
 async function collect(context: Context, options: DoctorOptions): Promise<Asked> {
   const since = timeOf(options.since, Date.now());
   // A password is asked for before any deadline begins.

@@ -7,14 +7,17 @@ import { digestBytes } from "../../base/files/snapshot-digest.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { FolderFiles } from "../../data/salvage/folder-files.js";
 import type { UpgradeCheck } from "../../engine/upgrade/check.js";
+import { restartSampleMs } from "../../engine/upgrade/restart.js";
 import { askedVersion } from "../../engine/upgrade/target.js";
+import { platformKeeps } from "../../platforms/of-cluster.js";
 import { askMembers, stopped, type AskedCluster } from "../../use-cases/upgrade-check/ask-members.js";
 import { checkMembers, type Checking } from "../../use-cases/upgrade-check/check-upgrade.js";
 import type { MemberPlace, Subject } from "../../use-cases/upgrade-check/subject.js";
-import { programToTry } from "../../world/program-to-try.js";
+import { programToTry, versionsOnOffer } from "../../world/program-to-try.js";
 import { demandNotAborted } from "../change/change.js";
 import type { ClusterOptions, Context } from "../context.js";
 import { withUnpacked } from "../files/unpacked.js";
+import { collectEvidence } from "../inspect/doctor.js";
 import { inPhase, progressOf, type JobOptions } from "../job.js";
 import { withPlaces } from "./open-places.js";
 
@@ -36,12 +39,15 @@ export async function checkUpgrade(context: Context, options: CheckUpgradeOption
   const { env = process.env, sudoPassword } = context.options;
   const asked = options.to === undefined ? undefined : askedVersion(options.to);
   const directories = await directoriesOf(context.cwd, options);
+  // First, since the copies burden the members, and the judges would see that.
+  const evidence = await collectEvidence(context, { sampleMs: restartSampleMs, signal: options.signal });
+  demandNotAborted(options);
   return context.inConnection((connection, world) =>
     inTransferPhase(options, () =>
       withPlaces(connection, { sudoPassword, cluster: world.cluster, containers: world.containers }, async (places) => {
         const cluster = await askMembers(connection, world, withDirectories(places, directories));
         demandOfCluster(directories, cluster);
-        return checkMembers(cluster, checkingOf(asked, options, env, connection));
+        return checkMembers(cluster, { ...checkingOf(asked, options, env, connection), evidence });
       }),
     ),
   );
@@ -89,9 +95,11 @@ function checkingOf(
   env: NodeJS.ProcessEnv,
   connection?: Connection,
 ): Checking {
+  const spec = connection && specBehind(connection);
   return {
     asked,
-    accepted: (connection && specBehind(connection)?.etcd.accept) ?? [],
+    accepted: spec?.etcd.accept ?? [],
+    findOffers: spec && !platformKeeps(spec, "versions") ? () => versionsOnOffer(spec, env) : undefined,
     findProgram: (version) => programToTry(version, connection, env),
     onProgress: (what) => progressOf(options)?.(0, undefined, what),
     signal: options.signal,

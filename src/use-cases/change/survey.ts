@@ -143,7 +143,7 @@ export async function survey(fileSpec: Spec, world: World, goal: Goal = "running
   const before = pods !== undefined ? [version] : running.length > 0 ? running : [from ?? version];
   const upgradePath = before.every((one) => one === version)
     ? { hops: [version], blocked: undefined, pathWarnings: [] }
-    : await findUpgradePath(spec, before, statuses[0]?.revision, version, firstArch(observation), world.release);
+    : await findUpgradePath(spec, before, statuses[0]?.revision, version, firstArch(observation), world);
   const versions = [...new Set([version, ...upgradePath.hops, ...before])];
   const more = versions.some((one) => !first.includes(one)) && mayHoldReleases(spec, observation);
   const latest = more ? await observe(spec, world, versions) : observation;

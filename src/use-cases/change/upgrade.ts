@@ -9,7 +9,6 @@ import type { Spec } from "../../cluster-file/spec.js";
 import type { World } from "../../world/world.js";
 import { hazardNamed, isNeverWritten } from "../../base/versions/hazards.js";
 import type { Problem } from "../../engine/plan/plan.js";
-import type { Release } from "../../adapters/release/release.js";
 import { lineOf } from "../../base/versions/versions.js";
 
 /**
@@ -56,7 +55,7 @@ export async function findUpgradePath(
   revision: bigint | undefined,
   to: string,
   arch: string,
-  release: Release,
+  { release, cluster }: Pick<World, "release" | "cluster">,
 ): Promise<UpgradePath> {
   const { versions, unasked } = await release.offers(arch);
   const offered = [...new Set([...versions, to])];
@@ -72,17 +71,27 @@ export async function findUpgradePath(
     const message = `${unwritten.text} (${unwritten.id}; ${unwritten.source})`;
     return { hops: [to], blocked: { message, next: unwritten.next }, pathWarnings: [] };
   }
+  const hasAuthHazard = found.legs.some(({ hazards }) => hazards.some(({ needsAuth }) => needsAuth));
+  const mayHaveAuth = hasAuthHazard && !(await isAuthDisabled(spec, cluster));
   const pathWarnings = found.legs.flatMap((hop): Problem[] => {
     const way = `${hop.from} → ${hop.to}`;
     return [
-      ...hop.hazards.map(({ id, text, next, source }) =>
-        warning("E_VERSION_RISKY", `${way}: ${text} (${id}; ${source})`, next),
-      ),
+      ...hop.hazards
+        .filter(({ needsAuth }) => needsAuth !== true || mayHaveAuth)
+        .map(({ id, text, next, source }) => warning("E_VERSION_RISKY", `${way}: ${text} (${id}; ${source})`, next)),
       warning("E_WAY_BACK", `${way}: ${hop.window}`),
     ];
   });
   return { hops: found.hops.length === 0 ? [to] : found.hops, blocked: undefined, pathWarnings };
 }
+
+const deadlineMs = 5_000;
+
+/** @returns false also when no member says so */
+const isAuthDisabled = ({ members }: Spec, cluster: World["cluster"]): Promise<boolean> =>
+  Promise.any(members.map(async ({ client }) => !(await cluster.member(client.url).auth.isEnabled(deadlineMs)))).catch(
+    () => false,
+  );
 
 const warning = (code: Problem["code"], message: string, next?: string): Problem => ({
   ...{ code, member: undefined, message, severity: "warn" },

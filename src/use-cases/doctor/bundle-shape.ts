@@ -178,6 +178,7 @@ const login = optional({
   user: text,
   isToken: flag,
   isOfFile: flag,
+  here: text.optional(),
   peerAuthorities: z.array(certificate),
 });
 

@@ -1,6 +1,7 @@
 /** What a migration, its continuation or its undo would do, and what refuses it. Changes nothing. */
 import { isDeepStrictEqual } from "node:util";
 import { QuorateError } from "../../base/errors/errors.js";
+import { hazardsOf } from "../../base/versions/hazards.js";
 import { versionOfImage } from "../../base/versions/image.js";
 import { compareVersions, lineOf, oldestFirst } from "../../base/versions/versions.js";
 import { configurationFlags } from "../../engine/observe/configuration-file.js";
@@ -169,6 +170,9 @@ export async function translateSet(
       next: `migrate to an image of ${lineOf(running)}, and upgrade afterwards`,
     });
   else if (compareVersions(version, running) < 0) notes.push(`etcd ${version} is older than the present ${running}.`);
+  for (const hazard of hazardsOf({ trigger: "patch", running: [running], target: version }))
+    if (hazard.needsAuth === true && site.connection.login?.user !== undefined)
+      notes.push(`From ${running} to ${version}: ${hazard.text}. So ${hazard.next}.`);
   notes.push(...cronJobNotes(seen.set, await editor.readCronJobs(), present.image));
   notes.push("No pod adds itself to the cluster any more. One with an empty volume crash-loops until it is repaired.");
   return { ...translation, version: running };

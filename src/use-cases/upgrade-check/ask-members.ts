@@ -1,6 +1,8 @@
 /** What the members' API shows, joined with what was found where they run. Nothing is changed. */
 import type { ListedMember, Member, MemberStatus } from "../../adapters/etcd/cluster.js";
 import { lineOf } from "../../base/versions/versions.js";
+import { isLoopback } from "../../cluster-file/address.js";
+import { addressIn, isAnyAddress } from "../../cluster-file/any-address.js";
 import { specBehind, type Connection } from "../../cluster-file/connection.js";
 import { saveDatabase } from "../../data/salvage/served-database.js";
 import { accessTo } from "../../engine/diagnosis/evidence/access.js";
@@ -13,12 +15,12 @@ import type { Observation } from "../../engine/observe/observation.js";
 import { observeEndpoints } from "../../engine/observe/observe.js";
 import { observeMembers } from "../../engine/observe/observe-members.js";
 import type { LiveMember, MemberSettings, SeenUpgrade } from "../../engine/upgrade/check.js";
-import type { Site } from "../../platforms/site.js";
+import type { Site, SiteMember } from "../../platforms/site.js";
 import type { ConnectionWorld } from "../../world/world.js";
 import { settingsOf } from "../doctor/hosts/settings.js";
 import type { MemberPlace, Subject } from "./subject.js";
 
-export interface AskedCluster extends Pick<SeenUpgrade, "listed" | "silence" | "v2Access"> {
+export interface AskedCluster extends Pick<SeenUpgrade, "listed" | "silence" | "here" | "v2Access"> {
   readonly subjects: readonly Subject[];
   readonly site: Site;
 }
@@ -45,13 +47,15 @@ export async function askMembers(
   );
   const described = evidence.members.map((member): MemberEvidence => {
     const place = placeOf(member, places);
-    return { ...member, origin: place?.origin, settings: place?.settings && valuesOf(place.settings) };
+    const settings = subjects.find(({ seen }) => seen.name === member.name)?.seen.settings ?? place?.settings;
+    return { ...member, origin: place?.origin, settings: settings && valuesOf(settings) };
   });
   const site = siteOf({ ...evidence, members: described });
   const [silence] = evidence.members.flatMap(({ api }) => (api !== undefined && "why" in api ? [api.why] : []));
   return {
     listed,
     silence,
+    here: given.here,
     site,
     v2Access: v2AccessAt(site),
     subjects: listed === undefined ? places.map(stopped) : subjects,
@@ -76,10 +80,14 @@ const placeOf = ({ id, name }: MemberEvidence, places: readonly MemberPlace[]): 
   places.find((place) => place.id !== undefined && place.id === id) ??
   places.find((place) => place.id === undefined && place.name === name);
 
-const valuesOf = ({ flags }: MemberSettings): Record<string, string> =>
+export const valuesOf = ({ flags }: MemberSettings): Record<string, string> =>
   Object.fromEntries(Object.entries(flags).map(([name, { value }]) => [name, value]));
 
-export const stopped = ({ name, id, settings, data }: MemberPlace): Subject => ({ seen: { name, id, settings }, data });
+export const stopped = ({ name, id, settings, data, tls }: MemberPlace): Subject => ({
+  seen: { name, id, settings },
+  data,
+  tls,
+});
 
 async function subjectOf(
   { name, id, api }: MemberEvidence,
@@ -95,6 +103,7 @@ async function subjectOf(
   return {
     seen: { ...known, settings, version: status.version, live: await liveOf(member, status) },
     data: place?.data,
+    tls: place?.tls && { ...place.tls, settings: { ...(settings && valuesOf(settings)), ...place.tls.settings } },
     database: { bytes: Number(status.dbSize), save: (to) => saveDatabase(member, to) },
   };
 }
@@ -129,6 +138,19 @@ function v2AccessAt({ etcdctlWords: words = [], members }: Site): SeenUpgrade["v
   const flags = ["--cacert", "--cert", "--key"].flatMap((flag) =>
     words.includes(flag) ? [flag, words[words.indexOf(flag) + 1] ?? ""] : [],
   );
-  const url = words.includes("--endpoints") ? members.find((one) => one.servingUrl)?.servingUrl : undefined;
+  const url = words.includes("--endpoints") ? members.map(httpUrlOf).find((one) => one !== undefined) : undefined;
   return { url, flags: words.includes("--insecure-skip-tls-verify") ? [...flags, "--insecure"] : flags };
+}
+
+/** With `listen-client-http-urls`, the client port speaks only gRPC. */
+function httpUrlOf({ servingUrl, settings }: SiteMember): string | undefined {
+  const listeners = settings?.["listen-client-http-urls"];
+  if (servingUrl === undefined || !listeners) return servingUrl;
+  const urls = listeners.split(",").filter((url) => /^https?:/.test(url) && URL.canParse(url));
+  const isHere = isLoopback(addressIn(servingUrl).host);
+  const reached = urls.find((url) => isHere || !isLoopback(addressIn(url).host));
+  if (reached === undefined) return undefined;
+  const url = new URL(reached);
+  if (isAnyAddress(addressIn(reached).host)) url.hostname = new URL(servingUrl).hostname;
+  return url.origin;
 }

@@ -8,13 +8,18 @@ import { isExactVersion, minorsApart, oldestFirst } from "../../base/versions/ve
 import type { Program } from "../../data/salvage/throw-away.js";
 import { copyDatabaseAlone, copyMember, type MemberCopy } from "../../data/upgrade/copy-member.js";
 import type { TrialOutcome } from "../../data/upgrade/member-data.js";
+import type { Programs } from "../../data/upgrade/try-peers.js";
 import { tryVersion } from "../../data/upgrade/try-version.js";
+import { diagnose } from "../../engine/diagnosis/diagnose.js";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
 import { raftMembers } from "../../engine/recovery/raft-members.js";
 import type { Lack, SeenMember, UpgradeCheck } from "../../engine/upgrade/check.js";
 import { judgeUpgrade } from "../../engine/upgrade/judge-upgrade.js";
 import { flagsToTry, unknownFlags } from "../../engine/upgrade/settings.js";
 import { targetAfter, versionOf } from "../../engine/upgrade/target.js";
-import type { AskedCluster } from "./ask-members.js";
+import { needsPatchFirst } from "../../engine/upgrade/versions.js";
+import { valuesOf, type AskedCluster } from "./ask-members.js";
+import { checkCertificates } from "./check-certificates.js";
 import { lackOf } from "./places.js";
 import type { Subject } from "./subject.js";
 
@@ -24,6 +29,10 @@ export interface Checking {
   readonly accepted: readonly string[];
   /** @throws QuorateError E_RELEASE_* */
   findProgram(version: string): Promise<Program>;
+  /** doctor's evidence. It is absent where only files are checked. */
+  readonly evidence?: ClusterEvidence | undefined;
+  /** The versions that quorate's own upgrade could install; absent without a cluster file. */
+  readonly findOffers?: (() => Promise<readonly string[]>) | undefined;
   onProgress(what: string): void;
   readonly signal: AbortSignal | undefined;
 }
@@ -38,7 +47,7 @@ interface Target {
 
 /** @throws QuorateError E_USAGE, E_NOT_SERVING, E_RELEASE_DIGEST; the reason of an aborted signal */
 export async function checkMembers(cluster: AskedCluster, checking: Checking): Promise<UpgradeCheck> {
-  const { subjects, site, listed, silence, v2Access } = cluster;
+  const { subjects, site, listed, silence, here, v2Access } = cluster;
   const [lowest] = oldestFirst(subjects.flatMap(({ seen }) => seen.version ?? []));
   // Where no member answers, only its data tells the version.
   let target = lowest === undefined ? undefined : await targetFrom(lowest, checking);
@@ -57,7 +66,34 @@ export async function checkMembers(cluster: AskedCluster, checking: Checking): P
     members.push(target?.isTooFar === true ? subject.seen : await inWorkFolder((folder) => check(subject, folder)));
   if (target === undefined) throw nothingSeen(members);
   const { asked, to, program } = target;
-  return judgeUpgrade({ asked, to, program, listed, silence, members, accepted: checking.accepted, v2Access }, site);
+  const { accepted, evidence, signal } = checking;
+  const seen = { asked, to, program, listed, silence, here, members, accepted, v2Access };
+  if (target.isTooFar) return judgeUpgrade(seen, site);
+  const findPrograms = (): Promise<Programs | undefined> => programsOf(lowest, program, checking);
+  const certificates = await checkCertificates(cluster, { to, findPrograms, signal });
+  const diagnosis = listed && evidence && diagnose(atNextStart(evidence, members));
+  const offered = needsPatchFirst(seen) ? await checking.findOffers?.() : undefined;
+  return judgeUpgrade({ ...seen, certificates, diagnosis, offered }, site);
+}
+
+/** The files that define a member may have settings with which it does not run yet. */
+const atNextStart = (evidence: ClusterEvidence, members: readonly SeenMember[]): ClusterEvidence => ({
+  ...evidence,
+  members: evidence.members.map((member) => {
+    const written = members.find(({ id }) => id !== undefined && id === member.id)?.settings;
+    return written === undefined ? member : { ...member, settings: { ...member.settings, ...valuesOf(written) } };
+  }),
+});
+
+async function programsOf(
+  running: string | undefined,
+  next: Program | Lack,
+  checking: Checking,
+): Promise<Programs | undefined> {
+  if ("why" in next) return undefined;
+  checking.onProgress("trying the peer certificates");
+  const old = running === undefined ? undefined : await checking.findProgram(running).catch(lackOfProgram);
+  return { old: old === undefined || "why" in old || old.version === next.version ? undefined : old, next };
 }
 
 function nothingSeen(members: readonly SeenMember[]): QuorateError {

@@ -17,6 +17,7 @@ import type { Origin } from "../../platforms/site.js";
 import type { FoundMember } from "../doctor/hosts/find-member.js";
 import { subjectOfFound } from "../doctor/hosts/found-subject.js";
 import { settingsOf } from "../doctor/hosts/settings.js";
+import { tlsOnHost } from "./read-tls.js";
 import type { MemberPlace } from "./subject.js";
 
 export const lackOf = ({ message, next }: QuorateError): Lack => ({ why: message, remedies: [byHand`${next}`] });
@@ -47,7 +48,8 @@ export async function placeInFile(spec: Spec, member: MemberSpec, host: Host): P
   const settings = platformKeeps(spec, "settings")
     ? start && settingsIn(start.flags, start.hasAllFlags)
     : settingsOfFile(spec, member);
-  return { name, settings, ...dataAt(host, member, observed) };
+  const tls = start && tlsOnHost(host, start.flags, { withKeys: false });
+  return { name, settings, tls, ...dataAt(host, member, observed) };
 }
 
 /** quorate writes each version's unit from these. */
@@ -74,6 +76,7 @@ export function placeOnMachine(found: FoundMember, host: Host, { kind }: Pick<Ho
     name,
     settings: Object.keys(flags).length === 0 ? undefined : { ...settings, hasNewerFile: member.process?.hasNewerFile },
     origin: originOnMachine(found),
+    tls: tlsOnHost(host, flags, { withKeys: true }),
     ...(place === undefined || !hasKnownWal
       ? { data: withoutPaths(observed) }
       : dataAt(host, { ...place, host: { kind } }, observed)),
@@ -104,13 +107,14 @@ function originOnMachine({ member: { supervisor } }: FoundMember): Origin | unde
 
 /** @param open starts a helper on the member's volume */
 export async function placeInContainer(member: WorkloadMember, open: () => Host): Promise<MemberPlace> {
-  const { name, storage, hasAllSettings, settingSources = {} } = member;
+  const { name, storage, hasAllSettings, settingSources = {}, readFile } = member;
   const flags = Object.entries(member.settings).map(([flag, value]): [string, Setting] => [
     flag,
     { value, source: hasAllSettings ? "command line" : "environment", ...settingSources[flag] },
   ]);
   const settings = { flags: Object.fromEntries(flags), isComplete: hasAllSettings };
-  const known = { name, settings, isBehindScript: !hasAllSettings, origin: originAt(member.place) };
+  const tls = readFile && { settings: member.settings, withKeys: true, readFile };
+  const known = { name, settings, tls, isBehindScript: !hasAllSettings, origin: originAt(member.place) };
   if (storage === undefined) {
     const remedies = [byHand`copy its data directory to this machine, and name that with --data-dir`];
     return { ...known, data: { why: "they are on no volume that a helper can share", remedies } };

@@ -14,10 +14,21 @@ export interface MemberPlace {
   readonly isBehindScript?: boolean | undefined;
   readonly origin?: Origin | undefined;
   readonly data: OpenFiles | Lack;
+  readonly tls?: TlsSource | undefined;
+}
+
+export interface TlsSource {
+  /** The flags of its next start, with the paths that `readFile` takes. */
+  readonly settings: Readonly<Record<string, string>>;
+  /** False with a cluster file, whose members' keys never leave their hosts. */
+  readonly withKeys: boolean;
+  /** @returns undefined or "" when there is no such file @throws QuorateError */
+  readonly readFile: (path: string) => Promise<string | undefined>;
 }
 
 export interface Subject {
   readonly seen: SeenMember;
+  readonly tls?: TlsSource | undefined;
   readonly data?: OpenFiles | Lack | undefined;
   /** A member that serves, or a snapshot file. */
   readonly database?: DatabaseSource | undefined;

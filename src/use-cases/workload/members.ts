@@ -24,6 +24,7 @@ export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {
       settings,
       hasAllSettings,
       settingSources,
+      readFile: (path) => found.readFile(path),
       client: listenerOf(start, others, "client", new URL(peer.urls[0]).hostname),
       peer,
       storage: storageOf(start),

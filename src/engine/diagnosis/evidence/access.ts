@@ -39,3 +39,7 @@ export function accessTo(connection: Connection, files?: Pick<Login, "ca" | "cer
     ...releasedKeysOf(connection.platform),
   };
 }
+
+/** `--user` alone names etcdctl's default endpoint, so a member that a search has found must be named beside it. */
+export const userFlags = (here: string | undefined): string =>
+  here === undefined ? "--user NAME" : `--here ${adviceWord(here)} --user NAME`;

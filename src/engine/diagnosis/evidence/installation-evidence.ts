@@ -9,6 +9,8 @@ export interface LoginEvidence {
   readonly isToken?: boolean | undefined;
   /** A file names the cluster, so etcdctl's variables do not apply. */
   readonly isOfFile?: boolean | undefined;
+  /** The value of `--here` that names the cluster, also where a search has found it. */
+  readonly here?: string | undefined;
   /** The CAs of the cluster file, where they also issue the peer certificates. */
   readonly peerAuthorities?: readonly CertificateEvidence[] | undefined;
 }

@@ -85,6 +85,7 @@ export function loginOf({ spec, client }: Pick<Observed, "spec" | "client">): Lo
     user: spec.login?.user?.name,
     isToken: spec.login?.user?.isToken,
     isOfFile: spec.file !== undefined,
+    here: spec.file === undefined ? spec.here : undefined,
     peerAuthorities: hasOneCa ? certificatesInPem(client?.ca).map(described) : undefined,
   };
 }

@@ -6,6 +6,7 @@ import { catalogue } from "../../../base/errors/catalogue.js";
 import type { ErrorCode } from "../../../base/errors/errors.js";
 import type { Remedy } from "../../../base/errors/remedy.js";
 import { isTimeout } from "../../observe/observation.js";
+import { userFlags } from "../evidence/access.js";
 import type { Silence } from "../evidence/api-evidence.js";
 import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
 import type { LoginEvidence } from "../evidence/installation-evidence.js";
@@ -150,11 +151,12 @@ export function describeRefusal(
     return { what: `${etcd} refuses the token`, next: "give a token of this cluster that has not expired" };
   const what = `${etcd} refuses quorate's login${user === undefined ? "" : ` as the user ${user}`}`;
   if (login.user !== undefined) return { what, next: "correct the user's name or password" };
+  const takesVariables = login.isOfFile !== true && login.here === undefined;
   // Without `--client-cert-auth`, etcd takes no user from a certificate.
   if (refusal === "login-missing")
     return {
       what: `${etcd} requires a login, and quorate names no user`,
-      next: `name a user with --user${login.isOfFile === true ? " NAME" : " or ETCDCTL_USER"}; the role root allows all commands`,
+      next: `name a user with ${takesVariables ? "--user or ETCDCTL_USER" : userFlags(login.here)}; the role root allows all commands`,
     };
   const where = hasClusterFile ? " (`tls.client`)" : "";
   return { what, next: `use the certificate of a user with the role root${where}, or create that user with this role` };

@@ -5,7 +5,10 @@ import type { Consequence, Finding } from "../../finding.js";
 import type { FailedLink } from "./failed-links.js";
 import { hasLeader } from "./member-state.js";
 
-export type Outage = Pick<Finding, "symptom" | "impact" | "restoreIsUseless" | "isPast" | "since" | "until">;
+export type Outage = Pick<
+  Finding,
+  "symptom" | "impact" | "breaksRestart" | "restoreIsUseless" | "isPast" | "since" | "until"
+>;
 
 /** @param names the members that it concerns @param links how it shows, where it does so in failed dials */
 export function outageOf(evidence: ClusterEvidence, names: readonly string[], links: readonly FailedLink[]): Outage {
@@ -29,7 +32,7 @@ function stateOf({ verdict, members }: ClusterEvidence, names: readonly string[]
   if (verdict?.state === "degraded") return { symptom: verdict.summary, impact: "member" };
   const doServe = names.every((name) => members.some((member) => member.name === name && hasLeader(member) === true));
   return doServe
-    ? { symptom: "the members serve, but some connections between them fail", impact: "risk" }
+    ? { symptom: "the members serve, but some connections between them fail", impact: "risk", breaksRestart: true }
     : { symptom: `connections with ${namesText(names)} fail`, impact: "member" };
 }
 

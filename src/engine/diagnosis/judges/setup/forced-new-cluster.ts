@@ -44,6 +44,7 @@ function beforeSplit(evidence: ClusterEvidence, member: MemberEvidence): Found {
     members: [name],
     symptom: `the next start of ${name} removes all other members`,
     impact: hasOthers ? "risk" : "note",
+    breaksRestart: hasOthers,
     certainty: "certain",
     what: `${name} runs with --force-new-cluster, which is meant for one start only`,
     evidence: [signOf(member)],

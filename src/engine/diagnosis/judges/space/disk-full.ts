@@ -43,6 +43,8 @@ function judgeMember(evidence: ClusterEvidence, member: MemberEvidence): Found |
     members: [name],
     symptom: state === "risk" ? `${name} crashes when its files must grow` : `${name} could not write its files`,
     impact: state === "risk" ? "risk" : "member",
+    // etcd allocates its next WAL file at each start.
+    ...(state === "risk" && { breaksRestart: true }),
     certainty: hasEnded && (last === undefined || room !== undefined) ? "likely" : "certain",
     what: `the file system of ${name} ${disk === undefined ? "was full" : `has only ${size(disk.freeBytes)} free`}`,
     evidence: [

@@ -1,0 +1,34 @@
+/** An upgrade restarts every member, so whatever doctor's judges hold against a restart stands in its way. */
+import { byHand, quorate } from "../../base/errors/advice.js";
+import type { Diagnosis } from "../diagnosis/diagnosis.js";
+import type { Finding } from "../diagnosis/finding.js";
+import { isOutage } from "../diagnosis/rank.js";
+import type { Draft, UpgradeFinding } from "./check.js";
+
+/** No judge that matters here needs rates, so the metrics are sampled only briefly. */
+export const restartSampleMs = 200;
+
+/** A cluster with a member that fails has none to spare. */
+export const againstRestart = ({ findings }: Diagnosis): Finding[] =>
+  findings.filter((finding) => isOutage(finding) || finding.breaksRestart === true);
+
+/** It keeps doctor's ID and steps. */
+export function asObstacle({ id, members, what, symptom, remedies, steps, next, commands }: Finding): UpgradeFinding {
+  return { id, members, what: `${what}; ${symptom}`, remedies, steps, next, commands };
+}
+
+/** doctor hashes no large database, and a member with the initial corruption check exits if its hash differs. */
+export function uncomparedData({ notSeen }: Diagnosis): Draft[] {
+  const why = notSeen.find(({ kind, state }) => kind === "hashes" && state !== "read")?.why;
+  if (why === undefined) return [];
+  const what = `the members' data was not compared: ${why}`;
+  return [
+    {
+      kind: "warning",
+      id: "hashes",
+      members: [],
+      what,
+      remedies: [byHand`run ${quorate("hash-check")} before the upgrade`],
+    },
+  ];
+}

@@ -1,0 +1,57 @@
+/** Reads the certificate files with which a member will start. Private keys stay in memory. */
+import type { Host } from "../../adapters/host/host.js";
+import { Secret } from "../../adapters/pki/secret.js";
+import { QuorateError } from "../../base/errors/errors.js";
+import type { MemberTls } from "../../data/upgrade/member-tls.js";
+import { peerKeyFlags } from "../../data/upgrade/try-peers.js";
+import type { Flags } from "../../engine/observe/flags.js";
+import { settingsOf } from "../doctor/hosts/settings.js";
+import type { TlsSource } from "./subject.js";
+
+const clientFlags = ["cert-file", "trusted-ca-file", "client-crl-file"];
+const peerFlags = ["peer-cert-file", "peer-client-cert-file", "peer-trusted-ca-file", "peer-crl-file"];
+
+/** @param flags with the host's paths */
+export const tlsOnHost = (host: Host, flags: Flags, { withKeys }: Pick<TlsSource, "withKeys">): TlsSource => ({
+  settings: settingsOf(flags),
+  withKeys,
+  async readFile(path) {
+    let text: string | undefined;
+    if (path.startsWith("/")) await host.act([{ do: "read-file", path, answer: (found) => (text = found) }]);
+    return text;
+  },
+});
+
+/** etcd opens no file for a listener without TLS, so those are left out. */
+export async function readTls(name: string, peerUrl: string | undefined, source: TlsSource): Promise<MemberTls> {
+  const { settings, withKeys } = source;
+  const hasPeerTls = peerUrl?.startsWith("https:") ?? true;
+  const hasClientTls = settings["listen-client-urls"]?.includes("https:") ?? true;
+  const flags = [...(hasClientTls ? clientFlags : []), ...(hasPeerTls ? peerFlags : [])];
+  const files = Object.fromEntries(await readFiles(flags, source));
+  const keys = await readFiles(withKeys && hasPeerTls ? peerKeyFlags : [], source);
+  const unread = flags.flatMap((flag) => (flag in files ? [] : settings[flag] || []));
+  return {
+    name,
+    peerUrl,
+    settings,
+    files,
+    keys: Object.fromEntries(keys.map(([flag, text]) => [flag, new Secret(text)])),
+    unread: [...new Set(unread)],
+  };
+}
+
+async function readFiles(flags: readonly string[], source: TlsSource): Promise<[flag: string, text: string][]> {
+  const read: [string, string][] = [];
+  for (const flag of flags) {
+    const path = source.settings[flag];
+    const text = path && (await source.readFile(path).catch(ifUnreadable));
+    if (text) read.push([flag, text]);
+  }
+  return read;
+}
+
+function ifUnreadable(error: unknown): undefined {
+  if (error instanceof QuorateError) return undefined;
+  throw error;
+}
