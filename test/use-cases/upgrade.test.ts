@@ -19,8 +19,7 @@ it("a minor version that no source has is refused with the errors of the sources
 
 it("an upgrade path without a needed version is refused with the errors of the sources, a forbidden path without them", async () => {
   const blocked = async (from: string[], to: string): Promise<string | undefined> => {
-    const { spec, operator } = world;
-    return (await findUpgradePath(spec, from, 7n, to, "amd64", operator)).blocked?.message;
+    return (await findUpgradePath(world.spec, from, 7n, to, "amd64", world.session())).blocked?.message;
   };
   world.operator.release.newestVersion = "3.7.3";
   expect(await blocked(["3.5.33"], "3.7.3")).toMatch(/no acceptable 3\.6 .*; official: connection refused$/);

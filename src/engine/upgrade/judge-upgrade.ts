@@ -7,7 +7,7 @@ import type { Site } from "../../platforms/site.js";
 import { certificateFindings } from "./certificates.js";
 import type { CheckedMember, Draft, SeenMember, SeenUpgrade, UpgradeCheck, UpgradeFinding } from "./check.js";
 import { stateFindings, storedMemberFindings } from "./members.js";
-import { againstRestart, asObstacle, uncomparedData } from "./restart.js";
+import { restartObstacles, uncomparedData } from "./restart.js";
 import { settingFindings } from "./settings.js";
 import { shownTarget } from "./target.js";
 import { trialFindings } from "./trials.js";
@@ -21,8 +21,7 @@ export function judgeUpgrade(seen: SeenUpgrade, site: Site): UpgradeCheck {
     drafts
       .filter((draft) => draft.kind === kind)
       .map(({ id, members, what, remedies }) => ({ id, members, what, ...instructionsFor(remedies, site) }));
-  const ofDoctor = seen.diagnosis === undefined ? [] : againstRestart(seen.diagnosis).map(asObstacle);
-  const obstacles = [...ofDoctor, ...ofKind("obstacle")];
+  const obstacles = [...restartObstacles(seen), ...ofKind("obstacle")];
   const unseen = ofKind("unseen");
   const isTried = seen.members.length > 0 && seen.members.every(({ trial }) => trial?.kind === "started");
   const unblocked = unseen.length === 0 && isTried ? "ready" : "not-fully-checked";

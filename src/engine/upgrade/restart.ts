@@ -3,7 +3,7 @@ import { byHand, quorate } from "../../base/errors/advice.js";
 import type { Diagnosis } from "../diagnosis/diagnosis.js";
 import type { Finding } from "../diagnosis/finding.js";
 import { isOutage } from "../diagnosis/rank.js";
-import type { Draft, UpgradeFinding } from "./check.js";
+import type { Draft, SeenUpgrade, UpgradeFinding } from "./check.js";
 
 /** No judge that matters here needs rates, so the metrics are sampled only briefly. */
 export const restartSampleMs = 200;
@@ -11,6 +11,14 @@ export const restartSampleMs = 200;
 /** A cluster with a member that fails has none to spare. */
 export const againstRestart = ({ findings }: Diagnosis): Finding[] =>
   findings.filter((finding) => isOutage(finding) || finding.breaksRestart === true);
+
+/** A member that has never started is the obstacle `member-unstarted`, and doctor knows it only by its ID. */
+export function restartObstacles({ diagnosis, listed = [] }: SeenUpgrade): UpgradeFinding[] {
+  const unstarted = listed.filter(({ name }) => name === "").map(({ id }) => id);
+  const isNamed = ({ members }: Finding): boolean =>
+    members.length > 0 && members.every((one) => unstarted.includes(one));
+  return (diagnosis === undefined ? [] : againstRestart(diagnosis)).filter((one) => !isNamed(one)).map(asObstacle);
+}
 
 /** It keeps doctor's ID and steps. */
 export function asObstacle({ id, members, what, symptom, remedies, steps, next, commands }: Finding): UpgradeFinding {
