@@ -17,12 +17,14 @@ export interface RestoredCluster extends DatabaseEdits {
   readonly v2Keys: readonly V2Key[] | undefined;
   /** Milliseconds since the epoch, from which the TTLs of `v2Keys` run. */
   readonly now: number;
+  /** Only the first directory gets the database, which is the same for all members. */
+  readonly hasOneDatabase?: true;
 }
 
 /** Nothing is synced. @param folders by member; they are replaced @throws DamagedDatabase */
 export async function writeRestoredFolders(
   snapshot: string,
-  { members, token, bumpTo, leftOut, v2Keys, now }: RestoredCluster,
+  { members, token, bumpTo, leftOut, v2Keys, now, hasOneDatabase }: RestoredCluster,
   folders: ReadonlyMap<ListedMember, string>,
   progress?: Transfer["progress"],
 ): Promise<void> {
@@ -40,7 +42,7 @@ export async function writeRestoredFolders(
       database = databaseIn(folder);
       await writeCleanDatabase(snapshot, database, { bumpTo, leftOut }, progress);
       setDatabaseState(database, { ...position, membership });
-    } else {
+    } else if (hasOneDatabase !== true) {
       progress?.(0, undefined, `copying the database for ${name}`);
       await copyFile(database, databaseIn(folder), constants.COPYFILE_FICLONE);
     }

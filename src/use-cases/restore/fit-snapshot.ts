@@ -1,5 +1,5 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
-import { stat } from "node:fs/promises";
+import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
 import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
@@ -7,6 +7,7 @@ import type { Spec } from "../../cluster-file/spec.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import { snapshotContent, writeCleanSnapshot, type SnapshotContent } from "../../data/backup/restore-edits.js";
 import { servesV2 } from "../../data/backup/v2-part.js";
+import { databaseIn } from "../../data/salvage/data-folder.js";
 import { commonNameIn } from "../../engine/observe/auth.js";
 import { quotaOf } from "../../engine/observe/database.js";
 import type { Restoration } from "../../engine/plan/restoration.js";
@@ -59,36 +60,55 @@ export const coordinationOf = (fetched: FetchedSnapshot, choices: RestoreChoices
     .then(({ file, v2Keys = [] }) => coordinationIn(file, choices.dropV2 === true ? [] : v2Keys, choices))
     .catch(asUnfit(fetched));
 
-/** @returns the file to send, which may be a changed copy @throws QuorateError E_RESTORE_SOURCE, E_SCRATCH_ETCD */
-export async function fitSnapshot(
-  fitting: Fitting,
-): Promise<Pick<Restoration, "snapshot"> & { keys: number; measuredMs: number }> {
-  const { spec, fetched, content, version, bumpedTo, leftOut, folder } = fitting;
+type Fitted = Pick<Restoration, "snapshot"> & { keys: number; measuredMs: number };
+
+/** @returns the files to send @throws QuorateError E_RESTORE_SOURCE, E_SCRATCH_ETCD */
+export async function fitSnapshot(fitting: Fitting): Promise<Fitted> {
   await demandUsable(fitting);
-  const quota = quotaOf(spec, { dbSizeQuota: 0n }) ?? Infinity;
+  return platformKeeps(fitting.spec, "versions") ? asDataDirectories(fitting) : asSnapshot(fitting);
+}
+
+const quotaIn = (spec: Spec): bigint | number => quotaOf(spec, { dbSizeQuota: 0n }) ?? Infinity;
+
+function demandBelowQuota({ spec, fetched }: Fitting, bytes: number): void {
+  if (bytes < quotaIn(spec)) return;
+  throw unfit(
+    fetched,
+    `its ${bytes} bytes fill the quota of ${quotaIn(spec)}`,
+    `raise \`quota-backend-bytes\` in ${platformKeeps(spec, "settings") ? "every manifest of etcd" : "the cluster file"}`,
+  );
+}
+
+/** For hosts without etcd's tools. At most two copies of the database exist on this machine at a time. */
+async function asDataDirectories(fitting: Fitting): Promise<Fitted> {
+  const { spec, fetched, content, bumpedTo, leftOut, folder, token, at } = fitting;
+  const bumpTo = bumpedTo === content.revision ? undefined : bumpedTo;
+  const members = await makeMembers(spec, fetched.file, { token, bumpTo, leftOut, now: at }, folder).catch(
+    asUnfit(fetched),
+  );
+  demandBelowQuota(fitting, members.databaseBytes);
+  if (fetched.isTemporary === true) await rm(fetched.file);
+  const [made, tried] = await Promise.all([members.listFiles(), trySnapshot(fitting, members.first, "0")]);
+  return { snapshot: { file: databaseIn(members.first), length: members.databaseBytes, bump: "0", made }, ...tried };
+}
+
+/** Each host restores the file, which may be a changed copy, with etcd's tool. */
+async function asSnapshot(fitting: Fitting): Promise<Fitted> {
+  const { spec, fetched, content, version, bumpedTo, leftOut, folder } = fitting;
   const isOtherLine = lineOf(content.clusterVersion ?? version) !== lineOf(version);
   const isCopied =
     compareVersions(version, "3.5.10") < 0 ||
     isOtherLine ||
     leftOut.size > 0 ||
     content.hasOldState ||
-    (await stat(fetched.file)).size >= quota;
+    (await stat(fetched.file)).size >= quotaIn(spec);
   const [file, revision] = isCopied ? [join(folder, "clean.db"), bumpedTo] : [fetched.file, content.revision];
   const bumpTo = bumpedTo === content.revision ? undefined : bumpedTo;
   if (isCopied) await writeCleanSnapshot(fetched.file, file, { bumpTo, leftOut }).catch(asUnfit(fetched));
   const bump = bumpedTo === revision ? 0n : bumpedTo - content.storedRevision;
   const snapshot = { file, length: (await stat(file)).size, bump: String(bump) };
-  if (snapshot.length >= quota)
-    throw unfit(
-      fetched,
-      `its ${snapshot.length} bytes fill the quota of ${quota}`,
-      `raise \`quota-backend-bytes\` in ${platformKeeps(spec, "settings") ? "every manifest of etcd" : "the cluster file"}`,
-    );
-  if (platformKeeps(spec, "versions")) {
-    // The nodes get directories of quorate's own making. These differ only in the member's ID.
-    const { made, first } = await makeMembers(spec, snapshot, { ...fitting, bumpedTo: String(bumpedTo) }, folder);
-    return { snapshot: { ...snapshot, made }, ...(await trySnapshot(fitting, first, "0")) };
-  }
+  demandBelowQuota(fitting, snapshot.length);
+  if (isCopied && fetched.isTemporary === true) await rm(fetched.file);
   const hasLoginToTry = content.roots !== undefined && spec.login?.user !== undefined;
   const isAsProven = !isCopied && bump === 0n && fetched.version === version && !hasLoginToTry;
   if (isAsProven && fitting.isRehearsal !== true && fetched.provenMs !== undefined && fetched.keys !== undefined)

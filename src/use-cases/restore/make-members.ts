@@ -1,29 +1,41 @@
 /** Makes the new data of every member on this machine, for nodes that have none of etcd's tools. */
+import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { memberIdOf } from "../../adapters/etcd/identity.js";
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
 import type { Spec } from "../../cluster-file/spec.js";
+import { databaseIn } from "../../data/salvage/data-folder.js";
 import type { SalvagedFile } from "../../data/salvage/order.js";
-import { writeRestoredFolders } from "../../data/salvage/restored-folder.js";
+import { writeRestoredFolders, type RestoredCluster } from "../../data/salvage/restored-folder.js";
 import { filesOf } from "../../data/salvage/salvage.js";
-import type { RestoreRecord } from "../../engine/observe/restore-record.js";
-import type { Restoration } from "../../engine/plan/restoration.js";
 
-/** @param folder gets a data folder for each member @returns their files, by member, and the first directory */
+export interface MadeMembers {
+  /** The data directory of the first member. The others differ from it only in the member's ID. */
+  readonly first: string;
+  readonly databaseBytes: number;
+  /** Hashes the files, and the one database once. @returns them by member */
+  listFiles(): Promise<Record<string, readonly SalvagedFile[]>>;
+}
+
+/** @param folder gets a directory for each member @throws DamagedDatabase */
 export async function makeMembers(
   spec: Spec,
-  { file, bump }: NonNullable<Restoration["snapshot"]>,
-  { token, bumpedTo, at }: Pick<RestoreRecord, "token" | "bumpedTo" | "at">,
+  snapshot: string,
+  cluster: Pick<RestoredCluster, "token" | "bumpTo" | "leftOut" | "now">,
   folder: string,
-): Promise<{ made: Record<string, readonly SalvagedFile[]>; first: string }> {
+): Promise<MadeMembers> {
   const members = spec.members.map(({ name, peer }): ListedMember => {
-    return { id: memberIdOf([peer.url], token), name, peerUrls: [peer.url], clientUrls: [], isLearner: false };
+    return { id: memberIdOf([peer.url], cluster.token), name, peerUrls: [peer.url], clientUrls: [], isLearner: false };
   });
   const folders = new Map(members.map((member) => [member, join(folder, `member-${member.id}`)]));
-  const bumpTo = bump === "0" ? undefined : BigInt(bumpedTo);
-  await writeRestoredFolders(file, { members, token, bumpTo, v2Keys: undefined, now: at }, folders);
-  const made = await Promise.all(
-    [...folders].map(async ([{ name }, path]) => [name, await filesOf(path, true)] as const),
-  );
-  return { made: Object.fromEntries(made), first: [...folders.values()][0] ?? "" };
+  await writeRestoredFolders(snapshot, { ...cluster, members, v2Keys: undefined, hasOneDatabase: true }, folders);
+  const [first = ""] = folders.values();
+  async function listFiles(): ReturnType<MadeMembers["listFiles"]> {
+    const lists = await Promise.all(
+      [...folders].map(async ([{ name }, path]) => ({ name, files: await filesOf(path, true) })),
+    );
+    const database = lists.flatMap(({ files }) => files.filter(({ file }) => file === databaseIn(first)));
+    return Object.fromEntries(lists.map(({ name, files }) => [name, [...new Set([...database, ...files])]]));
+  }
+  return { first, databaseBytes: (await stat(databaseIn(first))).size, listFiles };
 }

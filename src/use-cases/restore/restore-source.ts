@@ -26,6 +26,8 @@ export interface RestoreSource {
 
 export interface FetchedSnapshot {
   readonly file: string;
+  /** It is a copy that was made for this restore, which may remove it. */
+  readonly isTemporary?: boolean;
   readonly title: string;
   /** When the cluster had this data, in milliseconds since the epoch. */
   readonly at: number;
@@ -58,9 +60,13 @@ export const snapshotSource = (
   async fetch(folder) {
     const { notes, ...snapshot } = await unpackSnapshot(file, folder, { skipHashCheck: options.skipHashCheck });
     listen?.(notes);
-    return { ...snapshot, others: [] };
+    return { ...snapshot, isTemporary: isUnpacked(snapshot.file, file, folder), others: [] };
   },
 });
+
+/** The operator's own file must never be taken for a copy, even if a caller keeps it in the work directory. */
+const isUnpacked = (path: string, given: string, folder: string): boolean =>
+  path.startsWith(`${folder}/`) && !path.startsWith(given);
 
 /** A backup without a proof is proven first. @param name as for `chooseBackup`; the latest proven backup by default */
 export const backupSource = (world: BackupWorld, name?: string): RestoreSource => ({
@@ -116,6 +122,7 @@ async function proveFile(world: BackupWorld, file: string, manifest: Manifest): 
 }
 
 const described = ({ name, manifest }: Backup, catalogue: Catalogue): Omit<FetchedSnapshot, "file"> => ({
+  isTemporary: true,
   ...{
     title: `${manifest.stale === undefined ? "backup" : "the stale copy"} ${name} of ${manifest.cluster}`,
     at: Date.parse(manifest.takenAt),
