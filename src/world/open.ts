@@ -21,6 +21,7 @@ import { everyone, everyPlace, memberNamed, type MemberSpec, type Spec } from ".
 import { placeOf, wasFound } from "../cluster-file/target.js";
 import type { StoreOptions } from "../data/backup/store.js";
 import { chosenRelease } from "../cluster-file/connection-backup.js";
+import { KeptCopies } from "../data/salvage/kept-copies.js";
 import { platformKeeps, platformOfCluster } from "../platforms/of-cluster.js";
 import { clusterIdOf } from "./cluster-id.js";
 import { readNodeLogins } from "./node-logins.js";
@@ -149,6 +150,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     : undefined;
   const hosts = new Map<string, Host>();
   const ahead = new SalvagedAhead();
+  const kept = new KeptCopies();
   const salvageNow: NonNullable<World["salvage"]> = async (member, order, copyDatabase) => {
     const { salvage } = await import("../data/salvage/salvage.js");
     const { etcdForProof } = await import("../adapters/release/for-proof.js");
@@ -156,7 +158,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     const programs = platformKeeps(spec, "versions")
       ? await etcdForProof(releaseForTrials(spec), order.version, process.env, ofMembers)
       : await world.release.fetch(order.version, thisArch());
-    return salvage(programs.path, world.host(member.name), member, order, copyDatabase);
+    return salvage(programs.path, world.host(member.name), member, order, { copyDatabase, kept });
   };
   const world: World = {
     ...vaults,
@@ -171,6 +173,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
       hosts.set(name, opened);
       return opened;
     },
+    keptCopies: kept,
     salvage: async (member, order, copyDatabase) => ahead.take(order) ?? salvageNow(member, order, copyDatabase),
     salvageAhead: (member, order) => ahead.keep(order, () => salvageNow(member, order)),
     withJoiningData: async (...given) => (await import("../data/salvage/joining-data.js")).withJoiningData(...given),
@@ -178,7 +181,9 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     ledger,
     passwords: openPasswords(spec, { ask: options.userPassword, anew: options.newPasswords }),
     async close() {
-      await Promise.allSettled([...hosts.values(), vaults, ofMembers, ahead].map(async (opened) => opened?.close()));
+      await Promise.allSettled(
+        [...hosts.values(), vaults, ofMembers, ahead, kept].map(async (opened) => opened?.close()),
+      );
       await api.close();
     },
   };

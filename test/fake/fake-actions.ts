@@ -176,6 +176,8 @@ const actions: { readonly [K in HostAction["do"]]: Perform<K> } = {
     files.write(to, unit.bytes, unit);
   },
   "receive-file": receiveFile,
+  // A fake member's database has no bytes to begin with.
+  "receive-changes": (_, { answer }) => answer(false),
   "replace-end": ({ files }, { path, offset, bytes }) => {
     const file = files.stat(path) ?? missing(path);
     if (file.bytes.length < offset) throw new Error("the new file is incomplete");
@@ -233,6 +235,7 @@ export function describeAction(action: HostAction): string {
       return `add v2 keys in ${action.data}`;
     case "unpack-snapshot":
       return `restore a snapshot in ${action.data}`;
+    case "receive-changes":
     case "receive-file":
       return `write ${action.name} in ${action.staged}`;
     case "read-config-map":

@@ -41,6 +41,17 @@ const actionsIn = (place: string): Readonly<Record<string, HostAction>> => {
       sha256: undefined,
       ...me,
     },
+    "receive-changes": {
+      do: "receive-changes",
+      staged: join(state, "staged"),
+      name: "member/snap/db",
+      base: path,
+      changes: { file: "/dev/null", length: 0, blockBytes: 512, runs: [] },
+      length: 9,
+      sha256: "",
+      answer: nothing,
+      ...me,
+    },
     "make-key": { do: "make-key", path: join(place, "key"), algorithm: "ecdsa-p256", ...me, csr: nothing },
     "check-v2-store": { do: "check-v2-store", etcdutl: "/bin/true", data: "/none", wal: place, state, answer: nothing },
     "check-v2-store, its folder": {

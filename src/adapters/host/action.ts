@@ -87,6 +87,17 @@ export type HostAction =
       readonly source: { readonly file: string; readonly length: number };
       readonly sha256: string | undefined;
     })
+  /** The same from the host's own file `base` and what differs from it. `answer` says whether the digest was right. */
+  | (Owner & {
+      readonly do: "receive-changes";
+      readonly staged: string;
+      readonly name: string;
+      readonly base: string;
+      readonly changes: ChangedBlocks;
+      readonly length: number;
+      readonly sha256: string;
+      readonly answer: (isMade: boolean) => void;
+    })
   /** Replace a file, atomically, by its first `offset` bytes followed by `bytes`. */
   | { readonly do: "replace-end"; readonly path: string; readonly offset: number; readonly bytes: Uint8Array }
   /** Run `TOOL snapshot restore FLAGS` on a file of the operator's machine, into `new` in the folders `data` and `wal`. */
@@ -206,3 +217,12 @@ export type HostAction =
       readonly algorithm: string;
       readonly csr: (pem: string) => void;
     });
+
+/** A file of the operator's machine that has blocks of another, one after the other. */
+export interface ChangedBlocks {
+  readonly file: string;
+  readonly length: number;
+  readonly blockBytes: number;
+  /** Their places in the other file, in blocks. */
+  readonly runs: readonly { readonly first: number; readonly count: number }[];
+}

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { HostAction } from "./action.js";
 import type { Command } from "./commands/command.js";
-import { quote, quoteOptionalPath, quoteOwnership, quoteOwnPath } from "./quote.js";
+import { quote, quoteOptionalPath, quoteOwnership, quoteOwnPath, quotePath } from "./quote.js";
 import { shellScript } from "./shell-script.js";
 
 /** @param here the host is this machine, so nothing is sent */
@@ -22,5 +22,26 @@ export function receiveFile(action: Extract<HostAction, { do: "receive-file" }>,
     // A slow disk writes 5 MB per second.
     timeoutMs: 120_000 + source.length / 5_000,
     ...(!here && { payload: async () => source }),
+  };
+}
+
+export function receiveChanges(action: Extract<HostAction, { do: "receive-changes" }>): Command {
+  const { staged, changes, length } = action;
+  const path = posix.join("new", action.name);
+  return {
+    intent: `write ${posix.join(staged, path)}`,
+    script: shellScript("host/scripts/receive-changes.sh", [
+      quoteOwnPath(staged),
+      quote(path),
+      quoteOwnership(action),
+      length,
+      quote(action.sha256),
+      quotePath(action.base),
+      changes.blockBytes,
+      ...changes.runs.map(({ first, count }) => quote(`${first}:${count}`)),
+    ]),
+    timeoutMs: 120_000 + length / 5_000,
+    payload: async () => ({ file: changes.file, length: changes.length }),
+    answer: (text) => action.answer(text.trim() === "made"),
   };
 }

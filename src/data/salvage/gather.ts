@@ -48,11 +48,15 @@ export const contentOf = (database: string): DatabaseContent =>
     { mayBeCut: true },
   );
 
-/** @param to path of the new file @throws QuorateError E_CHANGED, E_SCRATCH_ETCD, E_SNAPSHOT; DamagedDatabase */
-export async function gatherDatabase(gathering: Gathering, to: string): Promise<void> {
-  const { files, order, copyDatabase } = gathering;
+/** @param to path of the new file @throws QuorateError E_CHANGED, E_SNAPSHOT; DamagedDatabase */
+export async function fetchDatabase({ files, order, copyDatabase }: Gathering, to: string): Promise<void> {
   if (order.database === undefined) await writeEmptyDatabase(to);
   else await (copyDatabase?.(to) ?? copyAtRest(files, order.database, to));
+}
+
+/** Mends the fetched file, and applies the log to it. @throws QuorateError E_CHANGED, E_SCRATCH_ETCD; DamagedDatabase */
+export async function completeDatabase(gathering: Gathering, to: string): Promise<void> {
+  const { files, order } = gathering;
   if (order.mends === true) await mendInPlace(files, to);
   const { consistentIndex, clusterVersion } = contentOf(to);
   const keep = BigInt(order.keep);

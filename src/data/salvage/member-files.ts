@@ -3,6 +3,7 @@ import { constants, createReadStream } from "node:fs";
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
+import { headBytes } from "../../adapters/etcd/database/bolt-meta.js";
 import { QuorateError } from "../../base/errors/errors.js";
 import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
 import { parseSnapshot, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
@@ -10,6 +11,7 @@ import { readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/re
 import type { Host } from "../../adapters/host/host.js";
 import { filesIn, streamFile } from "../../adapters/host/stream-file.js";
 import { logFolder, snapFolder, type DataPlace } from "./folders.js";
+import type { KeptCopies, RemoteDatabase } from "./kept-copies.js";
 
 /** What is needed to judge a member's files. */
 export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" | "localPath" | "copy">;
@@ -18,8 +20,11 @@ export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" 
 export class MemberFiles {
   readonly #host: Host;
   readonly #member: DataPlace;
+  readonly #kept: KeptCopies | undefined;
 
-  constructor(host: Host, member: DataPlace) {
+  /** @param kept has the databases that were fetched before, and gets those that are fetched now */
+  constructor(host: Host, member: DataPlace, kept?: KeptCopies) {
+    this.#kept = kept;
     this.#host = host;
     this.#member = member;
   }
@@ -58,13 +63,22 @@ export class MemberFiles {
   async copy(name: string, to: string): Promise<void> {
     const local = this.localPath(name);
     try {
-      if (local === undefined) await writeFile(to, this.#stream(this.#pathOf(name)), { mode: 0o600 });
+      if (local === undefined) await this.#fetch(name, to);
       else await copyFile(local, to, constants.COPYFILE_FICLONE);
     } catch (error) {
       if (error instanceof QuorateError) throw error;
       const message = `the database of ${this.#member.name} cannot be copied to this machine: ${(error as Error).message}`;
       throw new QuorateError("E_SNAPSHOT", message, { where: to, next: "set TMPDIR to a directory with enough space" });
     }
+  }
+
+  #fetch(name: string, to: string): Promise<void> {
+    const database: RemoteDatabase = {
+      key: `${this.#member.name} ${this.#pathOf(name)}`,
+      readHead: () => this.readHead(name, headBytes),
+      fetch: (path) => writeFile(path, this.#stream(this.#pathOf(name)), { mode: 0o600 }),
+    };
+    return this.#kept?.copy(database, to) ?? database.fetch(to);
   }
 
   #pathOf(name: string): string {

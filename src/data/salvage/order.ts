@@ -1,5 +1,6 @@
 /** What is to be made of one member's files, and the result. Types only. */
 import type { ListedMember } from "../../adapters/etcd/cluster.js";
+import type { ChangedBlocks } from "../../adapters/host/action.js";
 import type { Coordination, ExactChoice } from "../coordination/coordination.js";
 
 /** A member that has been added, and has never started. */
@@ -43,6 +44,8 @@ export interface SalvagedFile {
   readonly length: number;
   /** Only for a file that is sent to another machine. */
   readonly sha256: string | undefined;
+  /** Where it differs little from a file that the member's host has at the path `base`. */
+  readonly difference?: { readonly base: string; readonly changes: ChangedBlocks } | undefined;
 }
 
 /** The data of a cluster of one. */

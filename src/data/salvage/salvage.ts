@@ -25,8 +25,11 @@ import { workFolder } from "../../base/files/work-folder.js";
 import type { Host } from "../../adapters/host/host.js";
 import { changesWithout, coordinationIn, v2KeysIn, v2StoreWithout } from "../coordination/old-data.js";
 import { leftOutOf } from "../coordination/coordination.js";
+import { checksumsOf, writeChangedBlocks } from "./changed-blocks.js";
 import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
-import { contentOf, gatherDatabase, gatherV2Store, type Gathering } from "./gather.js";
+import { snapFolder } from "./folders.js";
+import { contentOf, completeDatabase, fetchDatabase, gatherV2Store, type Gathering } from "./gather.js";
+import type { KeptCopies } from "./kept-copies.js";
 import { MemberFiles } from "./member-files.js";
 import type { Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
 import { runUntil } from "./throw-away.js";
@@ -41,28 +44,46 @@ export async function salvage(
   host: Host,
   member: MemberSpec,
   order: SalvageOrder,
-  copyDatabase?: Gathering["copyDatabase"],
+  { copyDatabase, kept }: Pick<Gathering, "copyDatabase"> & { readonly kept?: KeptCopies } = {},
 ): Promise<Salvaged> {
   const { version } = order;
   const program = { etcd: join(programs, "etcd"), version };
   const folder = await workFolder();
-  const memberFiles = new MemberFiles(host, member);
+  const memberFiles = new MemberFiles(host, member, kept);
   const gathering: Gathering = { files: memberFiles, order, program, folder: folder.path, copyDatabase };
   const data = join(folder.path, "new");
   try {
     await makeDataFolder(data);
-    await gatherDatabase(gathering, databaseIn(data));
+    await fetchDatabase(gathering, databaseIn(data));
+    await kept?.close();
+    const original = await originalOf(gathering, member, databaseIn(data));
+    await completeDatabase(gathering, databaseIn(data));
     const v2 = await gatherV2Store(gathering);
     const coordination = order.setsBack && coordinationIn(databaseIn(data), v2KeysIn(v2), order.setsBack);
     if (coordination !== undefined) await leaveOut(databaseIn(data), leftOutOf(coordination, "v3"));
     const revision = await makeAlone(data, member, order, coordination ? v2StoreWithout(v2, coordination) : v2);
-    const files = await filesOf(data, member.host.kind !== "local");
+    const [whole, changes] = await Promise.all([
+      filesOf(data, member.host.kind !== "local"),
+      original && writeChangedBlocks(databaseIn(data), original.checksums, join(folder.path, "changed-blocks")),
+    ]);
+    const difference = original && changes && { base: original.path, changes };
+    const files = whole.map((one) => (one.file === databaseIn(data) ? { ...one, difference } : one));
     return { files, coordination, tryOut: () => tryOut(gathering, data, revision), remove: () => folder.remove() };
   } catch (error) {
     await folder.remove();
     if (!(error instanceof DamagedDatabase)) throw error;
     throw new QuorateError("E_SNAPSHOT", error.message, { where: member.name });
   }
+}
+
+/** @returns undefined unless the fetched database is a copy of a file on another machine */
+async function originalOf(
+  { order, copyDatabase }: Gathering,
+  member: MemberSpec,
+  fetched: string,
+): Promise<{ readonly path: string; readonly checksums: readonly number[] } | undefined> {
+  if (member.host.kind === "local" || order.database === undefined || copyDatabase !== undefined) return undefined;
+  return { path: join(snapFolder(member), order.database), checksums: await checksumsOf(fetched) };
 }
 
 async function leaveOut(database: string, names: ReadonlySet<string>): Promise<void> {

@@ -13,15 +13,20 @@ import { hashDeadline } from "../observe/hashes.js";
 import type { ServingEndpoint } from "../observe/observation.js";
 import type { OpenStore } from "./survivor.js";
 
-/** Bytes. A larger file is hashed only for a comparison, since clients are waiting. */
+/** Bytes. A larger database is hashed only for a comparison, since clients are waiting. */
 const hashedAtOnce = 64 << 20;
 const mostRecent = 100;
 
-export async function storeByApi(member: Member, { status, listing }: ServingEndpoint): Promise<OpenStore> {
+export async function storeByApi(
+  member: Member,
+  { status, listing }: ServingEndpoint,
+  hasQuorum: boolean,
+): Promise<OpenStore> {
   const { raftAppliedIndex: consistentIndex, raftIndex: commit, revision } = status;
   const hashAt: OpenStore["hashAt"] = (at) => member.hashKv(at, hashDeadline).catch(ifEtcdFails(undefined));
   const members = listing?.members ?? [];
-  return { source: "api", consistentIndex, commit, revision, members, hash: await hashAt(revision), hashAt };
+  const hash = hasQuorum || status.dbSize <= hashedAtOnce ? await hashAt(revision) : undefined;
+  return { source: "api", consistentIndex, commit, revision, members, hash, hashAt };
 }
 
 export interface StoreOnDisk {

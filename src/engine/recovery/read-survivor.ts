@@ -77,7 +77,7 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   const isSuspect = serving === undefined && mayBeFoundedAnew(situation.spec, observation, member);
   const hasOwnIds = hasIdsOfSettings(situation.spec, observation, member, facts.formed);
   const api = world.cluster.member(servingUrl(observation, member));
-  const served = serving?.listing === undefined ? undefined : storeByApi(api, serving);
+  const served = serving?.listing === undefined ? undefined : storeByApi(api, serving, hasQuorum);
   // With a quorum, the files of a running member change while they are read.
   if (data === undefined || (hasQuorum && isRunning(situation, name) && !(isSuspect && isOfOtherCluster) && !hasOwnIds))
     return { ...known, store: await served };
@@ -86,7 +86,7 @@ async function readMember(situation: Situation, world: World, member: MemberSpec
   const lastIndex = async (): Promise<bigint> =>
     isStopped || served !== undefined ? 0n : (await logEndOn(host, logFolder(member))).lastIndex;
   const before = await lastIndex();
-  const files = new MemberFiles(host, member);
+  const files = new MemberFiles(host, member, hasQuorum ? undefined : world.keptCopies);
   const found = await readFiles({
     files,
     version: versionOf(situation, name),

@@ -7,7 +7,7 @@ import { quotaOf } from "../observe/database.js";
 import { withMember } from "../observe/facts.js";
 import type { Salvaged, SalvageOrder } from "../../data/salvage/order.js";
 import { putText, type TextFile } from "./put-text.js";
-import { receiving } from "./send-data.js";
+import { sendFiles } from "./send-data.js";
 import type { StepBase, StepContext, StepKind } from "./step.js";
 
 /** Put a changed copy of a member's data beside it, as a cluster of one, and try it. The member is not touched. */
@@ -55,10 +55,8 @@ async function sendAndTry(step: CopyData, context: StepContext, salvaged: Salvag
     context.warn(`the database fills its quota, so etcd will reject writes: run ${recoverSpace} afterwards`);
   }
   const staged = step.copies.map(({ to }) => to);
-  const actions = files.map((file) => receiving(staged, file, { owner: step.user, group: step.group }));
-  const sent = context.world
-    .host(step.member)
-    .act(actions, (done) => context.progress(Math.min(done, total), total, "data"));
+  const owner = { owner: step.user, group: step.group };
+  const sent = sendFiles(context.world.host(step.member), files, { staged, ...owner }, context.progress);
   for (const outcome of await Promise.allSettled([salvaged.tryOut(), sent]))
     if (outcome.status === "rejected") throw outcome.reason;
 }

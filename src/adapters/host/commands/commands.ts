@@ -22,7 +22,7 @@ import { measureDisk, measureRoundTrips } from "../examine/measure-commands.js";
 import { faultCommand } from "../faults/commands.js";
 import { kubeadmCommand } from "../kubeadm/commands.js";
 import { lease, readLease } from "./lease-command.js";
-import { receiveFile } from "../receive-file.js";
+import { receiveChanges, receiveFile } from "../receive-file.js";
 import { exchangeData, returnData, tryExchange, unpackSnapshot } from "./restore-commands.js";
 import { holdPort, probeRoutes, releasePort, resolveNames } from "./route-commands.js";
 import { makeKey } from "./key-command.js";
@@ -112,6 +112,8 @@ function commandFor(
       return copyFolder(action);
     case "receive-file":
       return receiveFile(action, isLocal);
+    case "receive-changes":
+      return receiveChanges(action);
     case "replace-end":
       return replaceEnd(action);
     case "unpack-snapshot":
