@@ -117,6 +117,16 @@ test("a member without a name is this member, and no command has that or a file 
   expect(finding?.commands.flat().filter((word) => /^$|this member|\.log/.test(word))).toEqual([]);
 });
 
+test.each([
+  "proto: integer overflow",
+  "proto: negative length found during unmarshaling",
+  "proto: unexpected end of group",
+  "proto: Record: wiretype end group for non-group",
+  "proto: Record: illegal tag -7 (wire type 3)",
+])("a record that cannot be decoded is a damaged WAL: %s", async (error) => {
+  expect((await answerTo(fatal(error))).findings.map(({ id }) => id)).toEqual(["damaged-log"]);
+});
+
 describe("no fault", () => {
   const revoking = every(10, 60, (second) => line(second, "warn", "failed to revoke lease", { error: `e ${second}` }));
 
