@@ -103,7 +103,8 @@ describe("three members with a password, TLS and a stop hook that removes the me
     await place.kubectl(["annotate", "statefulset/etcd", "quorate/unmanaged=true"]);
     const missing = await scene.run("migrate", "--image", "localhost:1/etcd:3.5.30", "--yes", "--name", "etcd");
     expect([missing.code, missing.stderr], said(missing)).toEqual([1, expect.stringContaining("E_MIGRATE")]);
-    await scene.must("migrate", "--image", official.name, "--dry-run");
+    const planned = await scene.must("migrate", "--image", official.name, "--dry-run");
+    expect(planned.stdout, "the warning of 3.5.28").toContain("Patroni");
     expect(await definitionOf(place)).toBe(before.definition);
     expect(await field(place, "pods", ".items[*].metadata.uid")).toBe(pods);
     expect(await place.kubectl(["get", "secrets", "--output=name"])).not.toContain("quorate");

@@ -22,8 +22,9 @@ test("over SSH, it tries each member, names the environment file, and changes no
   const ended = await cluster.lab.run(argv, { cwd: cluster.operatorHome, env });
   expect(ended.code, said(ended)).toBe(3);
 
-  const { obstacles, members, unseen } = JSON.parse(ended.stdout) as UpgradeCheck;
+  const { obstacles, members, unseen, warnings } = JSON.parse(ended.stdout) as UpgradeCheck;
   expect([obstacles.map(({ id }) => id), unseen], said(ended)).toEqual([["gate-3.6", "v2-api"], []]);
+  expect(warnings.map(({ what }) => what).join(), "real peers have tried the certificates").not.toContain("by rules");
   expect(obstacles[1]?.next).toContain("remove ETCD_ENABLE_V2 in /etc/etcd.env");
   expect(obstacles[1]?.commands).toContainEqual(["systemctl", "restart", "etcd"]);
   expect(members.map(({ read }) => read.join())).toEqual(cluster.members.map(() => "status,settings,database,WAL"));

@@ -15,7 +15,9 @@ interface Trying {
 /** @throws the reason of an aborted signal */
 export async function checkCertificates({ subjects, listed }: AskedCluster, trying: Trying): Promise<SeenCertificates> {
   const sources = subjects.flatMap(({ seen: { name, id }, tls }) =>
-    tls === undefined ? [] : { name, tls, peerUrl: listed?.find((entry) => entry.id === id)?.peerUrls[0] },
+    tls === undefined
+      ? []
+      : { name, tls, peerUrl: listed?.find((entry) => entry.id === id)?.peerUrls.find((url) => URL.canParse(url)) },
   );
   const isAlone = sources.length === 1;
   const members = await Promise.all(
