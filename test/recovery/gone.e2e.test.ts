@@ -22,6 +22,9 @@ beforeAll(async () => {
     args: ["--advertise-client-urls=http://127.0.0.1:1"],
   });
   await etcd.etcdctl("put", "kept", "a value from before");
+  // The first member's endpoint is often the only one, and it must do although that member does not lead.
+  const second = /^(\w+), started, m2,/m.exec((await atFirst("member", "list")).stdout)?.[1] ?? "";
+  expect((await etcd.etcdctl("move-leader", second)).code).toBe(0);
 });
 afterAll(() => etcd.remove());
 

@@ -8,6 +8,7 @@ import {
   type ListedMember,
   type Member,
   type MemberListing,
+  type MemberStatus,
 } from "../../adapters/etcd/cluster.js";
 import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
 import { everyone } from "../../cluster-file/spec.js";
@@ -42,22 +43,43 @@ interface Leader {
 export async function leaderOf(context: RequestContext): Promise<Leader> {
   const gone = goneUrls(context);
   const leader =
-    (await leaderAmong(context, await knownUrls(context))) ??
+    leaderIn(await statusesAt(context, await knownUrls(context))) ??
     // A host may have returned, and its member may have won an election.
-    (await leaderAmong(context, gone));
+    leaderIn(await statusesAt(context, gone));
   if (leader !== undefined) return leader;
   throw new QuorateError("E_NO_LEADER", "no member reports that it is the leader", { where: context.spec.name });
 }
 
-async function leaderAmong({ world }: RequestContext, urls: readonly string[]): Promise<Leader | undefined> {
-  const answers = await Promise.all(
+/**
+ * The member that gets a change. Endpoints may lead only to followers, as behind a port-forward, and one then forwards it.
+ * @throws QuorateError E_NO_LEADER
+ */
+export async function proposerOf(context: RequestContext): Promise<Member> {
+  if (hasHosts(context)) return (await leaderOf(context)).member;
+  const answers = await statusesAt(context, await knownUrls(context));
+  const proposer =
+    leaderIn(answers) ?? answers.find(({ status }) => status?.isLearner === false && status.leaderId !== "0");
+  if (proposer !== undefined) return proposer.member;
+  throw new QuorateError("E_NO_LEADER", "no member that answers knows a leader", { where: context.spec.name });
+}
+
+interface Answer {
+  readonly url: string;
+  readonly member: Member;
+  readonly status: MemberStatus | undefined;
+}
+
+const statusesAt = ({ world }: RequestContext, urls: readonly string[]): Promise<Answer[]> =>
+  Promise.all(
     urls.map(async (url) => {
       const member = world.cluster.member(url);
       return { url, member, status: await member.status(callDeadline).catch(() => undefined) };
     }),
   );
+
+function leaderIn(answers: readonly Answer[]): Leader | undefined {
   // A member that has lost its data may lead a cluster of one.
-  const followers = ({ status }: (typeof answers)[number]): number =>
+  const followers = ({ status }: Answer): number =>
     answers.filter((other) => other.status?.leaderId === status?.memberId).length;
   for (const { url, member, status } of answers.toSorted((a, b) => followers(b) - followers(a)))
     if (status !== undefined && status.leaderId === status.memberId) return { member, id: status.memberId, url };
@@ -95,9 +117,9 @@ const listsAt = ({ cluster }: World, urls: readonly string[]): Promise<(MemberLi
     ),
   );
 
-/** The entry with this peer URL in the leader's current member list. */
+/** The entry with this peer URL in the current member list. */
 export async function entryAt(context: RequestContext, peerUrl: string): Promise<ListedMember | undefined> {
-  const { member } = await leaderOf(context);
+  const member = await proposerOf(context);
   const { members } = await member.memberList(callDeadline, true);
   return members.find(({ peerUrls }) => peerUrls.includes(peerUrl));
 }
@@ -132,7 +154,7 @@ export async function changeCluster(
   for (;;) {
     try {
       if (await isDone()) return;
-      await change((await leaderOf(context)).member);
+      await change(await proposerOf(context));
       return;
     } catch (error) {
       if (!(error instanceof EtcdError) && !(error instanceof QuorateError)) throw error;
