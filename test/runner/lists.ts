@@ -120,6 +120,7 @@ export const slowUnitFiles: readonly string[] = [
   "properties/small-worlds",
   "properties/worlds",
   "records/state-file",
+  "repairs/dead-hosts",
   "repairs/recorded",
   "repo/imports",
   "scenarios/during-a-roll",
