@@ -23,10 +23,10 @@ export const sendData: StepKind<SendData> = {
   async run({ member, files, staged, note, owner, group }, { world, progress }) {
     const host = world.host(member);
     const clear = [note.path, ...staged].map((path): HostAction => ({ do: "remove", path }));
+    const total = files.reduce((sum, { length }) => sum + length, 0);
+    const receive = files.map((file) => receiving(staged, file, { owner, group }));
     try {
-      await host.act(clear);
-      await sendFiles(host, files, { staged, owner, group }, progress);
-      await host.act([putText(note)]);
+      await host.act([...clear, ...receive, putText(note)], (sent) => progress(Math.min(sent, total), total, "data"));
     } catch (error) {
       // The member may still run, so a failure must not leave its disk full.
       await host.act(clear).catch(() => undefined);
