@@ -54,12 +54,12 @@ export async function leaderOf(context: RequestContext): Promise<Leader> {
  * The member that gets a change. Endpoints may lead only to followers, as behind a port-forward, and one then forwards it.
  * @throws QuorateError E_NO_LEADER
  */
-export async function proposerOf(context: RequestContext): Promise<Member> {
-  if (hasHosts(context)) return (await leaderOf(context)).member;
+export async function proposerOf(context: RequestContext): Promise<Pick<Leader, "member" | "url">> {
+  if (hasHosts(context)) return leaderOf(context);
   const answers = await statusesAt(context, await knownUrls(context));
   const proposer =
     leaderIn(answers) ?? answers.find(({ status }) => status?.isLearner === false && status.leaderId !== "0");
-  if (proposer !== undefined) return proposer.member;
+  if (proposer !== undefined) return proposer;
   throw new QuorateError("E_NO_LEADER", "no member that answers knows a leader", { where: context.spec.name });
 }
 
@@ -119,7 +119,7 @@ const listsAt = ({ cluster }: World, urls: readonly string[]): Promise<(MemberLi
 
 /** The entry with this peer URL in the current member list. */
 export async function entryAt(context: RequestContext, peerUrl: string): Promise<ListedMember | undefined> {
-  const member = await proposerOf(context);
+  const { member } = await proposerOf(context);
   const { members } = await member.memberList(callDeadline, true);
   return members.find(({ peerUrls }) => peerUrls.includes(peerUrl));
 }
@@ -154,7 +154,7 @@ export async function changeCluster(
   for (;;) {
     try {
       if (await isDone()) return;
-      await change(await proposerOf(context));
+      await change((await proposerOf(context)).member);
       return;
     } catch (error) {
       if (!(error instanceof EtcdError) && !(error instanceof QuorateError)) throw error;

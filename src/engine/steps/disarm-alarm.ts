@@ -24,7 +24,7 @@ export const disarmAlarm: RequestKind<DisarmAlarm> = {
   effect: (step, now) => ({ ...now, alarms: now.alarms.filter((alarm) => !alarm.startsWith(`${step.alarm} `)) }),
   async run(step, context) {
     const remains = failsAs("E_ALARM", `the ${step.alarm} alarm remains`, step.member);
-    const member = await proposerOf(context);
+    const { member } = await proposerOf(context);
     const raised = await member.alarms(callDeadline).catch(remains);
     for (const alarm of raised.filter(({ kind }) => kind === step.alarm))
       await member.disarm(alarm, callDeadline).catch(remains);
