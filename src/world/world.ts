@@ -10,8 +10,7 @@ import type { OwnProgram, Release } from "../adapters/release/release.js";
 import type { Passwords } from "../adapters/pki/passwords.js";
 import type { Ledger } from "../adapters/records/ledger.js";
 import type { MemberSpec } from "../cluster-file/spec.js";
-import type { KeptCopies } from "../data/salvage/kept-copies.js";
-import type { Joining, Salvaged, SalvagedFile, SalvageOrder } from "../data/salvage/order.js";
+import type { DatabaseCopies, Joining, Salvaged, SalvagedFile, SalvageOrder } from "../data/salvage/order.js";
 import type { Clock } from "../base/time/clock.js";
 
 /** The part of the world that is needed to read and prove backups. */
@@ -82,7 +81,7 @@ export interface World {
    */
   salvage?(member: MemberSpec, order: SalvageOrder, copyDatabase?: (to: string) => Promise<void>): Promise<Salvaged>;
   /** What the survey of a lost quorum has fetched. `salvage` takes the survivor's database from it. */
-  readonly keptCopies?: KeptCopies;
+  readonly keptCopies?: DatabaseCopies;
   /** Makes that data for a plan, and keeps it for `salvage` with the same order. @throws as `salvage` does */
   salvageAhead?(member: MemberSpec, order: SalvageOrder): Promise<Pick<Salvaged, "coordination">>;
   /**

@@ -3,20 +3,12 @@ import { randomUUID } from "node:crypto";
 import { link, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { workFolder, type WorkFolder } from "../../base/files/work-folder.js";
+import type { DatabaseCopies, RemoteDatabase } from "./order.js";
 
-export interface RemoteDatabase {
-  /** Names the member and the file. */
-  readonly key: string;
-  /** Its meta pages, which every transaction changes. */
-  readHead(): Promise<Buffer>;
-  fetch(to: string): Promise<void>;
-}
-
-export class KeptCopies {
+export class KeptCopies implements DatabaseCopies {
   readonly #copies = new Map<string, { readonly path: string; readonly head: Buffer }>();
   #directory: Promise<WorkFolder> | undefined;
 
-  /** @param to in a work directory. It shares its bytes with the kept copy, so call `close` before changing it. */
   async copy(database: RemoteDatabase, to: string): Promise<void> {
     const head = await database.readHead();
     const kept = this.#copies.get(database.key);
@@ -33,7 +25,6 @@ export class KeptCopies {
     );
   }
 
-  /** Gives up all copies. It can be used again afterwards. */
   async close(): Promise<void> {
     const directory = this.#directory;
     this.#directory = undefined;

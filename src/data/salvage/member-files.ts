@@ -11,7 +11,7 @@ import { readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/re
 import type { Host } from "../../adapters/host/host.js";
 import { filesIn, streamFile } from "../../adapters/host/stream-file.js";
 import { logFolder, snapFolder, type DataPlace } from "./folders.js";
-import type { KeptCopies, RemoteDatabase } from "./kept-copies.js";
+import type { DatabaseCopies, RemoteDatabase } from "./order.js";
 
 /** What is needed to judge a member's files. */
 export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" | "localPath" | "copy">;
@@ -20,10 +20,10 @@ export type StoredFiles = Pick<MemberFiles, "list" | "readLog" | "readSnapshot" 
 export class MemberFiles {
   readonly #host: Host;
   readonly #member: DataPlace;
-  readonly #kept: KeptCopies | undefined;
+  readonly #kept: DatabaseCopies | undefined;
 
   /** @param kept has the databases that were fetched before, and gets those that are fetched now */
-  constructor(host: Host, member: DataPlace, kept?: KeptCopies) {
+  constructor(host: Host, member: DataPlace, kept?: DatabaseCopies) {
     this.#kept = kept;
     this.#host = host;
     this.#member = member;

@@ -57,3 +57,19 @@ export interface Salvaged {
   tryOut(): Promise<void>;
   remove(): Promise<void>;
 }
+
+export interface RemoteDatabase {
+  /** Names the member and the file. */
+  readonly key: string;
+  /** Its meta pages, which every transaction changes. */
+  readHead(): Promise<Buffer>;
+  fetch(to: string): Promise<void>;
+}
+
+/** The databases that were fetched from other machines. */
+export interface DatabaseCopies {
+  /** @param to in a work directory. It shares its bytes with the kept copy, so call `close` before changing it. */
+  copy(database: RemoteDatabase, to: string): Promise<void>;
+  /** Gives up all copies. It can be used again afterwards. */
+  close(): Promise<void>;
+}

@@ -29,9 +29,8 @@ import { checksumsOf, writeChangedBlocks } from "./changed-blocks.js";
 import { databaseIn, makeDataFolder, partOf, setDatabaseState, writeRaftFiles } from "./data-folder.js";
 import { snapFolder } from "./folders.js";
 import { contentOf, completeDatabase, fetchDatabase, gatherV2Store, type Gathering } from "./gather.js";
-import type { KeptCopies } from "./kept-copies.js";
 import { MemberFiles } from "./member-files.js";
-import type { Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
+import type { DatabaseCopies, Salvaged, SalvagedFile, SalvageOrder } from "./order.js";
 import { runUntil } from "./throw-away.js";
 
 /** As many as `restore` skips of revisions at the least. */
@@ -44,7 +43,7 @@ export async function salvage(
   host: Host,
   member: MemberSpec,
   order: SalvageOrder,
-  { copyDatabase, kept }: Pick<Gathering, "copyDatabase"> & { readonly kept?: KeptCopies } = {},
+  { copyDatabase, kept }: Pick<Gathering, "copyDatabase"> & { readonly kept?: DatabaseCopies } = {},
 ): Promise<Salvaged> {
   const { version } = order;
   const program = { etcd: join(programs, "etcd"), version };
